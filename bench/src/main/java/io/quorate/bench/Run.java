@@ -1,5 +1,6 @@
 package io.quorate.bench;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.quorate.bench.results.Machine;
 import io.quorate.bench.results.Result;
 import java.util.List;
@@ -22,4 +23,4 @@ record Run(
     long turnSeconds,
     Machine machine,
     Map<String, String> tools,
-    List<Result> results) {}
+    @JsonIgnore List<Result> results) {}

@@ -1,5 +1,6 @@
 package io.quorate.bench;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.quorate.bench.tools.WrkReport;
 import java.util.List;
 import java.util.Objects;
@@ -13,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param quantity the varied quantity, with its unit
  * @param fixed the fixed parameters, as text
  */
-record ScalingCurve(String name, String quantity, String fixed, List<Point> points) {
+record ScalingCurve(
+    String name, @JsonProperty("grows") String quantity, String fixed, List<Point> points) {
 
   /**
    * The two operations at one value.

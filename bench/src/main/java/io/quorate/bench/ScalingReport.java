@@ -1,14 +1,10 @@
 package io.quorate.bench;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import io.quorate.bench.tools.WrkReport;
+import io.quorate.charts.json.Json;
 import io.quorate.charts.plot.GrowthPicture;
 import io.quorate.command.CommandException;
 import java.io.IOException;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -47,51 +43,8 @@ final class ScalingReport {
   }
 
   static String json(List<ScalingCurve> curves) {
-    StringWriter text = new StringWriter();
-    try (JsonGenerator json = new JsonFactory().createGenerator(text)) {
-      json.setPrettyPrinter(new DefaultPrettyPrinter());
-      json.writeStartObject();
-      json.writeStringField("schema", SCHEMA);
-      json.writeArrayFieldStart("curves");
-      for (ScalingCurve curve : curves) {
-        json.writeStartObject();
-        json.writeStringField("name", curve.name());
-        json.writeStringField("grows", curve.quantity());
-        json.writeStringField("fixed", curve.fixed());
-        json.writeArrayFieldStart("points");
-        for (ScalingCurve.Point point : curve.points()) {
-          write(json, point);
-        }
-        json.writeEndArray();
-        json.writeEndObject();
-      }
-      json.writeEndArray();
-      json.writeEndObject();
-    } catch (IOException impossible) {
-      throw new UncheckedIOException(impossible);
-    }
-    return text + "\n";
-  }
-
-  private static void write(JsonGenerator json, ScalingCurve.Point point) throws IOException {
-    json.writeStartObject();
-    json.writeNumberField("at", point.at());
-    write(json, "get", point.get());
-    write(json, "put", point.put());
-    json.writeStringField("problem", point.problem());
-    json.writeEndObject();
-  }
-
-  private static void write(JsonGenerator json, String name, @Nullable WrkReport report)
-      throws IOException {
-    if (report == null) {
-      json.writeNullField(name);
-      return;
-    }
-    json.writeObjectFieldStart(name);
-    json.writeNumberField("per_second", report.perSecond());
-    json.writeNumberField("p99_us", report.p99Micros());
-    json.writeEndObject();
+    record Report(String schema, List<ScalingCurve> curves) {}
+    return Json.pretty(new Report(SCHEMA, curves));
   }
 
   /** Draws a picture for each curve, as SVG and PNG. */

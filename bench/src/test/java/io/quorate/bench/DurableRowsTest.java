@@ -3,6 +3,7 @@ package io.quorate.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.bench.peers.KeyLoader;
 import io.quorate.bench.peers.PostgresAccount;
 import io.quorate.bench.peers.PostgresServers;
@@ -11,14 +12,13 @@ import io.quorate.bench.rows.CatchUpRows;
 import io.quorate.bench.rows.RestartRows;
 import io.quorate.bench.tools.Scratch;
 import io.quorate.bench.tools.Tool;
-import io.quorate.charts.json.JsonValue;
+import io.quorate.charts.json.Json;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -86,7 +86,7 @@ final class DurableRowsTest {
 
   @Test
   void statusShowsTheBytesSentToEachFollower() throws Exception {
-    JsonValue status =
+    JsonNode status =
         read(
             """
             {"followers": [{"url": "http://127.0.0.1:9000", "sent_bytes": 1},
@@ -97,7 +97,7 @@ final class DurableRowsTest {
 
   @Test
   void statusWithoutSentBytesIsNoMeasurement() throws Exception {
-    JsonValue status = read("{\"followers\": [{\"url\": \"http://127.0.0.1:9001\"}]}");
+    JsonNode status = read("{\"followers\": [{\"url\": \"http://127.0.0.1:9001\"}]}");
     assertThatThrownBy(() -> CatchUpRows.sentBytes(status, FOLLOWER))
         .hasMessageContaining("no sent_bytes of http://127.0.0.1:9001");
     assertThatThrownBy(() -> CatchUpRows.sentBytes(read("{}"), FOLLOWER))
@@ -145,7 +145,7 @@ final class DurableRowsTest {
         .endsWith("--", "postgres", "-D", "x");
   }
 
-  private static JsonValue read(String json) {
-    return Objects.requireNonNull(JsonValue.parseObject(json.getBytes(StandardCharsets.UTF_8)));
+  private static JsonNode read(String json) {
+    return Json.parse(json.getBytes(StandardCharsets.UTF_8));
   }
 }

@@ -2,16 +2,16 @@ package io.quorate.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.bench.results.Machine;
 import io.quorate.bench.results.Result;
 import io.quorate.bench.results.Row;
 import io.quorate.bench.results.TableText;
 import io.quorate.bench.tools.Samples;
-import io.quorate.charts.json.JsonValue;
+import io.quorate.charts.json.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 final class ReportTest {
@@ -55,20 +55,18 @@ final class ReportTest {
 
   @Test
   void jsonContainsTheSameResults() {
-    JsonValue json =
-        Objects.requireNonNull(
-            JsonValue.parseObject(JsonReport.of(RUN).getBytes(StandardCharsets.UTF_8)));
-    assertThat(json.getString("schema")).isEqualTo(JsonReport.SCHEMA);
-    assertThat(json.getString("command")).isEqualTo("./quorate bench --rounds 3");
-    List<JsonValue> rows = Objects.requireNonNull(json.getObjects("rows"));
+    JsonNode json = Json.parse(JsonReport.of(RUN).getBytes(StandardCharsets.UTF_8));
+    assertThat(json.path("schema").textValue()).isEqualTo(JsonReport.SCHEMA);
+    assertThat(json.path("command").textValue()).isEqualTo("./quorate bench --rounds 3");
+    JsonNode rows = json.path("rows");
     assertThat(rows).hasSize(4);
-    assertThat(rows.get(0).getString("row")).isEqualTo("get");
-    assertThat(rows.get(0).getDouble("median")).isEqualTo(0.99);
-    assertThat(rows.get(0).getDouble("least")).isEqualTo(0.9);
-    assertThat(rows.get(0).getDouble("most")).isEqualTo(1.2);
-    assertThat(rows.get(1).getString("verdict")).isEqualTo("not met");
-    assertThat(rows.get(3).getString("verdict")).isEqualTo("skipped");
-    assertThat(rows.get(3).getDouble("median")).isNull();
+    assertThat(rows.get(0).path("row").textValue()).isEqualTo("get");
+    assertThat(rows.get(0).path("median").doubleValue()).isEqualTo(0.99);
+    assertThat(rows.get(0).path("least").doubleValue()).isEqualTo(0.9);
+    assertThat(rows.get(0).path("most").doubleValue()).isEqualTo(1.2);
+    assertThat(rows.get(1).path("verdict").textValue()).isEqualTo("not met");
+    assertThat(rows.get(3).path("verdict").textValue()).isEqualTo("skipped");
+    assertThat(rows.get(3).path("median").isNull()).isTrue();
   }
 
   @Test

@@ -1,13 +1,28 @@
 package io.quorate.charts;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
+import io.quorate.charts.json.Expect;
+import java.util.List;
+
 /** A 95 % confidence interval, in the unit of its figure. */
 public record Interval(double low, double high) {
 
   /** Refuses bounds in the wrong order. */
+  @JsonCreator(mode = JsonCreator.Mode.DISABLED)
   public Interval {
-    if (!(low <= high)) {
-      throw new IllegalArgumentException("interval from " + low + " to " + high);
-    }
+    Expect.that(low <= high, "", "a lower and an upper bound");
+  }
+
+  @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+  static Interval of(List<Double> bounds) {
+    Expect.that(bounds.size() == 2, "", "a lower and an upper bound");
+    return new Interval(bounds.get(0), bounds.get(1));
+  }
+
+  @JsonValue
+  List<Double> bounds() {
+    return List.of(low, high);
   }
 
   public boolean overlaps(Interval other) {

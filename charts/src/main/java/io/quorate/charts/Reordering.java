@@ -1,5 +1,8 @@
 package io.quorate.charts;
 
+import io.quorate.charts.json.Expect;
+import io.quorate.charts.json.Min;
+import io.quorate.charts.json.Unit;
 import java.util.List;
 
 /**
@@ -20,7 +23,16 @@ public record Reordering(List<AtQuorum> quorums, int overtakenKeys) {
    *     blocks
    */
   public record AtQuorum(
-      int quorum, long received, long outOfOrder, long skipped, double meanOvertakenKeys) {
+      @Min(1) int quorum,
+      long received,
+      long outOfOrder,
+      long skipped,
+      @Unit("keys") double meanOvertakenKeys) {
+
+    public AtQuorum {
+      Expect.inRange("/out_of_order", outOfOrder, 0, received);
+      Expect.inRange("/skipped", skipped, 0, outOfOrder);
+    }
 
     /** 0 to 1. */
     public double outOfOrderShare() {

@@ -1,5 +1,8 @@
 package io.quorate.charts;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.quorate.charts.json.Expect;
+import io.quorate.charts.json.Min;
 import java.util.List;
 
 /**
@@ -13,14 +16,17 @@ import java.util.List;
  * @param spectrum enough of that distribution to draw it, by rising percentile below 100
  */
 public record Staleness(
-    int quorum, long reads, long stale, Sweep.Latency timeToVisible, List<Sweep.Point> spectrum) {
+    @Min(1) int quorum,
+    @Min(1) long reads,
+    long stale,
+    @JsonProperty("latency") Sweep.Latency timeToVisible,
+    List<Sweep.Point> spectrum) {
 
   /** Refuses more stale reads than reads, and none at all. */
   public Staleness {
     spectrum = List.copyOf(spectrum);
-    if (reads < 1 || stale < 0 || stale > reads) {
-      throw new IllegalArgumentException(stale + " of " + reads + " reads are stale");
-    }
+    Expect.inRange("/reads", reads, 1, Long.MAX_VALUE);
+    Expect.inRange("/stale", stale, 0, reads);
   }
 
   /** Share of the reads that were stale, 0 to 1. */

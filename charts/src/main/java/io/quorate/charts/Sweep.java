@@ -1,5 +1,13 @@
 package io.quorate.charts;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import com.fasterxml.jackson.annotation.JsonValue;
+import io.quorate.charts.json.Expect;
+import io.quorate.charts.json.MayBeAbsent;
+import io.quorate.charts.json.Min;
+import io.quorate.charts.json.Unit;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -29,8 +37,8 @@ public record Sweep(
     List<Result> results,
     List<Completions> completions,
     List<Link> links,
-    List<Staleness> staleness,
-    @Nullable Reordering reordering,
+    @MayBeAbsent List<Staleness> staleness,
+    @MayBeAbsent @Nullable Reordering reordering,
     @Nullable Proof proof) {
 
   /** The version of the format that this code writes and reads. */
@@ -38,6 +46,8 @@ public record Sweep(
 
   /** A percentile with fewer samples beyond it is shown, but marked as unreliable. */
   public static final int MIN_SAMPLES_BEYOND = 10;
+
+  private static final String RATE = "a number of requests per second, 0 or more";
 
   /** Refuses two results of the same load, delay, quorum and operation. */
   public Sweep {
@@ -48,9 +58,8 @@ public record Sweep(
     staleness = List.copyOf(staleness);
     Set<String> names = new HashSet<>();
     for (Result result : results) {
-      if (!names.add(result.name())) {
-        throw new IllegalArgumentException("two results are \"" + result.name() + '"');
-      }
+      String pointer = "/results/" + names.size();
+      Expect.that(names.add(result.name()), pointer, "one result only of " + result.name());
     }
   }
 
@@ -149,36 +158,37 @@ public record Sweep(
    */
   public record Settings(
       String leader,
-      Topology topology,
-      @Nullable String fsync,
+      @JsonUnwrapped @JsonProperty("unwrapped_topology") Topology topology,
+      @MayBeAbsent @Nullable String fsync,
       Mode mode,
-      int connections,
-      @Nullable Double rate,
+      @Min(1) int connections,
+      @Unit("requests per second") @Nullable Double rate,
       @Nullable Arrivals arrivals,
       double reads,
       ReadFrom readFrom,
-      int keys,
+      @Min(1) int keys,
       KeyDistribution keyDistribution,
-      @Nullable Double theta,
+      @Unit("skew") @Nullable Double theta,
       int minValueBytes,
       int maxValueBytes,
       @Nullable Long writes,
-      @Nullable Double durationSeconds,
+      @Unit("seconds") @JsonProperty("duration_s") @Nullable Double durationSeconds,
       String warmup,
-      int rounds,
-      long timeoutMs,
-      long seed) {
+      @Min(1) int rounds,
+      @Min(1) long timeoutMs,
+      @Min(Long.MIN_VALUE) long seed) {
 
     /** Refuses a closed loop with a rate, an open one without, and the like. */
     public Settings {
-      require((mode == Mode.CLOSED) == (rate == null), "rate " + rate + " with mode " + mode);
-      require((rate == null) == (arrivals == null), "rate " + rate + " with " + arrivals);
-      require(
-          (keyDistribution == KeyDistribution.UNIFORM) == (theta == null),
-          "theta " + theta + " with " + keyDistribution);
-      require(
-          (writes == null) != (durationSeconds == null),
-          "writes " + writes + " with duration " + durationSeconds);
+      String closed = mode == Mode.CLOSED ? "the mode is closed" : null;
+      Expect.nullFor(closed, "/rate", rate, RATE);
+      Expect.nullFor(closed, "/arrivals", arrivals, "one of constant, poisson");
+      String uniform = keyDistribution == KeyDistribution.UNIFORM ? "the keys are uniform" : null;
+      Expect.nullFor(uniform, "/theta", theta, "a number of skew, 0 or more");
+      String counted = writes != null ? "there is a number of writes" : null;
+      Expect.nullFor(counted, "/duration_s", durationSeconds, "a number of seconds, 0 or more");
+      Expect.that(reads <= 1, "/reads", "a share from 0 to 1");
+      Expect.inRange("/max_value_bytes", maxValueBytes, minValueBytes, Integer.MAX_VALUE);
     }
 
     public int followers() {
@@ -187,7 +197,8 @@ public record Sweep(
   }
 
   /** The machine, and the versions of the programs. */
-  public record Machine(String os, String java, int processors, String server, String loadgen) {}
+  public record Machine(
+      String os, String java, @Min(1) int processors, String server, String loadgen) {}
 
   /**
    * What was measured at one write quorum under one load.
@@ -211,21 +222,21 @@ public record Sweep(
   public record Result(
       Load load,
       Mode mode,
-      int connections,
-      @Nullable Double targetRate,
-      Delay delay,
+      @Min(1) int connections,
+      @Unit("requests per second") @JsonProperty("rate_asked") @Nullable Double targetRate,
+      @JsonProperty("lag") Delay delay,
       int quorum,
       Operation operation,
       long count,
       long errors,
-      double seconds,
+      @Unit("seconds") double seconds,
       @Nullable Boolean rateReached,
-      @Nullable Late late,
+      @JsonProperty("late_us") @Nullable Late late,
       @Nullable Latency latency,
       List<Point> spectrum,
       int rounds,
       int blocks,
-      @Nullable Interval perSecondInterval,
+      @MayBeAbsent @Nullable Interval perSecondInterval,
       boolean complete,
       String histogramFile,
       String hlogTag) {
@@ -234,11 +245,13 @@ public record Sweep(
     public Result {
       spectrum = List.copyOf(spectrum);
       boolean open = mode == Mode.OPEN;
-      require((latency == null) == (count == 0), count + " requests with latency " + latency);
-      require(open == (load == Load.OPEN), "load " + load + " with mode " + mode);
-      require(open == (targetRate != null), "mode " + mode + " with rate " + targetRate);
-      require(open == (rateReached != null), "mode " + mode + " with reached " + rateReached);
-      require(open == (late != null), "mode " + mode + " with late " + late);
+      String fitting = "the mode that fits the load " + EnumNames.of(load);
+      Expect.that(open == (load == Load.OPEN), "/mode", fitting);
+      String closed = open ? null : "the mode is closed";
+      Expect.nullFor(closed, "/rate_asked", targetRate, RATE);
+      Expect.nullFor(closed, "/rate_reached", rateReached, "true or false");
+      Expect.nullFor(closed, "/late_us", late, "an object");
+      Expect.nullFor(count > 0 ? null : "no request was counted", "/latency", latency, "an object");
     }
 
     /** Successful requests of this operation per second. */
@@ -264,6 +277,7 @@ public record Sweep(
   }
 
   /** How late the generator sent, microseconds after the intended start. */
+  @Unit("microseconds")
   public record Late(double p99, double max) {}
 
   /** Microseconds from sending (closed) or from the intended start (open) to the response. */
@@ -295,15 +309,17 @@ public record Sweep(
    * @param high maximum of the rounds' own figures, microseconds; null with one round
    * @param interval microseconds; null for the maximum, and where none was estimated
    */
+  @Unit("microseconds")
   public record Figure(
-      double us,
+      @JsonProperty("value_us") double us,
       long beyond,
-      @Nullable Double low,
-      @Nullable Double high,
-      @Nullable Interval interval) {
+      @JsonProperty("low_us") @Nullable Double low,
+      @JsonProperty("high_us") @Nullable Double high,
+      @MayBeAbsent @JsonProperty("interval_us") @Nullable Interval interval) {
     /** Refuses one bound without the other. */
     public Figure {
-      require((low == null) == (high == null), "low " + low + " with high " + high);
+      String unbounded = low == null ? "low_us is null too" : null;
+      Expect.nullFor(unbounded, "/high_us", high, "a number of microseconds, 0 or more");
     }
 
     /** A figure without a confidence interval. */
@@ -313,10 +329,24 @@ public record Sweep(
   }
 
   /** A point of a distribution: this share of the requests (percent) took this long or less. */
-  public record Point(double percentile, double us) {}
+  public record Point(double percentile, double us) {
+    @JsonCreator(mode = JsonCreator.Mode.DISABLED)
+    public Point {}
+
+    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+    static Point of(List<Double> pair) {
+      Expect.that(pair.size() == 2, "", "a pair of percentile and microseconds");
+      return new Point(pair.get(0), pair.get(1));
+    }
+
+    @JsonValue
+    List<Double> pair() {
+      return List.of(percentile, us);
+    }
+  }
 
   /** How often each follower's acknowledgement was the one that completed the quorum. */
-  public record Completions(int quorum, List<Completion> followers) {
+  public record Completions(@Min(1) int quorum, List<Completion> followers) {
     public Completions {
       followers = List.copyOf(followers);
     }
@@ -331,7 +361,14 @@ public record Sweep(
   public record Completion(String follower, long count) {}
 
   /** Round trips of one link, from sending a batch to its response, microseconds. */
-  public record Link(String follower, long count, double p50, double p90, double p99, double max) {}
+  @Unit("microseconds")
+  public record Link(
+      String follower,
+      long count,
+      @JsonProperty("p50_us") double p50,
+      @JsonProperty("p90_us") double p90,
+      @JsonProperty("p99_us") double p99,
+      @JsonProperty("max_us") double max) {}
 
   /**
    * Whether all replicas hold the same data.
@@ -359,11 +396,5 @@ public record Sweep(
     }
     found.sort((one, other) -> Integer.compare(one.quorum(), other.quorum()));
     return found;
-  }
-
-  private static void require(boolean holds, String otherwise) {
-    if (!holds) {
-      throw new IllegalArgumentException(otherwise);
-    }
   }
 }

@@ -1,5 +1,12 @@
 package io.quorate.charts;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import io.quorate.charts.json.Expect;
+import io.quorate.charts.json.MayBeAbsent;
+import io.quorate.charts.json.Min;
+import io.quorate.charts.json.Unit;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -15,7 +22,14 @@ import org.jspecify.annotations.Nullable;
  *     own
  * @param links one for each follower
  */
-public record Topology(@Nullable String example, List<Link> links) {
+@Unit("milliseconds")
+@JsonPropertyOrder({"followers", "min_delay_ms", "max_delay_ms"})
+public record Topology(
+    @JsonProperty("topology") @Nullable String example,
+    @JsonProperty("link_delays") List<Link> links) {
+
+  /** More than any cluster has; a file with more was written by hand. */
+  public static final int MAX_FOLLOWERS = 10_000;
 
   /**
    * The bounds of a uniformly distributed delay, milliseconds.
@@ -23,13 +37,16 @@ public record Topology(@Nullable String example, List<Link> links) {
    * @param crossing what a quorum that needs this link has to do, such as "cross the ocean"; null
    *     if unknown
    */
-  public record Link(double minMs, double maxMs, @Nullable String crossing) {
+  @Unit("milliseconds")
+  public record Link(
+      @JsonProperty("min_delay_ms") double minMs,
+      @JsonProperty("max_delay_ms") double maxMs,
+      @MayBeAbsent @Nullable String crossing) {
 
     /** Refuses bounds in the wrong order. */
     public Link {
-      if (!(0 <= minMs && minMs <= maxMs)) {
-        throw new IllegalArgumentException("delay from " + minMs + " to " + maxMs);
-      }
+      Expect.that(0 <= minMs, "/min_delay_ms", "0 or more");
+      Expect.that(minMs <= maxMs, "/max_delay_ms", "min_delay_ms, " + minMs + ", or more");
     }
 
     public Link(double minMs, double maxMs) {
@@ -46,21 +63,39 @@ public record Topology(@Nullable String example, List<Link> links) {
     links = List.copyOf(links);
   }
 
+  /** Reads the fields of a sweep's settings. Older files have one delay for all links. */
+  @JsonCreator
+  static Topology of(
+      @JsonProperty("followers") @Min(1) int followers,
+      @JsonProperty("min_delay_ms") double minMs,
+      @JsonProperty("max_delay_ms") double maxMs,
+      @JsonProperty("topology") @MayBeAbsent @Nullable String example,
+      @JsonProperty("link_delays") @MayBeAbsent @Nullable List<Link> links) {
+    Expect.inRange("/followers", followers, 1, MAX_FOLLOWERS);
+    Topology uniform = uniform(followers, minMs, maxMs);
+    String expected = "one delay for each of the " + followers + " followers";
+    Expect.that(links == null || links.size() == followers, "/link_delays", expected);
+    return links == null ? uniform : new Topology(example, links);
+  }
+
   /** The same delay on every link. */
   public static Topology uniform(int followers, double minMs, double maxMs) {
     return new Topology(null, Collections.nCopies(followers, new Link(minMs, maxMs)));
   }
 
+  @JsonProperty
   public int followers() {
     return links.size();
   }
 
   /** The shortest delay of any link. */
+  @JsonProperty("min_delay_ms")
   public double minMs() {
     return links.stream().mapToDouble(Link::minMs).min().orElse(0);
   }
 
   /** The longest delay of any link. */
+  @JsonProperty("max_delay_ms")
   public double maxMs() {
     return links.stream().mapToDouble(Link::maxMs).max().orElse(0);
   }

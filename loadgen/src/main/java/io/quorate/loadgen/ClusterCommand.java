@@ -1,7 +1,6 @@
 package io.quorate.loadgen;
 
 import io.quorate.charts.Topology;
-import io.quorate.charts.json.JsonValue;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Request;
 import io.quorate.command.CommandException;
@@ -171,8 +170,7 @@ final class ClusterCommand extends LoadCommand {
   /** Whether the nodes elect a new leader by themselves. */
   private static boolean isAutomatic(HttpClient client, NodeUrl node) {
     Response response = client.execute(node, Request.get("/v1/status"), RESPONSE_TIMEOUT);
-    JsonValue status = JsonValue.parseObject(response.body());
-    return status != null && "automatic".equals(status.getString("failover"));
+    return "automatic".equals(response.json().path("failover").textValue());
   }
 
   private void printSummary(

@@ -181,6 +181,7 @@ public final class FakeNode implements AutoCloseable {
       listed
           .append(listed.isEmpty() ? "" : ",")
           .append("{\"id\":\"f\",\"url\":\"" + follower.url() + "\",\"state\":\"streaming\",")
+          .append("\"acknowledged_version\":0,")
           .append("\"injected_delay_error_us\":{\"count\":7,\"p50\":1.5,\"p99\":2,\"max\":3}}");
     }
     reply(
@@ -191,7 +192,7 @@ public final class FakeNode implements AutoCloseable {
             + "\",\"incarnation\":\""
             + incarnation
             + "\",\"leader\":\"http://127.0.0.1:1\",\"transport\":\"nio\",\"min_delay_ms\":0.1,"
-            + "\"max_delay_ms\":1,"
+            + "\"max_delay_ms\":1,\"last_version\":0,\"min_write_quorum\":1,"
             + completions.get()
             + "\"followers\":["
             + listed

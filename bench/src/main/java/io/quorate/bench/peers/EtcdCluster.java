@@ -1,10 +1,10 @@
 package io.quorate.bench.peers;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Ports;
 import io.quorate.bench.tools.Tool;
 import io.quorate.bench.tools.Wrk;
-import io.quorate.charts.json.JsonValue;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Request;
 import io.quorate.command.CommandException;
@@ -131,11 +131,8 @@ public final class EtcdCluster implements KillableCluster {
                   members.get(at),
                   Request.of("POST", "/v3/maintenance/status").withBody(new byte[] {'{', '}'}),
                   RESPONSE_TIMEOUT);
-      JsonValue json =
-          response.status() == Response.OK ? JsonValue.parseObject(response.body()) : null;
-      JsonValue header = json == null ? null : json.getObject("header");
-      String leader = json == null ? null : json.getString("leader");
-      if (header != null && leader != null && leader.equals(header.getString("member_id"))) {
+      JsonNode json = response.json();
+      if (json.hasNonNull("leader") && json.path("leader").equals(json.at("/header/member_id"))) {
         return at;
       }
     }

@@ -1,13 +1,12 @@
 package io.quorate.bench.peers;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Ports;
-import io.quorate.charts.json.JsonValue;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Request;
 import io.quorate.command.CommandException;
 import io.quorate.loadgen.client.LoadRequest;
-import io.quorate.loadgen.client.Response;
 import io.quorate.loadgen.cluster.LocalCluster;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -17,7 +16,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A leader and its followers with disks and the default quorums, which elect another leader by
@@ -86,8 +84,7 @@ public final class KillableNodes implements KillableCluster {
   @Override
   public int leader() {
     for (int at = 0; at < nodes.size(); at++) {
-      JsonValue status = status(at);
-      if (status != null && Boolean.TRUE.equals(status.getBoolean("serving"))) {
+      if (status(at).path("serving").booleanValue()) {
         return at;
       }
     }
@@ -97,24 +94,18 @@ public final class KillableNodes implements KillableCluster {
   @Override
   public boolean isFullyRecovered() {
     int leader = leader();
-    JsonValue status = leader < 0 ? null : status(leader);
-    return status != null && showsFullRecovery(status, nodes.size());
+    return leader >= 0 && showsFullRecovery(status(leader), nodes.size());
   }
 
   /** Whether a leader's status says that all followers stream and that any minority may fail. */
-  static boolean showsFullRecovery(JsonValue status, int nodeCount) {
-    List<JsonValue> followers = status.getObjects("followers");
-    Long tolerated = status.getLong("failures_tolerated");
-    return followers != null
-        && followers.stream().allMatch(each -> "streaming".equals(each.getString("state")))
-        && tolerated != null
-        && tolerated == (nodeCount - 1) / 2;
+  static boolean showsFullRecovery(JsonNode status, int nodeCount) {
+    return status.path("followers").findValuesAsText("state").stream().allMatch("streaming"::equals)
+        && status.path("failures_tolerated").asInt(-1) == (nodeCount - 1) / 2;
   }
 
-  private @Nullable JsonValue status(int at) {
-    Response response =
-        bench.client().execute(nodes.get(at).url(), Request.get("/v1/status"), RESPONSE_TIMEOUT);
-    return response.status() == Response.OK ? JsonValue.parseObject(response.body()) : null;
+  private JsonNode status(int at) {
+    Request request = Request.get("/v1/status");
+    return bench.client().execute(nodes.get(at).url(), request, RESPONSE_TIMEOUT).json();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.quorate.bench.results;
 
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import java.util.regex.Pattern;
  * @param processor its name as given by the maker
  * @param java the virtual machine, and its version
  */
+@JsonPropertyOrder({"cores", "processor"})
 public record Machine(int cores, String kernel, String processor, String java) {
   private static final Path PROCESSORS = Path.of("/proc/cpuinfo");
   private static final Pattern MODEL = Pattern.compile("(?m)^model name\\s*:\\s*(.+)$");

@@ -1,12 +1,14 @@
 package io.quorate.bench.results;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+
 /**
  * The target of a figure.
  *
  * @param required the bound that the figure must reach
  * @param aim the bound that the figure should reach
  */
-public record Target(Better better, double required, double aim) {
+public record Target(Better better, @JsonProperty("least") double required, double aim) {
   /** Which direction is better. */
   public enum Better {
     HIGHER,

@@ -1,5 +1,6 @@
 package io.quorate.bench.rows;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.bench.peers.KeyLoader;
 import io.quorate.bench.peers.RestartableNode;
 import io.quorate.bench.results.Result;
@@ -9,7 +10,6 @@ import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Ports;
 import io.quorate.bench.tools.Samples;
 import io.quorate.bench.tools.Scratch;
-import io.quorate.charts.json.JsonValue;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
 import java.io.IOException;
@@ -175,12 +175,11 @@ public final class CatchUpRows implements Experiment {
   }
 
   /** How many bytes a leader reports having sent to a follower. */
-  public static long sentBytes(JsonValue leaderStatus, NodeUrl follower) throws CommandException {
-    List<JsonValue> followers = leaderStatus.getObjects("followers");
-    for (JsonValue each : followers == null ? List.<JsonValue>of() : followers) {
-      Long sent = each.getLong("sent_bytes");
-      if (follower.toString().equals(each.getString("url")) && sent != null) {
-        return sent;
+  public static long sentBytes(JsonNode leaderStatus, NodeUrl follower) throws CommandException {
+    for (JsonNode each : leaderStatus.path("followers")) {
+      JsonNode sent = each.path("sent_bytes");
+      if (follower.toString().equals(each.path("url").textValue()) && sent.isIntegralNumber()) {
+        return sent.longValue();
       }
     }
     throw CommandException.failed("the leader reports no sent_bytes of " + follower);

@@ -1,12 +1,15 @@
 package io.quorate.bench.tools;
 
-import io.quorate.charts.json.JsonValue;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.charts.json.Json;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Request;
 import io.quorate.command.CommandException;
 import io.quorate.loadgen.NodeCommand;
 import io.quorate.loadgen.client.CommandContext;
 import io.quorate.loadgen.client.HttpClient;
+import io.quorate.loadgen.client.NodeStatus;
 import io.quorate.loadgen.client.Response;
 import io.quorate.loadgen.client.StatusReader;
 import io.quorate.loadgen.client.StopSignal;
@@ -35,6 +38,10 @@ public record Bench(Plan plan, HttpClient client, CommandContext context, Path s
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration READY_POLL = Duration.ofMillis(5);
+
+  static {
+    NodeStatus.preload();
+  }
 
   /** The same bench, whose nodes get these Java options for their heap. */
   public Bench withHeap(List<String> options) {
@@ -166,7 +173,7 @@ public record Bench(Plan plan, HttpClient client, CommandContext context, Path s
 
   /** Makes a leader inject this delay, and discard its measurements of earlier delays. */
   public void setDelay(NodeUrl leader, DelayRange delay) throws CommandException {
-    String json = "{\"min_delay_ms\":" + delay.minMs() + ",\"max_delay_ms\":" + delay.maxMs() + "}";
+    String json = Json.compact(delay);
     Response response =
         client.execute(leader, Request.patchJson("/v1/config", json), RESPONSE_TIMEOUT);
     if (response.status() != Response.OK) {
@@ -181,18 +188,17 @@ public record Bench(Plan plan, HttpClient client, CommandContext context, Path s
 
   /** A number from the status of a node. */
   public long statusNumber(NodeUrl node, String field) throws CommandException {
-    Long number = status(node).getLong(field);
-    if (number == null) {
+    JsonNode number = status(node).path(field);
+    if (!number.isIntegralNumber()) {
       throw CommandException.failed(node + " reports no " + field + " in its status");
     }
-    return number;
+    return number.longValue();
   }
 
   /** The status of a node. */
-  public JsonValue status(NodeUrl node) throws CommandException {
+  public JsonNode status(NodeUrl node) throws CommandException {
     Response response = client.execute(node, Request.get("/v1/status"), RESPONSE_TIMEOUT);
-    JsonValue status =
-        response.status() == Response.OK ? JsonValue.parseObject(response.body()) : null;
+    JsonNode status = response.as(ObjectNode.class);
     if (status == null) {
       throw CommandException.failed(node + " returned no status: " + response.describe());
     }

@@ -1,11 +1,10 @@
 package io.quorate.bench.tools;
 
-import io.quorate.charts.json.JsonValue;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.charts.json.Json;
 import io.quorate.command.CommandException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /** What JMH writes with {@code -rf json -prof gc}: an array with an object for each benchmark. */
 public final class JmhReport {
@@ -21,29 +20,23 @@ public final class JmhReport {
    * @throws CommandException when this is not such a report, or the figure is missing
    */
   public static Samples bytesPerOperation(String json, String benchmark) throws CommandException {
-    JsonValue root =
-        JsonValue.parseObject(("{\"benchmarks\":" + json + "}").getBytes(StandardCharsets.UTF_8));
-    List<JsonValue> benchmarks = root == null ? null : root.getObjects("benchmarks");
-    if (benchmarks == null) {
+    JsonNode benchmarks = Json.parse(json.getBytes(StandardCharsets.UTF_8));
+    if (!benchmarks.isArray()) {
       throw ToolOutput.unreadable("JMH", "array of benchmarks", json);
     }
     List<Double> bytes =
-        benchmarks.stream()
-            .filter(each -> benchmark.equals(each.getString("benchmark")))
-            .map(JmhReport::allocated)
-            .filter(Objects::nonNull)
-            .findFirst()
-            .orElse(null);
-    if (bytes == null) {
+        benchmarks
+            .valueStream()
+            .filter(each -> benchmark.equals(each.path("benchmark").textValue()))
+            .limit(1)
+            .flatMap(each -> each.at("/secondaryMetrics/" + ALLOCATED + "/rawData").valueStream())
+            .flatMap(JsonNode::valueStream)
+            .filter(JsonNode::isNumber)
+            .map(JsonNode::doubleValue)
+            .toList();
+    if (bytes.isEmpty()) {
       throw ToolOutput.unreadable("JMH", ALLOCATED + " of " + benchmark, json);
     }
     return new Samples(bytes);
-  }
-
-  private static @Nullable List<Double> allocated(JsonValue benchmark) {
-    JsonValue metrics = benchmark.getObject("secondaryMetrics");
-    JsonValue metric = metrics == null ? null : metrics.getObject(ALLOCATED);
-    List<Double> raw = metric == null ? List.of() : metric.getDoubles("rawData");
-    return raw.isEmpty() ? null : raw;
   }
 }

@@ -1,5 +1,7 @@
 package io.quorate.bench.tools;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.quorate.command.CommandException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -10,7 +12,8 @@ import java.util.regex.Pattern;
  * @param requests that received a response
  * @param p99Micros latency, microseconds
  */
-public record WrkReport(double perSecond, long requests, double p99Micros) {
+public record WrkReport(
+    double perSecond, @JsonIgnore long requests, @JsonProperty("p99_us") double p99Micros) {
   private static final Pattern PER_SECOND = Pattern.compile("(?m)^Requests/sec:\\s+(\\d+\\.\\d+)");
   private static final Pattern REQUESTS = Pattern.compile("(?m)^\\s+(\\d+) requests in ");
   private static final Pattern P99 =

@@ -2,9 +2,9 @@ package io.quorate.bench.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.charts.json.JsonValue;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.charts.json.Json;
 import java.nio.charset.StandardCharsets;
-import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 final class KillableNodesTest {
@@ -22,7 +22,7 @@ final class KillableNodesTest {
             + "\"}],\"failures_tolerated\":"
             + tolerated
             + "}";
-    JsonValue status = JsonValue.parseObject(json.getBytes(StandardCharsets.UTF_8));
-    return KillableNodes.showsFullRecovery(Objects.requireNonNull(status), 3);
+    JsonNode status = Json.parse(json.getBytes(StandardCharsets.UTF_8));
+    return KillableNodes.showsFullRecovery(status, 3);
   }
 }

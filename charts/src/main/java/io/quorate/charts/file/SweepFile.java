@@ -2,9 +2,8 @@ package io.quorate.charts.file;
 
 import io.quorate.charts.AtomicFile;
 import io.quorate.charts.Sweep;
-import io.quorate.charts.json.JsonException;
-import io.quorate.charts.json.JsonValue;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /** The JSON file of one sweep, described field by field in {@code charts/README.md}. */
@@ -21,7 +20,7 @@ public final class SweepFile {
    * @throws IllegalArgumentException when a number is negative or not finite
    */
   public static void write(Sweep sweep, Path file) throws IOException {
-    AtomicFile.write(file, SweepWriter.json(sweep));
+    AtomicFile.write(file, SweepWriter.json(sweep).getBytes(StandardCharsets.UTF_8));
   }
 
   /**
@@ -33,10 +32,6 @@ public final class SweepFile {
    *     location and what was expected
    */
   public static Sweep read(Path file) throws UnusableSweepException {
-    try {
-      return SweepReader.sweep(JsonValue.read(file, "a sweep's results"));
-    } catch (JsonException e) {
-      throw new UnusableSweepException(e);
-    }
+    return SweepReader.read(file);
   }
 }

@@ -1,6 +1,5 @@
 package io.quorate.charts.file;
 
-import io.quorate.charts.json.JsonException;
 import java.util.Locale;
 
 /**
@@ -14,10 +13,6 @@ public final class UnusableSweepException extends Exception {
 
   UnusableSweepException(String line) {
     super(escaped(line));
-  }
-
-  UnusableSweepException(JsonException cause) {
-    super(escaped(String.valueOf(cause.getMessage())), cause);
   }
 
   /** Escapes control characters and line separators as Java does, so that one line stays one. */

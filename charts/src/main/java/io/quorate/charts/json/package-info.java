@@ -1,4 +1,4 @@
-/** The JSON reader of the chart, load and benchmark tools. */
+/** The JSON mapping of the chart, load and benchmark tools. */
 @NullMarked
 package io.quorate.charts.json;
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.quorate.charts.Sweep;
 import io.quorate.charts.Sweeps;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,17 +29,29 @@ class SweepFileTest {
   }
 
   @Test
-  void completeSweepIsReadBackEqual() throws Exception {
-    SweepFile.write(Sweeps.complete(), file);
-    assertThat(SweepFile.read(file)).isEqualTo(Sweeps.complete());
-  }
-
-  @Test
-  void openLoopAndStoppedSweepsAreReadBackEqual() throws Exception {
-    for (Sweep sweep : List.of(Sweeps.open(), Sweeps.partial(), Sweeps.empty())) {
+  void everyKindOfSweepIsReadBackEqual() throws Exception {
+    for (Sweep sweep :
+        List.of(
+            Sweeps.complete(),
+            Sweeps.open(),
+            Sweeps.partial(),
+            Sweeps.empty(),
+            Sweeps.withStaleness(),
+            Sweeps.withIntervals(Sweeps.twoContinents(), 0.02))) {
       SweepFile.write(sweep, file);
       assertThat(SweepFile.read(file)).isEqualTo(sweep);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"closed, UTF-8", "open, UTF-16LE"})
+  void publishedFileSavedOnWindowsIsRewrittenAsPublished(String name, Charset charset)
+      throws Exception {
+    Path published = Path.of("published", name, SweepFile.NAME);
+    String saved = "\ufeff" + String.join("\r\n", Files.readAllLines(published));
+    Path copy = Files.writeString(directory.resolve(name), saved, charset);
+    SweepFile.write(SweepFile.read(copy), file);
+    assertThat(file).hasSameTextualContentAs(published);
   }
 
   @Test
@@ -62,14 +75,15 @@ class SweepFileTest {
   @Test
   void sweepRefusesContradictoryAndDuplicateResults() {
     assertThatThrownBy(() -> result(0, Sweep.Mode.CLOSED))
-        .hasMessageStartingWith("0 requests with latency Latency[");
-    assertThatThrownBy(() -> result(5, Sweep.Mode.OPEN)).hasMessage("load LIGHT with mode OPEN");
+        .hasMessage("/latency: expected null, for no request was counted");
+    assertThatThrownBy(() -> result(5, Sweep.Mode.OPEN))
+        .hasMessage("/mode: expected the mode that fits the load light");
     Sweep.Result twice = Sweeps.cutShort(Sweep.Load.LIGHT, 2);
     assertThatThrownBy(
             () ->
                 Sweeps.sweep(
                     Sweeps.settings(Sweep.Mode.CLOSED), List.of(twice, twice), false, null))
-        .hasMessage("two results are \"light w=2 write\"");
+        .hasMessage("/results/1: expected one result only of light w=2 write");
   }
 
   private static Sweep.Result result(long count, Sweep.Mode mode) {
@@ -95,20 +109,6 @@ class SweepFileTest {
         true,
         "light-w1.hgrm",
         "light-w1");
-  }
-
-  @Test
-  void linksIntervalsAndReorderingAreReadAsTheyWereWritten() throws Exception {
-    Sweep sweep = Sweeps.withIntervals(Sweeps.twoContinents(), 0.02);
-    SweepFile.write(sweep, file);
-
-    assertThat(SweepFile.read(file)).isEqualTo(sweep);
-  }
-
-  @Test
-  void stalenessIsReadAsItWasWritten() throws Exception {
-    SweepFile.write(Sweeps.withStaleness(), file);
-    assertThat(SweepFile.read(file)).isEqualTo(Sweeps.withStaleness());
   }
 
   @Test
@@ -240,6 +240,11 @@ class SweepFileTest {
           "p50" : { | "p50" : { "value_us" : 1, "beyond" : 1, "low_us" : 3, "high_us" : 2 }, "x" : { | /latency/p50/high_us: got 2, expected low_us, 3, or more
           "spectrum" : [ [ 0.0 | "spectrum" : [ [ 0.0, 9e9 ], [ 0.5 | /results/0/spectrum/1/1: got
           "completions" : [ | "completions" : [ { "quorum" : 2, "followers" : [ ] }, | /completions/2/quorum: got 2, expected each quorum once
+          "errors" : 0 | "errors" : null | /results/0/errors: got null, expected an integer
+          "errors" : 0 | "errors" : NaN | not well-formed JSON: Non-standard token 'NaN'
+          "mode" : "open" | "mode" : 1 | /settings/mode: got 1, expected one of closed, open
+          "os" : | "os" : 7, "x" : | /machine/os: got 7, expected a string
+          "proof" : { | "x" : { | line 1, column 1: expected a field "proof", found none
           "problems" : [ ] | "problems" : [ null ] | /proof/problems/0: got null, expected a string
           """)
   void refusalOfAnInvalidFieldNamesItsLocationAndWhatWasExpected(
@@ -250,7 +255,7 @@ class SweepFileTest {
     int at = text.indexOf(from);
     Files.writeString(
         file, text.substring(0, at) + (to == null ? "" : to) + text.substring(at + from.length()));
-    assertThat(refusal()).startsWith(file + ": line ").contains(expected).doesNotContain("\n");
+    assertThat(refusal()).startsWith(file + ": line ").contains(expected).doesNotContain("\n", "`");
   }
 
   @Test

@@ -1,13 +1,15 @@
 package io.quorate.loadgen.client;
 
-import io.quorate.charts.json.JsonValue;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import com.fasterxml.jackson.databind.util.StdConverter;
+import io.quorate.charts.json.Json;
+import io.quorate.charts.json.MayBeAbsent;
 import io.quorate.client.http.NodeUrl;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param incarnation identifies one run of the node's process
  * @param leader the leader that the node reports, or null
- * @param fsync when the node fsyncs, {@code none} without a disk; null if it does not say
+ * @param durability null if the node does not report it
  * @param minimumMode who chose the minimum write quorum: {@code fixed}, {@code automatic} or {@code
  *     lowered}
  * @param followers as a leader lists them; empty on a follower
@@ -26,16 +28,27 @@ public record NodeStatus(
     String id,
     String incarnation,
     String role,
-    @Nullable String leader,
+    @MayBeAbsent @Nullable String leader,
     String transport,
     double minDelayMs,
     double maxDelayMs,
-    @Nullable String fsync,
+    @MayBeAbsent @Nullable Durability durability,
     long lastVersion,
     int minWriteQuorum,
-    String minimumMode,
-    List<Follower> followers,
-    Map<Integer, Map<String, Long>> completions) {
+    @MayBeAbsent @JsonProperty("min_write_quorum_mode") String minimumMode,
+    @MayBeAbsent List<Follower> followers,
+    @MayBeAbsent List<Completions> completions) {
+
+  /** Older nodes report no mode, because their minimum is always fixed. */
+  public NodeStatus {
+    minimumMode = minimumMode.isEmpty() ? "fixed" : minimumMode;
+  }
+
+  record Durability(String fsync) {}
+
+  record Completions(int w, List<Completed> followers) {}
+
+  record Completed(String id, long count) {}
 
   /**
    * One follower, as its leader sees it.
@@ -45,11 +58,11 @@ public record NodeStatus(
    */
   public record Follower(
       String id,
-      NodeUrl url,
+      @JsonDeserialize(converter = UrlParser.class) NodeUrl url,
       String state,
       long acknowledgedVersion,
-      @Nullable DelayError delayError,
-      @Nullable RoundTrip roundTrip) {
+      @MayBeAbsent @JsonProperty("injected_delay_error_us") @Nullable DelayError delayError,
+      @MayBeAbsent @Nullable RoundTrip roundTrip) {
     boolean isStreaming() {
       return state.equals("streaming");
     }
@@ -67,11 +80,26 @@ public record NodeStatus(
    *
    * @param count batches measured
    */
-  public record RoundTrip(long count, double p50, double p90, double p99, double max) {}
+  public record RoundTrip(
+      long count,
+      @JsonProperty("p50_us") double p50,
+      @JsonProperty("p90_us") double p90,
+      @JsonProperty("p99_us") double p99,
+      @JsonProperty("max_us") double max) {}
 
   /** How many writes of this quorum each follower completed; empty if that is not known. */
   public Map<String, Long> completions(int quorum) {
-    return completions.getOrDefault(quorum, Map.of());
+    Map<String, Long> counts = new LinkedHashMap<>();
+    completions.stream()
+        .filter(each -> each.w() == quorum)
+        .flatMap(each -> each.followers().stream())
+        .forEach(follower -> counts.put(follower.id(), follower.count()));
+    return counts;
+  }
+
+  /** When the node fsyncs, {@code none} without a disk; null if it does not say. */
+  public @Nullable String fsync() {
+    return durability == null ? null : durability.fsync();
   }
 
   /** The smallest {@code w} above 0 that the leader accepts. */
@@ -103,117 +131,22 @@ public record NodeStatus(
 
   /** Parses a JSON body; null if it is not the status of a Quorate node. */
   public static @Nullable NodeStatus of(byte[] json) {
-    JsonValue object = JsonValue.parseObject(json);
-    if (object == null) {
-      return null;
-    }
-    String id = object.getString("id");
-    String incarnation = object.getString("incarnation");
-    String role = object.getString("role");
-    String transport = object.getString("transport");
-    Double minDelayMs = object.getDouble("min_delay_ms");
-    Double maxDelayMs = object.getDouble("max_delay_ms");
-    if (id == null
-        || incarnation == null
-        || role == null
-        || minDelayMs == null
-        || maxDelayMs == null) {
-      return null;
-    }
-    List<Follower> followers = role.equals("leader") ? followers(object) : List.of();
-    if (followers == null) {
-      return null;
-    }
-    JsonValue durability = object.getObject("durability");
-    return new NodeStatus(
-        id,
-        incarnation,
-        role,
-        object.getString("leader"),
-        transport == null ? "unknown" : transport,
-        minDelayMs,
-        maxDelayMs,
-        durability == null ? null : durability.getString("fsync"),
-        Objects.requireNonNullElse(object.getLong("last_version"), 0L),
-        Objects.requireNonNullElse(object.getLong("min_write_quorum"), 1L).intValue(),
-        Objects.requireNonNullElse(object.getString("min_write_quorum_mode"), "fixed"),
-        followers,
-        completions(object));
+    NodeStatus status = Json.parse(json, NodeStatus.class);
+    boolean alone = status != null && status.isLeader() && status.followers.isEmpty();
+    return alone && !Json.parse(json).hasNonNull("followers") ? null : status;
   }
 
-  private static Map<Integer, Map<String, Long>> completions(JsonValue status) {
-    List<JsonValue> listed = status.getObjects("completions");
-    Map<Integer, Map<String, Long>> byQuorum = new TreeMap<>();
-    for (JsonValue each : listed == null ? List.<JsonValue>of() : listed) {
-      Long quorum = each.getLong("w");
-      List<JsonValue> followers = each.getObjects("followers");
-      if (quorum != null && followers != null) {
-        Map<String, Long> counts = new LinkedHashMap<>();
-        for (JsonValue follower : followers) {
-          String id = follower.getString("id");
-          Long count = follower.getLong("count");
-          if (id != null && count != null) {
-            counts.put(id, count);
-          }
-        }
-        byQuorum.put(quorum.intValue(), counts);
-      }
-    }
-    return byQuorum;
+  /**
+   * Loads what {@link #of} needs, for a caller that may read its first status while it measures.
+   */
+  public static void preload() {
+    of(new byte[] {'{', '}'});
   }
 
-  private static @Nullable List<Follower> followers(JsonValue status) {
-    List<JsonValue> listed = status.getObjects("followers");
-    if (listed == null) {
-      return null;
+  static final class UrlParser extends StdConverter<String, NodeUrl> {
+    @Override
+    public NodeUrl convert(String text) {
+      return Objects.requireNonNull(NodeUrl.parse(text), NodeUrl.EXPECTED_FORMAT);
     }
-    List<Follower> followers = new ArrayList<>();
-    for (JsonValue each : listed) {
-      String id = each.getString("id");
-      String url = each.getString("url");
-      String state = each.getString("state");
-      NodeUrl parsed = url == null ? null : NodeUrl.parse(url);
-      if (parsed == null || state == null) {
-        return null;
-      }
-      DelayError error = delayError(each.getObject("injected_delay_error_us"));
-      RoundTrip roundTrip = roundTrip(each.getObject("round_trip"));
-      followers.add(
-          new Follower(
-              id == null ? parsed.toString() : id,
-              parsed,
-              state,
-              Objects.requireNonNullElse(each.getLong("acknowledged_version"), 0L),
-              error,
-              roundTrip));
-    }
-    return followers;
-  }
-
-  private static @Nullable DelayError delayError(@Nullable JsonValue error) {
-    if (error == null) {
-      return null;
-    }
-    Long count = error.getLong("count");
-    Double p50 = error.getDouble("p50");
-    Double p99 = error.getDouble("p99");
-    Double max = error.getDouble("max");
-    return count == null || p50 == null || p99 == null || max == null
-        ? null
-        : new DelayError(count, p50, p99, max);
-  }
-
-  private static @Nullable RoundTrip roundTrip(@Nullable JsonValue trip) {
-    if (trip == null) {
-      return null;
-    }
-    Long count = trip.getLong("count");
-    Double p50 = trip.getDouble("p50_us");
-    Double p90 = trip.getDouble("p90_us");
-    Double p99 = trip.getDouble("p99_us");
-    Double max = trip.getDouble("max_us");
-    return count == null || p50 == null || p90 == null || p99 == null || max == null
-        ? null
-        : new RoundTrip(count, p50, p90, p99, max);
   }
 }

@@ -1,5 +1,7 @@
 package io.quorate.loadgen.client;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.charts.json.Json;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +46,16 @@ public record Response(
   /** Whether there is a response. */
   public boolean arrived() {
     return failure == null;
+  }
+
+  /** The body of a 200 response; null for any other response, or a body of another type. */
+  public <T> @Nullable T as(Class<T> type) {
+    return status == OK ? Json.parse(body, type) : null;
+  }
+
+  /** The body, whatever the status; the missing node if it is not JSON. */
+  public JsonNode json() {
+    return Json.parse(body);
   }
 
   /** How the request failed, in a word or two, for counting failures by kind. */

@@ -1,12 +1,14 @@
 package io.quorate.loadgen.cluster;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.quorate.charts.Topology;
 import io.quorate.command.CommandException;
 import io.quorate.loadgen.load.Flags;
 import org.jspecify.annotations.Nullable;
 
 /** The minimum and maximum injected delay of a local cluster, milliseconds. */
-public record DelayRange(double minMs, double maxMs) {
+public record DelayRange(
+    @JsonProperty("min_delay_ms") double minMs, @JsonProperty("max_delay_ms") double maxMs) {
 
   /** The delay without flags. */
   public static final DelayRange DEFAULT = new DelayRange(0.1, 1.0);

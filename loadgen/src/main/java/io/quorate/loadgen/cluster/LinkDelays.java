@@ -1,9 +1,11 @@
 package io.quorate.loadgen.cluster;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.quorate.charts.Topology;
-import io.quorate.charts.json.JsonValue;
+import io.quorate.charts.json.Json;
+import io.quorate.charts.json.MayBeAbsent;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Request;
 import io.quorate.command.CommandException;
@@ -11,12 +13,8 @@ import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.LeaderSearch;
 import io.quorate.loadgen.client.NodeStatus;
 import io.quorate.loadgen.client.Response;
-import java.io.IOException;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -27,12 +25,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param byFollower the followers that have a delay of their own, by id
  */
-public record LinkDelays(DelayRange common, Map<String, DelayRange> byFollower) {
+public record LinkDelays(
+    @JsonUnwrapped DelayRange common,
+    @MayBeAbsent @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonProperty("followers")
+        Map<String, DelayRange> byFollower) {
 
   /** No delay on any link. */
   public static final LinkDelays NONE = new LinkDelays(new DelayRange(0, 0), Map.of());
 
-  private static final JsonFactory JSON = new JsonFactory();
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(3);
 
   public LinkDelays {
@@ -47,28 +47,12 @@ public record LinkDelays(DelayRange common, Map<String, DelayRange> byFollower) 
   public static LinkDelays read(HttpClient client, LeaderSearch.Found leader)
       throws CommandException {
     Response response = client.execute(leader.url(), Request.get("/v1/config"), RESPONSE_TIMEOUT);
-    JsonValue config =
-        response.status() == Response.OK ? JsonValue.parseObject(response.body()) : null;
-    DelayRange common = range(config);
-    if (config == null || common == null) {
+    LinkDelays delays = response.as(LinkDelays.class);
+    if (delays == null) {
       throw CommandException.failed(
           "GET /v1/config of " + leader.url() + ": " + response.describe());
     }
-    JsonValue overrides = config.getObject("followers");
-    Map<String, DelayRange> byFollower = new HashMap<>();
-    for (NodeStatus.Follower follower : leader.status().followers()) {
-      DelayRange own = overrides == null ? null : range(overrides.getObject(follower.id()));
-      if (own != null) {
-        byFollower.put(follower.id(), own);
-      }
-    }
-    return new LinkDelays(common, byFollower);
-  }
-
-  private static @Nullable DelayRange range(@Nullable JsonValue json) {
-    Double minMs = json == null ? null : json.getDouble("min_delay_ms");
-    Double maxMs = json == null ? null : json.getDouble("max_delay_ms");
-    return minMs == null || maxMs == null ? null : new DelayRange(minMs, maxMs);
+    return delays;
   }
 
   /** The delay of each of these followers. */
@@ -93,28 +77,6 @@ public record LinkDelays(DelayRange common, Map<String, DelayRange> byFollower) 
 
   /** The body of the request that sets these delays. */
   public String json() {
-    StringWriter text = new StringWriter();
-    try (JsonGenerator json = JSON.createGenerator(text)) {
-      json.writeStartObject();
-      write(json, common);
-      if (!byFollower.isEmpty()) {
-        json.writeObjectFieldStart("followers");
-        for (Map.Entry<String, DelayRange> follower : byFollower.entrySet()) {
-          json.writeObjectFieldStart(follower.getKey());
-          write(json, follower.getValue());
-          json.writeEndObject();
-        }
-        json.writeEndObject();
-      }
-      json.writeEndObject();
-    } catch (IOException impossible) {
-      throw new UncheckedIOException(impossible);
-    }
-    return text.toString();
-  }
-
-  private static void write(JsonGenerator json, DelayRange range) throws IOException {
-    json.writeNumberField("min_delay_ms", range.minMs());
-    json.writeNumberField("max_delay_ms", range.maxMs());
+    return Json.compact(this);
   }
 }

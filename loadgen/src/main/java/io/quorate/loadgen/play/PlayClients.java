@@ -1,6 +1,7 @@
 package io.quorate.loadgen.play;
 
-import io.quorate.charts.json.JsonValue;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.charts.json.Json;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Request;
 import io.quorate.loadgen.client.HttpClient;
@@ -94,23 +95,14 @@ final class PlayClients implements AutoCloseable {
     byte[] body = value.getBytes(StandardCharsets.UTF_8);
     Request put = Request.ofKey("PUT", key).withParameter("timeout", "2s").withBody(body);
     Response response = client.execute(node, put, RESPONSE_TIMEOUT);
-    JsonValue json = JsonValue.parseObject(response.body());
-    if (json == null) {
-      current.written(invocation, Outcome.UNKNOWN, null, true);
-      return;
-    }
-    Long epoch = json.getLong("epoch");
-    Long version = json.getLong("version");
-    Revision revision = epoch == null || version == null ? null : new Revision(epoch, version);
-    boolean done = response.status() == OK;
-    Outcome outcome =
-        done
-            ? Outcome.OK
-            : "not_applied".equals(json.getString("outcome"))
-                ? Outcome.NOT_APPLIED
-                : Outcome.UNKNOWN;
-    Long required = json.getLong("required");
-    current.written(invocation, outcome, revision, required == null || required > 0);
+    JsonNode json = response.json();
+    Outcome failure =
+        "not_applied".equals(json.path("outcome").textValue())
+            ? Outcome.NOT_APPLIED
+            : Outcome.UNKNOWN;
+    Revision revision = Json.parse(response.body(), Revision.class);
+    Outcome outcome = response.status() == OK && json.isObject() ? Outcome.OK : failure;
+    current.written(invocation, outcome, revision, json.path("required").asInt(1) > 0);
   }
 
   /** Returns whether the read succeeded, with a value or with 404. */

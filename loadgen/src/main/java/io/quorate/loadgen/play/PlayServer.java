@@ -1,7 +1,5 @@
 package io.quorate.loadgen.play;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -11,22 +9,15 @@ import io.quorate.client.http.Request;
 import io.quorate.client.http.StreamedResponse;
 import io.quorate.client.http.Transport;
 import io.quorate.command.CommandException;
-import io.quorate.loadgen.history.Operation;
-import io.quorate.loadgen.history.Revision;
-import io.quorate.loadgen.history.Violation;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
@@ -40,8 +31,6 @@ import java.util.regex.Pattern;
  * node.
  */
 final class PlayServer implements AutoCloseable {
-
-  private static final JsonFactory JSON = new JsonFactory();
 
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(40);
   private static final int MAX_BODY_BYTES = 2 << 20;
@@ -225,97 +214,9 @@ final class PlayServer implements AutoCloseable {
 
   /** Publishes the node states and the checker's verdict to all pages. */
   void publish() {
-    StringWriter text = new StringWriter();
-    try (JsonGenerator json = JSON.createGenerator(text)) {
-      json.writeStartObject();
-      nodes(json);
-      SessionChecker.Verdict current = verdict.get();
-      json.writeNumberField("operations", current.operations());
-      json.writeNumberField("confirmed", current.confirmed());
-      for (SessionChecker.Kind kind : SessionChecker.Kind.values()) {
-        json.writeNumberField(lowerCaseName(kind), current.count(kind));
-      }
-      json.writeArrayFieldStart("shown");
-      for (SessionChecker.Finding finding : current.shown()) {
-        finding(json, finding);
-      }
-      json.writeEndArray();
-      json.writeEndObject();
-    } catch (IOException impossible) {
-      throw new UncheckedIOException(impossible);
-    }
-    log.add("play", text.toString());
-    plays.send(text.toString());
-  }
-
-  private void nodes(JsonGenerator json) throws IOException {
-    json.writeArrayFieldStart("nodes");
-    for (Playground.NodeInfo node : playground.nodes()) {
-      json.writeStartObject();
-      json.writeStringField("name", node.name());
-      json.writeStringField("id", node.url().authority());
-      json.writeStringField("state", lowerCaseName(node.state()));
-      json.writeArrayFieldStart("cut_from");
-      for (String other : node.cutFrom()) {
-        json.writeString(other);
-      }
-      json.writeEndArray();
-      json.writeEndObject();
-    }
-    json.writeEndArray();
-  }
-
-  /** Writes a finding's timeline: its operations, and the faults between them. */
-  private void finding(JsonGenerator json, SessionChecker.Finding finding) throws IOException {
-    Violation violation = finding.violation();
-    long from = Long.MAX_VALUE;
-    long to = 0;
-    for (Operation operation : violation.operations()) {
-      from = Math.min(from, operation.invokedNanos());
-      to = Math.max(to, end(operation));
-    }
-    json.writeStartObject();
-    json.writeStringField("kind", lowerCaseName(finding.kind()));
-    json.writeStringField("what", violation.what());
-    json.writeArrayFieldStart("operations");
-    for (Operation operation : violation.operations()) {
-      json.writeStartObject();
-      json.writeStringField("kind", operation.kind() == Operation.Kind.PUT ? "write" : "read");
-      json.writeStringField("node", operation.node());
-      json.writeStringField("key", operation.key());
-      json.writeStringField("value", operation.value());
-      Revision revision = operation.revision();
-      json.writeStringField("token", revision == null ? null : revision.toString());
-      json.writeNumberField("from_ms", (operation.invokedNanos() - from) / 1e6);
-      json.writeNumberField("to_ms", (end(operation) - from) / 1e6);
-      json.writeEndObject();
-    }
-    json.writeEndArray();
-    json.writeArrayFieldStart("events");
-    List<Playground.Event> between = new ArrayList<>();
-    for (Playground.Event event : playground.events()) {
-      if (event.nanos() >= from && event.nanos() <= to) {
-        between.add(event);
-      }
-    }
-    for (Playground.Event event : between) {
-      json.writeStartObject();
-      json.writeStringField("text", event.text());
-      json.writeNumberField("at_ms", (event.nanos() - from) / 1e6);
-      json.writeEndObject();
-    }
-    json.writeEndArray();
-    json.writeEndObject();
-  }
-
-  private static String lowerCaseName(Enum<?> constant) {
-    return constant.name().toLowerCase(Locale.ROOT);
-  }
-
-  private static long end(Operation operation) {
-    return operation.completedNanos() == Operation.NEVER
-        ? operation.invokedNanos()
-        : operation.completedNanos();
+    String json = PlayEvent.json(playground, verdict.get());
+    log.add("play", json);
+    plays.send(json);
   }
 
   @Override

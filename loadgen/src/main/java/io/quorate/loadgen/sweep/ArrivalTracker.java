@@ -1,12 +1,10 @@
 package io.quorate.loadgen.sweep;
 
 import io.quorate.charts.Reordering;
-import io.quorate.charts.json.JsonValue;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -16,32 +14,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class ArrivalTracker {
 
-  private record Counts(long received, long outOfOrder, long skipped) {}
+  record Counts(String id, long received, long outOfOrder, long skipped) {}
 
   /** The body of {@code GET /v1/arrivals}. */
-  record Report(Map<String, Counts> followers, int overtakenKeys) {
-
-    /** Null if the body is no such report. */
-    static @Nullable Report of(byte[] body) {
-      JsonValue json = JsonValue.parseObject(body);
-      List<JsonValue> listed = json == null ? null : json.getObjects("followers");
-      if (json == null || listed == null || listed.isEmpty()) {
-        return null;
-      }
-      Map<String, Counts> followers = new HashMap<>();
-      for (JsonValue each : listed) {
-        followers.put(
-            String.valueOf(each.getString("id")),
-            new Counts(
-                count(each, "received"), count(each, "out_of_order"), count(each, "skipped")));
-      }
-      return new Report(followers, (int) count(json, "overtaken_keys"));
-    }
-
-    private static long count(JsonValue json, String name) {
-      return Objects.requireNonNullElse(json.getLong(name), 0L);
-    }
-  }
+  record Report(List<Counts> followers, int overtakenKeys) {}
 
   /** The sums of one quorum's blocks. */
   private static final class Sums {
@@ -60,28 +36,23 @@ final class ArrivalTracker {
    * counts.
    */
   void add(int quorum, Report before, Report after) {
+    if (before.followers().isEmpty() || after.followers().isEmpty()) {
+      return;
+    }
     Sums sums = byQuorum.computeIfAbsent(quorum, first -> new Sums());
-    after
-        .followers()
-        .forEach(
-            (id, now) -> {
-              Counts earlier = before.followers().get(id);
-              if (earlier == null) {
-                return;
-              }
-              Counts added =
-                  new Counts(
-                      now.received() - earlier.received(),
-                      now.outOfOrder() - earlier.outOfOrder(),
-                      now.skipped() - earlier.skipped());
-              if (0 <= added.skipped()
-                  && added.skipped() <= added.outOfOrder()
-                  && added.outOfOrder() <= added.received()) {
-                sums.received += added.received();
-                sums.outOfOrder += added.outOfOrder();
-                sums.skipped += added.skipped();
-              }
-            });
+    Map<String, Counts> byId = new HashMap<>();
+    before.followers().forEach(counts -> byId.put(counts.id(), counts));
+    for (Counts now : after.followers()) {
+      Counts earlier = byId.getOrDefault(now.id(), now);
+      long received = now.received() - earlier.received();
+      long outOfOrder = now.outOfOrder() - earlier.outOfOrder();
+      long skipped = now.skipped() - earlier.skipped();
+      if (0 <= skipped && skipped <= outOfOrder && outOfOrder <= received) {
+        sums.received += received;
+        sums.outOfOrder += outOfOrder;
+        sums.skipped += skipped;
+      }
+    }
     sums.overtakenKeys += after.overtakenKeys();
     sums.blocks++;
     overtakenKeys = after.overtakenKeys();

@@ -86,7 +86,7 @@ final class LeaderObserver {
     report = null;
     if (status != null && load != Sweep.Load.LIGHT) {
       Response response = client.execute(leader, Request.get("/v1/arrivals"), RESPONSE_TIMEOUT);
-      report = response.status() == Response.OK ? ArrivalTracker.Report.of(response.body()) : null;
+      report = response.as(ArrivalTracker.Report.class);
     }
   }
 

@@ -1,7 +1,7 @@
 package io.quorate.loadgen.sweep;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.charts.Sweep;
-import io.quorate.charts.json.JsonValue;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Request;
 import io.quorate.loadgen.client.HttpClient;
@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,29 +85,34 @@ public final class ReplicaVerifier {
   /** Checks the leader's convergence report, and returns its digest. */
   private @Nullable String checkLeaderReport(NodeUrl leader, int followers, StopSignal stop) {
     Response response = convergence(leader, stop);
-    JsonValue json = response.status() == OK ? JsonValue.parseObject(response.body()) : null;
-    if (json == null) {
+    JsonNode json = response.json();
+    if (response.status() != OK || !json.isObject()) {
       problem("GET /v1/convergence of the leader: " + response.describe());
       return null;
     }
-    Boolean converged = json.getBoolean("converged");
-    if (converged == null) {
-      problem(
-          "the leader cannot determine whether its followers converged: "
-              + json.getString("reason"));
-    } else if (!converged) {
-      problem("the leader reports that its followers differ: " + json.getString("reason"));
-      json.getStrings("differences").forEach(each -> problem("the leader reports: " + each));
+    String reason = json.path("reason").textValue();
+    if (!json.path("converged").isBoolean()) {
+      problem("the leader cannot determine whether its followers converged: " + reason);
+    } else if (!json.path("converged").booleanValue()) {
+      problem("the leader reports that its followers differ: " + reason);
+      json.path("differences").forEach(each -> problem("the leader reports: " + fields(each)));
     }
-    List<JsonValue> listed = json.getObjects("followers");
     long equal =
-        listed == null
-            ? 0
-            : listed.stream().filter(each -> Boolean.TRUE.equals(each.getBoolean("equal"))).count();
+        json.path("followers").findValues("equal").stream().filter(JsonNode::booleanValue).count();
     if (equal != followers) {
       problem("the leader reports " + equal + " of " + followers + " followers equal");
     }
-    return json.getString("digest");
+    return json.path("digest").textValue();
+  }
+
+  /** A value for messages, without nulls: an object reads {@code a=1, b=text}. */
+  private static String fields(JsonNode json) {
+    return json.isValueNode()
+        ? json.asText()
+        : json.propertyStream()
+            .filter(field -> !field.getValue().isNull())
+            .map(field -> field.getKey() + "=" + fields(field.getValue()))
+            .collect(Collectors.joining(", "));
   }
 
   /** Waits for the leader's response, or for the user's stop. */

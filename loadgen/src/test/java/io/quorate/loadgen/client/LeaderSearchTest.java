@@ -115,7 +115,8 @@ final class LeaderSearchTest {
         Locale.ROOT,
         """
     {"id": "f", "role": "follower", "incarnation": "f", "leader": "%s", "leader_url": "%s",
-     "min_delay_ms": 0, "max_delay_ms": 0}
+     "transport": "nio", "min_delay_ms": 0, "max_delay_ms": 0, "last_version": 0,
+     "min_write_quorum": 1}
     """,
         leaderId,
         leaderUrl);
@@ -125,8 +126,8 @@ final class LeaderSearchTest {
     return String.format(
         Locale.ROOT,
         """
-    {"id": "%s", "role": "leader", "incarnation": "%s", "serving": true,
-     "min_delay_ms": 0, "max_delay_ms": 0, "followers": []}
+    {"id": "%s", "role": "leader", "incarnation": "%s", "serving": true, "transport": "nio",
+     "min_delay_ms": 0, "max_delay_ms": 0, "last_version": 0, "min_write_quorum": 1, "followers": []}
     """,
         id,
         incarnation);
