@@ -7,7 +7,7 @@ import java.nio.channels.Pipe;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Locale;
+import java.util.regex.Pattern;
 
 /**
  * Recognises a full disk by the exception message: the JDK has no exception type for ENOSPC, and
@@ -19,16 +19,18 @@ final class NoSpaceDetector {
   private static final String LOCALIZED = probeFullDevice();
 
   /**
-   * The message for an exceeded quota cannot be provoked, but contains this word in many languages.
+   * EDQUOT cannot be provoked, so this has a part of each of glibc's translations that no other
+   * error has. A file name, which ends at a colon, does not match.
    */
-  private static final String QUOTA = "quota";
+  private static final Pattern QUOTA =
+      Pattern.compile(
+          "(?iu)(quot[au]|\\bcu?ota\\b|kv[oó]t|kotası|квот|levykiintiö|limit dyskowy|hạn ngạch"
+              + "|χρήσης δίσκου|ディスク使用量|할당량|磁盘限额|磁碟配額)[^:]*$");
 
   private NoSpaceDetector() {}
 
   static boolean matches(String text) {
-    return text.contains(ENGLISH)
-        || text.contains(LOCALIZED)
-        || text.toLowerCase(Locale.ROOT).contains(QUOTA);
+    return text.contains(ENGLISH) || text.contains(LOCALIZED) || QUOTA.matcher(text).find();
   }
 
   /**

@@ -79,6 +79,13 @@ final class FileSystemStorageTest {
   }
 
   @Test
+  void exceededQuotaIsRecognisedInAnyLanguageButNotInAFileName() {
+    assertThat(NoSpaceDetector.matches("1.log: Se ha excedido la cuota de disco")).isTrue();
+    assertThat(NoSpaceDetector.matches("Квота диска је премашена")).isTrue();
+    assertThat(NoSpaceDetector.matches("/quota/1.log: Input/output error")).isFalse();
+  }
+
+  @Test
   void lackOfDescriptorsIsToldFromADiskFailure() {
     assertThat(NoSpaceDetector.lacksDescriptors(new IOException("1.log: Too many open files")))
         .isTrue();
