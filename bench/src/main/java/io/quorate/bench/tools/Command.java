@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 /** A command under a {@link ProcessGuard}, with its complete output. */
 public final class Command implements AutoCloseable {
@@ -35,11 +36,15 @@ public final class Command implements AutoCloseable {
       throws CommandException {
     try {
       Path output = Files.createTempFile(scratch, name + "-", ".out");
-      Process child =
-          Launcher.builder(ProcessGuard.wrap(command))
-              .redirectErrorStream(true)
-              .redirectOutput(output.toFile())
-              .start();
+      ProcessBuilder builder = Launcher.builder(ProcessGuard.wrap(command));
+      // The output is parsed, so only the character set may follow the user's locale.
+      Map<String, String> variables = builder.environment();
+      String all = variables.remove("LC_ALL");
+      if (all != null && !all.isEmpty()) {
+        variables.put("LC_CTYPE", all);
+      }
+      variables.putAll(Map.of("LC_MESSAGES", "C", "LC_NUMERIC", "C"));
+      Process child = builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
       return new Command(name, child, output);
     } catch (IOException failed) {
       throw CommandException.failed(name + " cannot be started: " + failed.getMessage());
