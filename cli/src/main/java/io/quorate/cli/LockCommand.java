@@ -1,5 +1,6 @@
 package io.quorate.cli;
 
+import io.quorate.cli.job.Job;
 import io.quorate.client.FencedLock;
 import io.quorate.client.QuorateClient;
 import io.quorate.command.CommandException;
@@ -10,9 +11,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import java.util.Stack;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IParameterPreprocessor;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -23,20 +26,28 @@ import picocli.CommandLine.Parameters;
       "CMD gets a fencing token in QUORATE_FENCING_TOKEN. If the lock is lost, CMD is stopped, and the status is 6."
     })
 final class LockCommand extends WriteCommand {
-  /**
-   * The client reports a loss a tenth of the time to live early. Half of that is for CMD to stop by
-   * itself.
-   */
-  private static final int GRACE_DIVISOR = 20;
+  /** Makes the positional parameter after NAME end the options, so that CMD keeps its own. */
+  static final class StopAtCommand implements IParameterPreprocessor {
+    @Override
+    public boolean preprocess(
+        Stack<String> arguments, CommandSpec spec, ArgSpec name, Map<String, Object> info) {
+      spec.parser().stopAtPositional(true);
+      return false;
+    }
+  }
 
-  @Parameters(index = "0", paramLabel = "NAME", description = "the key that represents the lock")
+  @Parameters(
+      index = "0",
+      paramLabel = "NAME",
+      preprocessor = StopAtCommand.class,
+      description = "the key that represents the lock")
   private String name = "";
 
   @Parameters(
       index = "1..*",
       arity = "1..*",
       paramLabel = "CMD",
-      description = "a program and its arguments")
+      description = "a program; everything after it is passed to it")
   private List<String> command = new ArrayList<>();
 
   @Option(
@@ -55,57 +66,34 @@ final class LockCommand extends WriteCommand {
   @Override
   protected int run(QuorateClient client, Terminal terminal)
       throws CommandException, InterruptedException {
-    String shown = Formats.escaped(name);
-    Optional<FencedLock> acquired = client.tryLock(name, ttl, wait, quorum.get());
-    if (acquired.isEmpty()) {
-      throw new CommandException(
-          ExitStatus.CONDITION_FAILED,
-          "the lock " + shown + " is held, or the key has another use; try again later");
-    }
-    CompletableFuture<Void> signalled = new CompletableFuture<>();
-    CompletableFuture<Void> released = new CompletableFuture<>();
-    try (FencedLock lock = acquired.get()) {
-      Runtime.getRuntime()
-          .addShutdownHook(
-              new Thread(
-                  () -> {
-                    signalled.complete(null);
-                    released.join();
-                  }));
-      return supervise(start(lock), lock, signalled);
-    } finally {
-      released.complete(null);
-    }
-  }
-
-  /** Returns once nothing runs any more that the lock has to cover. */
-  private int supervise(ChildProcess child, FencedLock lock, CompletableFuture<Void> signalled)
-      throws CommandException, InterruptedException {
-    child.awaitExitOr(CompletableFuture.anyOf(lock.ended(), signalled));
-    if (child.isAlive() || child.wasSignalled() || signalled.isDone() || !lock.isHeld()) {
-      child.terminate();
-      // While the lock is still renewed, CMD can take longer to stop.
-      child.awaitAll(ttl, lock::isHeld);
-      child.awaitAll(ttl.dividedBy(GRACE_DIVISOR), () -> true);
-      child.kill();
-    }
-    if (!lock.isHeld()) {
+    try (Job job = new Job(command, ttl);
+        FencedLock lock = acquire(client)) {
+      Job.Outcome outcome =
+          job.run(Map.of("QUORATE_FENCING_TOKEN", Long.toString(lock.token())), lock::remaining);
+      if (outcome instanceof Job.Exited exited) {
+        return exited.status();
+      }
       throw new CommandException(
           ExitStatus.LOCK_LOST,
           "the lock "
               + Formats.escaped(name)
-              + " was lost while the command ran; check what it has done");
-    }
-    return child.status();
-  }
-
-  private ChildProcess start(FencedLock lock) throws CommandException {
-    try {
-      return new ChildProcess(
-          command, Map.of("QUORATE_FENCING_TOKEN", Long.toString(lock.token())));
+              + " was lost while the command ran; check what it has done"
+              + (((Job.Stopped) outcome).complete()
+                  ? ""
+                  : ", and whether it has left processes running"));
     } catch (IOException unstartable) {
       throw new CommandException(
           ExitStatus.CANNOT_RUN, Formats.escaped(String.valueOf(unstartable.getMessage())));
     }
+  }
+
+  private FencedLock acquire(QuorateClient client) throws CommandException, InterruptedException {
+    String held =
+        "the lock "
+            + Formats.escaped(name)
+            + " is held, or the key has another use; try again later";
+    return client
+        .tryLock(name, ttl, wait, quorum.get())
+        .orElseThrow(() -> new CommandException(ExitStatus.CONDITION_FAILED, held));
   }
 }

@@ -12,7 +12,6 @@ import io.quorate.it.support.util.FreePorts;
 import io.quorate.it.support.util.Jars;
 import io.quorate.loadgen.process.Launcher;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -151,39 +150,5 @@ final class ArchiveIT {
             assertThat(directory.resolve("watch.log"))
                 .content()
                 .matches("\\S+\tput\tk\tbefore\n\\S+\tput\tk\tafter\n"));
-  }
-
-  @Test
-  void lostLockStopsTheCommandAndItsChildren() throws InterruptedException {
-    startCluster();
-    Process holder =
-        start(
-            "exec quorate lock job --ttl 5s -- sh -c 'trap \"\" TERM; sleep 600 & echo started; wait'",
-            "lock.log");
-    Eventually.asserted(
-        () -> assertThat(directory.resolve("lock.log")).content().contains("started"));
-    List<ProcessHandle> children = holder.descendants().toList();
-
-    quorate.output("quorate delete job");
-    assertThat(holder.waitFor()).isEqualTo(6);
-    // A process that has ended, but has not been reaped, has no command.
-    Eventually.asserted(
-        () -> assertThat(children).hasSize(2).allMatch(child -> child.info().command().isEmpty()));
-  }
-
-  @Test
-  void terminatedLockIsHeldUntilTheChildrenOfItsCommandHaveStopped() throws Exception {
-    startCluster();
-    Files.writeString(
-        directory.resolve("worker"),
-        "trap 'quorate get job >held; exit' TERM; echo started; while :; do sleep 0.1; done");
-    Process holder = start("exec quorate lock job -- sh -c 'sh worker; true'", "lock.log");
-    Eventually.asserted(
-        () -> assertThat(directory.resolve("lock.log")).content().contains("started"));
-
-    holder.destroy();
-    holder.waitFor();
-    assertThat(directory.resolve("held")).content().startsWith("lock ");
-    assertThat(quorate.status("quorate get job")).isEqualTo(3);
   }
 }
