@@ -63,7 +63,11 @@ final class ArchitectureTest {
               "io.quorate.http.access",
               "io.quorate.http.exchange",
               "io.quorate.http.text"),
-          List.of("io.quorate.node", "io.quorate.node.control", "io.quorate.node.config"),
+          List.of(
+              "io.quorate.node",
+              "io.quorate.node.command",
+              "io.quorate.node.control",
+              "io.quorate.node.config"),
           List.of(
               "io.quorate.log",
               "io.quorate.log.legacy",

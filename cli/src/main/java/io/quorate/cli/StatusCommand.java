@@ -13,11 +13,17 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 @Command(
     description =
         "Prints the nodes, their roles and their lag in writes, and how many may fail. The status is 1 without a leader.")
 final class StatusCommand extends ClientCommand {
+  @Option(
+      names = "--check",
+      description = "also exit with 1 if a node is down, excluded from quorums or catching up")
+  private boolean check;
+
   @Override
   protected int run(QuorateClient client, Terminal terminal) throws CommandException, IOException {
     ClusterStatus status = client.status();
@@ -30,16 +36,36 @@ final class StatusCommand extends ClientCommand {
       throw new CommandException(
           ExitStatus.FAILED, "found no leader: " + Formats.escaped(status.reason()));
     }
+    List<String> degraded = degraded(status);
+    if (check && !degraded.isEmpty()) {
+      throw CommandException.failed("the cluster is degraded: " + String.join("; ", degraded));
+    }
     return ExitStatus.OK;
+  }
+
+  private static List<String> degraded(ClusterStatus status) {
+    return status.hasLeader()
+        ? status.nodes().stream()
+            .map(NodeHealth::new)
+            .filter(NodeHealth::isDegraded)
+            .map(NodeHealth::summary)
+            .toList()
+        : List.of("found no leader");
   }
 
   private static void printTable(ClusterStatus status, Terminal terminal) throws IOException {
     List<List<String>> rows =
         new ArrayList<>(List.of(List.of("NODE", "ROLE", "STATE", "LAG", "URL", "PROBLEM")));
     for (ClusterStatus.Node node : status.nodes()) {
-      String lag = node.lag().isPresent() ? Long.toString(node.lag().getAsLong()) : "-";
+      NodeHealth health = new NodeHealth(node);
       rows.add(
-          Stream.of(node.id(), node.role(), node.state(), lag, node.url(), node.problem())
+          Stream.of(
+                  node.id(),
+                  node.role(),
+                  health.state(),
+                  health.lag(),
+                  node.url(),
+                  health.problem())
               .map(Formats::escaped)
               .toList());
     }
@@ -83,7 +109,15 @@ final class StatusCommand extends ClientCommand {
         out.writeNumberField("lag", node.lag().getAsLong());
       }
       out.writeStringField("problem", node.problem().isEmpty() ? null : node.problem());
+      if (node.downtime().isPresent()) {
+        out.writeNumberField("down_ms", node.downtime().get().duration().toMillis());
+      }
       out.writeEndObject();
+    }
+    out.writeEndArray();
+    out.writeArrayFieldStart("degraded");
+    for (String reason : degraded(status)) {
+      out.writeString(reason);
     }
     out.writeEndArray();
   }

@@ -2,7 +2,6 @@ package io.quorate.command;
 
 import io.quorate.client.QuorateClient;
 import io.quorate.client.QuorateException;
-import io.quorate.client.UnavailableException;
 import io.quorate.client.http.NodeUrl;
 import java.io.IOException;
 import java.time.Duration;
@@ -30,16 +29,7 @@ public abstract class ClientCommand implements Subcommand {
     } catch (IllegalArgumentException invalid) {
       throw CommandException.badUsage(String.valueOf(invalid.getMessage()));
     } catch (QuorateException failure) {
-      throw new CommandException(
-          ExitStatus.of(failure), failure.getMessage() + advice(failure, terminal));
+      throw new CommandException(ExitStatus.of(failure), failure.getMessage() + Advice.on(failure));
     }
-  }
-
-  private static String advice(QuorateException failure, Terminal terminal) {
-    return failure instanceof UnavailableException
-        ? "; check --url, --ca and --token-file, and that a cluster runs, such as "
-            + terminal.program()
-            + " cluster"
-        : "";
   }
 }

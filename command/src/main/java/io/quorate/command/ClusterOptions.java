@@ -66,7 +66,7 @@ public final class ClusterOptions {
   public static List<NodeUrl> parseUrls(String source, String text) throws CommandException {
     List<NodeUrl> nodes = new ArrayList<>();
     for (String each : text.split(",", -1)) {
-      NodeUrl node = NodeUrl.parse(each.strip());
+      NodeUrl node = NodeUrl.parseWithPath(each.strip());
       if (node == null) {
         throw CommandException.flag(source, each, NodeUrl.EXPECTED_FORMAT);
       }

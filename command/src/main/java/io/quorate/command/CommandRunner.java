@@ -87,9 +87,13 @@ public final class CommandRunner {
     }
     if (entry.isNode() && CommandTable.find(rest[0]) != null) {
       return select(
-          defaultCommand, terminal, rest); // "node" stands for server.jar, as in "node verify"
+          entry.name(), terminal, rest); // "node" stands for server.jar, as in "node verify"
     }
-    return ArgumentParser.parse(entry, entry.create(), named, List.of(rest), terminal.program());
+    Subcommand command = entry.create();
+    if (defaultCommand.equals("node")) {
+      command.useServerDefaults();
+    }
+    return ArgumentParser.parse(entry, command, named, List.of(rest), terminal.program());
   }
 
   /** Runs a parsed command, and returns the exit status. */

@@ -15,6 +15,9 @@ public interface Subcommand {
    */
   int run(Terminal terminal) throws CommandException, IOException, InterruptedException;
 
+  /** Called if the command is run through server.jar or as {@code node COMMAND}. */
+  default void useServerDefaults() {}
+
   /** Adjusts the parser or the help, where annotations cannot. */
   default void configure(CommandLine line) {}
 

@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DataDirectory implements AutoCloseable {
 
-  static final String IDENTITY = "identity";
+  public static final String IDENTITY = "identity";
 
   private static final long MAGIC = 0x51554f5244415441L; // QUORDATA
   private static final int FORMAT = 3;

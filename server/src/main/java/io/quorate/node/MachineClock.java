@@ -3,6 +3,7 @@ package io.quorate.node;
 import io.quorate.core.state.WallClock;
 import io.quorate.log.ClockRecord;
 import io.quorate.log.DataDirectory;
+import io.quorate.log.storage.FileFailure;
 import io.quorate.replication.api.Background;
 import java.io.IOException;
 import java.util.concurrent.Executor;

@@ -16,6 +16,7 @@ import io.quorate.http.exchange.HttpOptions;
 import io.quorate.http.forward.LeaderConnections;
 import io.quorate.log.Log;
 import io.quorate.log.recovery.ReadProgress;
+import io.quorate.log.storage.FileFailure;
 import io.quorate.logging.NodeLogContext;
 import io.quorate.node.config.DescriptorBudget;
 import io.quorate.node.config.HeapBudget;

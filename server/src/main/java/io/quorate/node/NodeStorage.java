@@ -12,6 +12,7 @@ import io.quorate.log.VariablesFile;
 import io.quorate.log.recovery.ReadProgress;
 import io.quorate.log.recovery.RecoverySummary;
 import io.quorate.log.storage.CorruptionException;
+import io.quorate.log.storage.FileFailure;
 import io.quorate.log.storage.RefusedException;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.Variable;

@@ -23,6 +23,7 @@ import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.X509ExtendedKeyManager;
@@ -79,7 +80,11 @@ final class TlsTest {
     CommandCredentials client =
         CommandCredentials.read(directory.resolve("ca.pem"), null, null, null, Map.of());
     Socket plain = Loopback.connect(port);
-    SSLSocket socket = (SSLSocket) client.sockets().createSocket(plain, "127.0.0.1", port, true);
+    SSLSocket socket =
+        (SSLSocket)
+            Objects.requireNonNull(client.tls())
+                .getSocketFactory()
+                .createSocket(plain, "127.0.0.1", port, true);
     socket.startHandshake();
     return socket;
   }

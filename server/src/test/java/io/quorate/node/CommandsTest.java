@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import io.quorate.access.TestAuthority;
 import io.quorate.command.CommandRunner;
 import io.quorate.command.Terminal;
 import io.quorate.core.data.EpochState;
@@ -13,6 +14,8 @@ import io.quorate.core.data.Mutation;
 import io.quorate.core.data.VersionRanges;
 import io.quorate.core.state.StateHead;
 import io.quorate.log.snapshot.SnapshotFile;
+import io.quorate.node.config.Environment;
+import io.quorate.node.config.NodeConfig;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,16 +23,20 @@ import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.URI;
 import java.nio.channels.Channels;
 import java.nio.channels.WritableByteChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,7 +48,11 @@ final class CommandsTest {
   private static final String PROBLEM =
       "{\"outcome\":\"not_applied\",\"x\":{\"detail\":\"not this\"},\"detail\":\"2 of 4 votes\"}";
 
-  /** A mock node: records requests and sends a canned response. */
+  private static final String FOLLOWER = "{\"role\":\"follower\",\"incarnation\":\"1\"}";
+
+  private final Map<String, String> variables = new HashMap<>();
+
+  /** A mock follower: records requests and sends a canned response. */
   private final List<String> requests = new CopyOnWriteArrayList<>();
 
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -65,14 +76,17 @@ final class CommandsTest {
     node.createContext(
         "/",
         exchange -> {
-          requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI());
-          byte[] bytes = body.getBytes(UTF_8);
-          if (status == 307 && requests.size() == 1) {
-            exchange.getResponseHeaders().add("Location", url() + "/there");
-            exchange.sendResponseHeaders(307, bytes.length);
-          } else {
-            exchange.sendResponseHeaders(status == 307 ? 200 : status, bytes.length);
+          boolean probe = exchange.getRequestURI().getPath().endsWith("/v1/status");
+          if (!probe) {
+            requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI());
           }
+          boolean forwards = exchange.getRequestHeaders().containsKey("Follower-Writes");
+          int code = probe ? 200 : forwards ? status : 307;
+          byte[] bytes = (probe ? FOLLOWER : body).getBytes(UTF_8);
+          if (body.equals(PROBLEM)) {
+            exchange.getResponseHeaders().add("Content-Type", "application/problem+json");
+          }
+          exchange.sendResponseHeaders(code, bytes.length);
           exchange.getResponseBody().write(bytes);
           exchange.close();
         });
@@ -92,7 +106,7 @@ final class CommandsTest {
     return CommandRunner.run(
         "node",
         new Terminal(
-            InputStream.nullInputStream(), out, new PrintStream(err, true, UTF_8), Map.of()),
+            InputStream.nullInputStream(), out, new PrintStream(err, true, UTF_8), variables),
         arguments);
   }
 
@@ -109,13 +123,13 @@ final class CommandsTest {
     assertThat(out.toString(UTF_8)).isEqualTo(body + System.lineSeparator());
     assertThat(err.toString(UTF_8)).isEmpty();
     assertThat(run("promote", url())).isZero();
-    assertThat(requests).last().isEqualTo("POST /v1/promote");
+    assertThat(requests).last().isEqualTo("POST /v1/promote?timeout=30s");
   }
 
   @Test
   void switchoverSendsItsTargetUrlEncoded() {
     assertThat(run("switchover", url(), "http://f1:80")).isZero();
-    assertThat(requests).containsExactly("POST /v1/switchover?to=http%3A%2F%2Ff1%3A80");
+    assertThat(requests).containsExactly("POST /v1/switchover?to=http%3A%2F%2Ff1%3A80&timeout=10s");
   }
 
   @ParameterizedTest
@@ -123,8 +137,8 @@ final class CommandsTest {
       delimiter = '|',
       value = {
         "'' | GET /v1/members",
-        "--add http://n3:80 | POST /v1/members?add=http%3A%2F%2Fn3%3A80",
-        "--remove n1 | POST /v1/members?remove=n1",
+        "--add http://n3:80 | POST /v1/members?add=http%3A%2F%2Fn3%3A80&timeout=60s",
+        "--remove n1 | POST /v1/members?remove=n1&timeout=60s",
         "--remove n1 --timeout 300s --add n3 | POST /v1/members?add=n3&remove=n1&timeout=300s",
       })
   void membersAreListedOrChanged(String options, String request) {
@@ -136,29 +150,65 @@ final class CommandsTest {
   }
 
   @Test
-  void membersCommandFollowsARedirectToTheLeader() {
-    status = 307;
-    assertThat(run("members", url())).isZero();
-    assertThat(requests).containsExactly("GET /v1/members", "GET /there");
+  void variableNamesTheClusterButPromoteDoesNotChooseAmongItsNodes() {
+    variables.put("QUORATE_URL", url() + "," + url() + "/other");
+    assertThat(run("promote")).isEqualTo(2);
+    assertRefused("got 2 nodes");
+    assertThat(run("members", "--json")).isZero();
+    assertThat(run("switchover", "f1")).isZero();
+    assertThat(run("promote", "--url", url())).isZero();
+    assertThat(requests).hasSize(3);
   }
 
-  @Test
-  void commandFollowsARedirectToTheLeader() {
-    status = 307;
-    assertThat(run("switchover", url(), "f1")).isZero();
-    assertThat(requests).containsExactly("POST /v1/switchover?to=f1", "POST /there");
+  @ParameterizedTest
+  @CsvSource({"307, 2", "503, 1"})
+  void changeIsRepeatedOnlyIfItWasNotForwarded(int responseStatus, int sent) {
+    status = responseStatus;
+    body = PROBLEM;
+    assertThat(run("switchover", url(), "f1")).isEqualTo(1);
+    assertThat(requests).hasSize(sent);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "false, https://127.0.0.1, true, with http://",
+    "true, http://127.0.0.1, true, with https://",
+    "true, https://127.0.0.1, false, --ca",
+    "true, https://localhost, true, not for localhost",
+    "true, https://127.0.0.1, true, --token-file"
+  })
+  void adviceNamesTheOneCause(boolean tls, String host, boolean trusted, String advice)
+      throws Exception {
+    new TestAuthority("ca").write(directory, "node");
+    variables.putAll(Map.of("BIND_ADDRESS", "127.0.0.1", "PORT", "0", "ROLE", "leader"));
+    variables.put("QUORATE_CA", trusted ? directory + "/ca.pem" : "");
+    if (tls) {
+      variables.put("TLS_CERT", directory + "/cert.pem");
+      variables.put("TLS_KEY", directory + "/key.pem");
+      variables.put("TLS_CA", directory + "/ca.pem");
+      variables.put("AUTH_FILE", directory + "/clients");
+      assertThat(run("token", "alice", "admin", "--file", directory + "/clients")).isZero();
+    }
+    NodeRuntime real = NodeRuntime.start(NodeConfig.read(new Environment(variables)), bug -> {});
+    try {
+      variables.put("QUORATE_URL", host + ":" + URI.create(real.url()).getPort());
+      assertThat(List.of(run("promote"), run("members"), run("backup", "-"))).containsOnly(1);
+      assertThat(err.toString(UTF_8).lines()).hasSize(3).allMatch(line -> line.contains(advice));
+    } finally {
+      real.stop();
+    }
   }
 
   @Test
   void commandReachesANodeBehindAProxyPath() {
     assertThat(run("promote", url() + "/quorate/")).isZero();
-    assertThat(requests).containsExactly("POST /quorate/v1/promote");
+    assertThat(requests).containsExactly("POST /quorate/v1/promote?timeout=30s");
   }
 
   @Test
   void hostNameWithAnUnderscoreIsResolved() {
     assertThat(run("promote", "http://my_project_leader_1.invalid:8080")).isEqualTo(1);
-    assertRefused("http://my_project_leader_1.invalid:8080 does not respond");
+    assertRefused("http://my_project_leader_1.invalid:8080 does not respond", "can resolve");
   }
 
   @ParameterizedTest
@@ -202,7 +252,7 @@ final class CommandsTest {
       port = free.getLocalPort();
     }
     assertThat(run((command + " http://127.0.0.1:" + port).split(" "))).isEqualTo(1);
-    assertRefused("http://127.0.0.1:" + port + " does not respond");
+    assertRefused("http://127.0.0.1:" + port + " does not respond: nothing listens");
   }
 
   @ParameterizedTest
@@ -210,8 +260,8 @@ final class CommandsTest {
       delimiter = '|',
       value = {
         "promote | URL",
-        "promote ftp://a | URL: got \"ftp://a\"; takes a URL such as http://host:8080",
-        "promote http://a:1/?x | URL: got \"http://a:1/?x\"; takes",
+        "promote ftp://a | URL: got 'ftp://a', takes a URL",
+        "promote http://a:1/?x | URL: got 'http://a:1/?x', takes a URL",
         "promote http://a:1 --froce | --froce",
         "switchover http://a:1 | TO",
         "promote http://a:1 --timeout x | --timeout: got 'x', takes a time",
@@ -221,9 +271,10 @@ final class CommandsTest {
         "promote http://a:1 --timeout 3601s | --timeout: got '3601s', takes a time",
         "switchover http://a:1 b --timeout 1.5s | --timeout: got '1.5s', takes a time",
         "switchover http://a:1 b --timeout | --timeout",
-        "switchover a b | LEADER_URL: got \"a\"; takes a URL",
-        "members | URL",
-        "members n0:80 | URL: got \"n0:80\"; takes a URL such as http://host:8080",
+        "switchover a b | URL: got 'a', takes a URL",
+        "members http://a:1 --url http://b:1 | give one",
+        "switchover http://a:1 b c | 'c'",
+        "members n0:80 | URL: got 'n0:80', takes a URL",
         "members http://a:1 --add | --add",
         "members http://a:1 --add b --add c | --add",
         "members http://a:1 --remove b --timeout 5w | --timeout: got '5w', takes a time",
@@ -272,7 +323,7 @@ final class CommandsTest {
     for (Map.Entry<String, String> command :
         Map.of(
                 "promote", "--force",
-                "switchover", "LEADER_URL",
+                "switchover", "[URL] TO",
                 "members", "--remove",
                 "verify", "PATH",
                 "restore", "--data-dir",
@@ -320,6 +371,23 @@ final class CommandsTest {
     assertThat(out.toString(UTF_8))
         .contains("restored 2 entries, through version 8 of epoch 4 to " + data + "2");
     assertThat(run("backup", "--data-dir", data, backup)).isEqualTo(2);
+  }
+
+  @Test
+  @EnabledIfSystemProperty(named = "user.name", matches = "root")
+  void filesThatRootCreatesBelongToTheOwnerOfTheirDirectory() throws IOException {
+    Path file = Files.write(directory.resolve("snapshot"), snapshot());
+    Path home =
+        Files.setAttribute(Files.createDirectory(directory.resolve("home")), "unix:uid", 61234);
+    variables.putAll(Map.of("DATA_DIR", home + "/new/data", "QUORATE_URL", url()));
+    assertThat(run("restore", "" + file, "--json")).isZero();
+    Files.delete(home.resolve("new/data/lock"));
+    assertThat(run("backup", home + "/backup", "--json")).isZero();
+    assertThat(out.toString(UTF_8)).contains("\"entries\":2", "\"bytes\":");
+    try (Stream<Path> all = Files.walk(home)) {
+      assertThat(all)
+          .allSatisfy(each -> assertThat(Files.getAttribute(each, "unix:uid")).isEqualTo(61234));
+    }
   }
 
   @Test

@@ -58,13 +58,7 @@ sealed interface Probe {
     }
     boolean permanent =
         response.status() < 500 && response.status() != 429 && response.status() != 408;
-    Diagnosis diagnosis =
-        switch (response.status()) {
-          case 401 -> candidate.isGiven() ? Diagnosis.UNAUTHORIZED : Diagnosis.OTHER;
-          case 404 -> Diagnosis.NOT_A_NODE;
-          case 426 -> Diagnosis.TLS_REQUIRED;
-          default -> response.isProblem() ? Diagnosis.OTHER : Diagnosis.NOT_A_NODE;
-        };
+    Diagnosis diagnosis = candidate.isGiven() ? Diagnosis.of(response) : Diagnosis.OTHER;
     String what =
         response.isProblem()
             ? " refuses the request: "

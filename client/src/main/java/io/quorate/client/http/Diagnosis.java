@@ -63,6 +63,16 @@ public enum Diagnosis {
     return root == SSLException.class ? TLS_UNSUPPORTED : OTHER;
   }
 
+  /** Classifies an unusable response to a request that every node supports. */
+  public static Diagnosis of(Response response) {
+    return switch (response.status()) {
+      case 401 -> UNAUTHORIZED;
+      case 404 -> NOT_A_NODE;
+      case 426 -> TLS_REQUIRED;
+      default -> response.isProblem() ? OTHER : NOT_A_NODE;
+    };
+  }
+
   /** Describes a failure of {@link Transport} in one line that begins with the URL. */
   public static String describe(NodeUrl url, IOException failure) {
     return url

@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
@@ -69,10 +68,6 @@ public record CommandCredentials(
   public Credentials forClient() {
     Credentials credentials = Credentials.NONE.withToken(token);
     return tls == null ? credentials : credentials.withTls(tls);
-  }
-
-  public SSLSocketFactory sockets() {
-    return tls == null ? (SSLSocketFactory) SSLSocketFactory.getDefault() : tls.getSocketFactory();
   }
 
   private static SSLContext context(List<X509Certificate> authorities, @Nullable CertifiedKey own)

@@ -1,4 +1,4 @@
-package io.quorate.node;
+package io.quorate.log.storage;
 
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -7,12 +7,12 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 
 /** Explains to an operator why a file or a directory could not be used. */
-final class FileFailure {
+public final class FileFailure {
 
   private FileFailure() {}
 
   /** Describes the failure in one line, without the exception's class name where possible. */
-  static String describe(IOException failure) {
+  public static String describe(IOException failure) {
     if (!(failure instanceof FileSystemException fileFailure)) {
       String message = failure.getMessage();
       return message == null || message.isBlank() ? failure.toString() : message;

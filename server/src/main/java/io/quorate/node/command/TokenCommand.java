@@ -1,14 +1,16 @@
-package io.quorate.node;
+package io.quorate.node.command;
 
 import io.quorate.access.Accounts;
 import io.quorate.access.Role;
 import io.quorate.access.Secrets;
 import io.quorate.command.CommandException;
 import io.quorate.command.ExitStatus;
+import io.quorate.command.JsonOption;
 import io.quorate.command.Subcommand;
 import io.quorate.command.Terminal;
 import io.quorate.command.credentials.FileText;
 import io.quorate.command.credentials.UnusableFileException;
+import io.quorate.log.storage.FileFailure;
 import io.quorate.log.storage.SavedFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -16,6 +18,7 @@ import java.util.Arrays;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -50,41 +53,45 @@ final class TokenCommand implements Subcommand {
       description = "append the line to this file, and print only the token")
   private @Nullable Path file;
 
+  @Mixin private JsonOption json = new JsonOption();
+
   @Override
   public int statusWithoutOutput(boolean brokenPipe) {
     return ExitStatus.FAILED;
   }
 
   @Override
-  public int run(Terminal terminal) throws CommandException {
+  public int run(Terminal terminal) throws CommandException, IOException {
     String token = Secrets.newToken();
     if (name == null) {
-      terminal.printer().println(token);
-      return 0;
+      json.print(terminal, token, out -> out.writeStringField("token", token));
+      return ExitStatus.OK;
     }
     if (role == null) {
-      terminal.err().println("ROLE: got nothing, takes " + roles());
-      return ExitStatus.BAD_USAGE;
+      throw CommandException.badUsage("ROLE: got nothing, takes " + roles());
     }
     String account = (name + " " + Secrets.hashed(token) + " " + role + " " + prefix).strip();
     try {
       Accounts.check(account);
-      if (file == null) {
-        terminal.printer().println("token, for the client only:  " + token);
-        terminal.printer().println("line for AUTH_FILE:          " + account);
-      } else {
+      if (file != null) {
         FileText.appendLine(file, account);
         SavedFile.fsync(file);
-        terminal.printer().println(token);
       }
-      return 0;
     } catch (UnusableFileException invalid) {
-      terminal.err().println(invalid.getMessage());
-      return ExitStatus.BAD_USAGE;
+      throw CommandException.badUsage(String.valueOf(invalid.getMessage()));
     } catch (IOException failed) {
-      terminal.err().println("--file: " + FileFailure.describe(failed));
-      return ExitStatus.FAILED;
+      throw CommandException.failed("--file: " + FileFailure.describe(failed));
     }
+    String labelled =
+        "token, for the client only:  " + token + "\nline for AUTH_FILE:          " + account;
+    json.print(
+        terminal,
+        file == null ? labelled : token,
+        out -> {
+          out.writeStringField("token", token);
+          out.writeStringField("line", account);
+        });
+    return ExitStatus.OK;
   }
 
   private static String roles() {

@@ -1,13 +1,17 @@
-package io.quorate.node;
+package io.quorate.node.command;
 
 import io.quorate.command.CommandException;
 import io.quorate.command.ExitStatus;
+import io.quorate.command.JsonOption;
 import io.quorate.command.Subcommand;
 import io.quorate.command.Terminal;
 import io.quorate.core.state.StateHead;
+import io.quorate.log.DataDirectory;
 import io.quorate.log.Restore;
 import io.quorate.log.snapshot.SnapshotFile;
 import io.quorate.log.storage.CorruptionException;
+import io.quorate.log.storage.DirectoryOwner;
+import io.quorate.log.storage.FileFailure;
 import io.quorate.log.storage.RefusedException;
 import io.quorate.node.config.Environment;
 import io.quorate.node.config.Variable;
@@ -19,6 +23,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -45,38 +50,57 @@ final class RestoreCommand implements Subcommand {
               + " it is set")
   private @Nullable Path directory;
 
+  @Mixin private JsonOption json = new JsonOption();
+
   @Override
-  public int run(Terminal terminal) throws CommandException {
-    Path to = directory != null ? directory : configuredDataDirectory();
+  public int run(Terminal terminal) throws CommandException, IOException {
+    Path to = directory != null ? directory : configuredDataDirectory(terminal);
     if (!file.equals(STANDARD_STREAM) && (!Files.isReadable(file) || Files.isDirectory(file))) {
-      terminal.err().println("FILE: got \"" + file + "\"; takes a snapshot file that can be read");
-      return ExitStatus.BAD_USAGE;
+      throw CommandException.badUsage(
+          "FILE: got \"" + file + "\"; takes a snapshot file that can be read");
     }
     if (to == null) {
-      terminal.err().println("--data-dir: got nothing, and DATA_DIR is not set; takes a directory");
-      return ExitStatus.BAD_USAGE;
+      throw CommandException.badUsage(
+          "--data-dir: got nothing, and DATA_DIR is not set; takes a directory");
     }
     if (Environment.isUnexpanded(to)) {
-      terminal.err().println("--data-dir: got \"" + to + "\"; takes " + Environment.EXPANDED_PATH);
-      return ExitStatus.BAD_USAGE;
+      throw CommandException.badUsage(
+          "--data-dir: got \"" + to + "\"; takes " + Environment.EXPANDED_PATH);
     }
+    SnapshotFile.Summary summary;
     try {
-      SnapshotFile.Summary summary = restore(to, new SecureRandom().nextLong());
-      terminal.printer().println("restored " + describe(summary) + " to " + to);
-      return 0;
+      summary = restore(to, new SecureRandom().nextLong(), terminal);
     } catch (RefusedException | CorruptionException refused) {
-      terminal.err().println("nothing was restored: " + refused.getMessage());
-      return ExitStatus.FAILED;
+      throw CommandException.failed("nothing was restored: " + refused.getMessage());
     } catch (IOException failed) {
-      terminal.err().println("nothing was restored: " + FileFailure.describe(failed));
-      return ExitStatus.FAILED;
+      throw CommandException.failed("nothing was restored: " + FileFailure.describe(failed));
     }
+    if (DirectoryOwner.differsFor(to.resolve(DataDirectory.IDENTITY))) {
+      terminal
+          .err()
+          .println(
+              "the files do not belong to the owner of "
+                  + to
+                  + ": chown them if the node runs as that user");
+    }
+    json.print(
+        terminal,
+        "restored " + describe(summary) + " to " + to,
+        out -> {
+          StateHead state = summary.head().state();
+          out.writeStringField("data_dir", to.toString());
+          out.writeNumberField("entries", summary.entries());
+          out.writeNumberField("epoch", state.epochState().leadership().epoch());
+          out.writeNumberField("version", state.lastVersion());
+        });
+    return ExitStatus.OK;
   }
 
-  private SnapshotFile.Summary restore(Path to, long incarnation)
+  private SnapshotFile.Summary restore(Path to, long incarnation, Terminal terminal)
       throws RefusedException, CorruptionException, IOException {
     if (file.equals(STANDARD_STREAM)) {
-      return Restore.fromStream("standard input", Channels.newChannel(System.in), to, incarnation);
+      return Restore.fromStream(
+          "standard input", Channels.newChannel(terminal.in()), to, incarnation);
     }
     if (Files.isRegularFile(file)) {
       return Restore.run(file, to, incarnation);
@@ -86,8 +110,8 @@ final class RestoreCommand implements Subcommand {
     }
   }
 
-  static @Nullable Path configuredDataDirectory() {
-    return new Environment(System.getenv()).get(Variable.DATA_DIR).map(Path::of).orElse(null);
+  static @Nullable Path configuredDataDirectory(Terminal terminal) {
+    return new Environment(terminal.variables()).get(Variable.DATA_DIR).map(Path::of).orElse(null);
   }
 
   static String describe(SnapshotFile.Summary summary) {

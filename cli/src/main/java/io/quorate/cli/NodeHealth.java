@@ -1,0 +1,59 @@
+package io.quorate.cli;
+
+import io.quorate.client.ClusterStatus;
+import java.time.Duration;
+
+/** A node's state in the words of an operator instead of those of the replication protocol. */
+record NodeHealth(ClusterStatus.Node node) {
+  String state() {
+    if (node.downtime().isPresent()) {
+      return describe(node.downtime().get());
+    }
+    if (node.state().equals("probing")) {
+      return node.problem().isEmpty() ? "connecting" : "excluded";
+    }
+    return node.state();
+  }
+
+  /** The leader does not know what a node holds that it cannot replicate to. */
+  String lag() {
+    boolean known = node.downtime().isEmpty() && !node.state().equals("probing");
+    return known && node.lag().isPresent() ? Long.toString(node.lag().getAsLong()) : "-";
+  }
+
+  /** Omits the failed system call and its errno, which leaders before release 1.1 report. */
+  String problem() {
+    return node.problem().replaceFirst(": \\w+\\(\\.\\.\\) failed.*", "");
+  }
+
+  /** A learner that is catching up does not degrade the cluster, because no quorum counts on it. */
+  boolean isDegraded() {
+    boolean current = node.state().equals("serving") || node.state().equals("streaming");
+    return node.downtime().isPresent()
+        || !node.problem().isEmpty()
+        || !(current || node.role().equals("learner"));
+  }
+
+  String summary() {
+    return node.id()
+        + " is "
+        + state().replace('_', ' ')
+        + (problem().isEmpty() ? "" : " and " + problem());
+  }
+
+  private static String describe(ClusterStatus.Downtime downtime) {
+    if (downtime.duration().isZero()) {
+      return "down";
+    }
+    return "down for " + rounded(downtime.duration()) + (downtime.lowerBound() ? " or more" : "");
+  }
+
+  private static String rounded(Duration time) {
+    if (time.toMinutes() < 2) {
+      return time.toSeconds() + " s";
+    } else if (time.toHours() < 2) {
+      return time.toMinutes() + " min";
+    }
+    return time.toDays() < 2 ? time.toHours() + " h" : time.toDays() + " d";
+  }
+}

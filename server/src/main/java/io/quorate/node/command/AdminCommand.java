@@ -1,0 +1,141 @@
+package io.quorate.node.command;
+
+import io.quorate.client.cluster.LeaderSearch;
+import io.quorate.client.cluster.NodeReport;
+import io.quorate.client.cluster.Router;
+import io.quorate.client.http.Diagnosis;
+import io.quorate.client.http.JsonObject;
+import io.quorate.client.http.NodeUrl;
+import io.quorate.client.http.NotSentException;
+import io.quorate.client.http.Request;
+import io.quorate.client.http.Response;
+import io.quorate.client.http.Transport;
+import io.quorate.command.Advice;
+import io.quorate.command.ClusterOptions;
+import io.quorate.command.CommandException;
+import io.quorate.command.Durations;
+import io.quorate.command.ExitStatus;
+import io.quorate.command.JsonOption;
+import io.quorate.command.Subcommand;
+import io.quorate.command.Terminal;
+import io.quorate.command.TimeoutOption;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+
+/**
+ * A command that sends one administrative request, and prints the node's JSON. If the response is
+ * lost, only the operator can decide whether to repeat the request.
+ */
+abstract class AdminCommand implements Subcommand {
+
+  private static final Duration SEARCH_TIMEOUT = Duration.ofSeconds(10);
+
+  /** How long after a node's own timeout its response may arrive. */
+  private static final Duration GRACE = Duration.ofSeconds(10);
+
+  @Mixin ClusterOptions cluster = new ClusterOptions();
+  @Mixin TimeoutOption timeout;
+
+  /** Accepted as by other commands, although the output is always JSON. */
+  @Mixin JsonOption json = new JsonOption();
+
+  AdminCommand(String defaultTimeout) {
+    timeout = new TimeoutOption(defaultTimeout, Duration.ofHours(1));
+  }
+
+  /** The nodes in the positional argument, or else those of the options. */
+  final List<NodeUrl> nodes(@Nullable String argument, Terminal terminal) throws CommandException {
+    if (argument != null && cluster.hasUrlFlag()) {
+      throw CommandException.badUsage(
+          "got both the URL '" + argument + "' and --url; give one of them");
+    }
+    return argument == null ? cluster.urls(terminal) : ClusterOptions.parseUrls("URL", argument);
+  }
+
+  /** Sends the request to exactly this node. */
+  final int sendTo(NodeUrl node, Request request, Terminal terminal)
+      throws CommandException, IOException {
+    try (Transport transport = new Transport(cluster.credentials(terminal).forClient())) {
+      return print(node, request, send(transport, node, request), terminal);
+    }
+  }
+
+  /** Sends the request to the leader, through a follower if the leader is out of reach. */
+  final int sendToLeader(List<NodeUrl> nodes, Request request, Terminal terminal)
+      throws CommandException, IOException, InterruptedException {
+    Duration searchTimeout = Collections.min(List.of(SEARCH_TIMEOUT, timeout.get().plusSeconds(2)));
+    try (Transport transport = new Transport(cluster.credentials(terminal).forClient())) {
+      NodeUrl node = best(new Router(transport, nodes).search(searchTimeout));
+      Response response = send(transport, node, request);
+      if (response.isProblem() && (response.status() == 307 || response.status() == 401)) {
+        // Nothing was applied. Early releases do not forward, and no node forwards the rights of a
+        // client certificate, so wait longer for the leader itself.
+        node = best(LeaderSearch.run(transport, nodes, searchTimeout));
+        response = send(transport, node, request);
+      }
+      return print(node, request, response, terminal);
+    }
+  }
+
+  private static NodeUrl best(LeaderSearch.Result found) throws CommandException {
+    NodeReport best = found.best();
+    if (best == null) {
+      throw CommandException.failed(found.describe() + Advice.on(found.diagnosis()));
+    }
+    return best.url();
+  }
+
+  private Response send(Transport transport, NodeUrl node, Request request)
+      throws CommandException {
+    Duration limit = timeout.get();
+    // A read waits for a leader only for the node's shorter default.
+    Request timed =
+        isChange(request) || timeout.isGiven()
+            ? request.withParameter("timeout", Durations.format(limit))
+            : request;
+    try {
+      return transport.send(
+          node, timed.withHeader("Follower-Writes", "forward"), limit.plus(GRACE));
+    } catch (IOException failed) {
+      String outcome = failed instanceof NotSentException ? "" : unknownOutcome(request);
+      throw CommandException.failed(
+          Diagnosis.describe(node, failed) + outcome + Advice.on(Diagnosis.of(failed)));
+    }
+  }
+
+  private static int print(NodeUrl node, Request request, Response response, Terminal terminal)
+      throws CommandException, IOException {
+    JsonObject body = response.json();
+    // Every administrative result names its epoch.
+    if (response.status() == 200 && body.getLong("epoch", -1) >= 0) {
+      terminal.println(response.text());
+      return ExitStatus.OK;
+    }
+    if (response.isProblem() && (!isChange(request) || body.has("outcome"))) {
+      String outcome =
+          body.getString("outcome", "").equals("unknown") ? unknownOutcome(request) : "";
+      throw new CommandException(
+          response.status() == 400 ? ExitStatus.BAD_USAGE : ExitStatus.FAILED,
+          response.describe() + outcome + Advice.on(Diagnosis.of(response)));
+    }
+    throw CommandException.failed(
+        node
+            + " responded with "
+            + response.describe()
+            + "; that is not a node's response"
+            + unknownOutcome(request)
+            + Advice.on(Diagnosis.NOT_A_NODE));
+  }
+
+  private static boolean isChange(Request request) {
+    return request.method().equals("POST");
+  }
+
+  private static String unknownOutcome(Request request) {
+    return isChange(request) ? "; the outcome is unknown" : "";
+  }
+}

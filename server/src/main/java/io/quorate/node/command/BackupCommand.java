@@ -1,0 +1,179 @@
+package io.quorate.node.command;
+
+import io.quorate.client.QuorateClient;
+import io.quorate.command.ClientCommand;
+import io.quorate.command.CommandException;
+import io.quorate.command.ExitStatus;
+import io.quorate.command.Terminal;
+import io.quorate.log.OfflineBackup;
+import io.quorate.log.Verify;
+import io.quorate.log.snapshot.SnapshotFile;
+import io.quorate.log.storage.CorruptionException;
+import io.quorate.log.storage.DirectoryOwner;
+import io.quorate.log.storage.FileFailure;
+import io.quorate.log.storage.RefusedException;
+import io.quorate.log.storage.SavedFile;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    description = {
+      "Downloads a snapshot of a running cluster, and verifies it.",
+      "With --data-dir, or with DATA_DIR and no URL, makes it from the directory of a stopped node instead. It then lacks any writes that this node had not received."
+    })
+final class BackupCommand extends ClientCommand {
+
+  @Parameters(paramLabel = "FILE", description = "the file to create, or - for standard output")
+  private Path file = Path.of("");
+
+  @Option(names = "--data-dir", paramLabel = "DIR", description = "the directory of a stopped node")
+  private @Nullable Path directory;
+
+  /** Whether DATA_DIR takes precedence over QUORATE_URL, and there is no default URL. */
+  private boolean prefersDirectory;
+
+  @Override
+  public void useServerDefaults() {
+    prefersDirectory = true;
+  }
+
+  @Override
+  public int statusWithoutOutput(boolean brokenPipe) {
+    return ExitStatus.FAILED;
+  }
+
+  @Override
+  public int run(Terminal terminal) throws CommandException, IOException, InterruptedException {
+    if (!isPiped() && Files.exists(file)) {
+      throw CommandException.badUsage(
+          "FILE: \"" + file + "\" exists; takes a file that does not exist yet");
+    }
+    Path from = directory != null ? directory : RestoreCommand.configuredDataDirectory(terminal);
+    boolean offline =
+        cluster.hasUrl(terminal)
+            ? prefersDirectory && from != null && !cluster.hasUrlFlag()
+            : prefersDirectory || from != null;
+    return directory != null || offline ? saveDirectory(from, terminal) : super.run(terminal);
+  }
+
+  @Override
+  protected int run(QuorateClient client, Terminal terminal) throws CommandException, IOException {
+    Path partial = createTemporary(ExitStatus.BAD_USAGE);
+    long bytes;
+    try {
+      try (OutputStream out = Files.newOutputStream(partial)) {
+        if (!client.snapshot(out)) {
+          terminal
+              .err()
+              .println("the node knows of no leader, so other nodes may have newer writes");
+        }
+      }
+      Verify.Finding finding = Verify.of(partial);
+      if (!finding.valid()) {
+        throw CommandException.failed(
+            "no backup was made, because the download is damaged: " + finding.text());
+      }
+      bytes = Files.size(partial);
+      if (isPiped()) {
+        Files.copy(partial, terminal.out());
+        finishOutput(terminal);
+        return ExitStatus.OK;
+      }
+      publish(partial);
+    } catch (IOException failed) {
+      throw CommandException.failed(
+          "no backup was made, try again: " + FileFailure.describe(failed));
+    } finally {
+      Files.deleteIfExists(partial);
+    }
+    return report(
+        "saved and verified a snapshot of " + bytes + " bytes in " + file, bytes, terminal);
+  }
+
+  private int saveDirectory(@Nullable Path from, Terminal terminal)
+      throws CommandException, IOException {
+    if (from == null || !Files.isDirectory(from)) {
+      String got = from == null ? "nothing, and DATA_DIR is not set" : "\"" + from + "\"";
+      throw CommandException.badUsage(
+          "--data-dir: got " + got + "; takes a node's data directory, or use --url");
+    }
+    SnapshotFile.Summary summary;
+    try {
+      OfflineBackup backup = OfflineBackup.read(from);
+      if (isPiped()) {
+        summary = backup.writeTo(Channels.newChannel(terminal.out()));
+        finishOutput(terminal);
+        terminal.err().println("saved " + RestoreCommand.describe(summary));
+        return ExitStatus.OK;
+      }
+      Path partial = createTemporary(ExitStatus.FAILED);
+      try (FileChannel out = FileChannel.open(partial, StandardOpenOption.WRITE)) {
+        summary = backup.writeTo(out);
+      }
+      DirectoryOwner.adopt(partial);
+      publish(partial);
+    } catch (RefusedException | CorruptionException refused) {
+      throw CommandException.failed("no backup was made: " + refused.getMessage());
+    } catch (IOException failed) {
+      throw CommandException.failed("no backup was made: " + FileFailure.describe(failed));
+    }
+    return report(
+        "saved " + RestoreCommand.describe(summary) + " to " + file, summary.bytes(), terminal);
+  }
+
+  private boolean isPiped() {
+    return file.equals(RestoreCommand.STANDARD_STREAM);
+  }
+
+  /** Creates a file that only its owner can read, and that is deleted on exit. */
+  private Path createTemporary(int statusOnFailure) throws CommandException {
+    Path folder =
+        isPiped()
+            ? Path.of(System.getProperty("java.io.tmpdir"))
+            : Objects.requireNonNull(file.toAbsolutePath().getParent());
+    try {
+      Path partial = Files.createTempFile(folder, "quorate-", ".unfinished");
+      partial.toFile().deleteOnExit();
+      return partial;
+    } catch (IOException unwritable) {
+      throw new CommandException(
+          statusOnFailure,
+          "FILE: cannot create a file in \""
+              + folder
+              + "\"; takes a directory that exists and is writable");
+    }
+  }
+
+  /** Fsyncs before the rename, so that the target is never partial. */
+  private void publish(Path partial) throws IOException {
+    SavedFile.fsync(partial);
+    Files.move(partial, file);
+    SavedFile.fsync(file);
+  }
+
+  private static void finishOutput(Terminal terminal) throws IOException {
+    terminal.out().flush();
+    SavedFile.fsyncStandardOutput();
+  }
+
+  private int report(String line, long bytes, Terminal terminal) throws IOException {
+    json.print(
+        terminal,
+        line,
+        out -> {
+          out.writeStringField("file", file.toString());
+          out.writeNumberField("bytes", bytes);
+        });
+    return ExitStatus.OK;
+  }
+}
