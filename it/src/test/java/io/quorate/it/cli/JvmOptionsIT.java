@@ -68,7 +68,7 @@ final class JvmOptionsIT {
   @Test
   void partlyInstalledLocaleKeepsArgumentsIntact() {
     quorate.output(
-        "LC_ALL= LANG=C.UTF-8 LC_TIME=xx_XX quorate token a read $'\\xc3\\xbc' | grep -i %C3%BC");
+        "LC_ALL= LANG=C.UTF-8 LC_TIME=xx_XX quorate token a read $'\\xc3\\xbc' | grep $'\\xc3\\xbc'");
   }
 
   @Test

@@ -15,7 +15,7 @@ import java.util.Map;
  */
 public final class ClassCache {
 
-  private static final Path TRAIN = Path.of("..", "docker", "train");
+  private static final Path TRAIN = Path.of("../cli/src/main/archive/lib/train");
   private static final List<String> PLAIN = List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
 
   /** Holder that builds the cache on first use. */
