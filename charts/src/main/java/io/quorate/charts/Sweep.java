@@ -8,7 +8,7 @@ import io.quorate.charts.json.Expect;
 import io.quorate.charts.json.MayBeAbsent;
 import io.quorate.charts.json.Min;
 import io.quorate.charts.json.Unit;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -61,31 +61,6 @@ public record Sweep(
       String pointer = "/results/" + names.size();
       Expect.that(names.add(result.name()), pointer, "one result only of " + result.name());
     }
-  }
-
-  /** A sweep that measured neither staleness nor reordering. */
-  public Sweep(
-      String startedAt,
-      boolean complete,
-      List<String> command,
-      Settings settings,
-      Machine machine,
-      List<Result> results,
-      List<Completions> completions,
-      List<Link> links,
-      @Nullable Proof proof) {
-    this(
-        startedAt,
-        complete,
-        command,
-        settings,
-        machine,
-        results,
-        completions,
-        links,
-        List.of(),
-        null,
-        proof);
   }
 
   /**
@@ -321,11 +296,6 @@ public record Sweep(
       String unbounded = low == null ? "low_us is null too" : null;
       Expect.nullFor(unbounded, "/high_us", high, "a number of microseconds, 0 or more");
     }
-
-    /** A figure without a confidence interval. */
-    public Figure(double us, long beyond, @Nullable Double low, @Nullable Double high) {
-      this(us, beyond, low, high, null);
-    }
   }
 
   /** A point of a distribution: this share of the requests (percent) took this long or less. */
@@ -388,13 +358,10 @@ public record Sweep(
 
   /** The results of one load, delay and operation, in the order of their quorums. */
   public List<Result> of(Load load, Delay delay, Operation operation) {
-    List<Result> found = new ArrayList<>();
-    for (Result result : results) {
-      if (result.load() == load && result.delay() == delay && result.operation() == operation) {
-        found.add(result);
-      }
-    }
-    found.sort((one, other) -> Integer.compare(one.quorum(), other.quorum()));
-    return found;
+    return results.stream()
+        .filter(
+            each -> each.load() == load && each.delay() == delay && each.operation() == operation)
+        .sorted(Comparator.comparingInt(Result::quorum))
+        .toList();
   }
 }

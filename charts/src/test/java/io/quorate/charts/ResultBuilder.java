@@ -12,7 +12,7 @@ public final class ResultBuilder {
   int quorum;
   Sweep.Delay delay;
   Sweep.Operation operation;
-  long count;
+  public long count;
   public long errors;
   public double seconds;
   @Nullable Boolean rateReached;

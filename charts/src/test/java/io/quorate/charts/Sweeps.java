@@ -1,9 +1,12 @@
 package io.quorate.charts;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.charts.json.Json;
 import io.quorate.charts.model.Prediction;
 import io.quorate.charts.model.StalenessPrediction;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -69,7 +72,8 @@ public final class Sweeps {
     return changed(
         sweep,
         draft ->
-            draft.figures(figure -> new Sweep.Figure(figure.us(), figure.beyond(), null, null)));
+            draft.figures(
+                figure -> new Sweep.Figure(figure.us(), figure.beyond(), null, null, null)));
   }
 
   /** The open sweep with every rate reached. */
@@ -100,17 +104,15 @@ public final class Sweeps {
 
   /** Stopped before anything was measured. */
   public static Sweep empty() {
-    Sweep sweep = complete();
-    return new Sweep(
-        sweep.startedAt(),
-        false,
-        sweep.command(),
-        sweep.settings(),
-        sweep.machine(),
-        List.of(),
-        List.of(),
-        List.of(),
-        null);
+    return with(
+        partial(), Map.of("results", List.of(), "completions", List.of(), "links", List.of()));
+  }
+
+  /** A copy with other values for these fields of its JSON. */
+  public static Sweep with(Sweep sweep, Map<String, Object> fields) {
+    ObjectNode json = Json.MAPPER.valueToTree(sweep);
+    fields.forEach(json::putPOJO);
+    return Json.MAPPER.convertValue(json, Sweep.class);
   }
 
   public static Sweep sweep(
@@ -127,6 +129,8 @@ public final class Sweeps {
         results,
         completions(),
         links(),
+        List.of(),
+        null,
         proof);
   }
 
@@ -151,18 +155,7 @@ public final class Sweeps {
       long stale = Math.round(9_000 * predicted.staleShare());
       staleness.add(new Staleness(quorum, 10_000, stale, shown, spectrum));
     }
-    return new Sweep(
-        sweep.startedAt(),
-        sweep.complete(),
-        sweep.command(),
-        sweep.settings(),
-        sweep.machine(),
-        sweep.results(),
-        sweep.completions(),
-        sweep.links(),
-        staleness,
-        null,
-        sweep.proof());
+    return with(sweep, Map.of("staleness", staleness));
   }
 
   public static Sweep.Proof proof() {
@@ -267,7 +260,7 @@ public final class Sweeps {
   }
 
   public static Sweep.Figure figure(double us, long beyond) {
-    return new Sweep.Figure(us, beyond, us * 0.95, us * 1.08);
+    return new Sweep.Figure(us, beyond, us * 0.95, us * 1.08, null);
   }
 
   private static List<Sweep.Point> spectrum(Sweep.Load load, Sweep.Delay delay, int quorum) {
@@ -351,17 +344,7 @@ public final class Sweeps {
             });
     Reordering reordering =
         new Reordering(List.of(new Reordering.AtQuorum(1, 50_000, 36_000, 1_700, 8.5)), 7);
-    return new Sweep(
-        sweep.startedAt(),
-        true,
-        sweep.command(),
-        settings(Sweep.Mode.CLOSED, topology, "always"),
-        sweep.machine(),
-        sweep.results(),
-        sweep.completions(),
-        sweep.links(),
-        List.of(),
-        reordering,
-        sweep.proof());
+    Sweep.Settings settings = settings(Sweep.Mode.CLOSED, topology, "always");
+    return with(sweep, Map.of("settings", settings, "reordering", reordering));
   }
 }

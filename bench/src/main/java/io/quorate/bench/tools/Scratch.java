@@ -13,11 +13,7 @@ public record Scratch(Path directory) implements AutoCloseable {
 
   /** Creates a scratch directory in the system's temporary directory. */
   public static Scratch create() throws CommandException {
-    try {
-      return new Scratch(Files.createTempDirectory(PREFIX));
-    } catch (IOException failed) {
-      throw cannotCreate(failed);
-    }
+    return below(Path.of(System.getProperty("java.io.tmpdir")));
   }
 
   /** Creates a scratch directory in {@code parent}. */
@@ -25,12 +21,8 @@ public record Scratch(Path directory) implements AutoCloseable {
     try {
       return new Scratch(Files.createTempDirectory(parent.toAbsolutePath(), PREFIX));
     } catch (IOException failed) {
-      throw cannotCreate(failed);
+      throw CommandException.failed("cannot create a directory for temporary files: " + failed);
     }
-  }
-
-  private static CommandException cannotCreate(IOException failed) {
-    return CommandException.failed("cannot create a directory for temporary files: " + failed);
   }
 
   /** Removes the directory, and reports what cannot be removed. */

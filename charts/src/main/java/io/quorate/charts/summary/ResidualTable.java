@@ -1,5 +1,6 @@
 package io.quorate.charts.summary;
 
+import io.quorate.charts.EnumNames;
 import io.quorate.charts.Statistic;
 import io.quorate.charts.Sweep;
 import io.quorate.charts.model.Residual;
@@ -27,7 +28,7 @@ public final class ResidualTable {
     Map<String, List<Residual>> rows = new LinkedHashMap<>();
     for (Residual residual : Residual.of(sweep)) {
       if (SHOWN.contains(residual.statistic())) {
-        String load = residual.load().name().toLowerCase(Locale.ROOT);
+        String load = EnumNames.of(residual.load());
         String row = String.format(Locale.ROOT, "%-8s %2d", load, residual.quorum());
         rows.computeIfAbsent(row, first -> new ArrayList<>()).add(residual);
       }

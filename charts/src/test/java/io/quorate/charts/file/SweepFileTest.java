@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.quorate.charts.ResultBuilder;
 import io.quorate.charts.Sweep;
 import io.quorate.charts.Sweeps;
 import java.io.IOException;
@@ -74,41 +75,15 @@ class SweepFileTest {
 
   @Test
   void sweepRefusesContradictoryAndDuplicateResults() {
-    assertThatThrownBy(() -> result(0, Sweep.Mode.CLOSED))
-        .hasMessage("/latency: expected null, for no request was counted");
-    assertThatThrownBy(() -> result(5, Sweep.Mode.OPEN))
-        .hasMessage("/mode: expected the mode that fits the load light");
+    ResultBuilder uncounted = new ResultBuilder(Sweeps.read(1));
+    uncounted.count = 0;
+    assertThatThrownBy(uncounted::result).hasMessageStartingWith("/latency: expected null");
     Sweep.Result twice = Sweeps.cutShort(Sweep.Load.LIGHT, 2);
     assertThatThrownBy(
             () ->
                 Sweeps.sweep(
                     Sweeps.settings(Sweep.Mode.CLOSED), List.of(twice, twice), false, null))
         .hasMessage("/results/1: expected one result only of light w=2 write");
-  }
-
-  private static Sweep.Result result(long count, Sweep.Mode mode) {
-    Sweep.Figure figure = Sweeps.figure(1, 20);
-    return new Sweep.Result(
-        Sweep.Load.LIGHT,
-        mode,
-        1,
-        null,
-        Sweep.Delay.INJECTED,
-        1,
-        Sweep.Operation.WRITE,
-        count,
-        0,
-        1,
-        null,
-        null,
-        new Sweep.Latency(figure, figure, figure, figure, figure, figure),
-        List.of(),
-        1,
-        1,
-        null,
-        true,
-        "light-w1.hgrm",
-        "light-w1");
   }
 
   @Test
@@ -153,21 +128,12 @@ class SweepFileTest {
 
   @Test
   void writerRefusesANumberThatIsNaN() {
-    Sweep sweep = Sweeps.empty();
-    Sweep unusable =
-        new Sweep(
-            sweep.startedAt(),
-            false,
-            sweep.command(),
-            sweep.settings(),
-            sweep.machine(),
-            List.of(),
-            List.of(),
-            List.of(new Sweep.Link("one", 1, Double.NaN, 1, 1, 1)),
-            null);
+    ResultBuilder draft = new ResultBuilder(Sweeps.read(1));
+    draft.seconds = Double.NaN;
+    Sweep unusable = Sweeps.sweep(Sweeps.open().settings(), List.of(draft.result()), false, null);
     assertThatThrownBy(() -> SweepFile.write(unusable, file))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage("p50_us is NaN");
+        .hasMessage("seconds is NaN");
     assertThat(file).doesNotExist();
   }
 

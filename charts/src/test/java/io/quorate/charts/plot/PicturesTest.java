@@ -125,7 +125,8 @@ class PicturesTest {
     for (Sweep.Result result : Sweeps.complete().results()) {
       ResultBuilder draft = new ResultBuilder(result);
       draft.figures(
-          old -> new Sweep.Figure(old.us(), Math.min(old.beyond(), 29), old.low(), old.high()));
+          old ->
+              new Sweep.Figure(old.us(), Math.min(old.beyond(), 29), old.low(), old.high(), null));
       results.add(draft.result());
     }
     Sweep few = Sweeps.sweep(Sweeps.settings(Sweep.Mode.CLOSED), results, true, null);

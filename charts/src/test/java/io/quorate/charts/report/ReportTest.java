@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -164,21 +165,11 @@ class ReportTest {
 
   @Test
   void pageCallsLinkFiguresCumulativeAndMarksPercentilesOfFewSamples() {
-    Sweep sweep = Sweeps.complete();
-    Sweep few =
-        new Sweep(
-            sweep.startedAt(),
-            true,
-            sweep.command(),
-            sweep.settings(),
-            sweep.machine(),
-            sweep.results(),
-            sweep.completions(),
-            List.of(
-                new Sweep.Link("few", 999, 50_000, 90_000, 99_000, 100_000),
-                new Sweep.Link("enough", 1000, 51_000, 91_000, 98_000, 100_000)),
-            sweep.proof());
-    assertThat(page(few))
+    List<Sweep.Link> links =
+        List.of(
+            new Sweep.Link("few", 999, 50_000, 90_000, 99_000, 100_000),
+            new Sweep.Link("enough", 1000, 51_000, 91_000, 98_000, 100_000));
+    assertThat(page(Sweeps.with(Sweeps.complete(), Map.of("links", links))))
         .contains("Cumulative since its leadership began, over all passes")
         .contains("<td>50.000</td>", "<td>90.000</td>", "<td>99.000*</td>")
         .contains("<td>51.000</td>", "<td>91.000</td>", "<td>98.000</td>");
@@ -191,18 +182,8 @@ class ReportTest {
 
   @Test
   void commandOfTheSweepCanBePastedIntoAShell() {
-    Sweep sweep = Sweeps.complete();
-    Sweep typed =
-        new Sweep(
-            sweep.startedAt(),
-            true,
-            List.of("docker compose run --rm loadgen", "--out", "Übung 3"),
-            sweep.settings(),
-            sweep.machine(),
-            sweep.results(),
-            sweep.completions(),
-            sweep.links(),
-            sweep.proof());
+    List<String> command = List.of("docker compose run --rm loadgen", "--out", "Übung 3");
+    Sweep typed = Sweeps.with(Sweeps.complete(), Map.of("command", command));
     assertThat(Caption.command(typed)).isEqualTo("docker compose run --rm loadgen --out 'Übung 3'");
   }
 
@@ -220,6 +201,8 @@ class ReportTest {
             sweep.results(),
             List.of(new Sweep.Completions(1, List.of(new Sweep.Completion(bad, 3)))),
             List.of(new Sweep.Link(bad, 1, 1, 1, 1, 1)),
+            List.of(),
+            null,
             new Sweep.Proof(false, 6, 1, bad, List.of(bad)));
     assertThat(page(hostile)).doesNotContain("<script").contains("&lt;script&gt;");
     for (Picture picture : Pictures.of(hostile)) {

@@ -133,12 +133,12 @@ final class ResultTableTest {
   }
 
   private static Sweep.Figure figure(double us, long beyond) {
-    return new Sweep.Figure(us, beyond, null, null);
+    return new Sweep.Figure(us, beyond, null, null, null);
   }
 
   private static Sweep.Latency sameForAllFigures(double us, @Nullable Double low) {
     Double high = low == null ? null : (Double) (2 * low);
-    Sweep.Figure each = new Sweep.Figure(us, 0, low, high);
+    Sweep.Figure each = new Sweep.Figure(us, 0, low, high, null);
     return new Sweep.Latency(each, each, each, each, each, each);
   }
 
@@ -200,6 +200,8 @@ final class ResultTableTest {
             List.of(result),
             List.of(),
             List.of(),
+            List.of(),
+            null,
             null));
   }
 }
