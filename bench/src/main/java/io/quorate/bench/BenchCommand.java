@@ -34,6 +34,7 @@ import picocli.CommandLine.Option;
 /** Measures the rows of the table. */
 @Command(
     description = {
+      "Measures all published figures, and those of alternatives such as Redis.",
       "Measures Quorate side by side with bare Netty, nginx, Redis, Valkey, etcd and PostgreSQL on this"
           + " machine, and by itself, and compares every figure with its target. Uses wrk,"
           + " redis-server, valkey-server, nginx, etcd, postgres and strace; a row whose tool is missing is"
@@ -101,22 +102,25 @@ final class BenchCommand extends LoadCommand {
         ZonedDateTime.now(ZoneId.systemDefault())
             .truncatedTo(ChronoUnit.SECONDS)
             .format(DateTimeFormatter.ISO_OFFSET_DATE_TIME);
+    String typed = String.join(" ", commandLine(terminal));
     createDirectory(directory);
     try (Scratch scratch = Scratch.create();
         HttpClient client = new HttpClient()) {
       Bench bench = new Bench(plan, client, context(), scratch.directory(), directory);
-      return scaling ? curves(bench, directory, date) : table(bench, requested, directory, date);
+      return scaling
+          ? curves(bench, directory, date, typed)
+          : table(bench, requested, directory, date, typed);
     }
   }
 
-  private int table(Bench bench, Set<Row> requested, Path directory, String date)
+  private int table(Bench bench, Set<Row> requested, Path directory, String date, String typed)
       throws CommandException {
     Map<String, String> tools = Versions.of(bench);
     Results results = new Results(context().out());
     Table.measure(Table.experiments(sources()), bench, requested, results);
     Run run =
         new Run(
-            String.join(" ", commandLine()),
+            typed,
             date,
             bench.plan().rounds(),
             bench.plan().turn().toSeconds(),
@@ -134,11 +138,12 @@ final class BenchCommand extends LoadCommand {
     return stopped || results.anyFailed() ? ExitStatus.FAILED : 0;
   }
 
-  private int curves(Bench bench, Path directory, String date) throws CommandException {
+  private int curves(Bench bench, Path directory, String date, String typed)
+      throws CommandException {
     List<ScalingCurve> measured = new Scaling(bench).measure();
     String markdown =
         "`"
-            + String.join(" ", commandLine())
+            + typed
             + "`, "
             + date
             + "\n\n"

@@ -1,6 +1,7 @@
 package io.quorate.command;
 
 import java.util.List;
+import java.util.regex.Pattern;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -90,11 +91,15 @@ final class ArgumentParser {
       return String.valueOf(invalid.getMessage());
     }
     CommandSpec spec = invalid.getCommandLine().getCommandSpec();
-    String suggestion = Spelling.suggestion(unmatched.get(0), spec.optionsMap().keySet());
+    // Of -hello, picocli reports only what follows the flag -h.
+    String rest = unmatched.get(0);
+    String option =
+        arguments.stream()
+            .filter(word -> word.matches("-[hV]*" + Pattern.quote(rest.substring(1))))
+            .findFirst()
+            .orElse(rest);
+    String suggestion = Spelling.suggestion(option, spec.optionsMap().keySet());
     boolean mayBeData = suggestion.isEmpty() && !spec.positionalParameters().isEmpty();
-    return "Unknown option: '"
-        + unmatched.get(0)
-        + "'"
-        + (mayBeData ? DELIMITER_ADVICE : suggestion);
+    return "Unknown option: '" + option + "'" + (mayBeData ? DELIMITER_ADVICE : suggestion);
   }
 }

@@ -8,6 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 
 /** The options of every command that talks to a cluster: its nodes, and the credentials. */
@@ -44,6 +47,22 @@ public final class ClusterOptions {
       paramLabel = "FILE",
       description = "file with an access token (default: QUORATE_TOKEN, QUORATE_TOKEN_FILE)")
   private @Nullable Path tokenFile;
+
+  /** Replaces the help of {@code --url}, for a command that has another default. */
+  public static void describeUrl(CommandLine line, String fallback) {
+    CommandSpec spec = line.getCommandSpec();
+    OptionSpec url = spec.findOption("--url");
+    spec.remove(url)
+        .addOption(
+            url.toBuilder()
+                .description("any node, or several with commas (default: " + fallback + ")")
+                .build());
+  }
+
+  /** The flag or variable that names the nodes. */
+  public String urlSource() {
+    return hasUrlFlag() ? "--url" : URL_VARIABLE;
+  }
 
   public boolean hasUrlFlag() {
     return !urls.isEmpty();

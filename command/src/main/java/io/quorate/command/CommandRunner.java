@@ -86,8 +86,8 @@ public final class CommandRunner {
       return entry.create(); // without picocli, which takes a tenth of a second to load
     }
     if (entry.isNode() && CommandTable.find(rest[0]) != null) {
-      return select(
-          entry.name(), terminal, rest); // "node" stands for server.jar, as in "node verify"
+      // "node" stands for server.jar, as in "node verify".
+      return select(entry.name(), terminal, rest);
     }
     Subcommand command = entry.create();
     if (defaultCommand.equals("node")) {

@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Parameters;
 
 @Command(
@@ -47,7 +47,8 @@ final class CompletionCommand implements Subcommand {
                     "*:" + name + ":-*",
                     line.getCommandSpec().options().stream()
                         .filter(option -> !option.hidden())
-                        .map(OptionSpec::longestName)
+                        .flatMap(option -> Stream.of(option.names()))
+                        .sorted()
                         .toList())));
     terminal.println(SCRIPT.replace("CASES", cases));
     return ExitStatus.OK;

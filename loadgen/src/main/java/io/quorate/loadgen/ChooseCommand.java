@@ -1,27 +1,30 @@
 package io.quorate.loadgen;
 
 import io.quorate.charts.Sweep;
-import io.quorate.charts.file.SweepFile;
-import io.quorate.charts.file.UnusableSweepException;
+import io.quorate.charts.json.Json;
 import io.quorate.charts.summary.QuorumAdvisor;
 import io.quorate.command.CommandException;
+import io.quorate.command.Durations;
 import io.quorate.command.ExitStatus;
+import io.quorate.command.JsonOption;
 import io.quorate.command.Terminal;
 import io.quorate.loadgen.cluster.Topologies;
 import io.quorate.loadgen.load.Flags;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Recommends settings for an application from the results of a sweep. */
 @Command(
     description = {
-      "Recommends a write quorum, MIN_WRITE_QUORUM and read consistency for these requirements, or"
-          + " reports which one cannot be met, with the supporting measurements.",
+      "Recommends settings for your requirements, from a sweep's results.",
+      "Prints a write quorum, MIN_WRITE_QUORUM and read consistency, or"
+          + " reports which requirement cannot be met, with the supporting measurements.",
       ""
     })
 final class ChooseCommand extends LoadCommand {
@@ -61,13 +64,20 @@ final class ChooseCommand extends LoadCommand {
       description = "the links of that short sweep, as for sweep")
   private @Nullable String topology;
 
+  @Mixin private final JsonOption json = new JsonOption();
+
+  /** The output of {@code --json}. */
+  record Result(String sweep, QuorumAdvisor.@Nullable Choice choice, List<String> explanation) {}
+
   @Override
   protected int call(Terminal terminal) throws CommandException, IOException {
     QuorumAdvisor.Requirements requirements =
         new QuorumAdvisor.Requirements(
             p99 == null
                 ? null
-                : (Double) (MICROS_PER_MILLI * Flags.duration("--p99", p99).toMillis()),
+                : (Double)
+                    (MICROS_PER_MILLI
+                        * Durations.parse("--p99", p99, Flags.MAX_TIMEOUT).toMillis()),
             Flags.integer("--lose", lose, 0, MAX_NODES),
             stale == null ? null : (Double) share("--stale", stale));
     if (from != null) {
@@ -76,7 +86,14 @@ final class ChooseCommand extends LoadCommand {
       Topologies.parse(topology, TopologyFlags.MAX_FOLLOWERS);
     }
     Path directory = from == null ? sweepNow(terminal) : from;
-    QuorumAdvisor.lines(read(directory), requirements).forEach(context().out()::println);
+    Sweep sweep = CompareCommand.read(directory);
+    List<String> lines = QuorumAdvisor.lines(sweep, requirements);
+    lines.forEach(context().out()::println);
+    if (json.isSet()) {
+      terminal.println(
+          Json.compact(
+              new Result(directory.toString(), QuorumAdvisor.choice(sweep, requirements), lines)));
+    }
     return 0;
   }
 
@@ -92,24 +109,18 @@ final class ChooseCommand extends LoadCommand {
     Path directory = Flags.defaultOut("choose");
     SweepCommand sweep = new SweepCommand();
     new CommandLine(sweep)
-        .setCommandName("sweep")
+        .setCommandName(terminal.program() + " sweep")
         .parseArgs(
             topology == null ? "--writes=2000" : Topologies.FLAG + "=" + topology,
             "--no-baseline",
             "--staleness",
             "--out=" + directory);
-    if (sweep.run(terminal, context().stop(), context().nodeCommand()) != ExitStatus.OK) {
+    var progress =
+        new Terminal(terminal.in(), context().out(), terminal.err(), terminal.variables());
+    if (sweep.run(progress, context().stop(), context().nodeCommand()) != ExitStatus.OK) {
       throw CommandException.failed(
           "the sweep failed, so there are no results to base a choice on");
     }
     return directory;
-  }
-
-  private static Sweep read(Path given) throws CommandException {
-    try {
-      return SweepFile.read(Files.isDirectory(given) ? given.resolve(SweepFile.NAME) : given);
-    } catch (UnusableSweepException unusable) {
-      throw CommandException.badUsage(String.valueOf(unusable.getMessage()));
-    }
   }
 }

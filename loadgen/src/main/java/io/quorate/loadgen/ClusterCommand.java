@@ -4,6 +4,7 @@ import io.quorate.charts.Topology;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Request;
 import io.quorate.command.CommandException;
+import io.quorate.command.Durations;
 import io.quorate.command.ExitStatus;
 import io.quorate.command.Terminal;
 import io.quorate.loadgen.client.HttpClient;
@@ -21,12 +22,14 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -36,7 +39,7 @@ import picocli.CommandLine.Option;
 /** Runs a cluster until the user stops it. */
 @Command(
     description = {
-      "Runs a leader and its followers on loopback until Ctrl-C, each a process of its own. The"
+      "Runs a leader and its followers on loopback until Ctrl-C. Each is a process of its own. The"
           + " leader listens on --port, the followers on the ports after it.",
       ""
     })
@@ -49,6 +52,7 @@ final class ClusterCommand extends LoadCommand {
   private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(10);
 
   private static final int MAX_PORT = 65_535;
+  private static final String INTERVAL = "interval:";
 
   @Mixin private final TopologyFlags links = new TopologyFlags();
 
@@ -101,8 +105,8 @@ final class ClusterCommand extends LoadCommand {
     int count = topology.followers();
     DelayRange delays = DelayRange.of(topology);
     int leaderPort = Flags.integer("--port", port, 0, MAX_PORT - count);
-    if (writeQuorum != null && !writeQuorum.matches("majority|all")) {
-      Flags.integer("--write-quorum", writeQuorum, 0, count);
+    if (writeQuorum != null) {
+      Flags.quorum("--write-quorum", writeQuorum, count);
     }
     Path data = data(leaderPort);
     Map<String, String> variables = fsync == null ? Map.of() : Map.of("FSYNC", fsync);
@@ -110,7 +114,10 @@ final class ClusterCommand extends LoadCommand {
   }
 
   private @Nullable Path data(int leaderPort) throws CommandException {
-    if (fsync != null && !fsync.matches("always|never|interval:[0-9]{1,6}(ms|s)")) {
+    if (fsync != null
+        && !fsync.matches("always|never")
+        && !(fsync.startsWith(INTERVAL)
+            && Durations.millis(fsync.substring(INTERVAL.length())) > 0)) {
       throw CommandException.flag(
           "--fsync", fsync, "always, never or a time such as interval:50ms");
     }
@@ -188,6 +195,11 @@ final class ClusterCommand extends LoadCommand {
             + (automatic
                 ? "automatic: if the leader fails, the others elect a new one"
                 : "manual: if the leader fails, you promote another node"));
+    out.println(
+        cluster.nodes().stream()
+            .sorted(Comparator.comparing(node -> !cluster.leader().equals(node.url())))
+            .map(node -> Long.toString(node.pid()))
+            .collect(Collectors.joining(" ", "processes   ", "")));
     out.println("output in   " + config.logs());
     out.println("try         curl -X PUT -d hello '" + cluster.leader() + "/v1/kv/greeting?w=all'");
     out.println("            curl " + cluster.followers().get(0) + "/v1/kv/greeting");

@@ -4,7 +4,9 @@ import io.quorate.charts.Sweep;
 import io.quorate.charts.compare.Comparison;
 import io.quorate.charts.file.SweepFile;
 import io.quorate.charts.file.UnusableSweepException;
+import io.quorate.charts.json.Json;
 import io.quorate.command.CommandException;
+import io.quorate.command.JsonOption;
 import io.quorate.command.Terminal;
 import io.quorate.loadgen.load.Flags;
 import java.io.IOException;
@@ -13,15 +15,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Compares the results of one sweep with those of an earlier one. */
 @Command(
     description = {
-      "Prints two sweeps side by side, with the ratio of B to A, and draws them over each other.",
+      "Compares two sweeps side by side. Prints the ratio of B to A, and draws them over each other.",
       "Exit status: 0; 3 if B is worse than --fail-over allows; 2 for files that"
           + " cannot be read or have no result in common.",
       ""
@@ -56,6 +60,16 @@ final class CompareCommand extends LoadCommand {
       description = "where the charts go (default out/compare-<timestamp>)")
   private @Nullable Path out;
 
+  @Mixin private final JsonOption json = new JsonOption();
+
+  /** The output of {@code --json}. */
+  record Result(
+      String a,
+      String b,
+      Map<String, Map<String, Double>> ratios,
+      List<String> differences,
+      List<String> regressions) {}
+
   @Override
   protected int call(Terminal terminal) throws CommandException {
     Double factor =
@@ -83,6 +97,18 @@ final class CompareCommand extends LoadCommand {
     draw(comparison, out == null ? Flags.defaultOut("compare") : out);
     List<String> regressions = factor == null ? List.of() : comparison.regressions(factor);
     regressions.forEach(line -> stdout.println("REGRESSION: " + line));
+    if (json.isSet()) {
+      terminal
+          .printer()
+          .println(
+              Json.compact(
+                  new Result(
+                      before.toString(),
+                      after.toString(),
+                      comparison.ratios(),
+                      comparison.differences(),
+                      regressions)));
+    }
     return regressions.isEmpty() ? 0 : REGRESSED;
   }
 
@@ -90,7 +116,7 @@ final class CompareCommand extends LoadCommand {
     return sweep.results().stream().map(Sweep.Result::name).toList();
   }
 
-  private static Sweep read(Path given) throws CommandException {
+  static Sweep read(Path given) throws CommandException {
     try {
       return SweepFile.read(Files.isDirectory(given) ? given.resolve(SweepFile.NAME) : given);
     } catch (UnusableSweepException unusable) {

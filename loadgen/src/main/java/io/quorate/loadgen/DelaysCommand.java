@@ -1,8 +1,10 @@
 package io.quorate.loadgen;
 
+import io.quorate.charts.json.Json;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
 import io.quorate.command.ExitStatus;
+import io.quorate.command.JsonOption;
 import io.quorate.command.Terminal;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.NodeStatus;
@@ -30,12 +32,13 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Measures the accuracy of the leader's injected delay. */
 @Command(
     description = {
-      "Measures how much later than the injected delay writes are sent to the followers, at"
+      "Measures how exact the injected delay is: how much later than the injected delay writes are sent to the followers, at"
           + " 0.1, 0.3 and 1 ms, idle (one connection) and loaded (20 connections), on a cluster of"
           + " its own.",
       ""
@@ -57,6 +60,15 @@ final class DelaysCommand extends LoadCommand {
 
   private static final String ROW = "%9s  %-6s  %9s  %7s  %10s  %10s  %10s%n";
 
+  record Row(
+      double delayMs,
+      String load,
+      long sent,
+      int links,
+      double p50Us,
+      double p99Us,
+      double maxUs) {}
+
   private record Load(String name, int connections) {}
 
   @Option(
@@ -70,6 +82,8 @@ final class DelaysCommand extends LoadCommand {
       paramLabel = "N",
       description = "writes of each measurement (default ${DEFAULT-VALUE})")
   private String writes = "10000";
+
+  @Mixin private final JsonOption json = new JsonOption();
 
   @Override
   protected int call(Terminal terminal) throws CommandException {
@@ -88,7 +102,7 @@ final class DelaysCommand extends LoadCommand {
           .out()
           .printf(
               Locale.ROOT, ROW, "delay ms", "load", "sent", "links", "p50 us", "p99 us", "max us");
-      measureAll(client, cluster, log, writesEach);
+      measureAll(client, cluster, log, writesEach, terminal);
       return log.unconfirmedWrites() == 0 ? 0 : ExitStatus.FAILED;
     }
   }
@@ -101,7 +115,8 @@ final class DelaysCommand extends LoadCommand {
     }
   }
 
-  private void measureAll(HttpClient client, LocalCluster cluster, WriteLog log, int writesEach)
+  private void measureAll(
+      HttpClient client, LocalCluster cluster, WriteLog log, int writesEach, Terminal terminal)
       throws CommandException {
     List<Load> loads = List.of(new Load("idle", 1), new Load("loaded", LOADED_CONNECTIONS));
     try (Traffic traffic = traffic(client, cluster, LOADED_CONNECTIONS, log)) {
@@ -115,7 +130,7 @@ final class DelaysCommand extends LoadCommand {
           setDelay(client, cluster.leader(), delayMs);
           await(traffic, writesEach, cluster);
         }
-        printRow(delayMs, load, new StatusReader(client).leaderStatus(cluster.leader()));
+        printRow(delayMs, load, new StatusReader(client).leaderStatus(cluster.leader()), terminal);
       }
     }
   }
@@ -166,7 +181,8 @@ final class DelaysCommand extends LoadCommand {
     }
   }
 
-  private void printRow(double delayMs, Load load, NodeStatus status) throws CommandException {
+  private void printRow(double delayMs, Load load, NodeStatus status, Terminal terminal)
+      throws CommandException {
     List<NodeStatus.DelayError> errors = new ArrayList<>();
     for (NodeStatus.Follower follower : status.followers()) {
       if (follower.delayError() == null) {
@@ -175,18 +191,30 @@ final class DelaysCommand extends LoadCommand {
       errors.add(follower.delayError());
     }
     double[] medians = errors.stream().mapToDouble(NodeStatus.DelayError::p50).sorted().toArray();
+    Row row =
+        new Row(
+            delayMs,
+            load.name(),
+            errors.stream().mapToLong(NodeStatus.DelayError::count).sum(),
+            errors.size(),
+            medians[medians.length / 2],
+            errors.stream().mapToDouble(NodeStatus.DelayError::p99).max().orElseThrow(),
+            errors.stream().mapToDouble(NodeStatus.DelayError::max).max().orElseThrow());
     context()
         .out()
         .printf(
             Locale.ROOT,
             ROW,
             delayMs,
-            load.name(),
-            errors.stream().mapToLong(NodeStatus.DelayError::count).sum(),
-            errors.size(),
-            micros(medians[medians.length / 2]),
-            micros(errors.stream().mapToDouble(NodeStatus.DelayError::p99).max().orElseThrow()),
-            micros(errors.stream().mapToDouble(NodeStatus.DelayError::max).max().orElseThrow()));
+            row.load(),
+            row.sent(),
+            row.links(),
+            micros(row.p50Us()),
+            micros(row.p99Us()),
+            micros(row.maxUs()));
+    if (json.isSet()) {
+      terminal.printer().println(Json.compact(row));
+    }
   }
 
   private static String micros(double value) {

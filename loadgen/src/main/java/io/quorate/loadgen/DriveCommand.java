@@ -1,10 +1,17 @@
 package io.quorate.loadgen;
 
 import io.quorate.charts.Sweep;
+import io.quorate.charts.json.Json;
+import io.quorate.client.Quorum;
 import io.quorate.client.http.NodeUrl;
+import io.quorate.command.ClusterOptions;
 import io.quorate.command.CommandException;
+import io.quorate.command.Durations;
 import io.quorate.command.ExitStatus;
+import io.quorate.command.JsonOption;
+import io.quorate.command.QuorumOption;
 import io.quorate.command.Terminal;
+import io.quorate.command.TimeoutOption;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.LeaderChangeDetector;
 import io.quorate.loadgen.client.LeaderSearch;
@@ -25,11 +32,13 @@ import io.quorate.loadgen.sweep.ResultTable;
 import io.quorate.loadgen.sweep.RunLine;
 import java.io.PrintStream;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -40,7 +49,7 @@ import picocli.CommandLine.Option;
  */
 @Command(
     description = {
-      "Reads or writes keys of one node as fast as it responds: a closed loop, for capacity. Prints"
+      "Reads or writes keys at the leader as fast as it responds: a closed loop, for capacity. Prints"
           + " requests per second and latency; does not check the data.",
       "Exit status: 0 if every request got the expected response, 1 if not, 2 for bad input.",
       ""
@@ -51,26 +60,25 @@ final class DriveCommand extends LoadCommand {
   private static final int MAX_VALUE_BYTES = 1 << 20;
   private static final int MAX_FOLLOWERS = 1_000;
   private static final Duration MAX_DURATION = Duration.ofHours(24);
-  private static final Duration TIMEOUT = Duration.ofSeconds(5);
-  private static final Duration STALL_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration MIN_STALL_TIMEOUT = Duration.ofSeconds(10);
   private static final long SEED = 1;
 
-  @Option(
-      names = "--url",
-      paramLabel = "URL",
-      required = true,
-      description =
-          "any node of a cluster, or several, comma-separated, in case one is down; the leader is"
-              + " measured")
-  private String url = "";
+  /** The output of {@code --json}. */
+  record Result(
+      String leader,
+      boolean forwarded,
+      String operation,
+      double requestsPerSecond,
+      double p50Us,
+      double p99Us,
+      double maxUs,
+      long requests,
+      long failed) {}
 
   @Option(names = "--put", description = "write; without it: write each key once, then read")
   private boolean put;
 
-  @Option(
-      names = "--quorum",
-      paramLabel = "W",
-      description = "followers that must confirm a write (default: the leader's own setting)")
+  @Option(names = "--quorum", paramLabel = "W", description = "the same as --w")
   private @Nullable String quorum;
 
   @Option(
@@ -103,27 +111,58 @@ final class DriveCommand extends LoadCommand {
       description = "length of a value (default ${DEFAULT-VALUE})")
   private String valueBytes = "64";
 
-  @Mixin private final AccessFlags access = new AccessFlags();
+  @Mixin private final ClusterOptions cluster = new ClusterOptions();
+  @Mixin private final QuorumOption writeQuorum = new QuorumOption();
+  @Mixin private final TimeoutOption timeout = new TimeoutOption("5s", Flags.MAX_TIMEOUT);
+  @Mixin private final JsonOption json = new JsonOption();
+
+  @Override
+  public void configure(CommandLine line) {
+    ClusterOptions.describeUrl(line, "QUORATE_URL");
+  }
 
   @Override
   protected int call(Terminal terminal) throws CommandException {
-    List<NodeUrl> nodes = Flags.urls("--url", url);
+    if (!cluster.hasUrl(terminal)) {
+      throw CommandException.badUsage("name the cluster to put load on, with --url or QUORATE_URL");
+    }
+    List<NodeUrl> nodes = cluster.urls(terminal);
     int workers = Flags.integer("--connections", connections, 1, MAX_CONNECTIONS);
-    Duration measured = Flags.duration("--duration", duration, MAX_DURATION);
+    Duration measured = Durations.parse("--duration", duration, MAX_DURATION);
     Duration warmupDuration = Flags.durationOrNone("--warmup", warmup);
-    Integer w =
-        quorum == null ? null : (Integer) Flags.integer("--quorum", quorum, 0, MAX_FOLLOWERS);
+    // Refuses invalid values before the first request.
+    timeout.get();
+    quorum(MAX_FOLLOWERS);
     int keyCount = Flags.integer("--keys", keys, 1, MAX_KEYS);
     int length =
         Flags.integer("--value-bytes", valueBytes, Workload.MIN_VALUE_BYTES, MAX_VALUE_BYTES);
     Workload workload =
         new Workload(SEED, KeyChooser.uniform(keyCount), length, length, put ? 0 : keyCount);
-    try (HttpClient client = new HttpClient(access.read())) {
-      LeaderSearch.Found leader = new LeaderSearch(client, context().stop()).find("--url", nodes);
+    try (HttpClient client = new HttpClient(cluster.credentials(terminal))) {
+      LeaderSearch.Found leader =
+          new LeaderSearch(client, context().stop())
+              .connect(cluster.urlSource(), nodes, context().out());
+      Integer w = quorum(leader.status().followers().size());
       context().out().println("leader " + leader.url());
       WriteLog log = new WriteLog(FreeKeys.choose(workload, client, leader.url(), context()));
       try {
-        return drive(client, leader, workers, w, log, warmupDuration, measured);
+        PassRecording recording = drive(client, leader, workers, w, log, warmupDuration, measured);
+        Histogram nanos = (put ? recording.writes() : recording.reads()).histogram();
+        Result result =
+            new Result(
+                leader.url().toString(),
+                client.isForwarding(),
+                put ? "PUT" : "GET",
+                recording.count() / (measured.toNanos() / 1e9),
+                nanos.getValueAtPercentile(50) / 1e3,
+                nanos.getValueAtPercentile(99) / 1e3,
+                nanos.getMaxValue() / 1e3,
+                recording.count(),
+                recording.failed());
+        if (json.isSet()) {
+          terminal.printer().println(Json.compact(result));
+        }
+        return print(result, nanos, recording);
       } finally {
         LoweredMinimum.raise(client, leader, context());
         Optional.ofNullable(FreeKeys.remaining(log)).ifPresent(context().out()::println);
@@ -131,7 +170,16 @@ final class DriveCommand extends LoadCommand {
     }
   }
 
-  private int drive(
+  /** The number of followers that must confirm a write; null for the cluster's default. */
+  private @Nullable Integer quorum(int followers) throws CommandException {
+    if (writeQuorum.get().equals(Quorum.DEFAULT)) {
+      return quorum == null ? null : (Integer) Flags.quorum("--quorum", quorum, followers);
+    }
+    TopologyFlags.reject("--quorum", quorum, "--w");
+    return Flags.quorum("--w", writeQuorum.get().toString(), followers);
+  }
+
+  private PassRecording drive(
       HttpClient client,
       LeaderSearch.Found leader,
       int workers,
@@ -144,18 +192,18 @@ final class DriveCommand extends LoadCommand {
     LeaderChangeDetector leaderWatch =
         new LeaderChangeDetector(new LeaderSearch(client, context().stop()), leader);
     if (!put) {
-      Traffic.Config writing = new Traffic.Config(node, List.of(), 1, Mix.WRITES, w, TIMEOUT);
+      Traffic.Config writing = new Traffic.Config(node, List.of(), 1, Mix.WRITES, w, timeout.get());
       try (Traffic traffic = new Traffic(client, writing, log)) {
         run(traffic, Quota.ofWrites(log.workload().first()), leaderWatch);
       }
     }
     Mix mix = put ? Mix.WRITES : new Mix(1, Sweep.ReadFrom.LEADER);
-    Traffic.Config config = new Traffic.Config(node, List.of(), workers, mix, w, TIMEOUT);
+    Traffic.Config config = new Traffic.Config(node, List.of(), workers, mix, w, timeout.get());
     try (Traffic traffic = new Traffic(client, config, log)) {
       if (!warmupDuration.isZero()) {
         run(traffic, Quota.lasting(warmupDuration), leaderWatch);
       }
-      return print(run(traffic, Quota.lasting(length), leaderWatch), length);
+      return run(traffic, Quota.lasting(length), leaderWatch);
     }
   }
 
@@ -164,7 +212,12 @@ final class DriveCommand extends LoadCommand {
     PassRecording recording = new PassRecording();
     ProgressLine progress = new ProgressLine(context().out(), context().terminal());
     RunMonitor watch =
-        new RunMonitor(context().stop(), progress, () -> null, leader::change, STALL_TIMEOUT);
+        new RunMonitor(
+            context().stop(),
+            progress,
+            () -> null,
+            leader::change,
+            Collections.max(List.of(MIN_STALL_TIMEOUT, timeout.get().multipliedBy(2))));
     String label = put ? "PUT" : "GET";
     String cutShort =
         watch.await(
@@ -178,15 +231,14 @@ final class DriveCommand extends LoadCommand {
     return recording;
   }
 
-  private int print(PassRecording recording, Duration length) {
+  private int print(Result result, Histogram nanos, PassRecording recording) {
     PrintStream out = context().out();
-    Histogram nanos = (put ? recording.writes() : recording.reads()).histogram();
     boolean few = Figures.hasFewSamples(nanos, 50) || Figures.hasFewSamples(nanos, 99);
     out.printf(
         Locale.ROOT,
         "closed loop, %s: %.0f requests/s, p50 %s ms, p99 %s ms, max %.3f ms, %d failed%n",
-        put ? "PUT" : "GET",
-        recording.count() / (length.toNanos() / 1e9),
+        result.operation(),
+        result.requestsPerSecond(),
         Figures.format(nanos, 50),
         Figures.format(nanos, 99),
         nanos.getMaxValue() / 1e6,

@@ -62,8 +62,12 @@ public abstract class LoadCommand implements Subcommand {
   }
 
   /** What the user has typed to run this command. */
-  protected final List<String> commandLine() {
-    List<String> words = new ArrayList<>(List.of(spec.name()));
+  protected final List<String> commandLine(Terminal terminal) {
+    String name = spec.name().substring(terminal.program().length()).strip();
+    List<String> words = new ArrayList<>(List.of(terminal.program()));
+    if (!name.isEmpty()) {
+      words.add(name);
+    }
     words.addAll(spec.commandLine().getParseResult().originalArgs());
     return words;
   }

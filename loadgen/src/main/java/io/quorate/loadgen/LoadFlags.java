@@ -2,6 +2,8 @@ package io.quorate.loadgen;
 
 import io.quorate.charts.Sweep;
 import io.quorate.command.CommandException;
+import io.quorate.command.Durations;
+import io.quorate.command.TimeoutOption;
 import io.quorate.loadgen.load.Flags;
 import io.quorate.loadgen.load.KeyChooser;
 import io.quorate.loadgen.load.Mix;
@@ -10,6 +12,7 @@ import io.quorate.loadgen.load.Workload;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The flags that define the load of each pass of a sweep. */
@@ -120,13 +123,7 @@ final class LoadFlags {
           "seed for keys, values and arrivals (default: a new one each time, which is printed)")
   private @Nullable String seed;
 
-  @Option(
-      names = "--timeout",
-      paramLabel = "TIME",
-      description =
-          "how long a write may take to be confirmed, such as 250ms or 5s (default"
-              + " ${DEFAULT-VALUE})")
-  private String timeout = "5s";
+  @Mixin private final TimeoutOption timeout = new TimeoutOption("5s", Flags.MAX_TIMEOUT);
 
   /** Requests per second; null for closed loops. */
   @Nullable Double rate() throws CommandException {
@@ -154,7 +151,7 @@ final class LoadFlags {
     if (writes != null) {
       throw CommandException.flag("--writes", writes, "nothing together with --duration");
     }
-    return Quota.lasting(Flags.duration("--duration", duration, MAX_PASS_DURATION));
+    return Quota.lasting(Durations.parse("--duration", duration, MAX_PASS_DURATION));
   }
 
   /** Whether the user chose the length of a pass. */
@@ -213,6 +210,6 @@ final class LoadFlags {
   }
 
   Duration timeout() throws CommandException {
-    return Flags.duration("--timeout", timeout);
+    return timeout.get();
   }
 }

@@ -1,10 +1,14 @@
 package io.quorate.loadgen;
 
+import io.quorate.charts.Sweep;
 import io.quorate.charts.Topology;
 import io.quorate.client.http.NodeUrl;
+import io.quorate.command.ClusterOptions;
 import io.quorate.command.CommandException;
 import io.quorate.command.ExitStatus;
+import io.quorate.command.JsonOption;
 import io.quorate.command.Terminal;
+import io.quorate.command.credentials.CommandCredentials;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.LeaderSearch;
 import io.quorate.loadgen.client.NodeStatus;
@@ -26,12 +30,14 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** Measures latency and throughput at each write quorum, then verifies that the replicas agree. */
 @Command(
     description = {
+      "Measures each write quorum, draws charts, and proves that all replicas agree.",
       "Writes at each write quorum from 1 to the number of followers, prints and draws the latency"
           + " of each, and proves that every follower holds exactly what the leader holds.",
       "The quorums take turns in short blocks, in a random order; the blocks give 95 %% confidence intervals.",
@@ -48,33 +54,46 @@ final class SweepCommand extends LoadCommand {
 
   @Mixin private final SweepFlags flags = new SweepFlags();
 
+  @Mixin private final JsonOption json = new JsonOption();
+
+  @Override
+  public void configure(CommandLine line) {
+    ClusterOptions.describeUrl(line, "LEADER_URL, or else a cluster of its own; never QUORATE_URL");
+  }
+
   @Override
   protected int call(Terminal terminal) throws CommandException {
-    SweepSettings settings = flags.settings();
+    SweepSettings settings = flags.settings(terminal);
+    List<NodeUrl> nodes = settings.nodes();
     try (SweepDirectory directory = SweepDirectory.at(settings.out());
-        HttpClient client = new HttpClient(flags.access())) {
-      List<NodeUrl> nodes = settings.nodes();
+        HttpClient client =
+            new HttpClient(nodes == null ? CommandCredentials.NONE : flags.credentials(terminal))) {
+
       boolean succeeded =
           nodes == null
-              ? sweepOwnCluster(settings, directory, client)
-              : sweepRunningCluster(nodes, settings, directory, client);
+              ? sweepOwnCluster(settings, directory, client, terminal)
+              : sweepRunningCluster(nodes, settings, directory, client, terminal);
+      if (json.isSet()) {
+        terminal.printer().println(directory.json());
+      }
       return succeeded ? 0 : ExitStatus.FAILED;
     }
   }
 
   private boolean sweepRunningCluster(
-      List<NodeUrl> nodes, SweepSettings settings, SweepDirectory directory, HttpClient client)
+      List<NodeUrl> nodes,
+      SweepSettings settings,
+      SweepDirectory directory,
+      HttpClient client,
+      Terminal terminal)
       throws CommandException {
     LeaderSearch.Found leader =
-        new LeaderSearch(client, context().stop()).find(SweepFlags.LEADER, nodes);
+        new LeaderSearch(client, context().stop()).connect(flags.urlFlag(), nodes, context().out());
     NodeStatus status = leader.status();
     int followers = status.followers().size();
     if (followers == 0) {
       throw CommandException.badUsage(
-          SweepFlags.LEADER
-              + ": "
-              + leader.url()
-              + " has no followers: a sweep needs at least one");
+          flags.urlFlag() + ": " + leader.url() + " has no followers: a sweep needs at least one");
     }
     int smallest = Math.min(status.smallestQuorum(), followers);
     // A quorum that cannot be reached would end the sweep in its first cycle.
@@ -87,6 +106,7 @@ final class SweepCommand extends LoadCommand {
         streaming.size() < followers && Math.max(1, Collections.max(quorums)) <= streaming.size();
     Topology topology = delays.topology(leavesOut ? streaming : status.followers());
     SweepPlan plan = new SweepPlan(settings, topology, quorums, "always".equals(status.fsync()));
+    List<NodeUrl> unreachable = unreachable(streaming, settings, client);
     directory.create();
     if (leavesOut) {
       context()
@@ -102,23 +122,54 @@ final class SweepCommand extends LoadCommand {
     Workload workload = FreeKeys.choose(settings.workload(), client, leader.url(), context());
     return new SweepRun(
             client,
-            new SweepTarget(leader, delays, null),
+            new SweepTarget(leader, delays, null, unreachable),
             plan,
             workload,
             directory,
-            commandLine(),
+            commandLine(terminal),
             context())
         .run();
   }
 
+  /** Finds the followers that the sweep cannot read from, and tells the user what that means. */
+  private List<NodeUrl> unreachable(
+      List<NodeStatus.Follower> followers, SweepSettings settings, HttpClient client)
+      throws CommandException {
+    List<NodeUrl> urls = followers.stream().map(NodeStatus.Follower::url).toList();
+    List<NodeUrl> unreachable =
+        client.isForwarding() ? urls : new StatusReader(client).unreachable(urls);
+    if (unreachable.isEmpty()) {
+      return unreachable;
+    }
+    if (settings.staleness()
+        || (settings.mix().hasReads() && settings.mix().readFrom() != Sweep.ReadFrom.LEADER)) {
+      throw CommandException.badUsage(
+          (settings.staleness() ? "--staleness" : "--read-from")
+              + ": this machine cannot reach every node; leave the flag out, or run the sweep in the cluster's network");
+    }
+    context()
+        .out()
+        .println(
+            "this machine cannot reach every node, so the proof relies on the leader's comparison of digests for "
+                + unreachable);
+    return unreachable;
+  }
+
   private boolean sweepOwnCluster(
-      SweepSettings settings, SweepDirectory directory, HttpClient client) throws CommandException {
+      SweepSettings settings, SweepDirectory directory, HttpClient client, Terminal terminal)
+      throws CommandException {
     SweepPlan plan = SweepFlags.ownPlan(settings);
     Topology topology = settings.topology();
     Path parent = settings.dataDirectory();
     try (ScratchDirectory data =
         parent == null ? null : ScratchDirectory.in(parent, SweepFlags.DATA_DIR, "sweep-")) {
       directory.create();
+      if (terminal.variable(ClusterOptions.URL_VARIABLE) != null) {
+        terminal
+            .err()
+            .println(
+                "ignoring QUORATE_URL: to put load on that cluster instead of a new one, run sweep --url \"$QUORATE_URL\"");
+      }
       context().out().println(plan.describeDuration());
       context()
           .out()
@@ -137,9 +188,16 @@ final class SweepCommand extends LoadCommand {
         LeaderSearch.Found leader =
             new LeaderSearch.Found(
                 cluster.leader(), new StatusReader(client).leaderStatus(cluster.leader()));
-        SweepTarget target = new SweepTarget(leader, LinkDelays.read(client, leader), cluster);
+        SweepTarget target =
+            new SweepTarget(leader, LinkDelays.read(client, leader), cluster, List.of());
         return new SweepRun(
-                client, target, plan, settings.workload(), directory, commandLine(), context())
+                client,
+                target,
+                plan,
+                settings.workload(),
+                directory,
+                commandLine(terminal),
+                context())
             .run();
       }
     }

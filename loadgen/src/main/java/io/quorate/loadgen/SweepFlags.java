@@ -2,8 +2,10 @@ package io.quorate.loadgen;
 
 import io.quorate.charts.Topology;
 import io.quorate.client.http.NodeUrl;
+import io.quorate.command.ClusterOptions;
 import io.quorate.command.CommandException;
-import io.quorate.loadgen.client.ClientAccess;
+import io.quorate.command.Terminal;
+import io.quorate.command.credentials.CommandCredentials;
 import io.quorate.loadgen.cluster.DelayRange;
 import io.quorate.loadgen.load.Flags;
 import io.quorate.loadgen.load.Quota;
@@ -23,12 +25,11 @@ import picocli.CommandLine.Option;
 final class SweepFlags {
 
   /** Names a running cluster. */
-  static final String LEADER = "--leader";
+  private static final String LEADER = "--leader";
 
   private static final int MAX_ROUNDS = 100;
   static final String DATA_DIR = "--data-dir";
 
-  private static final String OWN_CLUSTER_ONLY = LEADER + ": it configures the sweep's own cluster";
   private static final Duration WARMUP = Duration.ofSeconds(5);
   private static final Duration QUICK_WARMUP = Duration.ofMillis(500);
 
@@ -39,14 +40,7 @@ final class SweepFlags {
   private static final long WRITES_STEP = 100;
   private static final long MIN_TOPOLOGY_WRITES = 400;
 
-  @Option(
-      names = LEADER,
-      paramLabel = "URL",
-      defaultValue = "${env:LEADER_URL}",
-      description =
-          "any node of a running cluster, or several, comma-separated, in case one is down; the"
-              + " leader is measured (default: the environment variable LEADER_URL); without it"
-              + " the sweep starts a cluster of its own")
+  @Option(names = LEADER, paramLabel = "URL", description = "the same as --url")
   private @Nullable String leader;
 
   @Option(
@@ -64,10 +58,10 @@ final class SweepFlags {
   private @Nullable String dataDir;
 
   @Option(
-      names = "--quorums",
+      names = {"-w", "--w", "--quorums"},
       paramLabel = "LIST",
       description =
-          "write quorums, such as 1-5 or 1,3,5 (default: all that the cluster accepts and can reach)")
+          "write quorums, such as 1-5 or 1,majority,all (default: all that the cluster accepts and can reach)")
   private @Nullable String quorums;
 
   @Option(
@@ -82,7 +76,7 @@ final class SweepFlags {
       names = "--baseline",
       description =
           "also measure the light or open loads without injected delay, in the same rounds; the"
-              + " default without --leader. With --leader, the sweep changes the leader's"
+              + " default without --url. With --url, the sweep changes the leader's"
               + " configuration and then restores it; if the sweep is killed (kill -9) during a"
               + " baseline, the cluster stays without delay")
   private boolean baseline;
@@ -99,7 +93,7 @@ final class SweepFlags {
 
   @Mixin private final LoadFlags load = new LoadFlags();
 
-  @Mixin private final AccessFlags access = new AccessFlags();
+  @Mixin private final ClusterOptions cluster = new ClusterOptions();
 
   @Option(
       names = "--out",
@@ -108,8 +102,9 @@ final class SweepFlags {
   private @Nullable String out;
 
   /** Builds the settings from the flags, checking the range of each. */
-  SweepSettings settings() throws CommandException {
-    SweepSettings settings = settings(load.quota());
+  SweepSettings settings(Terminal terminal) throws CommandException {
+    List<NodeUrl> nodes = nodes(terminal);
+    SweepSettings settings = settings(nodes, load.quota());
     if (!links.hasLinks() || load.hasLength()) {
       return settings;
     }
@@ -119,14 +114,15 @@ final class SweepFlags {
             * (quick ? QUICK_TOPOLOGY_SECONDS : TOPOLOGY_SECONDS)
             / ownPlan(settings).measuredSeconds();
     long rounded = Math.max(MIN_TOPOLOGY_WRITES, WRITES_STEP * Math.round(fitting / WRITES_STEP));
-    return settings(Quota.ofWrites(Math.min(writes, rounded)));
+    return settings(nodes, Quota.ofWrites(Math.min(writes, rounded)));
   }
 
-  private SweepSettings settings(Quota quota) throws CommandException {
-    List<NodeUrl> nodes = leader == null ? null : Flags.urls(LEADER, leader);
+  private SweepSettings settings(@Nullable List<NodeUrl> nodes, Quota quota)
+      throws CommandException {
     if (nodes != null) {
-      links.rejectAll(OWN_CLUSTER_ONLY);
-      TopologyFlags.reject(DATA_DIR, dataDir, OWN_CLUSTER_ONLY);
+      String ownClusterOnly = urlFlag() + ": it configures the sweep's own cluster";
+      links.rejectAll(ownClusterOnly);
+      TopologyFlags.reject(DATA_DIR, dataDir, ownClusterOnly);
     }
     if (baseline && (noBaseline || quick)) {
       throw CommandException.badUsage(
@@ -175,9 +171,25 @@ final class SweepFlags {
         "--quorums", Objects.requireNonNullElse(settings.quorums(), preset), followers);
   }
 
-  /** The credentials for an external cluster; none for the sweep's own. */
-  ClientAccess access() throws CommandException {
-    return leader == null ? ClientAccess.NONE : access.read();
+  /**
+   * The nodes of a running cluster, or null. Ignores QUORATE_URL, which may name a production
+   * cluster in every shell.
+   */
+  private @Nullable List<NodeUrl> nodes(Terminal terminal) throws CommandException {
+    if (cluster.hasUrlFlag()) {
+      TopologyFlags.reject(LEADER, leader, "--url");
+      return cluster.urls(terminal);
+    }
+    String urls = leader != null ? leader : terminal.variables().get("LEADER_URL");
+    return urls == null ? null : ClusterOptions.parseUrls(LEADER, urls);
+  }
+
+  String urlFlag() {
+    return cluster.hasUrlFlag() ? "--url" : LEADER;
+  }
+
+  CommandCredentials credentials(Terminal terminal) throws CommandException {
+    return cluster.credentials(terminal);
   }
 
   private Path outDirectory() {

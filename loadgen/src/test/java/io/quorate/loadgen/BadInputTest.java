@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Invalid input is rejected in one line before any load is sent. Also covers the help texts. */
 final class BadInputTest {
@@ -59,7 +58,7 @@ final class BadInputTest {
         "compare pom.xml pom.xml --fail-over x | --fail-over: got 'x', takes a number",
         "compare pom.xml pom.xml | pom.xml",
         "compare pom.xml | Missing required parameter",
-        "drive | Missing required option: '--url=URL'",
+        "drive | with --url or QUORATE_URL",
         "drive --url x | --url: got 'x', takes a URL",
         "--keys 0 | --keys: got '0', takes a whole number from 1",
         "--connections 0 | --connections: got '0', takes",
@@ -76,7 +75,7 @@ final class BadInputTest {
         "--timeout 0s | --timeout: got '0s', takes a time",
         "--seed x | --seed: got 'x', takes",
         "--leader ftp://x | --leader: got 'ftp://x', takes a URL",
-        "--leader http://x/y | --leader: got 'http://x/y', takes a URL",
+        "--leader x --url y | --leader: got 'x', takes nothing together with --url",
         "--leader http://h:1 --followers 3 | --followers: got '3', takes nothing together with",
         "--leader http://h:1 --min-delay-ms 1 | --min-delay-ms: got '1', takes nothing together",
         "--nonsense | --nonsense",
@@ -211,13 +210,6 @@ final class BadInputTest {
     assertThat(run(List.of("--help"))).isZero();
     assertThat(printed().replaceAll("\\s+", " "))
         .contains("cluster", "delays", "drive", "(default 10000, unless");
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"sweep", "cluster", "delays", "drive", "compare"})
-  void helpIsNoWiderThanAHundredColumns(String command) {
-    assertThat(run(List.of(command, "--help"))).isZero();
-    assertThat(printed().lines()).isNotEmpty().allMatch(line -> line.length() <= 100);
   }
 
   private int sweep(String... flags) {

@@ -11,6 +11,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -21,6 +22,8 @@ public final class Commands implements AutoCloseable {
   public final FakeNode first = FakeNode.follower();
   public final FakeNode second = FakeNode.follower();
   public final FakeNode leader = FakeNode.leader(first, second);
+  final Map<String, String> variables =
+      new HashMap<>(Map.of("QUORATE_COMMAND", "java -jar loadgen.jar"));
   final StopSignal stop = new StopSignal();
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
   private final ByteArrayOutputStream err = new ByteArrayOutputStream();
@@ -44,11 +47,12 @@ public final class Commands implements AutoCloseable {
 
   /** Runs a command, and returns its exit status. */
   public int run(List<String> arguments) {
-    return run(arguments, out, err, stop, List.of("false"));
+    return run(arguments, variables, out, err, stop, List.of("false"));
   }
 
   static int run(
       List<String> arguments,
+      Map<String, String> variables,
       OutputStream out,
       OutputStream err,
       StopSignal stop,
@@ -58,7 +62,7 @@ public final class Commands implements AutoCloseable {
             InputStream.nullInputStream(),
             out,
             new PrintStream(err, true, StandardCharsets.UTF_8),
-            Map.of("QUORATE_COMMAND", "java -jar loadgen.jar"));
+            variables);
     Subcommand command = CommandRunner.parse("sweep", terminal, arguments.toArray(String[]::new));
     return CommandRunner.execute(
         command instanceof LoadCommand load ? same -> load.run(same, stop, nodeCommand) : command,

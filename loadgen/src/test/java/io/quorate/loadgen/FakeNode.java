@@ -68,6 +68,9 @@ public final class FakeNode implements AutoCloseable {
 
   public volatile String lastWriteTarget = "";
 
+  /** The leader to which this follower forwards requests, if they ask for that. */
+  volatile FakeNode forwardsTo = this;
+
   private final HttpServer server;
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final String role;
@@ -82,10 +85,11 @@ public final class FakeNode implements AutoCloseable {
       throw new UncheckedIOException(failed);
     }
     server.setExecutor(threads);
-    server.createContext("/v1/kv/", exchange -> serve(exchange, this::keyValue));
-    server.createContext("/v1/status", exchange -> serve(exchange, this::status));
-    server.createContext("/v1/convergence", exchange -> serve(exchange, this::convergence));
-    server.createContext("/v1/config", exchange -> serve(exchange, this::config));
+    server.createContext("/v1/kv/", exchange -> serve(exchange, target(exchange)::keyValue));
+    server.createContext("/v1/status", exchange -> serve(exchange, target(exchange)::status));
+    server.createContext(
+        "/v1/convergence", exchange -> serve(exchange, target(exchange)::convergence));
+    server.createContext("/v1/config", exchange -> serve(exchange, target(exchange)::config));
     server.createContext("/readyz", exchange -> serve(exchange, each -> reply(each, 200, "{}")));
     server.start();
   }
@@ -120,6 +124,16 @@ public final class FakeNode implements AutoCloseable {
   public void close() {
     server.stop(0);
     threads.shutdownNow();
+  }
+
+  private FakeNode target(HttpExchange exchange) {
+    String request = exchange.getRequestMethod() + " " + exchange.getRequestURI();
+    boolean needsLeader =
+        request.contains("=confirmed") || !request.matches("GET /v1/(kv|status).*");
+    return request.contains("leader=true")
+            || (needsLeader && exchange.getRequestHeaders().containsKey("Follower-Writes"))
+        ? forwardsTo
+        : this;
   }
 
   private interface Handler {

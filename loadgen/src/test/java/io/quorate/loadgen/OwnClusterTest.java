@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -138,7 +139,7 @@ final class OwnClusterTest {
 
   private int run(String... arguments) {
     return Commands.run(
-        List.of(arguments), out, out, stop, NodeCommand.of(FakeNodeMain.class.getName()));
+        List.of(arguments), Map.of(), out, out, stop, NodeCommand.of(FakeNodeMain.class.getName()));
   }
 
   private String printed() {

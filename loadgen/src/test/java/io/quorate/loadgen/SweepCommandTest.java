@@ -3,10 +3,12 @@ package io.quorate.loadgen;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.charts.file.SweepFile;
+import io.quorate.charts.json.Json;
 import io.quorate.loadgen.client.KeyVersion;
 import io.quorate.loadgen.client.StopSignal;
 import io.quorate.loadgen.sweep.ResultTable;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -51,6 +53,59 @@ final class SweepCommandTest {
         .contains("\"timeout_ms\" : 5000,", "\"schema\" : 2,");
     assertThat(Files.readString(directory.resolve("out/light-w1-write.hgrm")))
         .contains("Percentile", "Total count    =           30");
+  }
+
+  @Test
+  void sweepWorksThroughAFollowerAndSaysWhatItCannotRead() {
+    commands.first.forwardsTo = leader;
+    String url = "--url=" + commands.first.url();
+    assertThat(commands.run(List.of(url, "--staleness"))).isEqualTo(2);
+    assertThat(
+            commands.run(List.of(url, "--w=1,all", "--writes=5", NO_WARMUP, "--out=" + directory)))
+        .isZero();
+    assertThat(printed()).contains("forwards all requests", "quorums [1, 2]", "converged; 1 nodes");
+    assertThat(leader.writes.get()).isEqualTo(4 * 5);
+  }
+
+  @Test
+  void jsonIsAloneOnStandardOutputAlsoIfAFollowerIsUnreachable() {
+    commands.second.close();
+    String out = directory.resolve("out").toString();
+    assertThat(sweep("--writes=5", "--quick", NO_WARMUP, "--json")).isZero();
+    assertThat(commands.errors()).contains("digests for [" + commands.second.url());
+    assertThat(commands.run(List.of("choose", "--json", "--from", out))).isZero();
+    assertThat(commands.run(List.of("compare", "--json", out, out, "--out=" + directory))).isZero();
+    assertThat(printed().lines().map(line -> Json.parse(line.getBytes(StandardCharsets.UTF_8))))
+        .satisfiesExactly(
+            sweep -> assertThat(sweep.at("/proof/nodes").asInt()).isEqualTo(2),
+            choose -> assertThat(choose.at("/choice/w").asInt()).isOne(),
+            compare -> assertThat(compare.path("ratios").findPath("mean").asDouble()).isOne());
+  }
+
+  @Test
+  void quorateUrlNamesTheClusterOfDriveButNotOfSweep() {
+    commands.variables.put("QUORATE_URL", commands.first.url().toString());
+    commands.first.forwardsTo = leader;
+    assertThat(commands.run(List.of("--json", "--followers=1", "--out=" + directory)))
+        .as("its own nodes cannot start")
+        .isOne();
+    assertThat(commands.errors()).contains("ignoring QUORATE_URL");
+    assertThat(leader.writes.get()).isZero();
+
+    assertThat(
+            commands.run(
+                List.of(
+                    "drive",
+                    "--json",
+                    "-w",
+                    "all",
+                    "--timeout=1m",
+                    "--duration=20ms",
+                    "--warmup=0s")))
+        .isZero();
+    assertThat(leader.lastWriteTarget).endsWith("?w=2&timeout=60000ms");
+    assertThat(commands.first.reads.get()).isZero();
+    assertThat(printed()).hasLineCount(1).contains("\"forwarded\":true", "\"p99_us\":");
   }
 
   @Test

@@ -12,7 +12,8 @@ import io.quorate.bench.tools.Wrk;
 import io.quorate.charts.Sweep;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
-import io.quorate.loadgen.client.ClientAccess;
+import io.quorate.command.credentials.CommandCredentials;
+import io.quorate.command.credentials.UnusableFileException;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.cluster.LocalCluster;
 import io.quorate.loadgen.cluster.NodeProcess;
@@ -80,8 +81,12 @@ public final class AccessRows implements Experiment {
             "TLS_CERT", files.resolve("node/cert.pem").toString(),
             "TLS_KEY", files.resolve("node/key.pem").toString(),
             "TLS_CA", files.resolve("ca.pem").toString());
-    ClientAccess trusting =
-        ClientAccess.read(Map.of("--ca", files.resolve("ca.pem").toString()), Map.of());
+    CommandCredentials trusting;
+    try {
+      trusting = CommandCredentials.read(files.resolve("ca.pem"), null, null, null, Map.of());
+    } catch (UnusableFileException unusable) {
+      throw CommandException.failed(String.valueOf(unusable.getMessage()));
+    }
     try (HttpClient client = new HttpClient(trusting)) {
       Bench secured =
           new Bench(bench.plan(), client, bench.context(), bench.scratch(), bench.disk());

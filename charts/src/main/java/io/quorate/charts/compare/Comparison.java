@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -95,6 +96,23 @@ public final class Comparison {
    */
   public List<String> differences() {
     return Differences.of(a, b);
+  }
+
+  /**
+   * For each result's name, B's figures divided by A's. Leaves out those that one of them lacks.
+   */
+  public Map<String, Map<String, Double>> ratios() {
+    Map<String, Map<String, Double>> byResult = new LinkedHashMap<>();
+    for (Pair pair : pairs) {
+      Map<String, Double> ratios = new LinkedHashMap<>();
+      ratios.put("throughput", pair.throughputRatio());
+      for (Statistic statistic : Statistic.values()) {
+        ratios.put(statistic.name().toLowerCase(Locale.ROOT), pair.ratio(statistic));
+      }
+      ratios.values().removeIf(ratio -> ratio.isNaN());
+      byResult.put(pair.a().name(), ratios);
+    }
+    return byResult;
   }
 
   /** The figures of both and their ratios, as lines of at most 100 columns. */

@@ -28,6 +28,9 @@ public final class QuorumAdvisor {
    */
   public record Requirements(@Nullable Double p99Us, int lose, @Nullable Double staleShare) {}
 
+  /** The recommended settings, and the p99 of writes with them in microseconds. */
+  public record Choice(int w, int minWriteQuorum, String consistency, double p99Us) {}
+
   private final Sweep sweep;
   private final Requirements requirements;
   private final List<Sweep.Result> results;
@@ -39,6 +42,19 @@ public final class QuorumAdvisor {
     this.followers = sweep.settings().followers();
     this.results =
         Pictures.lightestWrites(sweep).stream().filter(result -> result.quorum() > 0).toList();
+  }
+
+  /** The settings that {@link #lines} recommends; null if none meet the requirements. */
+  public static @Nullable Choice choice(Sweep sweep, Requirements requirements) {
+    QuorumAdvisor advisor = new QuorumAdvisor(sweep, requirements);
+    Sweep.Result chosen = advisor.chosen();
+    return chosen == null
+        ? null
+        : new Choice(
+            chosen.quorum(),
+            advisor.minQuorum(),
+            advisor.isFresh(chosen.quorum()) ? "local" : "confirmed",
+            p99(chosen));
   }
 
   /** The recommendation, or the requirement that must be relaxed, with the supporting figures. */

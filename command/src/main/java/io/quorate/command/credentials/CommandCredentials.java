@@ -28,6 +28,9 @@ public record CommandCredentials(
     @Nullable SSLContext tls,
     String token) {
 
+  /** No credentials, and the JVM's trust store. */
+  public static final CommandCredentials NONE = new CommandCredentials(List.of(), null, null, "");
+
   /** This variable and the following ones are optional fallbacks for the corresponding flags. */
   private static final String CA = "QUORATE_CA";
 

@@ -37,7 +37,7 @@ public final class Pem {
     return BLOCK
         .matcher(text)
         .results()
-        .filter(block -> label.isEmpty() || block.group(1).equals(label))
+        .filter(block -> label.isEmpty() || block.group(1).matches(label))
         .toList();
   }
 
@@ -53,7 +53,11 @@ public final class Pem {
   static List<X509Certificate> certificates(String text) throws GeneralSecurityException {
     CertificateFactory factory = CertificateFactory.getInstance("X.509");
     List<X509Certificate> certificates = new ArrayList<>();
-    for (MatchResult block : blocks(text, "CERTIFICATE")) {
+    List<MatchResult> blocks = blocks(text, "CERTIFICATE");
+    if (blocks.isEmpty()) {
+      blocks = blocks(text, "(X509|TRUSTED) CERTIFICATE"); // other labels of OpenSSL
+    }
+    for (MatchResult block : blocks) {
       if (factory.generateCertificate(new ByteArrayInputStream(bytes(block)))
           instanceof X509Certificate certificate) {
         certificates.add(certificate);

@@ -17,6 +17,7 @@ import io.quorate.client.http.NotSentException;
 import io.quorate.client.http.Request;
 import io.quorate.client.http.Threads;
 import io.quorate.client.http.Transport;
+import io.quorate.command.credentials.CommandCredentials;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -40,13 +41,13 @@ public final class HttpClient implements AutoCloseable {
 
   /** A client without credentials. */
   public HttpClient() {
-    this(ClientAccess.NONE);
+    this(CommandCredentials.NONE);
   }
 
   /** Starts the event loop; {@link #close} shuts it down. */
-  public HttpClient(ClientAccess access) {
-    this.access = access;
-    transport = new Transport(access.credentials());
+  public HttpClient(CommandCredentials credentials) {
+    access = new ClientAccess(credentials);
+    transport = new Transport(credentials.forClient());
     clock = System::nanoTime;
     boolean epoll = Epoll.isAvailable();
     group =
@@ -64,7 +65,7 @@ public final class HttpClient implements AutoCloseable {
 
   /** A client on the given loop, transport and clock, so that a test can control time. */
   HttpClient(EventLoop loop, Bootstrap bootstrap, LongSupplier clock) {
-    this.access = ClientAccess.NONE;
+    this.access = new ClientAccess(CommandCredentials.NONE);
     this.transport = new Transport(Credentials.NONE);
     this.group = loop;
     this.bootstrap = bootstrap;
@@ -79,6 +80,16 @@ public final class HttpClient implements AutoCloseable {
   /** Header fields of every request, with their line ends. */
   public String headers() {
     return access.headers();
+  }
+
+  /** From now on, a follower forwards the requests that only its leader can serve. */
+  void startForwarding() {
+    access.forwarding = true;
+  }
+
+  /** Whether a follower stands in for a leader that this machine cannot reach. */
+  public boolean isForwarding() {
+    return access.forwarding;
   }
 
   /** The event loop that performs all I/O. */
@@ -101,7 +112,11 @@ public final class HttpClient implements AutoCloseable {
   public Response execute(NodeUrl node, Request request, Duration responseTimeout) {
     long sentNanos = System.nanoTime();
     try {
-      var response = transport.send(node, request, responseTimeout);
+      var response =
+          transport.send(
+              node,
+              isForwarding() ? request.withHeader("Follower-Writes", "forward") : request,
+              responseTimeout);
       return new Response(
           response.status(),
           KeyVersion.ofETag(response.header("ETag")),

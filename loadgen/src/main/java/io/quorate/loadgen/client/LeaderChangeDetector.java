@@ -27,12 +27,13 @@ public final class LeaderChangeDetector {
     if (now == null || now.status().incarnation().equals(measured.status().incarnation())) {
       return null;
     }
+    boolean sameUrl = now.url().equals(measured.url());
     return now.status().id().equals(measured.status().id())
         ? "the leader " + measured.url() + " restarted during the measurement"
         : "the leader changed: "
-            + measured.url()
+            + (sameUrl ? measured.status().id() : measured.url())
             + " led when the measurement began, "
-            + now.url()
+            + (sameUrl ? now.status().id() : now.url())
             + " leads now";
   }
 

@@ -4,7 +4,9 @@ import io.quorate.client.cluster.LeaderSearch.Result;
 import io.quorate.client.cluster.NodeReport;
 import io.quorate.client.http.Diagnosis;
 import io.quorate.client.http.NodeUrl;
+import io.quorate.command.Advice;
 import io.quorate.command.CommandException;
+import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +20,7 @@ public final class LeaderSearch {
 
   private static final Duration POLL = Duration.ofMillis(200);
 
-  /** The leader, and its status. */
+  /** The leader's status, and its URL or that of a follower that forwards to it. */
   public record Found(NodeUrl url, NodeStatus status) {}
 
   private final HttpClient client;
@@ -37,22 +39,44 @@ public final class LeaderSearch {
    *     found through it
    */
   public Found find(String flag, List<NodeUrl> nodes) throws CommandException {
+    return find(flag, nodes, client.isForwarding());
+  }
+
+  private Found find(String flag, List<NodeUrl> nodes, boolean mayForward) throws CommandException {
     long deadlineNanos = System.nanoTime() + CHANGE_TIMEOUT.toNanos();
     while (true) {
       Result result = search(nodes);
-      Found found = leaderOf(result);
+      Found found = leaderOf(result, mayForward);
       if (found != null) {
         return found;
       }
       if (!isLeaderPending(result) || System.nanoTime() > deadlineNanos || stop.await(POLL)) {
-        throw CommandException.badUsage(flag + ": " + result.describe());
+        throw CommandException.badUsage(
+            flag + ": " + result.describe() + Advice.on(result.diagnosis()));
       }
     }
   }
 
+  /**
+   * The search before a measurement. Falls back to a follower if only that can reach the leader,
+   * and says so.
+   */
+  public Found connect(String flag, List<NodeUrl> nodes, PrintStream out) throws CommandException {
+    Found found = find(flag, nodes, true);
+    if (client.isForwarding()) {
+      out.println(
+          "this machine cannot reach the leader "
+              + found.status().id()
+              + ", so "
+              + found.url()
+              + " forwards all requests; the results include that hop");
+    }
+    return found;
+  }
+
   /** The current leader according to these nodes, or null. Queries each node once. */
   public @Nullable Found findOnce(List<NodeUrl> nodes) {
-    return leaderOf(search(nodes));
+    return leaderOf(search(nodes), client.isForwarding());
   }
 
   private Result search(List<NodeUrl> nodes) {
@@ -65,10 +89,24 @@ public final class LeaderSearch {
     }
   }
 
-  private static @Nullable Found leaderOf(Result result) {
-    NodeReport leader = result.leader();
-    NodeStatus status = leader == null ? null : NodeStatus.of(leader.response().body());
-    return leader == null || status == null ? null : new Found(leader.url(), status);
+  private @Nullable Found leaderOf(Result result, boolean mayForward) {
+    NodeReport node = result.best();
+    if (node == null) {
+      return null;
+    }
+    if (node.isServingLeader()) {
+      NodeStatus status = NodeStatus.of(node.response().body());
+      return status == null ? null : new Found(node.url(), status);
+    }
+    NodeStatus forwarded =
+        mayForward && !isLeaderPending(result)
+            ? new StatusReader(client).status(node.url(), true)
+            : null;
+    if (forwarded == null || !forwarded.isLeader()) {
+      return null;
+    }
+    client.startForwarding();
+    return new Found(node.url(), forwarded);
   }
 
   /** Whether a node has responded that knows no leader, or the one that is named as the leader. */

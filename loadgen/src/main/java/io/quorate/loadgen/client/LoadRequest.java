@@ -27,8 +27,15 @@ public record LoadRequest(String head, byte[] body) {
    * @param fields further header fields, each with its line end
    */
   ByteBuf encode(NodeUrl node, String fields) {
+    int target = head.indexOf('/');
     byte[] start =
-        (head + fields + "host: " + node.authority() + "\r\n\r\n")
+        (head.substring(0, target)
+                + node.path()
+                + head.substring(target)
+                + fields
+                + "host: "
+                + node.authority()
+                + "\r\n\r\n")
             .getBytes(StandardCharsets.US_ASCII);
     return Unpooled.wrappedBuffer(start, body);
   }

@@ -4,6 +4,8 @@ import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Request;
 import io.quorate.command.CommandException;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the status of nodes. */
@@ -41,10 +43,35 @@ public final class StatusReader {
     return status != null && status.isLeader();
   }
 
-  /** A node's status; null if it does not respond with one. */
+  /**
+   * A node's status, or its leader's if the client forwards; null if it does not respond with one.
+   */
   public @Nullable NodeStatus status(NodeUrl node) {
-    Response response = client.execute(node, Request.get("/v1/status"), RESPONSE_TIMEOUT);
+    return status(node, client.isForwarding());
+  }
+
+  @Nullable NodeStatus status(NodeUrl node, boolean ofLeader) {
+    Response response =
+        client.execute(
+            node,
+            Request.get(ofLeader ? "/v1/status?leader=true&timeout=1s" : "/v1/status"),
+            RESPONSE_TIMEOUT);
     return response.status() == OK ? NodeStatus.of(response.body()) : null;
+  }
+
+  /** Those of the nodes that do not respond to this machine. */
+  public List<NodeUrl> unreachable(List<NodeUrl> nodes) {
+    var pending =
+        nodes.stream()
+            .map(
+                node ->
+                    Map.entry(
+                        node, client.executeAsync(node, Request.get("/livez"), RESPONSE_TIMEOUT)))
+            .toList();
+    return pending.stream()
+        .filter(probe -> !probe.getValue().join().arrived())
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
   /** Whether a node reports that it is ready; a leader does once it is serving. */

@@ -1,13 +1,12 @@
 package io.quorate.loadgen.load;
 
-import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
+import io.quorate.command.Durations;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -21,13 +20,12 @@ import java.util.stream.IntStream;
  * Reads the values of flags. An invalid value is a {@link CommandException} that names the flag.
  */
 public final class Flags {
-  private static final Pattern DURATION = Pattern.compile("(\\d{1,9})(ms|s)");
   private static final Pattern RANGE = Pattern.compile("(\\d{1,4})(?:-(\\d{1,4}))?");
   private static final Pattern RATE = Pattern.compile("(\\d{1,9}(?:\\.\\d{1,6})?)(?:/s)?");
   private static final DateTimeFormatter TIMESTAMP =
       DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT);
   private static final double MIN_RATE = 1;
-  private static final Duration MAX_TIMEOUT = Duration.ofMinutes(10);
+  public static final Duration MAX_TIMEOUT = Duration.ofMinutes(10);
 
   private Flags() {}
 
@@ -65,34 +63,20 @@ public final class Flags {
         flag, got, "milliseconds from 0 to " + (long) max + ", decimals allowed");
   }
 
-  /** A time such as {@code 250ms} or {@code 5s}. */
-  public static Duration duration(String flag, String got) throws CommandException {
-    return duration(flag, got, MAX_TIMEOUT);
-  }
-
-  /** As {@link #duration(String, String)}, of at most {@code max}. */
-  public static Duration duration(String flag, String got, Duration max) throws CommandException {
-    Matcher matcher = DURATION.matcher(got);
-    if (matcher.matches()) {
-      long amount = Long.parseLong(matcher.group(1));
-      Duration value =
-          matcher.group(2).equals("s") ? Duration.ofSeconds(amount) : Duration.ofMillis(amount);
-      if (!value.isZero() && value.compareTo(max) <= 0) {
-        return value;
-      }
-    }
-    throw CommandException.flag(
-        flag, got, "a time from 1ms to " + max.toSeconds() + "s, such as 250ms or 5s");
-  }
-
-  /** As {@link #duration(String, String)}, or {@code 0s} for none. */
+  /** A duration, or {@code 0s} for none. */
   public static Duration durationOrNone(String flag, String got) throws CommandException {
-    return got.equals("0s") || got.equals("0ms") ? Duration.ZERO : duration(flag, got);
+    return Durations.millis(got) == 0 ? Duration.ZERO : Durations.parse(flag, got, MAX_TIMEOUT);
   }
 
-  /** A time as {@link #duration(String, String)} reads it. */
-  public static String format(Duration time) {
-    return time.toMillis() % 1_000 == 0 ? time.toSeconds() + "s" : time.toMillis() + "ms";
+  /** One write quorum: a number, {@code majority} or {@code all}. */
+  public static int quorum(String flag, String got, int followers) throws CommandException {
+    return integer(flag, numbered(got, followers), 0, followers);
+  }
+
+  private static String numbered(String quorums, int followers) {
+    return quorums
+        .replaceAll("\\bmajority\\b", Integer.toString(Math.min(followers, followers / 2 + 1)))
+        .replaceAll("\\ball\\b", Integer.toString(followers));
   }
 
   /** Requests per second, such as {@code 2000/s} or {@code 2000}, decimals allowed. */
@@ -154,11 +138,13 @@ public final class Flags {
     return range;
   }
 
-  /** Write quorums such as {@code 1-5}, {@code 3} or {@code 1,3,5}, ascending, each once. */
+  /**
+   * Write quorums such as {@code 1-5}, {@code 3} or {@code 1,majority,all}, ascending, each once.
+   */
   public static NavigableSet<Integer> quorums(String flag, String got, int max)
       throws CommandException {
     NavigableSet<Integer> quorums = new TreeSet<>();
-    for (String part : got.split(",", -1)) {
+    for (String part : numbered(got, max).split(",", -1)) {
       Matcher matcher = RANGE.matcher(part);
       if (!matcher.matches()) {
         throw notQuorums(flag, got, max);
@@ -189,22 +175,5 @@ public final class Flags {
   public static Path defaultOut(String command) {
     String now = TIMESTAMP.format(LocalDateTime.now(ZoneId.systemDefault()));
     return Path.of("out", command + "-" + now);
-  }
-
-  /** Nodes of one cluster, with commas between them. */
-  public static List<NodeUrl> urls(String flag, String got) throws CommandException {
-    List<NodeUrl> urls = new ArrayList<>();
-    for (String each : got.split(",", -1)) {
-      urls.add(url(flag, each.strip()));
-    }
-    return urls;
-  }
-
-  private static NodeUrl url(String flag, String got) throws CommandException {
-    NodeUrl url = NodeUrl.parse(got);
-    if (url == null) {
-      throw CommandException.flag(flag, got, NodeUrl.EXPECTED_FORMAT);
-    }
-    return url;
   }
 }

@@ -30,11 +30,13 @@ public final class FreeKeys {
   public static Workload choose(
       Workload workload, HttpClient client, NodeUrl leader, CommandContext context)
       throws CommandException {
+    // A follower's own copy may lack a key.
+    String query = client.isForwarding() ? "?consistency=confirmed" : "?consistency=local";
     try (HttpConnection connection = client.connection(leader, RESPONSE_TIMEOUT)) {
       for (int attempt = 1; attempt <= MAX_PREFIXES; attempt++) {
         Workload candidate =
             attempt == 1 ? workload : workload.withPrefix(workload.prefix() + attempt + "-");
-        if (isFree(candidate, connection, context.stop())) {
+        if (isFree(candidate, connection, query, context.stop())) {
           if (attempt > 1) {
             context
                 .out()
@@ -54,7 +56,8 @@ public final class FreeKeys {
             + workload.prefix());
   }
 
-  private static boolean isFree(Workload workload, HttpConnection leader, StopSignal stop)
+  private static boolean isFree(
+      Workload workload, HttpConnection leader, String query, StopSignal stop)
       throws CommandException {
     GeneratedValues values = new GeneratedValues();
     for (int key = 0; key < workload.keys().keys(); key++) {
@@ -62,9 +65,7 @@ public final class FreeKeys {
         throw CommandException.failed(StopSignal.STOPPED);
       }
       Response response =
-          leader
-              .submit(LoadRequest.get("/v1/kv/" + workload.keyName(key) + "?consistency=local"))
-              .join();
+          leader.submit(LoadRequest.get("/v1/kv/" + workload.keyName(key) + query)).join();
       if (response.status() == Response.OK) {
         if (!values.add(response.body())) {
           return false;

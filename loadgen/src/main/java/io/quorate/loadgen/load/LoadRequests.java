@@ -2,6 +2,7 @@ package io.quorate.loadgen.load;
 
 import io.netty.buffer.ByteBuf;
 import io.quorate.client.http.NodeUrl;
+import io.quorate.loadgen.client.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -9,12 +10,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Encodes the requests of a load. The parts that never change are encoded in advance. */
 final class LoadRequests {
-  private static final byte[] PUT = ascii("PUT /v1/kv/");
-  private static final byte[] GET = ascii("GET /v1/kv/");
   private static final byte[] HEAD_END = ascii("\r\n\r\n");
   private static final int MAX_DIGITS = 10;
 
   private final byte[][] keyNames;
+  private final byte[] beforePutKey;
+
+  /** For each node, what precedes the key of a read. */
+  private final byte[][] beforeGetKey;
 
   /** What follows the key of a write: up to the length of the value. */
   private byte[] afterPutKey;
@@ -30,16 +33,21 @@ final class LoadRequests {
 
   /**
    * @param nodes the leader, which gets the writes, then the nodes that get the reads
-   * @param fields further header fields of all requests, each with its line end
    * @param quorum the {@code w} of every write; null: the leader's own
    * @param timeout how long the leader may take to confirm a write
    */
   LoadRequests(
       List<NodeUrl> nodes,
-      String fields,
+      HttpClient client,
       Workload workload,
       @Nullable Integer quorum,
       Duration timeout) {
+    String fields = client.headers();
+    // A follower that stands in for the leader would otherwise serve reads itself.
+    String query = client.isForwarding() ? "?consistency=confirmed" : "";
+    beforePutKey = ascii("PUT " + nodes.get(0).path() + "/v1/kv/");
+    beforeGetKey =
+        nodes.stream().map(node -> ascii("GET " + node.path() + "/v1/kv/")).toArray(byte[][]::new);
     keyNames = new byte[workload.keys().keys()][];
     for (int key = 0; key < keyNames.length; key++) {
       keyNames[key] = ascii(workload.keyName(key));
@@ -55,7 +63,15 @@ final class LoadRequests {
     afterPutKey = ascii((quorum == null ? "?" : "?w=" + quorum + "&") + afterQuorum);
     afterGetKey =
         nodes.stream()
-            .map(node -> ascii(" HTTP/1.1\r\n" + fields + "host: " + node.authority() + "\r\n\r\n"))
+            .map(
+                node ->
+                    ascii(
+                        query
+                            + " HTTP/1.1\r\n"
+                            + fields
+                            + "host: "
+                            + node.authority()
+                            + "\r\n\r\n"))
             .toArray(byte[][]::new);
   }
 
@@ -68,13 +84,13 @@ final class LoadRequests {
   }
 
   void put(int key, byte[] value, ByteBuf out) {
-    out.writeBytes(PUT).writeBytes(keyNames[key]).writeBytes(afterPutKey);
+    out.writeBytes(beforePutKey).writeBytes(keyNames[key]).writeBytes(afterPutKey);
     writeNumber(value.length, out);
     out.writeBytes(HEAD_END).writeBytes(value);
   }
 
   void get(int node, int key, ByteBuf out) {
-    out.writeBytes(GET).writeBytes(keyNames[key]).writeBytes(afterGetKey[node]);
+    out.writeBytes(beforeGetKey[node]).writeBytes(keyNames[key]).writeBytes(afterGetKey[node]);
   }
 
   private void writeNumber(int number, ByteBuf out) {

@@ -76,8 +76,7 @@ public final class Traffic implements AutoCloseable {
     nodes.add(config.leader());
     nodes.addAll(config.followers());
     Workload workload = log.workload();
-    requests =
-        new LoadRequests(nodes, client.headers(), workload, config.quorum(), config.timeout());
+    requests = new LoadRequests(nodes, client, workload, config.quorum(), config.timeout());
     random = new SplittableRandom(workload.seed() ^ READS_SALT);
     workers =
         IntStream.range(0, config.workers())

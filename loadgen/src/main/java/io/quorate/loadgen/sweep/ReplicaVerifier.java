@@ -55,8 +55,10 @@ public final class ReplicaVerifier {
    * Reads and compares. The time is bounded: an unresponsive node is skipped from then on.
    *
    * @param followers all of them, as the leader lists them
+   * @param unreachable those that only the leader's report covers
    */
-  public Sweep.Proof check(NodeUrl leader, List<NodeUrl> followers, StopSignal stop) {
+  public Sweep.Proof check(
+      NodeUrl leader, List<NodeUrl> followers, List<NodeUrl> unreachable, StopSignal stop) {
     List<Integer> keys = log.usedKeys();
     if (keys.isEmpty()) {
       problem("no key was written: nothing to compare");
@@ -66,7 +68,7 @@ public final class ReplicaVerifier {
     }
     String digest = checkLeaderReport(leader, followers.size(), stop);
     List<NodeUrl> nodes = new ArrayList<>(List.of(leader));
-    nodes.addAll(followers);
+    followers.stream().filter(node -> !unreachable.contains(node)).forEach(nodes::add);
     List<HttpConnection> connections =
         nodes.stream().map(node -> client.connection(node, RESPONSE_SLACK)).toList();
     requireDistinct(nodes);

@@ -1,8 +1,10 @@
 package io.quorate.loadgen.sweep;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.charts.AtomicFile;
 import io.quorate.charts.Sweep;
 import io.quorate.charts.file.SweepFile;
+import io.quorate.charts.json.Json;
 import io.quorate.charts.report.Report;
 import io.quorate.command.CommandException;
 import java.io.ByteArrayOutputStream;
@@ -112,6 +114,19 @@ public final class SweepDirectory implements AutoCloseable {
       Report.write(sweep, path);
     } catch (IOException failed) {
       throw cannotWrite(path, failed);
+    }
+  }
+
+  /** The saved results on one line, with this directory's path. */
+  public String json() throws CommandException {
+    Path file = path.resolve(SweepFile.NAME);
+    try {
+      return Json.MAPPER
+          .readValue(file.toFile(), ObjectNode.class)
+          .put("directory", path.toString())
+          .toString();
+    } catch (IOException failed) {
+      throw CommandException.failed("cannot read " + file + ": " + failed);
     }
   }
 

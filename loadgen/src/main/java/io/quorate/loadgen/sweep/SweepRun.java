@@ -80,7 +80,8 @@ public final class SweepRun {
     Sweep.Proof proof =
         cutShort == null
             ? new ReplicaVerifier(client, log)
-                .check(target.leader().url(), target.followers(), context.stop())
+                .check(
+                    target.leader().url(), target.followers(), target.unreachable(), context.stop())
             : null;
     String incomplete = incomplete(cutShort);
     report.end(incomplete, proof, staleness, runner.failures());

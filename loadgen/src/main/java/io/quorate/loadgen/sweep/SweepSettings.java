@@ -3,7 +3,7 @@ package io.quorate.loadgen.sweep;
 import io.quorate.charts.Sweep;
 import io.quorate.charts.Topology;
 import io.quorate.client.http.NodeUrl;
-import io.quorate.loadgen.load.Flags;
+import io.quorate.command.Durations;
 import io.quorate.loadgen.load.Mix;
 import io.quorate.loadgen.load.Quota;
 import io.quorate.loadgen.load.Workload;
@@ -101,9 +101,9 @@ public record SweepSettings(
                 ? "a closed loop of " + OPENING_WORKERS + " connections"
                 : "the measured load")
             + " for "
-            + Flags.format(openingWarmup())
+            + Durations.format(openingWarmup())
             + ", then each load for "
-            + Flags.format(warmup)
+            + Durations.format(warmup)
             + " before it is measured, all quorums in turn";
   }
 }

@@ -14,9 +14,13 @@ import org.jspecify.annotations.Nullable;
  * @param leader with its status before the sweep
  * @param delays the leader's own, which the sweep restores
  * @param ownCluster null unless the sweep started the cluster
+ * @param unreachable the streaming followers that the sweep cannot read from
  */
 public record SweepTarget(
-    LeaderSearch.Found leader, LinkDelays delays, @Nullable LocalCluster ownCluster) {
+    LeaderSearch.Found leader,
+    LinkDelays delays,
+    @Nullable LocalCluster ownCluster,
+    List<NodeUrl> unreachable) {
 
   List<NodeUrl> followers() {
     return leader.status().followers().stream().map(NodeStatus.Follower::url).toList();

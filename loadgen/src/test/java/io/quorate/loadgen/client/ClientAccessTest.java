@@ -2,6 +2,7 @@ package io.quorate.loadgen.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.command.credentials.CommandCredentials;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -14,7 +15,8 @@ final class ClientAccessTest {
   void tokenIsReadFromAFileAsWindowsEditorsSaveIt(@TempDir Path directory) throws Exception {
     Path file = Files.writeString(directory.resolve("token"), "\ufeffsecret\r\n");
 
-    ClientAccess access = ClientAccess.read(Map.of("--token-file", file.toString()), Map.of());
+    ClientAccess access =
+        new ClientAccess(CommandCredentials.read(null, null, null, file, Map.of()));
 
     assertThat(access.headers()).isEqualTo("authorization: Bearer secret\r\n");
   }

@@ -129,7 +129,7 @@ final class ReplicaVerifierTest {
   void proofFailsWithoutKeys() {
     Sweep.Proof proof =
         new ReplicaVerifier(client, new WriteLog(workload))
-            .check(leader.url(), leader.followerUrls(), new StopSignal());
+            .check(leader.url(), leader.followerUrls(), List.of(), new StopSignal());
     assertThat(proof.converged()).isFalse();
     assertThat(proof.problems()).anyMatch(line -> line.contains("no key was written"));
   }
@@ -138,7 +138,8 @@ final class ReplicaVerifierTest {
   void proofFailsWithoutFollowers() {
     leader.convergence = "{\"converged\":true,\"followers\":[]}";
     Sweep.Proof proof =
-        new ReplicaVerifier(client, log).check(leader.url(), List.of(), new StopSignal());
+        new ReplicaVerifier(client, log)
+            .check(leader.url(), List.of(), List.of(), new StopSignal());
     assertThat(proof.converged()).isFalse();
     assertThat(proof.problems()).anyMatch(line -> line.contains("no followers"));
   }
@@ -148,7 +149,7 @@ final class ReplicaVerifierTest {
     NodeUrl again = new NodeUrl("localhost", first.url().port());
     Sweep.Proof proof =
         new ReplicaVerifier(client, log)
-            .check(leader.url(), List.of(first.url(), again), new StopSignal());
+            .check(leader.url(), List.of(first.url(), again), List.of(), new StopSignal());
     assertThat(proof.converged()).isFalse();
     assertThat(proof.problems())
         .containsExactly(first.url() + " and " + again + " are the same node");
@@ -159,7 +160,7 @@ final class ReplicaVerifierTest {
     NodeUrl again = new NodeUrl("localhost", leader.url().port());
     Sweep.Proof proof =
         new ReplicaVerifier(client, log)
-            .check(leader.url(), List.of(first.url(), again), new StopSignal());
+            .check(leader.url(), List.of(first.url(), again), List.of(), new StopSignal());
     assertThat(proof.problems())
         .containsExactly(leader.url() + " and " + again + " are the same node");
   }
@@ -171,7 +172,7 @@ final class ReplicaVerifierTest {
     stop.request();
     Sweep.Proof proof =
         new ReplicaVerifier(client, log, Duration.ofMinutes(5))
-            .check(leader.url(), leader.followerUrls(), stop);
+            .check(leader.url(), leader.followerUrls(), List.of(), stop);
     leader.convergenceGate.countDown();
     assertThat(proof.problems()).anyMatch(line -> line.contains(StopSignal.STOPPED));
   }
@@ -213,7 +214,7 @@ final class ReplicaVerifierTest {
 
   private Sweep.Proof check() {
     return new ReplicaVerifier(client, log, Duration.ofSeconds(2))
-        .check(leader.url(), leader.followerUrls(), new StopSignal());
+        .check(leader.url(), leader.followerUrls(), List.of(), new StopSignal());
   }
 
   private void assertFinds(String problem) {
