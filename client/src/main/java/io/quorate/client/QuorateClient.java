@@ -435,7 +435,7 @@ public final class QuorateClient implements AutoCloseable {
 
   /** Requests the status of a leader that only its follower may be able to reach. */
   private ClusterStatus statusThrough(NodeUrl follower, LeaderSearch.Result found) {
-    String reason;
+    String reason = found.describe();
     try {
       Response response =
           transport.send(follower, Request.get("/v1/status" + FROM_LEADER), timeout);
@@ -443,12 +443,14 @@ public final class QuorateClient implements AutoCloseable {
       if (new NodeReport(follower, response, status).isServingLeader()) {
         return ClusterStatus.ofLeader(status, status.getString("leader_url", ""));
       }
-      reason =
-          response.isProblem()
-              ? follower + " cannot get its leader's status: " + response.describe()
-              : found.describe();
+      if (response.isProblem()) {
+        reason = follower + " cannot get its leader's status: " + response.describe();
+      } else if (status.getString("role", "").equals("follower")) {
+        reason +=
+            "; use the leader's URL, because followers before release 1.1 do not forward this";
+      }
     } catch (IOException failed) {
-      reason = found.describe();
+      // The search has already found why the leader is out of reach.
     }
     return ClusterStatus.withoutLeader(found, reason);
   }

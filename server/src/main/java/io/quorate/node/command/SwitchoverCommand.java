@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     description =
-        "Transfers leadership to a follower. Exit status: 0 if the follower leads, 1 if not.")
+        "Transfers leadership to a follower. Exit status: 0 if the follower leads, 1 if refused or timed out.")
 final class SwitchoverCommand extends AdminCommand {
 
   @Parameters(
