@@ -63,6 +63,8 @@ sealed interface Probe {
         response.isProblem()
             ? " refuses the request: "
             : " is not a Quorate node: GET /v1/status returned ";
-    return new Failed(url + what + response.describe(), diagnosis, permanent);
+    // The role that this probe needs says nothing about the caller's request.
+    String detail = response.describe().replace("this needs the role metrics, and ", "");
+    return new Failed(url + what + detail, diagnosis, permanent);
   }
 }

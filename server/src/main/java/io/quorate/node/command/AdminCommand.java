@@ -69,22 +69,26 @@ abstract class AdminCommand implements Subcommand {
       throws CommandException, IOException, InterruptedException {
     Duration searchTimeout = Collections.min(List.of(SEARCH_TIMEOUT, timeout.get().plusSeconds(2)));
     try (Transport transport = new Transport(cluster.credentials(terminal).forClient())) {
-      NodeUrl node = best(new Router(transport, nodes).search(searchTimeout));
+      NodeUrl node = best(new Router(transport, nodes).search(searchTimeout), request);
       Response response = send(transport, node, request);
       if (response.isProblem() && (response.status() == 307 || response.status() == 401)) {
         // Nothing was applied. Early releases do not forward, and no node forwards the rights of a
         // client certificate, so wait longer for the leader itself.
-        node = best(LeaderSearch.run(transport, nodes, searchTimeout));
+        node = best(LeaderSearch.run(transport, nodes, searchTimeout), request);
         response = send(transport, node, request);
       }
       return print(node, request, response, terminal);
     }
   }
 
-  private static NodeUrl best(LeaderSearch.Result found) throws CommandException {
+  private static NodeUrl best(LeaderSearch.Result found, Request request) throws CommandException {
     NodeReport best = found.best();
     if (best == null) {
-      throw CommandException.failed(found.describe() + Advice.on(found.diagnosis()));
+      boolean needsAdmin = found.diagnosis() == Diagnosis.UNAUTHORIZED && isChange(request);
+      throw CommandException.failed(
+          found.describe()
+              + (needsAdmin ? "; this needs the role admin" : "")
+              + Advice.on(found.diagnosis()));
     }
     return best.url();
   }
