@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /** Formats keys and values for output. */
@@ -27,7 +28,7 @@ final class Formats {
         default ->
             cell.append(
                 Character.isISOControl(c)
-                    ? octal(Character.toString(c).getBytes(StandardCharsets.UTF_8))
+                    ? hex(Character.toString(c).getBytes(StandardCharsets.UTF_8))
                     : Character.toString(c));
       }
     }
@@ -37,16 +38,11 @@ final class Formats {
   /** As {@link #escaped(String)}. All bytes of a value that is not UTF-8 are escaped. */
   static String escaped(byte[] value) {
     String text = utf8(value);
-    return text == null ? octal(value) : escaped(text);
+    return text == null ? hex(value) : escaped(text);
   }
 
-  /** POSIX has no hexadecimal escapes. All three digits are written, as a digit may follow. */
-  private static String octal(byte[] bytes) {
-    StringBuilder escapes = new StringBuilder();
-    for (byte b : bytes) {
-      escapes.append("\\0").append((b >> 6) & 3).append((b >> 3) & 7).append(b & 7);
-    }
-    return escapes.toString();
+  private static String hex(byte[] bytes) {
+    return HexFormat.of().withPrefix("\\x").formatHex(bytes);
   }
 
   /** Writes the fields of an entry, named as in the HTTP API. */

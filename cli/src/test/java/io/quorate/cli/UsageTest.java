@@ -62,7 +62,7 @@ final class UsageTest {
 
   @Test
   void textStaysInItsCell() {
-    assertThat(Formats.escaped("\u00e9\t\n\\\u001b")).isEqualTo("\u00e9\\t\\n\\\\\\0033");
-    assertThat(Formats.escaped(new byte[] {-1, 'a'})).isEqualTo("\\0377\\0141");
+    assertThat(Formats.escaped("\u00e9\t\n\\\u001b")).isEqualTo("\u00e9\\t\\n\\\\\\x1b");
+    assertThat(Formats.escaped(new byte[] {-1, 'a'})).isEqualTo("\\xff\\x61");
   }
 }
