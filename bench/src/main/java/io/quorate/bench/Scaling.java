@@ -9,6 +9,7 @@ import io.quorate.bench.tools.WrkReport;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
 import io.quorate.loadgen.cluster.LocalCluster;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -195,10 +196,20 @@ final class Scaling {
       throws CommandException {
     bench.printProgress(quantity + ": " + at);
     NodeUrl leader = cluster.leader();
+    Duration turn = bench.plan().turn();
     WrkReport put = null;
     try {
-      put = puts(leader, load, quorum);
-      return new ScalingCurve.Point(at, gets(leader, load), put, null);
+      put =
+          wrk.run(
+              leader,
+              load.connections(),
+              turn,
+              Wrk.Script.PUT,
+              quorum,
+              load.valueBytes(),
+              load.keys());
+      WrkReport get = wrk.run(leader, load.connections(), turn, Wrk.Script.GET, 1, load.keys());
+      return new ScalingCurve.Point(at, get, put, null);
     } catch (CommandException failure) {
       String ended = cluster.exitMessage();
       if (bench.context().stop().isRequested() || ended != null) {
@@ -206,26 +217,5 @@ final class Scaling {
       }
       return new ScalingCurve.Point(at, null, put, quantity + " " + at + ": " + failure.line());
     }
-  }
-
-  private WrkReport puts(NodeUrl leader, Load load, int quorum) throws CommandException {
-    return wrk.run(
-        leader,
-        load.connections(),
-        bench.plan().turn(),
-        Wrk.Script.PUT,
-        Integer.toString(quorum),
-        Integer.toString(load.valueBytes()),
-        Long.toString(load.keys()));
-  }
-
-  private WrkReport gets(NodeUrl leader, Load load) throws CommandException {
-    return wrk.run(
-        leader,
-        load.connections(),
-        bench.plan().turn(),
-        Wrk.Script.GET,
-        "1",
-        Long.toString(load.keys()));
   }
 }

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 /** The curves as tables, as JSON and as pictures. */
 final class ScalingReport {
   private static final String SCHEMA = "quorate-scaling-1";
-  private static final double MICROS_PER_MILLI = 1e3;
   private static final String NONE = "-";
 
   private ScalingReport() {}
@@ -38,8 +37,7 @@ final class ScalingReport {
   private static String cells(@Nullable WrkReport report) {
     return report == null
         ? NONE + " | " + NONE
-        : String.format(
-            Locale.ROOT, "%,.0f | %.2f", report.perSecond(), report.p99Micros() / MICROS_PER_MILLI);
+        : String.format(Locale.ROOT, "%,.0f | %.2f", report.perSecond(), report.p99Millis());
   }
 
   static String json(List<ScalingCurve> curves) {
@@ -77,6 +75,6 @@ final class ScalingReport {
   private static GrowthPicture.Point point(long at, @Nullable WrkReport report) {
     return report == null
         ? new GrowthPicture.Point(at, Double.NaN, Double.NaN)
-        : new GrowthPicture.Point(at, report.perSecond(), report.p99Micros() / MICROS_PER_MILLI);
+        : new GrowthPicture.Point(at, report.perSecond(), report.p99Millis());
   }
 }

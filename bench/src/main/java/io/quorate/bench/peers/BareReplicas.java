@@ -11,7 +11,7 @@ import java.util.List;
 public final class BareReplicas implements AutoCloseable {
   private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
 
-  private final Servers servers = new Servers();
+  private final List<NodeProcess> servers = new ArrayList<>();
   private int port;
 
   private BareReplicas() {}
@@ -33,17 +33,18 @@ public final class BareReplicas implements AutoCloseable {
   }
 
   private int add(Bench bench, String name, List<String> arguments) throws CommandException {
-    NodeProcess program = servers.add(bench.program(name, BareReplication.class, arguments));
+    NodeProcess program = bench.program(name, BareReplication.class, arguments);
+    servers.add(program);
     return program.awaitListening(START_TIMEOUT, bench.context().stop()).port();
   }
 
   /** These replicas as a load target. */
   public ReplicatedStore store() {
-    return ReplicatedStore.http("bare Netty", port, servers.running());
+    return ReplicatedStore.http("bare Netty", port, List.copyOf(servers));
   }
 
   @Override
   public void close() {
-    servers.close();
+    servers.forEach(NodeProcess::close);
   }
 }

@@ -17,7 +17,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -75,7 +74,7 @@ public final class EtcdCluster implements KillableCluster {
             .mapToObj(each -> "member-" + each + "=" + peers.get(each))
             .collect(Collectors.joining(","));
     return List.of(
-        Objects.requireNonNull(Tool.ETCD.find()).toString(),
+        Tool.ETCD.path(),
         "--name=member-" + at,
         "--data-dir=" + data.resolve("etcd-" + at),
         "--listen-client-urls=" + member,

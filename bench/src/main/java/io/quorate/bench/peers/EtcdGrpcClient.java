@@ -98,7 +98,9 @@ final class EtcdGrpcClient {
         }
       }
       group.execute(calls::start);
-      return calls.await(bench, System.nanoTime() + length.plus(RESPONSE_TIMEOUT).toNanos());
+      String late = "etcd left calls without a response for " + RESPONSE_TIMEOUT.toSeconds() + " s";
+      bench.await(calls.done::isDone, length.plus(RESPONSE_TIMEOUT), POLL, late);
+      return calls.result();
     } finally {
       group
           .shutdownGracefully(0, RESPONSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
@@ -106,14 +108,7 @@ final class EtcdGrpcClient {
     }
   }
 
-  private ClosedLoopClient.Load await(Bench bench, long deadlineNanos) throws CommandException {
-    while (!done.isDone()) {
-      if (System.nanoTime() > deadlineNanos) {
-        throw CommandException.failed(
-            "etcd left calls without a response for " + RESPONSE_TIMEOUT.toSeconds() + " s");
-      }
-      bench.pause(POLL);
-    }
+  private ClosedLoopClient.Load result() throws CommandException {
     Optional<String> problem = done.join();
     if (problem.isPresent()) {
       throw CommandException.failed("etcd " + problem.get());

@@ -1,7 +1,6 @@
 package io.quorate.bench.peers;
 
 import io.quorate.bench.tools.Bench;
-import io.quorate.bench.tools.Command;
 import io.quorate.command.CommandException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,6 +37,6 @@ public enum Fault {
   private static void freeze(Bench bench, List<ProcessHandle> processes) throws CommandException {
     List<String> command = new ArrayList<>(List.of("sh", "-c", "kill -s STOP \"$@\"", "freeze"));
     processes.forEach(process -> command.add(Long.toString(process.pid())));
-    Command.run("freeze", command, bench.scratch(), SIGNAL_TIMEOUT, bench.context().stop());
+    bench.run("freeze", command, SIGNAL_TIMEOUT);
   }
 }

@@ -30,14 +30,9 @@ public final class KeyLoader {
     long deadlineNanos = System.nanoTime() + FILL_TIMEOUT.toNanos();
     long runSeconds = 1;
     for (long stored = bench.keys(leader); stored < keys; ) {
-      wrk.run(
-          leader,
-          Wrk.CONNECTIONS,
-          Duration.ofSeconds(runSeconds),
-          Wrk.Script.FILL,
-          Integer.toString(quorum),
-          Long.toString(Math.max(0, stored - OVERLAP)),
-          Long.toString(keys - 1));
+      Duration length = Duration.ofSeconds(runSeconds);
+      long first = Math.max(0, stored - OVERLAP);
+      wrk.run(leader, Wrk.CONNECTIONS, length, Wrk.Script.FILL, quorum, first, keys - 1);
       long now = bench.keys(leader);
       if (now <= stored) {
         throw CommandException.failed("filling: " + leader + " stays at " + now + " keys");
@@ -56,25 +51,11 @@ public final class KeyLoader {
     return Math.max(1, Math.min(MAX_RUN_SECONDS, remaining * seconds / written));
   }
 
-  /** Waits until a follower has as many keys as its leader. */
-  public static void awaitKeys(Bench bench, NodeUrl follower, long keys) throws CommandException {
-    awaitStatus(bench, follower, "keys", keys);
-  }
-
   /** Waits until a number in a follower's status has reached its leader's. */
   public static void awaitStatus(Bench bench, NodeUrl follower, String field, long number)
       throws CommandException {
-    long deadlineNanos = System.nanoTime() + CATCH_UP_TIMEOUT.toNanos();
-    while (bench.statusNumber(follower, field) < number) {
-      if (System.nanoTime() > deadlineNanos) {
-        throw CommandException.failed(
-            "filling: "
-                + follower
-                + " is not caught up after "
-                + CATCH_UP_TIMEOUT.toSeconds()
-                + " s");
-      }
-      bench.pause(POLL);
-    }
+    String late =
+        "filling: " + follower + " is not caught up after " + CATCH_UP_TIMEOUT.toSeconds() + " s";
+    bench.await(() -> bench.statusNumber(follower, field) >= number, CATCH_UP_TIMEOUT, POLL, late);
   }
 }

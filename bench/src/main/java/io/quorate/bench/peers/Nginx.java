@@ -12,17 +12,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 
 /** nginx with one worker, which responds to every request with 64 bytes from its configuration. */
-public final class Nginx implements AutoCloseable {
-  private final NodeProcess server;
-  private final NodeUrl url;
-
-  private Nginx(NodeProcess server, NodeUrl url) {
-    this.server = server;
-    this.url = url;
-  }
+public record Nginx(NodeProcess server, NodeUrl url) implements AutoCloseable {
 
   public static Nginx start(Bench bench) throws CommandException {
     int port = Ports.free(1).get(0);
@@ -34,18 +26,17 @@ public final class Nginx implements AutoCloseable {
     } catch (IOException failed) {
       throw CommandException.failed("cannot write " + file + ": " + failed.getMessage());
     }
-    String nginx = Objects.requireNonNull(Tool.NGINX.find()).toString();
+    String nginx = Tool.NGINX.path();
     // Only flags that every version has: -e requires 1.19.5.
     NodeProcess server =
         bench.server("nginx", List.of(nginx, "-p", prefix.toString(), "-c", file.toString()));
-    Nginx started = new Nginx(server, new NodeUrl(LocalCluster.HOST, port));
     try {
       bench.awaitAccepting(server, port);
     } catch (CommandException failure) {
-      started.close();
+      server.close();
       throw failure;
     }
-    return started;
+    return new Nginx(server, new NodeUrl(LocalCluster.HOST, port));
   }
 
   private static String configuration(int port) {
@@ -74,10 +65,6 @@ public final class Nginx implements AutoCloseable {
         LocalCluster.HOST,
         port,
         "x".repeat(64));
-  }
-
-  public NodeUrl url() {
-    return url;
   }
 
   @Override

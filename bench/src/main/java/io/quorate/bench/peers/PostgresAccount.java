@@ -1,7 +1,6 @@
 package io.quorate.bench.peers;
 
 import io.quorate.bench.tools.Bench;
-import io.quorate.bench.tools.Command;
 import io.quorate.command.CommandException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -68,12 +67,7 @@ public record PostgresAccount(Path postgres, boolean borrowed) {
             directory,
             directory.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName(USER));
       }
-      Command.run(
-          "setpriv",
-          of(List.of("test", "-w", directory.toString())),
-          bench.scratch(),
-          LIMIT,
-          bench.context().stop());
+      bench.run("setpriv", of(List.of("test", "-w", directory.toString())), LIMIT);
       return null;
     } catch (IOException | CommandException cannot) {
       return "PostgreSQL does not run as root, and its user "

@@ -1,7 +1,6 @@
 package io.quorate.bench.peers;
 
 import io.quorate.bench.tools.Bench;
-import io.quorate.bench.tools.Command;
 import io.quorate.bench.tools.PgbenchReport;
 import io.quorate.bench.tools.Ports;
 import io.quorate.command.CommandException;
@@ -44,7 +43,7 @@ public final class PostgresServers implements AutoCloseable {
   private final PostgresAccount account;
   private final Path data;
   private final List<Integer> ports;
-  private final Servers servers = new Servers();
+  private final List<NodeProcess> servers = new ArrayList<>();
 
   private PostgresServers(Bench bench, PostgresAccount account, Path data, List<Integer> ports) {
     this.bench = bench;
@@ -73,7 +72,7 @@ public final class PostgresServers implements AutoCloseable {
           "SELECT count(*) FROM pg_stat_replication WHERE state = 'streaming'"
               + " AND sync_state = 'quorum'",
           Integer.toString(standbys));
-      started.run("psql", started.psql(TABLE));
+      bench.run("psql", started.psql(TABLE), COMMAND_TIMEOUT);
       return started;
     } catch (CommandException failure) {
       started.close();
@@ -90,7 +89,7 @@ public final class PostgresServers implements AutoCloseable {
             "--auth=trust",
             "--locale=C",
             "--encoding=UTF8");
-    run("initdb", account.of(command));
+    bench.run("initdb", account.of(command), COMMAND_TIMEOUT);
   }
 
   private void copyPrimary(int standby) throws CommandException {
@@ -99,14 +98,15 @@ public final class PostgresServers implements AutoCloseable {
             List.of(account.program("pg_basebackup"), "--pgdata=" + directory(standby)));
     command.addAll(connection());
     command.addAll(List.of("--checkpoint=fast", "--write-recovery-conf"));
-    run("pg_basebackup", account.of(command));
+    bench.run("pg_basebackup", account.of(command), COMMAND_TIMEOUT);
   }
 
   private void startServer(int at) throws CommandException {
     List<String> command =
         new ArrayList<>(List.of(account.program("postgres"), "-D", directory(at).toString()));
     settings(ports, at).forEach(setting -> command.addAll(List.of("-c", setting)));
-    NodeProcess server = servers.add(bench.server("postgres-" + at, account.of(command)));
+    NodeProcess server = bench.server("postgres-" + at, account.of(command));
+    servers.add(server);
     bench.awaitAccepting(server, ports.get(at));
   }
 
@@ -167,15 +167,11 @@ public final class PostgresServers implements AutoCloseable {
       }
       bench.pause(POLL);
       try {
-        last = run("psql", psql(statement)).strip();
+        last = bench.run("psql", psql(statement), COMMAND_TIMEOUT).strip();
       } catch (CommandException notYet) {
         last = notYet.line();
       }
     }
-  }
-
-  private String run(String name, List<String> command) throws CommandException {
-    return Command.run(name, command, bench.scratch(), COMMAND_TIMEOUT, bench.context().stop());
   }
 
   /** Updates random rows for {@code length}, as wrk does with keys: many clients, one thread. */
@@ -193,12 +189,11 @@ public final class PostgresServers implements AutoCloseable {
             "--file=" + script,
             DATABASE));
     Duration limit = COMMAND_TIMEOUT.plusSeconds(seconds);
-    return PgbenchReport.perSecond(
-        Command.run("pgbench", command, bench.scratch(), limit, bench.context().stop()));
+    return PgbenchReport.perSecond(bench.run("pgbench", command, limit));
   }
 
   @Override
   public void close() {
-    servers.close();
+    servers.forEach(NodeProcess::close);
   }
 }

@@ -18,7 +18,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 
 /** A primary and its replicas: of Redis in memory, or of Valkey with disks. */
 public final class RedisReplicas implements AutoCloseable {
@@ -26,12 +25,11 @@ public final class RedisReplicas implements AutoCloseable {
   private static final int RESPONSE_TIMEOUT_MILLIS = 2_000;
 
   private final Tool tool;
-  private final Servers servers;
+  private final List<NodeProcess> servers = new ArrayList<>();
   private final int port;
 
-  private RedisReplicas(Tool tool, Servers servers, int port) {
+  private RedisReplicas(Tool tool, int port) {
     this.tool = tool;
-    this.servers = servers;
     this.port = port;
   }
 
@@ -57,12 +55,13 @@ public final class RedisReplicas implements AutoCloseable {
       Bench bench, Tool tool, int replicas, Path data, List<String> durability)
       throws CommandException {
     List<Integer> ports = Ports.free(replicas + 1);
-    RedisReplicas started = new RedisReplicas(tool, new Servers(), ports.get(0));
+    RedisReplicas started = new RedisReplicas(tool, ports.get(0));
     try {
       for (int at = 0; at <= replicas; at++) {
         List<String> command = command(tool, Scratch.below(data).directory(), ports, at);
         command.addAll(durability);
-        NodeProcess server = started.servers.add(bench.server(tool.command() + "-" + at, command));
+        NodeProcess server = bench.server(tool.command() + "-" + at, command);
+        started.servers.add(server);
         bench.awaitAccepting(server, ports.get(at));
       }
       started.awaitLinked(bench, replicas);
@@ -77,7 +76,7 @@ public final class RedisReplicas implements AutoCloseable {
     List<String> command =
         new ArrayList<>(
             List.of(
-                Objects.requireNonNull(tool.find()).toString(),
+                tool.path(),
                 "--port",
                 ports.get(at).toString(),
                 "--bind",
@@ -96,14 +95,11 @@ public final class RedisReplicas implements AutoCloseable {
 
   /** {@code WAIT} returns how many replicas have what was written before it. */
   private void awaitLinked(Bench bench, int replicas) throws CommandException {
-    long deadlineNanos = System.nanoTime() + LINK_TIMEOUT.toNanos();
-    while (!(":" + replicas).equals(secondReply("SET key-0000 x", "WAIT " + replicas + " 500"))) {
-      if (System.nanoTime() > deadlineNanos) {
-        throw CommandException.failed(
-            tool.command() + ": not all replicas linked within " + LINK_TIMEOUT.toSeconds() + " s");
-      }
-      bench.pause(Duration.ofMillis(100));
-    }
+    bench.await(
+        () -> (":" + replicas).equals(secondReply("SET key-0000 x", "WAIT " + replicas + " 500")),
+        LINK_TIMEOUT,
+        Duration.ofMillis(100),
+        tool.command() + ": not all replicas linked within " + LINK_TIMEOUT.toSeconds() + " s");
   }
 
   private String secondReply(String first, String second) throws CommandException {
@@ -123,13 +119,13 @@ public final class RedisReplicas implements AutoCloseable {
 
   /** These servers as a load target. */
   public ReplicatedStore store() {
-    List<NodeProcess> primaryLast = new ArrayList<>(servers.running());
+    List<NodeProcess> primaryLast = new ArrayList<>(servers);
     Collections.rotate(primaryLast, -1);
     return new ReplicatedStore(tool.command(), port, primaryLast, RedisSets::new);
   }
 
   @Override
   public void close() {
-    servers.close();
+    servers.forEach(NodeProcess::close);
   }
 }

@@ -65,19 +65,11 @@ public final class RestartableNode implements AutoCloseable {
   /** Starts the node and waits until it has recovered its data. */
   public void startAndAwaitRecovery() throws CommandException {
     start(Map.of());
-    long deadlineNanos = System.nanoTime() + READY_TIMEOUT.toNanos();
-    while (bench.client().execute(url, Request.get("/v1/status"), EXIT_TIMEOUT).status()
-        != Response.OK) {
-      String ended = exitMessage();
-      if (ended != null) {
-        throw CommandException.failed(ended);
-      }
-      if (System.nanoTime() > deadlineNanos) {
-        throw CommandException.failed(
-            name + " has not read its data after " + READY_TIMEOUT.toSeconds() + " s");
-      }
-      bench.pause(POLL);
-    }
+    Request status = Request.get("/v1/status");
+    Bench.Condition responds =
+        () -> bench.client().execute(url, status, EXIT_TIMEOUT).status() == Response.OK;
+    String late = name + " has not read its data after " + READY_TIMEOUT.toSeconds() + " s";
+    bench.await(responds, this::exitMessage, READY_TIMEOUT, POLL, late);
   }
 
   /** Kills the node with SIGKILL, as the OOM killer would, and waits for it to exit. */
@@ -87,13 +79,8 @@ public final class RestartableNode implements AutoCloseable {
       throw new IllegalStateException(name + " is not running");
     }
     process().ifPresent(ProcessHandle::destroyForcibly);
-    long deadlineNanos = System.nanoTime() + EXIT_TIMEOUT.toNanos();
-    while (killed.exitMessage() == null) {
-      if (System.nanoTime() > deadlineNanos) {
-        throw CommandException.failed(name + " is still running after SIGKILL");
-      }
-      bench.pause(POLL);
-    }
+    String late = name + " is still running after SIGKILL";
+    bench.await(() -> killed.exitMessage() != null, EXIT_TIMEOUT, POLL, late);
     close();
   }
 

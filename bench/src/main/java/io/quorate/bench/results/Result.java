@@ -17,6 +17,11 @@ public record Result(Row row, @Nullable Samples figure, Verdict verdict, String 
     return new Result(row, figure, verdict, measured);
   }
 
+  /** The ratio of two series, described by the operands of its median. */
+  public static Result ratio(Row row, Series ours, Series other, String unit) {
+    return measured(row, ours.dividedBy(other), ours.formatMedianRound(other, unit));
+  }
+
   public static Result skipped(Row row, String reason) {
     return new Result(row, null, Verdict.SKIPPED, reason);
   }

@@ -14,7 +14,7 @@ public final class TableText {
   /** One line for the terminal while the bench runs. */
   public static String line(Result result) {
     return result.figure() == null
-        ? plain(result.row().title()) + ": " + verdict(result)
+        ? plain(result.row().title()) + ": " + result.verdict().label() + ": " + result.measured()
         : String.format(
             Locale.ROOT,
             "%s: %s (%s), least %s, aim %s: %s; %s",
@@ -23,7 +23,7 @@ public final class TableText {
             spread(result),
             required(result.row()),
             aim(result.row()),
-            verdict(result),
+            result.verdict().label(),
             result.measured());
   }
 
@@ -62,13 +62,6 @@ public final class TableText {
       case HIGHER -> "≥ " + withUnit(row, value);
       case LOWER -> "≤ " + withUnit(row, value);
     };
-  }
-
-  /** The verdict, with the reason where there is no figure. */
-  static String verdict(Result result) {
-    return result.figure() == null
-        ? result.verdict().label() + ": " + result.measured()
-        : result.verdict().label();
   }
 
   private static String withUnit(Row row, double value) {

@@ -1,28 +1,24 @@
 package io.quorate.bench.results;
 
+import java.util.Locale;
+
 /** How a figure compares with its targets. */
 public enum Verdict {
-  AIM_MET("aim met"),
-  MET("met"),
-  NOT_MET("not met"),
+  AIM_MET,
+  MET,
+  NOT_MET,
 
   /** Measured, and without a target. */
-  REPORTED("reported"),
+  REPORTED,
 
   /** Not measured, because a prerequisite is missing or the row was not requested. */
-  SKIPPED("skipped"),
+  SKIPPED,
 
   /** Not measured, because the measurement failed. */
-  FAILED("failed");
-
-  private final String label;
-
-  Verdict(String word) {
-    this.label = word;
-  }
+  FAILED;
 
   /** The word in reports. */
   public String label() {
-    return label;
+    return name().toLowerCase(Locale.ROOT).replace('_', ' ');
   }
 }

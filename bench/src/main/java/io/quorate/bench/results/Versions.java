@@ -1,7 +1,6 @@
 package io.quorate.bench.results;
 
 import io.quorate.bench.tools.Bench;
-import io.quorate.bench.tools.Command;
 import io.quorate.bench.tools.Tool;
 import io.quorate.command.CommandException;
 import java.nio.file.Path;
@@ -38,9 +37,7 @@ public final class Versions {
     List<String> command =
         List.of("sh", "-c", "\"$0\" " + tool.versionFlag() + "; true", found.toString());
     try {
-      Matcher version =
-          VERSION.matcher(
-              Command.run(tool.command(), command, bench.scratch(), LIMIT, bench.context().stop()));
+      Matcher version = VERSION.matcher(bench.run(tool.command(), command, LIMIT));
       return version.find() ? version.group() : UNKNOWN;
     } catch (CommandException failed) {
       return UNKNOWN;

@@ -5,8 +5,7 @@ import io.quorate.bench.results.Results;
 import io.quorate.bench.results.Row;
 import io.quorate.bench.results.Series;
 import io.quorate.bench.tools.Bench;
-import io.quorate.bench.tools.Command;
-import io.quorate.bench.tools.Ports;
+import io.quorate.bench.tools.Samples;
 import io.quorate.bench.tools.WarmUp;
 import io.quorate.bench.tools.Wrk;
 import io.quorate.charts.Sweep;
@@ -30,7 +29,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -75,7 +73,7 @@ public final class AccessRows implements Experiment {
     }
     Path files = bench.scratch().resolve("certificates");
     List<String> command = List.of("bash", certificates.toString(), files.toString(), "node");
-    Command.run("bash", command, bench.scratch(), START_TIMEOUT, bench.context().stop());
+    bench.run("bash", command, START_TIMEOUT);
     Map<String, String> variables =
         Map.of(
             "TLS_CERT", files.resolve("node/cert.pem").toString(),
@@ -91,36 +89,14 @@ public final class AccessRows implements Experiment {
       Bench secured =
           new Bench(bench.plan(), client, bench.context(), bench.scratch(), bench.disk());
       if (wanted.contains(Row.COLD_START_TLS)) {
-        results.add(coldStart(secured, variables));
+        Samples seconds = ColdStartRow.seconds(secured, variables, START_TIMEOUT);
+        String measured = "median of " + bench.plan().rounds() + " starts";
+        results.add(Result.measured(Row.COLD_START_TLS, seconds, measured));
       }
       if (!results.remaining(wanted).isEmpty()) {
         clusters(bench, secured, variables, results.remaining(wanted), results);
       }
     }
-  }
-
-  private static Result coldStart(Bench secured, Map<String, String> variables)
-      throws CommandException {
-    Series seconds = new Series();
-    for (int round = 1; round <= secured.plan().rounds(); round++) {
-      secured.printProgress(
-          "cold start with TLS, round " + round + " of " + secured.plan().rounds());
-      int port = Ports.free(1).get(0);
-      NodeUrl url = new NodeUrl(LocalCluster.HOST, port, true);
-      long startNanos = System.nanoTime();
-      try (NodeProcess node = leader(secured, "tls", port, variables)) {
-        seconds.add(secured.awaitReady(node, url, startNanos, START_TIMEOUT));
-      }
-    }
-    return Result.measured(
-        Row.COLD_START_TLS, seconds.samples(), "median of " + secured.plan().rounds() + " starts");
-  }
-
-  private static NodeProcess leader(
-      Bench bench, String name, int port, Map<String, String> variables) throws CommandException {
-    Map<String, String> all = new HashMap<>(variables);
-    all.put("ROLE", "leader");
-    return bench.node(name, port, all);
   }
 
   private static void clusters(
@@ -141,7 +117,7 @@ public final class AccessRows implements Experiment {
         WarmUp.run(length -> perSecond(client, leader, READS, length));
       }
       for (int round = 1; round <= bench.plan().rounds(); round++) {
-        bench.printProgress("TLS, round " + round + " of " + bench.plan().rounds());
+        bench.printRound("TLS", round);
         Duration turn = bench.plan().turn();
         gets.add(perSecond(secured, encrypted.leader(), READS, turn));
         plainGets.add(perSecond(bench, plain.leader(), READS, turn));
@@ -153,14 +129,10 @@ public final class AccessRows implements Experiment {
       }
     }
     if (wanted.contains(Row.GET_TLS)) {
-      results.add(
-          Result.measured(
-              Row.GET_TLS, gets.dividedBy(plainGets), gets.formatMedianRound(plainGets, UNIT)));
+      results.add(Result.ratio(Row.GET_TLS, gets, plainGets, UNIT));
     }
     if (wanted.contains(Row.PUT_TLS)) {
-      results.add(
-          Result.measured(
-              Row.PUT_TLS, puts.dividedBy(plainPuts), puts.formatMedianRound(plainPuts, UNIT)));
+      results.add(Result.ratio(Row.PUT_TLS, puts, plainPuts, UNIT));
     }
     if (wanted.contains(Row.HANDSHAKES)) {
       String measured = "a GET on each connection, wrk on the same machine";
@@ -201,8 +173,9 @@ public final class AccessRows implements Experiment {
         Map.of("AUTH_FILE", clients.toString(), "CLUSTER_TOKEN", "token-of-the-bench");
     Wrk anonymous = new Wrk(bench);
     Wrk client = new Wrk(bench, "Authorization: Bearer " + TOKEN);
-    try (NodeProcess securedNode = leader(bench, "closed", LocalCluster.ANY_PORT, variables);
-        NodeProcess unauthenticatedNode = leader(bench, "open", LocalCluster.ANY_PORT, Map.of())) {
+    try (NodeProcess securedNode = bench.loneLeader("closed", LocalCluster.ANY_PORT, variables);
+        NodeProcess unauthenticatedNode =
+            bench.loneLeader("open", LocalCluster.ANY_PORT, Map.of())) {
       NodeUrl securedUrl = securedNode.awaitListening(START_TIMEOUT, bench.context().stop());
       NodeUrl unauthenticatedUrl =
           unauthenticatedNode.awaitListening(START_TIMEOUT, bench.context().stop());
@@ -211,14 +184,11 @@ public final class AccessRows implements Experiment {
       WarmUp.run(length -> client.gets(securedUrl, 1, length));
       WarmUp.run(length -> anonymous.gets(unauthenticatedUrl, 1, length));
       for (int round = 1; round <= bench.plan().rounds(); round++) {
-        bench.printProgress("tokens, round " + round + " of " + bench.plan().rounds());
+        bench.printRound("tokens", round);
         withToken.add(client.gets(securedUrl, 1, bench.plan().turn()));
         withoutToken.add(anonymous.gets(unauthenticatedUrl, 1, bench.plan().turn()));
       }
     }
-    return Result.measured(
-        Row.GET_TOKEN,
-        withToken.dividedBy(withoutToken),
-        withToken.formatMedianRound(withoutToken, UNIT));
+    return Result.ratio(Row.GET_TOKEN, withToken, withoutToken, UNIT);
   }
 }

@@ -4,7 +4,6 @@ import io.quorate.bench.results.Result;
 import io.quorate.bench.results.Results;
 import io.quorate.bench.results.Row;
 import io.quorate.bench.tools.Bench;
-import io.quorate.bench.tools.Command;
 import io.quorate.bench.tools.JmhReport;
 import io.quorate.bench.tools.Samples;
 import io.quorate.command.CommandException;
@@ -51,7 +50,7 @@ public final class AllocationRows implements Experiment {
     }
     bench.printProgress("JMH");
     Path file = bench.scratch().resolve("jmh.json");
-    Command.run("JMH", command(file), bench.scratch(), LIMIT, bench.context().stop());
+    bench.run("JMH", command(file), LIMIT);
     String json = read(file);
     if (wanted.contains(Row.GET_BYTES)) {
       Samples bytes = JmhReport.bytesPerOperation(json, BENCHMARK + ".get");

@@ -111,7 +111,7 @@ public final class CatchUpRows implements Experiment {
   private static List<CatchUp> wiped(Bench bench, Nodes nodes) throws CommandException {
     List<CatchUp> catchUps = new ArrayList<>();
     for (int round = 1; round <= bench.plan().rounds(); round++) {
-      bench.printProgress("wiped follower, round " + round + " of " + bench.plan().rounds());
+      bench.printRound("wiped follower", round);
       nodes.lagging().kill();
       wipe(nodes.lagging().data());
       catchUps.add(catchUp(bench, nodes, bench.keys(nodes.leader().url())));
@@ -149,21 +149,9 @@ public final class CatchUpRows implements Experiment {
   }
 
   private static void awaitCaughtUp(Bench bench, Nodes nodes) throws CommandException {
-    long deadlineNanos = System.nanoTime() + CATCH_UP_TIMEOUT.toNanos();
-    while (!isCaughtUp(bench, nodes)) {
-      String ended = nodes.lagging().exitMessage();
-      if (ended != null) {
-        throw CommandException.failed(ended);
-      }
-      if (System.nanoTime() > deadlineNanos) {
-        throw CommandException.failed(
-            nodes.lagging().url()
-                + " is not caught up after "
-                + CATCH_UP_TIMEOUT.toSeconds()
-                + " s");
-      }
-      bench.pause(POLL);
-    }
+    RestartableNode lagging = nodes.lagging();
+    String late = lagging.url() + " is not caught up after " + CATCH_UP_TIMEOUT.toSeconds() + " s";
+    bench.await(() -> isCaughtUp(bench, nodes), lagging::exitMessage, CATCH_UP_TIMEOUT, POLL, late);
   }
 
   private static boolean isCaughtUp(Bench bench, Nodes nodes) throws CommandException {

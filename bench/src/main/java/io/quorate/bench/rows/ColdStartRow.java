@@ -6,11 +6,13 @@ import io.quorate.bench.results.Row;
 import io.quorate.bench.results.Series;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Ports;
+import io.quorate.bench.tools.Samples;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
 import io.quorate.loadgen.cluster.LocalCluster;
 import io.quorate.loadgen.cluster.NodeProcess;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Set;
 
 /** The time from starting a leader without followers to its first 200 of {@code /readyz}. */
@@ -24,26 +26,27 @@ public final class ColdStartRow implements Experiment {
 
   @Override
   public void measure(Bench bench, Set<Row> wanted, Results results) throws CommandException {
-    Series seconds = new Series();
-    for (int round = 1; round <= bench.plan().rounds(); round++) {
-      bench.printProgress("cold start, round " + round + " of " + bench.plan().rounds());
-      seconds.add(start(bench));
-    }
-    results.add(
-        Result.measured(
-            Row.COLD_START,
-            seconds.samples(),
-            "median of "
-                + bench.plan().rounds()
-                + " starts, from starting the process to 200 of /readyz"));
+    String measured =
+        "median of "
+            + bench.plan().rounds()
+            + " starts, from starting the process to 200 of /readyz";
+    results.add(Result.measured(Row.COLD_START, seconds(bench, Map.of(), LIMIT), measured));
   }
 
-  private static double start(Bench bench) throws CommandException {
-    int port = Ports.free(1).get(0);
-    NodeUrl url = new NodeUrl(LocalCluster.HOST, port);
-    long startNanos = System.nanoTime();
-    try (NodeProcess leader = bench.loneLeader(port)) {
-      return bench.awaitReady(leader, url, startNanos, LIMIT);
+  /** Times one start per round, with TLS unless its variables are empty. */
+  static Samples seconds(Bench bench, Map<String, String> tlsVariables, Duration limit)
+      throws CommandException {
+    boolean tls = !tlsVariables.isEmpty();
+    Series seconds = new Series();
+    for (int round = 1; round <= bench.plan().rounds(); round++) {
+      bench.printRound(tls ? "cold start with TLS" : "cold start", round);
+      int port = Ports.free(1).get(0);
+      NodeUrl url = new NodeUrl(LocalCluster.HOST, port, tls);
+      long startNanos = System.nanoTime();
+      try (NodeProcess leader = bench.loneLeader(tls ? "tls" : "leader", port, tlsVariables)) {
+        seconds.add(bench.awaitReady(leader, url, startNanos, limit));
+      }
     }
+    return seconds.samples();
   }
 }

@@ -18,7 +18,6 @@ import java.util.Set;
  * The p99 of clients beside a {@link Crowd} and without it, in alternating turns on one cluster.
  */
 public final class CrowdRows implements Experiment {
-  private static final double MICROS_PER_MILLI = 1e3;
 
   /** Not measured after a crowd has connected or disconnected. */
   private static final Duration SETTLING = Duration.ofSeconds(1);
@@ -38,21 +37,21 @@ public final class CrowdRows implements Experiment {
     Plan plan = bench.plan();
     try (LocalCluster cluster = bench.cluster(Bench.FOLLOWERS)) {
       NodeUrl leader = cluster.leader();
-      puts(bench, leader, plan.warmup(), new Series());
+      putP99(bench, leader, plan.warmup());
       // The first crowd runs new code, and compiling that would disturb the first round.
       try (Crowd crowd = Crowd.open(leader.port())) {
         warm(bench, leader, plan.turn());
         crowd.check();
       }
       for (int round = 1; round <= plan.rounds(); round++) {
-        bench.printProgress("beside a crowd and without, round " + round + " of " + plan.rounds());
+        bench.printRound("beside a crowd and without", round);
         warm(bench, leader, SETTLING);
-        gets(bench, leader, plan.turn(), getsAlone);
-        puts(bench, leader, plan.turn(), putsAlone);
+        getsAlone.add(getP99(bench, leader, plan.turn()));
+        putsAlone.add(putP99(bench, leader, plan.turn()));
         try (Crowd crowd = Crowd.open(leader.port())) {
           warm(bench, leader, SETTLING);
-          gets(bench, leader, plan.turn(), getsBeside);
-          puts(bench, leader, plan.turn(), putsBeside);
+          getsBeside.add(getP99(bench, leader, plan.turn()));
+          putsBeside.add(putP99(bench, leader, plan.turn()));
           crowd.check();
         }
       }
@@ -62,31 +61,18 @@ public final class CrowdRows implements Experiment {
   }
 
   private static void warm(Bench bench, NodeUrl leader, Duration each) throws CommandException {
-    puts(bench, leader, each, new Series());
-    gets(bench, leader, each, new Series());
+    putP99(bench, leader, each);
+    getP99(bench, leader, each);
   }
 
-  private static void gets(Bench bench, NodeUrl leader, Duration turn, Series p99)
-      throws CommandException {
-    add(bench, leader, turn, p99, Wrk.Script.GET, "1", Integer.toString(Wrk.KEYS));
+  private static double getP99(Bench bench, NodeUrl leader, Duration turn) throws CommandException {
+    return new Wrk(bench)
+        .run(leader, Wrk.CONNECTIONS, turn, Wrk.Script.GET, 1, Wrk.KEYS)
+        .p99Millis();
   }
 
-  private static void puts(Bench bench, NodeUrl leader, Duration turn, Series p99)
-      throws CommandException {
-    add(bench, leader, turn, p99, Wrk.Script.PUT, "1");
-  }
-
-  private static void add(
-      Bench bench,
-      NodeUrl leader,
-      Duration turn,
-      Series p99,
-      Wrk.Script script,
-      String... arguments)
-      throws CommandException {
-    p99.add(
-        new Wrk(bench).run(leader, Wrk.CONNECTIONS, turn, script, arguments).p99Micros()
-            / MICROS_PER_MILLI);
+  private static double putP99(Bench bench, NodeUrl leader, Duration turn) throws CommandException {
+    return new Wrk(bench).run(leader, Wrk.CONNECTIONS, turn, Wrk.Script.PUT, 1).p99Millis();
   }
 
   private static void report(

@@ -16,7 +16,7 @@ import java.util.Set;
 /** PUT w=3 with injected delay and without, in alternating turns on one cluster. */
 public final class DelayedPutRow implements Experiment {
   private static final int CONNECTIONS = 256;
-  private static final String QUORUM = "3";
+  private static final int QUORUM = 3;
 
   @Override
   public Set<Row> rows() {
@@ -32,15 +32,12 @@ public final class DelayedPutRow implements Experiment {
       puts(bench, leader, Bench.NO_DELAY, bench.plan().warmup());
       puts(bench, leader, Bench.DELAY, bench.plan().turn());
       for (int round = 1; round <= bench.plan().rounds(); round++) {
-        bench.printProgress(
-            "PUT with delay and without, round " + round + " of " + bench.plan().rounds());
+        bench.printRound("PUT with delay and without", round);
         without.add(puts(bench, leader, Bench.NO_DELAY, bench.plan().turn()));
         with.add(puts(bench, leader, Bench.DELAY, bench.plan().turn()));
       }
     }
-    results.add(
-        Result.measured(
-            Row.PUT_LAG, with.dividedBy(without), with.formatMedianRound(without, "writes/s")));
+    results.add(Result.ratio(Row.PUT_LAG, with, without, "writes/s"));
   }
 
   private static double puts(Bench bench, NodeUrl leader, DelayRange delay, Duration length)

@@ -81,7 +81,7 @@ public final class EtcdRows implements Experiment {
       WarmUp.run(length -> ours.puts(bench, QUORUM, BYTES, length).perSecond());
       Duration turn = bench.plan().turn();
       for (int round = 1; round <= bench.plan().rounds(); round++) {
-        bench.printProgress("PUT beside etcd, round " + round + " of " + bench.plan().rounds());
+        bench.printRound("PUT beside etcd", round);
         puts.add(ours.puts(bench, QUORUM, BYTES, turn).perSecond());
         grpc.add(EtcdCluster.puts(bench, member, Api.GRPC, turn));
         gateway.add(EtcdCluster.puts(bench, member, Api.GATEWAY, turn));

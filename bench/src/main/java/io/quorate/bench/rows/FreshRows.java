@@ -65,15 +65,14 @@ public final class FreshRows implements Experiment {
       bench.printProgress("PUT to fresh nodes, warm-up of others");
       WarmUp.run(length -> perSecond(bench, warm, length));
       for (int round = 1; round <= bench.plan().rounds(); round++) {
-        bench.printProgress("PUT to fresh nodes, round " + round + " of " + bench.plan().rounds());
+        bench.printRound("PUT to fresh nodes", round);
         try (LocalCluster fresh = bench.cluster(Bench.FOLLOWERS, Map.of(), context)) {
           first.add(perSecond(bench, fresh, FIRST));
         }
         steady.add(perSecond(bench, warm, bench.plan().turn()));
       }
     }
-    return Result.measured(
-        row, first.dividedBy(steady), first.formatMedianRound(steady, "writes/s"));
+    return Result.ratio(row, first, steady, "writes/s");
   }
 
   private static double perSecond(Bench bench, LocalCluster cluster, Duration length)

@@ -22,8 +22,7 @@ import java.util.Set;
 /** PUT to clusters with different {@code FSYNC} settings, in alternating turns. */
 public final class FsyncRows implements Experiment {
   private static final int CONNECTIONS = 256;
-  private static final String QUORUM = "3";
-  private static final double MICROS_PER_MILLI = 1e3;
+  private static final int QUORUM = 3;
 
   /** A cluster, and what it reached in each round. */
   private record Contender(String fsync, LocalCluster cluster, Series rates, Series p99Millis)
@@ -42,7 +41,7 @@ public final class FsyncRows implements Experiment {
     void turn(Bench bench) throws CommandException {
       WrkReport report = puts(bench, bench.plan().turn());
       rates.add(report.perSecond());
-      p99Millis.add(report.p99Micros() / MICROS_PER_MILLI);
+      p99Millis.add(report.p99Millis());
     }
 
     @Override
@@ -72,7 +71,7 @@ public final class FsyncRows implements Experiment {
       } finally {
         contenders.forEach(Contender::close);
       }
-      report(contenders, wanted, results, disk);
+      report(contenders, results, disk);
     }
   }
 
@@ -103,7 +102,7 @@ public final class FsyncRows implements Experiment {
     }
     List<Contender> order = new ArrayList<>(contenders);
     for (int round = 1; round <= bench.plan().rounds(); round++) {
-      bench.printProgress("PUT on disk, round " + round + " of " + bench.plan().rounds());
+      bench.printRound("PUT on disk", round);
       for (Contender contender : order) {
         contender.turn(bench);
       }
@@ -111,21 +110,18 @@ public final class FsyncRows implements Experiment {
     }
   }
 
-  private static void report(
-      List<Contender> contenders, Set<Row> wanted, Results results, String disk) {
+  private static void report(List<Contender> contenders, Results results, String disk) {
     Contender always = contenders.get(0);
     for (Contender other : contenders.subList(1, contenders.size())) {
       Row row = other.fsync().equals("never") ? Row.PUT_FSYNC : Row.PUT_INTERVAL;
-      if (wanted.contains(row)) {
-        String measured =
-            String.format(
-                Locale.ROOT,
-                "%s, p99 %s, %s",
-                always.rates().formatMedianRound(other.rates(), "writes/s"),
-                millisBeside(always.p99Millis(), other.p99Millis()),
-                disk);
-        results.add(Result.measured(row, always.rates().dividedBy(other.rates()), measured));
-      }
+      String measured =
+          String.format(
+              Locale.ROOT,
+              "%s, p99 %s, %s",
+              always.rates().formatMedianRound(other.rates(), "writes/s"),
+              millisBeside(always.p99Millis(), other.p99Millis()),
+              disk);
+      results.add(Result.measured(row, always.rates().dividedBy(other.rates()), measured));
     }
   }
 

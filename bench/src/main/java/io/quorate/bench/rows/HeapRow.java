@@ -6,7 +6,6 @@ import io.quorate.bench.results.Results;
 import io.quorate.bench.results.Row;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.ClassHistogram;
-import io.quorate.bench.tools.Command;
 import io.quorate.bench.tools.Samples;
 import io.quorate.bench.tools.Tool;
 import io.quorate.client.http.NodeUrl;
@@ -15,7 +14,6 @@ import io.quorate.loadgen.cluster.LocalCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Set;
 
 /** How much heap entries of 64 bytes need on a follower, after a full collection. */
@@ -37,7 +35,7 @@ public final class HeapRow implements Experiment {
       bench.printProgress("filling a follower with " + bench.plan().keys() + " keys");
       long empty = liveBytes(bench, follower);
       KeyLoader.fill(bench, cluster.leader(), 1, bench.plan().keys());
-      KeyLoader.awaitKeys(bench, followerUrl, bench.keys(cluster.leader()));
+      KeyLoader.awaitStatus(bench, followerUrl, "keys", bench.keys(cluster.leader()));
       double keys = bench.keys(followerUrl);
       double perMillion =
           (liveBytes(bench, follower) - empty) / keys * MILLION / BYTES_PER_MEGABYTE;
@@ -53,12 +51,7 @@ public final class HeapRow implements Experiment {
   }
 
   private static long liveBytes(Bench bench, long pid) throws CommandException {
-    List<String> command =
-        List.of(
-            Objects.requireNonNull(Tool.JCMD.find()).toString(),
-            Long.toString(pid),
-            "GC.class_histogram");
-    return ClassHistogram.liveBytes(
-        Command.run("jcmd", command, bench.scratch(), JCMD_TIMEOUT, bench.context().stop()));
+    List<String> command = List.of(Tool.JCMD.path(), Long.toString(pid), "GC.class_histogram");
+    return ClassHistogram.liveBytes(bench.run("jcmd", command, JCMD_TIMEOUT));
   }
 }

@@ -36,13 +36,11 @@ public final class LeaseRow implements Experiment {
         wrk.gets(leader, 1, bench.plan().warmup().dividedBy(2));
       }
       for (int round = 1; round <= bench.plan().rounds(); round++) {
-        bench.printProgress("GET with a lease, round " + round + " of " + bench.plan().rounds());
+        bench.printRound("GET with a lease", round);
         with.add(wrk.gets(onDisk.leader(), 1, bench.plan().turn()));
         without.add(wrk.gets(inMemory.leader(), 1, bench.plan().turn()));
       }
     }
-    results.add(
-        Result.measured(
-            Row.GET_LEASE, with.dividedBy(without), with.formatMedianRound(without, "requests/s")));
+    results.add(Result.ratio(Row.GET_LEASE, with, without, "requests/s"));
   }
 }

@@ -41,19 +41,15 @@ public final class LoopsRow implements Experiment {
         WarmUp.run(length -> wrk.gets(url, 1, length));
       }
       for (int round = 1; round <= bench.plan().rounds(); round++) {
-        bench.printProgress(
-            "GET with two event loops, round " + round + " of " + bench.plan().rounds());
+        bench.printRound("GET with two event loops", round);
         two.add(wrk.gets(twoUrl, 1, bench.plan().turn()));
         one.add(wrk.gets(oneUrl, 1, bench.plan().turn()));
       }
     }
-    results.add(
-        Result.measured(
-            Row.GET_LOOPS, two.dividedBy(one), two.formatMedianRound(one, "requests/s")));
+    results.add(Result.ratio(Row.GET_LOOPS, two, one, "requests/s"));
   }
 
   private static NodeProcess start(Bench bench, String loops) throws CommandException {
-    return bench.node(
-        "loops-" + loops, LocalCluster.ANY_PORT, Map.of("ROLE", "leader", "EVENT_LOOPS", loops));
+    return bench.loneLeader("loops-" + loops, LocalCluster.ANY_PORT, Map.of("EVENT_LOOPS", loops));
   }
 }

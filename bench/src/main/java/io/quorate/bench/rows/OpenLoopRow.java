@@ -42,10 +42,12 @@ public final class OpenLoopRow implements Experiment {
           plan.open(),
           bench.context());
       for (int round = 1; round <= plan.rounds(); round++) {
-        bench.printProgress("PUT in an open loop, round " + round + " of " + plan.rounds());
+        bench.printRound("PUT in an open loop", round);
         double rate = HALF * capacity(bench, leader, plan.turn());
         rates.add(rate);
-        p99Millis.add(open(bench, leader, rate, plan.open()).p99Us() / MICROS_PER_MILLI);
+        WriteMeasurement.Outcome open =
+            WriteMeasurement.run(bench.client(), leader, 1, rate, plan.open(), bench.context());
+        p99Millis.add(open.p99Us() / MICROS_PER_MILLI);
       }
     }
     String measured =
@@ -62,10 +64,5 @@ public final class OpenLoopRow implements Experiment {
       throws CommandException {
     return WriteMeasurement.capacity(
         bench.client(), leader, 1, Wrk.CONNECTIONS, length, bench.context());
-  }
-
-  private static WriteMeasurement.Outcome open(
-      Bench bench, NodeUrl leader, double perSecond, Duration length) throws CommandException {
-    return WriteMeasurement.run(bench.client(), leader, 1, perSecond, length, bench.context());
   }
 }

@@ -29,8 +29,8 @@ import java.util.Set;
  */
 public final class PostgresRow implements Experiment {
   private static final int STANDBYS = 2;
-  private static final String QUORUM = "3";
-  private static final String VALUE_BYTES = "64";
+  private static final int QUORUM = 3;
+  private static final int VALUE_BYTES = 64;
 
   private static final String SCRIPT =
       """
@@ -78,7 +78,7 @@ public final class PostgresRow implements Experiment {
     puts(bench, leader, bench.plan().warmup());
     servers.perSecond(script, Wrk.CONNECTIONS, bench.plan().turn());
     for (int round = 1; round <= bench.plan().rounds(); round++) {
-      bench.printProgress("PUT beside PostgreSQL, round " + round + " of " + bench.plan().rounds());
+      bench.printRound("PUT beside PostgreSQL", round);
       ours.add(puts(bench, leader, bench.plan().turn()));
       theirs.add(servers.perSecond(script, Wrk.CONNECTIONS, bench.plan().turn()));
     }
@@ -98,7 +98,7 @@ public final class PostgresRow implements Experiment {
             Wrk.Script.PUT,
             QUORUM,
             VALUE_BYTES,
-            Integer.toString(PostgresServers.KEYS))
+            PostgresServers.KEYS)
         .perSecond();
   }
 }

@@ -16,6 +16,7 @@ import io.quorate.loadgen.cluster.LocalCluster;
 import io.quorate.loadgen.cluster.NodeProcess;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -50,8 +51,9 @@ public final class ReadRows implements Experiment {
       throws CommandException {
     StopSignal stop = bench.context().stop();
     Wrk wrk = new Wrk(bench);
+    Duration turn = bench.plan().turn();
     try (NodeProcess bareProgram = bench.program("bare-netty", BareNetty.class, List.of());
-        NodeProcess leader = bench.loneLeader(LocalCluster.ANY_PORT)) {
+        NodeProcess leader = bench.loneLeader("leader", LocalCluster.ANY_PORT, Map.of())) {
       NodeUrl bareUrl = bareProgram.awaitListening(START_TIMEOUT, stop);
       NodeUrl leaderUrl = leader.awaitListening(START_TIMEOUT, stop);
       wrk.puts(leaderUrl, 0, Duration.ofSeconds(2));
@@ -60,50 +62,32 @@ public final class ReadRows implements Experiment {
         wrk.gets(url, PIPELINE_DEPTH, bench.plan().warmup().dividedBy(2));
       }
       for (int round = 1; round <= bench.plan().rounds(); round++) {
-        bench.printProgress("GET, round " + round + " of " + bench.plan().rounds());
-        turns(wrk, bench.plan().turn(), wanted, bareUrl, leaderUrl, peer);
+        bench.printRound("GET", round);
+        if (wanted.contains(Row.GET) || peer != null) {
+          bare.add(wrk.gets(bareUrl, 1, turn));
+          node.add(wrk.gets(leaderUrl, 1, turn));
+        }
+        if (peer != null) {
+          nginx.add(wrk.gets(peer.url(), 1, turn));
+        }
+        if (wanted.contains(Row.GET_PIPELINED)) {
+          barePipelined.add(wrk.gets(bareUrl, PIPELINE_DEPTH, turn));
+          nodePipelined.add(wrk.gets(leaderUrl, PIPELINE_DEPTH, turn));
+        }
       }
     }
     report(wanted, results);
   }
 
-  private void turns(
-      Wrk wrk,
-      Duration turn,
-      Set<Row> wanted,
-      NodeUrl bareUrl,
-      NodeUrl leaderUrl,
-      @Nullable Nginx peer)
-      throws CommandException {
-    if (wanted.contains(Row.GET) || peer != null) {
-      bare.add(wrk.gets(bareUrl, 1, turn));
-      node.add(wrk.gets(leaderUrl, 1, turn));
-    }
-    if (peer != null) {
-      nginx.add(wrk.gets(peer.url(), 1, turn));
-    }
-    if (wanted.contains(Row.GET_PIPELINED)) {
-      barePipelined.add(wrk.gets(bareUrl, PIPELINE_DEPTH, turn));
-      nodePipelined.add(wrk.gets(leaderUrl, PIPELINE_DEPTH, turn));
-    }
-  }
-
   private void report(Set<Row> wanted, Results results) {
     if (wanted.contains(Row.GET)) {
-      results.add(
-          Result.measured(Row.GET, node.dividedBy(bare), node.formatMedianRound(bare, UNIT)));
+      results.add(Result.ratio(Row.GET, node, bare, UNIT));
     }
     if (wanted.contains(Row.GET_PIPELINED)) {
-      results.add(
-          Result.measured(
-              Row.GET_PIPELINED,
-              nodePipelined.dividedBy(barePipelined),
-              nodePipelined.formatMedianRound(barePipelined, UNIT)));
+      results.add(Result.ratio(Row.GET_PIPELINED, nodePipelined, barePipelined, UNIT));
     }
     if (wanted.contains(Row.GET_NGINX)) {
-      results.add(
-          Result.measured(
-              Row.GET_NGINX, node.dividedBy(nginx), node.formatMedianRound(nginx, UNIT)));
+      results.add(Result.ratio(Row.GET_NGINX, node, nginx, UNIT));
     }
   }
 }

@@ -87,8 +87,7 @@ public final class RestartRows implements Experiment {
     long keys = bench.keys(leader.url());
     Series seconds = new Series();
     for (int round = 1; round <= bench.plan().rounds(); round++) {
-      bench.printProgress(
-          "restart with " + keys + " keys, round " + round + " of " + bench.plan().rounds());
+      bench.printRound("restart with " + keys + " keys", round);
       leader.kill();
       seconds.add(leader.startReady(NO_SNAPSHOT));
       requireKeys(bench.keys(leader.url()), keys);
@@ -113,14 +112,12 @@ public final class RestartRows implements Experiment {
     leader.kill();
     leader.startReady(SNAPSHOT);
     long logBytes = bench.statusNumber(leader.url(), "log_bytes");
+    bench.await(
+        () -> bench.statusNumber(leader.url(), "snapshot_version") != 0,
+        SNAPSHOT_TIMEOUT,
+        POLL,
+        "no snapshot after " + SNAPSHOT_TIMEOUT.toSeconds() + " s");
     long startNanos = System.nanoTime();
-    while (bench.statusNumber(leader.url(), "snapshot_version") == 0) {
-      if (System.nanoTime() - startNanos > SNAPSHOT_TIMEOUT.toNanos()) {
-        throw CommandException.failed("no snapshot after " + SNAPSHOT_TIMEOUT.toSeconds() + " s");
-      }
-      bench.pause(POLL);
-    }
-    startNanos = System.nanoTime();
     while (bench.statusNumber(leader.url(), "log_bytes") >= logBytes
         && System.nanoTime() - startNanos < OLD_LOG_TIMEOUT.toNanos()) {
       bench.pause(POLL);

@@ -21,7 +21,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -33,7 +32,7 @@ public final class SystemCallRow implements Experiment {
   private static final int CONNECTIONS = 64;
   private static final Duration ATTACH_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration POLL = Duration.ofMillis(50);
-  private static final String QUORUM = "1";
+  private static final int QUORUM = 1;
 
   @Override
   public Set<Row> rows() {
@@ -51,7 +50,7 @@ public final class SystemCallRow implements Experiment {
       long leader = nodes.get(nodes.size() - 1).pid();
       wrk.run(url, CONNECTIONS, bench.plan().warmup(), Wrk.Script.PUT, QUORUM);
       for (int round = 1; round <= bench.plan().rounds(); round++) {
-        bench.printProgress("system calls, round " + round + " of " + bench.plan().rounds());
+        bench.printRound("system calls", round);
         Path file = bench.scratch().resolve("strace-" + round + ".txt");
         try (Command strace = attach(bench, leader, file)) {
           WrkReport report = wrk.run(url, CONNECTIONS, bench.plan().turn(), Wrk.Script.PUT, QUORUM);
@@ -80,13 +79,7 @@ public final class SystemCallRow implements Experiment {
         Command.start(
             "strace",
             List.of(
-                Objects.requireNonNull(Tool.STRACE.find()).toString(),
-                "-c",
-                "-f",
-                "-o",
-                file.toString(),
-                "-p",
-                Long.toString(pid)),
+                Tool.STRACE.path(), "-c", "-f", "-o", file.toString(), "-p", Long.toString(pid)),
             bench.scratch());
     try {
       long deadlineNanos = System.nanoTime() + ATTACH_TIMEOUT.toNanos();

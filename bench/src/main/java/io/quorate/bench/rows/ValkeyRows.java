@@ -69,13 +69,7 @@ public final class ValkeyRows implements Experiment {
     turn(bench, ours, connections, bench.plan().warmup());
     turn(bench, other, connections, bench.plan().turn());
     for (int round = 1; round <= bench.plan().rounds(); round++) {
-      bench.printProgress(
-          "PUT with fsync, "
-              + connections
-              + " at a time, round "
-              + round
-              + " of "
-              + bench.plan().rounds());
+      bench.printRound("PUT with fsync, " + connections + " at a time", round);
       compared.ours().add(turn(bench, ours, connections, bench.plan().turn()));
       compared.other().add(turn(bench, other, connections, bench.plan().turn()));
     }

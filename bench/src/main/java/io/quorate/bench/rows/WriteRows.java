@@ -135,7 +135,7 @@ public final class WriteRows implements Experiment {
       resetTurns(ours, others);
       warm(bench, ours);
       for (int round = 0; round <= bench.plan().rounds(); round++) {
-        bench.printProgress("PUT, round " + round + " of " + bench.plan().rounds());
+        bench.printRound("PUT", round);
         if (round == 1) {
           resetTurns(ours, others);
         }
@@ -219,9 +219,6 @@ public final class WriteRows implements Experiment {
                 row,
                 here.micros().dividedBy(there.micros()),
                 here.formatMicros(round) + " / " + there.formatMicros(round) + " for each write")
-            : Result.measured(
-                row,
-                here.perSecond().dividedBy(there.perSecond()),
-                here.perSecond().formatMedianRound(there.perSecond(), "writes/s")));
+            : Result.ratio(row, here.perSecond(), there.perSecond(), "writes/s"));
   }
 }

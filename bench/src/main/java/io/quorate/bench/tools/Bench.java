@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +39,7 @@ public record Bench(Plan plan, HttpClient client, CommandContext context, Path s
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration READY_POLL = Duration.ofMillis(5);
+  private static final Duration ACCEPT_POLL = Duration.ofMillis(50);
 
   static {
     NodeStatus.preload();
@@ -102,13 +104,21 @@ public record Bench(Plan plan, HttpClient client, CommandContext context, Path s
         name, ProcessGuard.wrap(command), NodeProcess.inheritedVariables(), log(name));
   }
 
+  /** Runs a {@link Command} to its end and returns what it printed. */
+  public String run(String name, List<String> command, Duration limit) throws CommandException {
+    return Command.run(name, command, scratch, limit, context.stop());
+  }
+
   Path log(String name) {
     return scratch.resolve(name + ".log");
   }
 
   /** Starts a leader without followers. */
-  public NodeProcess loneLeader(int port) throws CommandException {
-    return node("leader", port, Map.of("ROLE", "leader"));
+  public NodeProcess loneLeader(String name, int port, Map<String, String> variables)
+      throws CommandException {
+    Map<String, String> all = new HashMap<>(variables);
+    all.put("ROLE", "leader");
+    return node(name, port, all);
   }
 
   /**
@@ -150,17 +160,36 @@ public record Bench(Plan plan, HttpClient client, CommandContext context, Path s
 
   /** Waits until something accepts connections there. */
   public void awaitAccepting(NodeProcess server, int port) throws CommandException {
-    long deadlineNanos = System.nanoTime() + START_TIMEOUT.toNanos();
-    while (!Ports.accepts(port)) {
-      String ended = server.exitMessage();
-      if (ended != null) {
-        throw CommandException.failed(ended);
+    String late = server.name() + " does not listen after " + START_TIMEOUT.toSeconds() + " s";
+    await(() -> Ports.accepts(port), server::exitMessage, START_TIMEOUT, ACCEPT_POLL, late);
+  }
+
+  /** A state that is polled for. */
+  public interface Condition {
+    boolean holds() throws CommandException;
+  }
+
+  /** Polls until the condition holds, or fails with the message {@code late} after the limit. */
+  public void await(Condition condition, Duration limit, Duration poll, String late)
+      throws CommandException {
+    await(condition, () -> null, limit, poll, late);
+  }
+
+  /** The same, but fails as soon as the awaited process has an exit message. */
+  public void await(
+      Condition condition,
+      Supplier<@Nullable String> exit,
+      Duration limit,
+      Duration poll,
+      String late)
+      throws CommandException {
+    long deadlineNanos = System.nanoTime() + limit.toNanos();
+    while (!condition.holds()) {
+      String ended = exit.get();
+      if (ended != null || System.nanoTime() > deadlineNanos) {
+        throw CommandException.failed(ended == null ? late : ended);
       }
-      if (System.nanoTime() > deadlineNanos) {
-        throw CommandException.failed(
-            server.name() + " does not listen after " + START_TIMEOUT.toSeconds() + " s");
-      }
-      pause(Duration.ofMillis(50));
+      pause(poll);
     }
   }
 
@@ -203,6 +232,11 @@ public record Bench(Plan plan, HttpClient client, CommandContext context, Path s
       throw CommandException.failed(node + " returned no status: " + response.describe());
     }
     return status;
+  }
+
+  /** Prints which of the plan's rounds begins. */
+  public void printRound(String what, int round) {
+    printProgress(what + ", round " + round + " of " + plan.rounds());
   }
 
   /** Prints what is being measured. */

@@ -56,8 +56,7 @@ public final class ImageNode {
     training.addAll(java);
     training.addAll(node);
     CommandContext defaults = bench.context();
-    String printed =
-        Command.run("train", training, bench.scratch(), TRAINING_TIMEOUT, defaults.stop());
+    String printed = bench.run("train", training, TRAINING_TIMEOUT);
     List<String> command = new ArrayList<>(java);
     command.add(printed.strip().lines().reduce("", (before, last) -> last));
     command.addAll(node);

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -79,6 +80,11 @@ public enum Tool {
         .filter(Files::isExecutable)
         .findFirst()
         .orElse(null);
+  }
+
+  /** The path of a tool that is known to be installed. */
+  public String path() {
+    return Objects.requireNonNull(find()).toString();
   }
 
   private Stream<Path> fallbackDirectories() {

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.LongStream;
 
 /** The closed loop that reads and fills: wrk with one thread. */
 public final class Wrk {
@@ -46,15 +47,14 @@ public final class Wrk {
    * @throws CommandException when any request failed
    */
   public WrkReport run(
-      NodeUrl node, int connections, Duration length, Script script, String... arguments)
+      NodeUrl node, int connections, Duration length, Script script, long... arguments)
       throws CommandException {
     List<String> command = command(node, connections, length, script, arguments);
-    return WrkReport.read(
-        Command.run("wrk", command, bench.scratch(), length.plus(SLACK), bench.context().stop()));
+    return WrkReport.read(bench.run("wrk", command, length.plus(SLACK)));
   }
 
   private List<String> command(
-      NodeUrl node, int connections, Duration length, Script script, String... arguments)
+      NodeUrl node, int connections, Duration length, Script script, long... arguments)
       throws CommandException {
     Path wrk = Tool.WRK.find();
     if (wrk == null) {
@@ -74,7 +74,7 @@ public final class Wrk {
                 file(script).toString()));
     fields.forEach(field -> command.addAll(List.of("-H", field)));
     command.addAll(List.of(node.toString(), "--"));
-    command.addAll(List.of(arguments));
+    LongStream.of(arguments).mapToObj(Long::toString).forEach(command::add);
     return command;
   }
 
@@ -100,18 +100,11 @@ public final class Wrk {
    * @param pipelineDepth how many requests each connection sends at once
    */
   public double gets(NodeUrl node, int pipelineDepth, Duration length) throws CommandException {
-    return run(
-            node,
-            CONNECTIONS,
-            length,
-            Script.GET,
-            Integer.toString(pipelineDepth),
-            Integer.toString(KEYS))
-        .perSecond();
+    return run(node, CONNECTIONS, length, Script.GET, pipelineDepth, KEYS).perSecond();
   }
 
   /** PUT of 64 bytes to 100 keys. */
   public double puts(NodeUrl node, int quorum, Duration length) throws CommandException {
-    return run(node, CONNECTIONS, length, Script.PUT, Integer.toString(quorum)).perSecond();
+    return run(node, CONNECTIONS, length, Script.PUT, quorum).perSecond();
   }
 }

@@ -54,6 +54,10 @@ public record WrkReport(
         Double.parseDouble(p99.group(1)) * micros(p99.group(2)));
   }
 
+  public double p99Millis() {
+    return p99Micros / 1e3;
+  }
+
   private static double micros(String unit) {
     return switch (unit) {
       case "us" -> 1;
