@@ -56,12 +56,16 @@ public final class Secrets {
   }
 
   static Hash hash(byte[] bytes, int from, int to) {
+    MessageDigest digest = sha256();
+    digest.update(bytes, from, to - from);
+    return new Hash(digest.digest());
+  }
+
+  public static MessageDigest sha256() {
     try {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      digest.update(bytes, from, to - from);
-      return new Hash(digest.digest());
+      return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException(impossible);
+      throw new IllegalStateException("every Java platform has SHA-256", impossible);
     }
   }
 

@@ -2,7 +2,6 @@ package io.quorate.http;
 
 import io.netty.handler.codec.http.HttpMethod;
 import io.quorate.access.Credentials;
-import io.quorate.http.admin.ApiDescription;
 import io.quorate.http.admin.ArrivalsAction;
 import io.quorate.http.admin.ConfigActions;
 import io.quorate.http.admin.ConvergenceAction;
@@ -213,7 +212,7 @@ final class RouteTable {
                 "/metrics",
                 Permission.METRICS,
                 new MetricsAction(replica, credentials, budgets.counts()))
-            .get("/openapi.yaml", Permission.NOTHING, ApiDescription::serve)
+            .get("/openapi.yaml", Permission.NOTHING, Page::serveApiDescription)
             .at("/", Permission.METRICS, Page::serve)
             .get(Page.FILES, Permission.NOTHING, Page::serveFile)
             .on(

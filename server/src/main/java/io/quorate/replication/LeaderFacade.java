@@ -428,7 +428,7 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
       result.complete(new ClusterChangeResult.Refused(ServingState.Basic.STEPPED_DOWN.describe()));
       return;
     }
-    int follower = reports.isAmbiguous(to) ? -1 : followerOf(to);
+    int follower = reports.isAmbiguous(to) ? -1 : reports.followerOf(to);
     if (follower < 0) {
       result.complete(new ClusterChangeResult.UnknownTarget(reports.unknownFollowerMessage(to)));
       return;
@@ -477,16 +477,6 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
     CompletableFuture<ClusterChangeResult> result = new CompletableFuture<>();
     loop.execute(() -> membershipRequests.submit(add, remove, timeoutNanos, result));
     return result;
-  }
-
-  private int followerOf(String to) {
-    for (int follower = 0; follower < links.size(); follower++) {
-      FollowerLink link = links.get(follower);
-      if (to.equals(link.nodeId()) || link.url().matches(to)) {
-        return follower;
-      }
-    }
-    return -1;
   }
 
   @Override

@@ -216,12 +216,19 @@ final class LeaderReports {
     if (name.equals(identity.id()) || HttpUrl.areSame(name, ownUrl())) {
       return ownUrl();
     }
-    for (FollowerLink link : links) {
+    int follower = followerOf(name);
+    return follower < 0 ? null : links.get(follower).url().toString();
+  }
+
+  /** The index of the follower with this id or URL, or -1. */
+  int followerOf(String name) {
+    for (int follower = 0; follower < links.size(); follower++) {
+      FollowerLink link = links.get(follower);
       if (name.equals(link.nodeId()) || link.url().matches(name)) {
-        return link.url().toString();
+        return follower;
       }
     }
-    return null;
+    return -1;
   }
 
   /** The error message for a name that identifies no single member. */

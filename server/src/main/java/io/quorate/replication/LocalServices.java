@@ -8,6 +8,7 @@ import io.quorate.core.data.Revision;
 import io.quorate.core.feed.VersionWaitOutcome;
 import io.quorate.core.feed.WatchedKeys;
 import io.quorate.core.role.PromotionOutcome;
+import io.quorate.core.store.FaultInjector;
 import io.quorate.core.store.Store;
 import io.quorate.replication.api.ClusterChangeResult;
 import io.quorate.replication.api.EventTexts;
@@ -29,14 +30,12 @@ final class LocalServices implements NodeServices {
   private final EventLoop loop;
   private final Node core;
   private final StateExport export;
-  private final InjectedFaults faults;
 
   LocalServices(NodeDriver driver, StateExport export) {
     this.driver = driver;
     this.loop = driver.loop();
     this.core = driver.core();
     this.export = export;
-    this.faults = new InjectedFaults(loop, core.store(), driver.links());
   }
 
   @Override
@@ -134,11 +133,16 @@ final class LocalServices implements NodeServices {
 
   @Override
   public CompletionStage<Void> cut(HttpUrl to, boolean nowCut) {
-    return faults.cut(to, nowCut);
+    return CompletableFuture.runAsync(() -> driver.links().cut(to, nowCut), loop);
   }
 
   @Override
   public CompletionStage<Boolean> alter(Key key, Alteration alteration) {
-    return faults.alter(key, alteration);
+    return readOnEventLoop(
+        store ->
+            switch (alteration) {
+              case BYTE -> FaultInjector.flipByte(store, key);
+              case VERSION -> FaultInjector.raiseVersion(store, key);
+            });
   }
 }

@@ -1,6 +1,5 @@
 package io.quorate.http.admin;
 
-import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.quorate.access.Credentials;
 import io.quorate.http.admin.MetricFamilies.Sample;
 import io.quorate.http.exchange.HttpCounts;
@@ -11,8 +10,7 @@ final class AccessMetrics {
 
   private AccessMetrics() {}
 
-  static List<MetricSnapshot> of(Credentials.SecurityStatus access, HttpCounts counts) {
-    MetricFamilies families = new MetricFamilies();
+  static void addTo(MetricFamilies families, Credentials.SecurityStatus access, HttpCounts counts) {
     Long days = access.daysLeft();
     families.gauge(
         "quorate_certificate_days_left",
@@ -25,7 +23,7 @@ final class AccessMetrics {
             .map(file -> Sample.of(file.getValue().isPresent() ? 1 : 0, "files", file.getKey()))
             .toList());
     if (access.tls() == Credentials.Tls.OFF) {
-      return families.all();
+      return;
     }
     long failed = counts.failedHandshakes.sum();
     families.counter(
@@ -34,6 +32,5 @@ final class AccessMetrics {
         List.of(
             Sample.of(Math.max(0, counts.handshakes.sum() - failed), "outcome", "done"),
             Sample.of(failed, "outcome", "failed")));
-    return families.all();
   }
 }

@@ -42,45 +42,33 @@ public final class ConvergenceAction implements Action {
   private static byte[] json(Convergence result) {
     return JsonText.object(
         json -> {
-          JsonText.field(json, "converged", result.converged());
+          json.writePOJOField("converged", result.converged());
           json.writeNumberField("version", result.version());
           json.writeNumberField("epoch", result.epoch());
           json.writeNumberField("keys", result.keys());
-          JsonText.field(json, "digest", result.digest());
-          json.writeArrayFieldStart("followers");
-          for (Convergence.FollowerDigest follower : result.followers()) {
-            follower(json, follower);
-          }
-          json.writeEndArray();
-          json.writeArrayFieldStart("differences");
-          for (Convergence.Difference difference : result.differences()) {
-            difference(json, difference);
-          }
-          json.writeEndArray();
-          JsonText.field(json, "reason", result.reason());
+          json.writeStringField("digest", result.digest());
+          JsonText.array(json, "followers", result.followers(), ConvergenceAction::follower);
+          JsonText.array(json, "differences", result.differences(), ConvergenceAction::difference);
+          json.writeStringField("reason", result.reason());
         });
   }
 
   private static void follower(JsonGenerator json, Convergence.FollowerDigest follower)
       throws IOException {
-    json.writeStartObject();
     json.writeStringField("id", follower.id());
-    JsonText.field(json, "applied_version", follower.appliedVersion());
-    JsonText.field(json, "keys", follower.keys());
-    JsonText.field(json, "digest", follower.digest());
-    JsonText.field(json, "equal", follower.equal());
-    json.writeEndObject();
+    json.writePOJOField("applied_version", follower.appliedVersion());
+    json.writePOJOField("keys", follower.keys());
+    json.writeStringField("digest", follower.digest());
+    json.writePOJOField("equal", follower.equal());
   }
 
   private static void difference(JsonGenerator json, Convergence.Difference difference)
       throws IOException {
-    json.writeStartObject();
     json.writeStringField("key", difference.key());
     json.writeObjectFieldStart("versions");
     for (Map.Entry<String, @Nullable String> version : difference.versions().entrySet()) {
-      JsonText.field(json, version.getKey(), version.getValue());
+      json.writeStringField(version.getKey(), version.getValue());
     }
-    json.writeEndObject();
     json.writeEndObject();
   }
 }

@@ -2,13 +2,10 @@ package io.quorate.http.admin;
 
 import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;
-import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.Response;
 import io.quorate.http.text.JsonText;
 import io.quorate.http.text.Parameters;
-import io.quorate.http.text.PercentEncoding;
 import io.quorate.http.text.ValidationErrors;
-import io.quorate.replication.api.ClusterChangeResult;
 import io.quorate.replication.api.HttpUrl;
 import io.quorate.replication.api.LeaderReplica;
 import io.quorate.replication.api.LeaderReplica.Members;
@@ -60,10 +57,7 @@ public final class MembersActions {
       errors.badRequest(
           "add and remove are missing; set add to the URL of a new node, or remove to the id or URL of a member");
     } else if (!add.isEmpty() && url.isEmpty()) {
-      errors.badRequest(
-          "add="
-              + PercentEncoding.excerpt(add)
-              + ": add takes an http or https URL without a path, such as http://host:8080");
+      errors.invalid("add", add, "an http or https URL without a path, such as http://host:8080");
     }
     if (errors.any()) {
       exchange.refuse(errors);
@@ -71,30 +65,7 @@ public final class MembersActions {
       AsyncResponse.respond(
           exchange,
           leader.changeMembers(url.orElse(null), remove.isEmpty() ? null : remove, timeoutNanos),
-          result -> toResponse(exchange, remove, result));
+          result -> ClusterChangeResponses.of(exchange, result, "remove", remove));
     }
-  }
-
-  private static Response toResponse(Exchange exchange, String remove, ClusterChangeResult result) {
-    if (result instanceof ClusterChangeResult.Reconfigured reformed) {
-      return Response.json(
-          JsonText.object(
-              json -> {
-                json.writeNumberField("epoch", reformed.epoch());
-                JsonText.millis(json, "paused_ms", reformed.pausedNanos());
-              }));
-    }
-    if (result instanceof ClusterChangeResult.Refused refused) {
-      return exchange.refusal(PromoteAction.refusal(refused));
-    }
-    if (result instanceof ClusterChangeResult.TimedOut timedOut) {
-      return Problem.unavailable(timedOut.reason()).outcome(Problem.Outcome.UNKNOWN).toResponse();
-    }
-    if (result instanceof ClusterChangeResult.UnknownTarget unknown) {
-      return exchange.refusal(
-          Problem.badRequest(
-              "remove=" + PercentEncoding.excerpt(remove) + ": " + unknown.reason()));
-    }
-    throw new IllegalStateException("unexpected result of a membership change: " + result);
   }
 }

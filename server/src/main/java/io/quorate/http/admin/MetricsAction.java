@@ -6,7 +6,6 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.util.AsciiString;
 import io.prometheus.metrics.expositionformats.ExpositionFormatWriter;
 import io.prometheus.metrics.expositionformats.ExpositionFormats;
-import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.quorate.access.Credentials;
 import io.quorate.http.exchange.Action;
@@ -20,8 +19,6 @@ import io.quorate.replication.api.Measures;
 import io.quorate.replication.api.Replica;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.function.Function;
 
 /**
@@ -61,17 +58,18 @@ public final class MetricsAction implements Action {
   }
 
   private Response render(Measures measures, boolean openMetrics) throws IOException {
-    List<MetricSnapshot> all = new ArrayList<>(RequestMetrics.of(counts));
-    all.addAll(NodeMetrics.of(measures, replica.notReadyReason().isEmpty()));
-    all.addAll(AccessMetrics.of(credentials.status(), counts));
-    all.addAll(RuntimeMetrics.now());
+    MetricFamilies families = new MetricFamilies();
+    RequestMetrics.addTo(families, counts);
+    NodeMetrics.addTo(families, measures, replica.notReadyReason().isEmpty());
+    AccessMetrics.addTo(families, credentials.status(), counts);
+    RuntimeMetrics.addTo(families);
     ExpositionFormats formats = ExpositionFormats.init();
     ExpositionFormatWriter writer =
         openMetrics
             ? formats.getOpenMetricsTextFormatWriter()
             : formats.getPrometheusTextFormatWriter();
     ByteArrayOutputStream text = new ByteArrayOutputStream();
-    writer.write(text, new MetricSnapshots(all));
+    writer.write(text, new MetricSnapshots(families.all()));
     return Response.of(
             HttpResponseStatus.OK,
             new AsciiString(writer.getContentType()),

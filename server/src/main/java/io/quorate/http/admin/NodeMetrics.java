@@ -1,7 +1,6 @@
 package io.quorate.http.admin;
 
 import io.prometheus.metrics.model.snapshots.Labels;
-import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.quorate.core.view.ArrivalCounts;
 import io.quorate.core.view.FaultTolerance;
 import io.quorate.core.view.LeaderLoad;
@@ -25,18 +24,19 @@ import java.util.function.ToDoubleFunction;
  */
 final class NodeMetrics {
 
-  private final MetricFamilies families = new MetricFamilies();
+  private final MetricFamilies families;
   private final NodeStatus status;
 
-  private NodeMetrics(Measures measures) {
+  private NodeMetrics(MetricFamilies families, Measures measures) {
+    this.families = families;
     this.status = measures.status();
   }
 
   /**
    * @param ready whether {@code /readyz} returns 200
    */
-  static List<MetricSnapshot> of(Measures measures, boolean ready) {
-    NodeMetrics metrics = new NodeMetrics(measures);
+  static void addTo(MetricFamilies families, Measures measures, boolean ready) {
+    NodeMetrics metrics = new NodeMetrics(families, measures);
     metrics.leadership(ready);
     metrics.versions();
     metrics.arrivals();
@@ -50,7 +50,6 @@ final class NodeMetrics {
     if (log != null) {
       metrics.log(log);
     }
-    return metrics.families.all();
   }
 
   private void leadership(boolean ready) {

@@ -1,7 +1,6 @@
 package io.quorate.http.admin;
 
 import io.prometheus.metrics.model.snapshots.Labels;
-import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.quorate.http.admin.MetricFamilies.Sample;
 import io.quorate.http.admin.MetricFamilies.Timed;
 import io.quorate.http.exchange.HttpCounts;
@@ -18,8 +17,7 @@ final class RequestMetrics {
 
   private RequestMetrics() {}
 
-  static List<MetricSnapshot> of(HttpCounts counts) {
-    MetricFamilies families = new MetricFamilies();
+  static void addTo(MetricFamilies families, HttpCounts counts) {
     families.counter(
         "quorate_writes",
         "PUT and DELETE requests for keys, and batches, by the outcome reported to the client.",
@@ -45,7 +43,6 @@ final class RequestMetrics {
         "quorate_connections_refused",
         "Connections refused because of MAX_CONNECTIONS.",
         List.of(Sample.of(counts.refusedConnections.sum())));
-    return families.all();
   }
 
   private static List<Sample> byOutcome(

@@ -9,10 +9,8 @@ import io.prometheus.metrics.instrumentation.jvm.JvmMemoryMetrics;
 import io.prometheus.metrics.instrumentation.jvm.JvmRuntimeInfoMetric;
 import io.prometheus.metrics.instrumentation.jvm.ProcessMetrics;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
-import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.quorate.http.admin.MetricFamilies.Sample;
 import io.quorate.logging.StandardError;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -35,9 +33,8 @@ final class RuntimeMetrics {
     return registry;
   }
 
-  static List<MetricSnapshot> now() {
-    List<MetricSnapshot> all = new ArrayList<>(JAVA.scrape().stream().toList());
-    MetricFamilies families = new MetricFamilies();
+  static void addTo(MetricFamilies families) {
+    JAVA.scrape().forEach(families.all()::add);
     families.counter(
         "quorate_log_lines_dropped",
         "Log lines that were dropped because standard error was not read in time.",
@@ -51,7 +48,5 @@ final class RuntimeMetrics {
               Sample.of(netty.usedHeapMemory(), "area", "heap"),
               Sample.of(netty.usedDirectMemory(), "area", "direct")));
     }
-    all.addAll(families.all());
-    return all;
   }
 }

@@ -119,7 +119,7 @@ final class SettingsPatch {
       return;
     }
     if (sentQuorum != null) {
-      invalid(
+      errors.invalid(
           "write_quorum",
           sentQuorum,
           range.describe() + ", \"majority\", \"all\" or \"auto\"" + sentQuorumHint);
@@ -295,17 +295,12 @@ final class SettingsPatch {
   }
 
   private void invalid(JsonParser parser, String name, String expected) throws IOException {
-    invalid(name, parser.getText(), expected + quotesHint(parser));
+    errors.invalid(name, parser.getText(), expected + quotesHint(parser));
   }
 
   private static String quotesHint(JsonParser parser) throws IOException {
     return parser.currentToken() == JsonToken.VALUE_STRING && parser.getText().matches("[0-9.]+")
         ? "; write a number without quotes"
         : "";
-  }
-
-  private void invalid(String name, String value, String expected) {
-    errors.badRequest(
-        name + "=" + PercentEncoding.excerpt(value) + ": " + name + " takes " + expected);
   }
 }

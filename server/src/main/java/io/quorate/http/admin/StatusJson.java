@@ -45,15 +45,11 @@ public final class StatusJson {
     access(json, access);
     List<QuorumCompletions> completions = status.completions();
     if (completions != null) {
-      completions(json, completions);
+      JsonText.array(json, "completions", completions, StatusJson::completions);
     }
     List<FollowerStatus> followers = status.followers();
     if (followers != null) {
-      json.writeArrayFieldStart("followers");
-      for (FollowerStatus follower : followers) {
-        follower(json, follower);
-      }
-      json.writeEndArray();
+      JsonText.array(json, "followers", followers, StatusJson::follower);
     }
   }
 
@@ -61,8 +57,8 @@ public final class StatusJson {
     json.writeStringField("id", status.id());
     json.writeStringField("role", status.role().label());
     json.writeNumberField("epoch", status.epoch());
-    JsonText.field(json, "leader", status.leaderId());
-    JsonText.field(json, "leader_url", status.leaderUrl());
+    json.writeStringField("leader", status.leaderId());
+    json.writeStringField("leader_url", status.leaderUrl());
     json.writeStringField("incarnation", status.incarnation());
     json.writeStringField("transport", status.transport());
     json.writeStringField("replication_formats", NodeStatus.FORMATS);
@@ -89,8 +85,7 @@ public final class StatusJson {
   }
 
   private static void settings(JsonGenerator json, NodeStatus status) throws IOException {
-    Integer quorum = status.writeQuorum();
-    JsonText.field(json, "write_quorum", quorum == null ? null : Long.valueOf(quorum));
+    json.writePOJOField("write_quorum", status.writeQuorum());
     JsonText.millis(json, "min_delay_ms", status.minDelayNanos());
     JsonText.millis(json, "max_delay_ms", status.maxDelayNanos());
   }
@@ -138,8 +133,7 @@ public final class StatusJson {
     json.writeStringField("tls", access.tls().name().toLowerCase(Locale.ROOT));
     json.writeBooleanField("nodes_known", access.authenticatesNodes());
     json.writeBooleanField("clients_known", access.authenticatesClients());
-    Long days = access.daysLeft();
-    JsonText.field(json, "certificate_days_left", days);
+    json.writePOJOField("certificate_days_left", access.daysLeft());
     json.writeArrayFieldStart("problems");
     for (Optional<String> problem : access.problems().values()) {
       if (problem.isPresent()) {
@@ -150,28 +144,20 @@ public final class StatusJson {
     json.writeEndObject();
   }
 
-  private static void completions(JsonGenerator json, List<QuorumCompletions> completions)
-      throws IOException {
-    json.writeArrayFieldStart("completions");
-    for (QuorumCompletions quorum : completions) {
+  private static void completions(JsonGenerator json, QuorumCompletions quorum) throws IOException {
+    json.writeNumberField("w", quorum.required());
+    json.writeNumberField("writes", quorum.writes());
+    json.writeArrayFieldStart("followers");
+    for (QuorumCompletions.Completed follower : quorum.followers()) {
       json.writeStartObject();
-      json.writeNumberField("w", quorum.required());
-      json.writeNumberField("writes", quorum.writes());
-      json.writeArrayFieldStart("followers");
-      for (QuorumCompletions.Completed follower : quorum.followers()) {
-        json.writeStartObject();
-        json.writeStringField("id", follower.id());
-        json.writeNumberField("count", follower.count());
-        json.writeEndObject();
-      }
-      json.writeEndArray();
+      json.writeStringField("id", follower.id());
+      json.writeNumberField("count", follower.count());
       json.writeEndObject();
     }
     json.writeEndArray();
   }
 
   private static void follower(JsonGenerator json, FollowerStatus follower) throws IOException {
-    json.writeStartObject();
     json.writeStringField("id", follower.id());
     json.writeStringField("url", follower.url());
     json.writeStringField("state", follower.state());
@@ -179,9 +165,9 @@ public final class StatusJson {
     json.writeNumberField("acknowledged_version", follower.acknowledgedVersion());
     json.writeNumberField("lag", follower.lag());
     json.writeNumberField("in_flight", follower.inFlight());
-    JsonText.field(json, "last_contact_ms", follower.lastContactMillis());
-    JsonText.field(json, "down_ms", follower.downMillis());
-    JsonText.field(json, "problem", follower.problem());
+    json.writePOJOField("last_contact_ms", follower.lastContactMillis());
+    json.writePOJOField("down_ms", follower.downMillis());
+    json.writeStringField("problem", follower.problem());
     DelayError error = follower.delayError();
     json.writeObjectFieldStart("injected_delay_error_us");
     json.writeNumberField("count", error.count());
@@ -191,9 +177,7 @@ public final class StatusJson {
     json.writeEndObject();
     roundTrip(json, follower.roundTrip());
     json.writeNumberField("sent_bytes", follower.sentBytes());
-    Integer format = follower.format();
-    JsonText.field(json, "replication_format", format == null ? null : Long.valueOf(format));
-    json.writeEndObject();
+    json.writePOJOField("replication_format", follower.format());
   }
 
   private static void roundTrip(JsonGenerator json, RoundTrip roundTrip) throws IOException {

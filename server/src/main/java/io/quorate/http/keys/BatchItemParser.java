@@ -122,7 +122,7 @@ final class BatchItemParser {
       case "op" -> {
         op = text;
         if (!text.equals("put") && !text.equals("delete")) {
-          errors.badRequest("op=" + PercentEncoding.excerpt(text) + ": op takes put or delete");
+          errors.invalid("op", text, "put or delete");
         }
       }
       case "key" -> readKey(text);

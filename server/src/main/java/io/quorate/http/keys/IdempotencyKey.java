@@ -1,6 +1,7 @@
 package io.quorate.http.keys;
 
 import io.netty.util.AsciiString;
+import io.quorate.access.Secrets;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Receipt;
 import io.quorate.core.data.Revision;
@@ -14,7 +15,6 @@ import io.quorate.http.text.ValidationErrors;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -63,7 +63,7 @@ final class IdempotencyKey {
     if (id.isEmpty()) {
       return null;
     }
-    MessageDigest digest = sha256();
+    MessageDigest digest = Secrets.sha256();
     add(digest, new byte[0]); // no change has an empty key
     add(digest, prefix.bytes());
     add(digest, after.bytes());
@@ -71,7 +71,7 @@ final class IdempotencyKey {
   }
 
   private static Receipt.Fingerprint fingerprint(List<Change> changes) {
-    MessageDigest digest = sha256();
+    MessageDigest digest = Secrets.sha256();
     for (Change change : changes) {
       add(digest, change.key().bytes());
       byte[] value = change.value();
@@ -104,13 +104,5 @@ final class IdempotencyKey {
     return tags.any()
         ? "*"
         : String.join(",", tags.revisions().stream().map(Revision::toString).toList());
-  }
-
-  private static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException(impossible);
-    }
   }
 }

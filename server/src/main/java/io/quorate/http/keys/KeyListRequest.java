@@ -5,7 +5,6 @@ import io.quorate.core.store.KeyPage;
 import io.quorate.core.store.Store;
 import io.quorate.http.text.Parameters;
 import io.quorate.http.text.Parameters.Consistency;
-import io.quorate.http.text.PercentEncoding;
 import io.quorate.http.text.Query;
 import io.quorate.http.text.ValidationErrors;
 import org.jspecify.annotations.Nullable;
@@ -51,11 +50,6 @@ record KeyListRequest(Key prefix, Key after, int limit, boolean values, Consiste
     long number = text.isEmpty() ? DEFAULT_LIMIT : Parameters.number(text);
     return number >= 1 && number <= MAX_LIMIT
         ? (int) number
-        : errors.badRequest(
-            "limit="
-                + PercentEncoding.excerpt(text)
-                + ": limit takes a number of keys, 1 to "
-                + MAX_LIMIT,
-            0);
+        : errors.invalid("limit", text, "a number of keys, 1 to " + MAX_LIMIT, 0);
   }
 }

@@ -68,7 +68,7 @@ final class KeyListResponse {
   /** Writes the fields from which the next page and a watch continue. */
   static void writePosition(JsonGenerator json, KeyPage page) throws IOException {
     Key next = page.next();
-    JsonText.field(json, "next", next == null ? null : next.toString());
+    json.writeStringField("next", next == null ? null : next.toString());
     json.writeStringField("revision", page.revision().toString());
   }
 }

@@ -144,7 +144,7 @@ public final class PrefixDelete implements Action {
   private static void writeProgress(JsonGenerator json, int deleted, @Nullable Key next)
       throws IOException {
     json.writeNumberField("deleted", deleted);
-    JsonText.field(json, "next", next == null ? null : next.toString());
+    json.writeStringField("next", next == null ? null : next.toString());
   }
 
   /** Responds for the deleted page, or for the page that an earlier copy of the request deleted. */

@@ -40,7 +40,7 @@ record ReadRequest(
     }
     Consistency consistency = Parameters.consistency(query, defaultConsistency, errors);
     long timeoutNanos = Parameters.timeoutNanos(query, defaultTimeoutNanos, errors);
-    Optional<Revision> minVersion = Parameters.minVersion(query, errors);
+    Optional<Revision> minVersion = Parameters.revision(query, "min_version", errors);
     return new ReadRequest(key, consistency, condition, minVersion, timeoutNanos);
   }
 }

@@ -3,7 +3,6 @@ package io.quorate.http.keys;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.leader.Change;
 import io.quorate.core.leader.Waiter;
-import io.quorate.core.leader.Write;
 import io.quorate.core.leader.WriteRequest;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
@@ -58,19 +57,7 @@ record WriteOptions(
     if (detail == null) {
       return delegate;
     }
-    return new WriteResponder.ResponseFormat() {
-      @Override
-      public byte[] confirmed(Write write) {
-        return delegate.confirmed(write);
-      }
-
-      @Override
-      public Problem refused(Refusal refusal, Exchange exchange) {
-        return refusal.kind() == Refusal.Kind.IMPOSSIBLE_QUORUM
-            ? Problem.badRequest(detail)
-            : delegate.refused(refusal, exchange);
-      }
-    };
+    return delegate.replacing(Refusal.Kind.IMPOSSIBLE_QUORUM, () -> Problem.badRequest(detail));
   }
 
   /**

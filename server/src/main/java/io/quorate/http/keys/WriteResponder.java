@@ -8,6 +8,7 @@ import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.exchange.Problem;
 import io.quorate.replication.api.Fatal;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Responds to a write once its outcome is known. Owned by the leader's event loop. */
@@ -21,6 +22,22 @@ final class WriteResponder implements Waiter {
 
     /** Returns the problem for a rejected write. */
     Problem refused(Refusal refusal, Exchange exchange);
+
+    /** This format, with another problem for one kind of refusal. */
+    default ResponseFormat replacing(Refusal.Kind kind, Supplier<Problem> problem) {
+      ResponseFormat delegate = this;
+      return new ResponseFormat() {
+        @Override
+        public byte[] confirmed(Write write) {
+          return delegate.confirmed(write);
+        }
+
+        @Override
+        public Problem refused(Refusal refusal, Exchange exchange) {
+          return refusal.kind() == kind ? problem.get() : delegate.refused(refusal, exchange);
+        }
+      };
+    }
   }
 
   private final Exchange exchange;

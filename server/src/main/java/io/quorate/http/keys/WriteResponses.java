@@ -62,19 +62,8 @@ final class WriteResponses {
 
   /** Wraps a format for a write whose only condition is that its key exists. */
   static WriteResponder.ResponseFormat absentIsNotFound(WriteResponder.ResponseFormat delegate) {
-    return new WriteResponder.ResponseFormat() {
-      @Override
-      public byte[] confirmed(Write write) {
-        return delegate.confirmed(write);
-      }
-
-      @Override
-      public Problem refused(Refusal refusal, Exchange exchange) {
-        return refusal.kind() == Refusal.Kind.CONDITION_UNMET
-            ? Problem.notFound("there is no such key")
-            : delegate.refused(refusal, exchange);
-      }
-    };
+    return delegate.replacing(
+        Refusal.Kind.CONDITION_UNMET, () -> Problem.notFound("there is no such key"));
   }
 
   /**

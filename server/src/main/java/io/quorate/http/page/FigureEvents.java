@@ -127,17 +127,12 @@ final class FigureEvents implements BodyParts {
                 ArrivalsAction.write(generator, collected);
                 generator.writeEndObject();
               }
-              generator.writeArrayFieldStart("writes");
-              for (SampledWrite write : samples.writes()) {
-                write(generator, write);
-              }
-              generator.writeEndArray();
+              JsonText.array(generator, "writes", samples.writes(), FigureEvents::write);
             });
     return Unpooled.wrappedBuffer(bytes("data: "), json, bytes("\n\n"));
   }
 
   private static void write(JsonGenerator json, SampledWrite write) throws IOException {
-    json.writeStartObject();
     json.writeStringField("token", write.revision().toString());
     json.writeNumberField("w", write.required());
     json.writeArrayFieldStart("ack_us");
@@ -149,7 +144,6 @@ final class FigureEvents implements BodyParts {
       }
     }
     json.writeEndArray();
-    json.writeEndObject();
   }
 
   private static byte[] bytes(String text) {

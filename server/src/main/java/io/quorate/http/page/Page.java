@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Serves the cluster dashboard: plain HTML and JavaScript modules with no external dependencies.
+ * Also serves the OpenAPI description.
  */
 public final class Page {
 
@@ -26,10 +27,16 @@ public final class Page {
 
   private static final Map<String, AsciiString> TYPES =
       Map.of(
-          "html", AsciiString.cached("text/html; charset=utf-8"),
-          "css", AsciiString.cached("text/css; charset=utf-8"),
-          "js", AsciiString.cached("text/javascript; charset=utf-8"),
-          "svg", AsciiString.cached("image/svg+xml"));
+          "html",
+          AsciiString.cached("text/html; charset=utf-8"),
+          "css",
+          AsciiString.cached("text/css; charset=utf-8"),
+          "js",
+          AsciiString.cached("text/javascript; charset=utf-8"),
+          "yaml",
+          AsciiString.cached("application/yaml"),
+          "svg",
+          AsciiString.cached("image/svg+xml"));
 
   /** Forbids resources from other hosts. */
   private static final AsciiString POLICY =
@@ -64,6 +71,11 @@ public final class Page {
     } else {
       exchange.refuse(Problem.notFound("there is nothing at " + path));
     }
+  }
+
+  /** Serves the OpenAPI description. */
+  public static void serveApiDescription(Exchange exchange) {
+    exchange.respond(file("/io/quorate/http/openapi.yaml"));
   }
 
   private static Response file(String name) {

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -95,36 +96,6 @@ public final class JsonText {
     return text;
   }
 
-  public static void field(JsonGenerator json, String name, @Nullable String value)
-      throws IOException {
-    json.writeFieldName(name);
-    if (value == null) {
-      json.writeNull();
-    } else {
-      json.writeString(value);
-    }
-  }
-
-  public static void field(JsonGenerator json, String name, @Nullable Long value)
-      throws IOException {
-    json.writeFieldName(name);
-    if (value == null) {
-      json.writeNull();
-    } else {
-      json.writeNumber(value);
-    }
-  }
-
-  public static void field(JsonGenerator json, String name, @Nullable Boolean value)
-      throws IOException {
-    json.writeFieldName(name);
-    if (value == null) {
-      json.writeNull();
-    } else {
-      json.writeBoolean(value);
-    }
-  }
-
   /** Writes nanoseconds as a number of milliseconds, with as many decimals as it needs. */
   public static void millis(JsonGenerator json, String name, @Nullable Long nanos)
       throws IOException {
@@ -135,5 +106,22 @@ public final class JsonText {
       BigDecimal millis = BigDecimal.valueOf(nanos, NANOS_DIGITS_OF_MILLI);
       json.writeNumber(millis.stripTrailingZeros().toPlainString());
     }
+  }
+
+  /** Writes the fields of the object that represents a value. */
+  public interface Fields<T> {
+    void write(JsonGenerator json, T value) throws IOException;
+  }
+
+  /** Writes an array with one object for each value. */
+  public static <T> void array(JsonGenerator json, String name, List<T> values, Fields<T> fields)
+      throws IOException {
+    json.writeArrayFieldStart(name);
+    for (T value : values) {
+      json.writeStartObject();
+      fields.write(json, value);
+      json.writeEndObject();
+    }
+    json.writeEndArray();
   }
 }

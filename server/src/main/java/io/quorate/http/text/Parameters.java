@@ -52,10 +52,7 @@ public final class Parameters {
     return switch (text) {
       case "true" -> true;
       case "", "false" -> false;
-      default ->
-          errors.badRequest(
-              name + "=" + PercentEncoding.excerpt(text) + ": " + name + " takes true or false",
-              false);
+      default -> errors.invalid(name, text, "true or false", false);
     };
   }
 
@@ -68,11 +65,10 @@ public final class Parameters {
     OptionalLong nanos = parseTimeout(text);
     return nanos.isPresent()
         ? nanos.getAsLong()
-        : errors.badRequest(
-            "timeout="
-                + PercentEncoding.excerpt(text)
-                + ": timeout takes "
-                + "a number with its unit, such as 250ms or 2s, above 0 and up to 3600s",
+        : errors.invalid(
+            "timeout",
+            text,
+            "a number with its unit, such as 250ms or 2s, above 0 and up to 3600s",
             defaultNanos);
   }
 
@@ -90,10 +86,10 @@ public final class Parameters {
     long millis = Durations.millis(text);
     return millis > 0 && millis <= MAX_TTL_MILLIS
         ? millis
-        : errors.badRequest(
-            "ttl="
-                + PercentEncoding.excerpt(text)
-                + ": ttl takes keep, or a number with its unit (ms, s, m, h or d), above 0 and up to "
+        : errors.invalid(
+            "ttl",
+            text,
+            "keep, or a number with its unit (ms, s, m, h or d), above 0 and up to "
                 + TimeUnit.MILLISECONDS.toDays(MAX_TTL_MILLIS)
                 + "d",
             0L);
@@ -107,12 +103,7 @@ public final class Parameters {
       case "" -> defaultConsistency;
       case "confirmed" -> Consistency.CONFIRMED;
       case "local" -> Consistency.LOCAL;
-      default ->
-          errors.badRequest(
-              "consistency="
-                  + PercentEncoding.excerpt(text)
-                  + ": consistency takes confirmed or local",
-              defaultConsistency);
+      default -> errors.invalid("consistency", text, "confirmed or local", defaultConsistency);
     };
   }
 
@@ -122,16 +113,7 @@ public final class Parameters {
     long number = text.isEmpty() ? Long.MAX_VALUE : number(text);
     return number >= 0
         ? number
-        : errors.badRequest(
-            "max_lag="
-                + PercentEncoding.excerpt(text)
-                + ": max_lag takes a number of versions, 0 or more",
-            0L);
-  }
-
-  /** {@code min_version}: the revision that this node must reach; empty if omitted. */
-  public static Optional<Revision> minVersion(Query query, ValidationErrors errors) {
-    return revision(query, "min_version", errors);
+        : errors.invalid("max_lag", text, "a number of versions, 0 or more", 0L);
   }
 
   /** Parses a revision parameter; empty if omitted. */

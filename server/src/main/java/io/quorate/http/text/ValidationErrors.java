@@ -28,6 +28,17 @@ public final class ValidationErrors {
     add(HttpResponseStatus.BAD_REQUEST, message);
   }
 
+  /** Records that a parameter or field has a value other than those that it {@code takes}. */
+  public void invalid(String name, String value, String takes) {
+    badRequest(name + "=" + PercentEncoding.excerpt(value) + ": " + name + " takes " + takes);
+  }
+
+  /** Records an invalid value, and returns the placeholder. */
+  public <T> T invalid(String name, String value, String takes, T placeholder) {
+    invalid(name, value, takes);
+    return placeholder;
+  }
+
   /** Records an error with this status. */
   public void add(HttpResponseStatus errorStatus, String message) {
     if (status == null) {

@@ -93,11 +93,17 @@ public final class Environment {
   }
 
   boolean flag(Variable variable) throws InvalidVariableException {
-    return switch (text(variable).toLowerCase(Locale.ROOT)) {
-      case "true" -> true;
-      case "false" -> false;
-      default -> throw new InvalidVariableException(variable, text(variable));
-    };
+    return flag(variable, "true", "false");
+  }
+
+  /** A variable that takes one of two words, in any case. */
+  boolean flag(Variable variable, String whenTrue, String whenFalse)
+      throws InvalidVariableException {
+    String word = text(variable).toLowerCase(Locale.ROOT);
+    if (!word.equals(whenTrue) && !word.equals(whenFalse)) {
+      throw new InvalidVariableException(variable, text(variable));
+    }
+    return word.equals(whenTrue);
   }
 
   /** A URL where other nodes reach a node: http or https, without a path. */

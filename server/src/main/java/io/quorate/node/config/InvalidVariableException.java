@@ -13,6 +13,10 @@ public final class InvalidVariableException extends Exception {
   }
 
   InvalidVariableException(Variable variable, String got, String accepts) {
-    super(variable.name() + ": got \"" + OneLine.of(got) + "\"; takes " + accepts);
+    super(variable.name() + ": got \"" + oneLine(got) + "\"; takes " + accepts);
+  }
+
+  private static String oneLine(String text) {
+    return text.replaceAll("\\p{Cntrl}", "?");
   }
 }

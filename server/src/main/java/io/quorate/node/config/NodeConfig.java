@@ -109,7 +109,10 @@ public record NodeConfig(
     List<HttpUrl> cluster = cluster(environment);
     Optional<HttpUrl> ownUrl = environment.nodeUrl(Variable.NODE_URL);
     boolean isFirst = !cluster.isEmpty() && ownUrl.filter(cluster.get(0)::equals).isPresent();
-    Role role = isFirst ? Role.LEADER : role(environment);
+    Role role =
+        isFirst || environment.flag(Variable.ROLE, "leader", "follower")
+            ? Role.LEADER
+            : Role.FOLLOWER;
     List<HttpUrl> followerUrls =
         role == Role.FOLLOWER
             ? List.of()
@@ -144,7 +147,7 @@ public record NodeConfig(
         leaseNanos(environment),
         availability(environment),
         automaticFailover(environment),
-        forwardsToLeader(environment),
+        environment.flag(Variable.FOLLOWER_WRITES, "forward", "redirect"),
         environment.path(Variable.DATA_DIR),
         DiskVariables.log(environment),
         (int) environment.number(Variable.LINK_CONNECTIONS, 1, 256),
@@ -176,15 +179,6 @@ public record NodeConfig(
       throw new InvalidVariableException(Variable.SPARE_FOR, environment.text(Variable.SPARE_FOR));
     }
     return urls;
-  }
-
-  private static Role role(Environment environment) throws InvalidVariableException {
-    String text = environment.text(Variable.ROLE);
-    return switch (text.toLowerCase(Locale.ROOT)) {
-      case "leader" -> Role.LEADER;
-      case "follower" -> Role.FOLLOWER;
-      default -> throw new InvalidVariableException(Variable.ROLE, text);
-    };
   }
 
   private static Optional<String> nodeId(Environment environment) throws InvalidVariableException {
@@ -269,9 +263,12 @@ public record NodeConfig(
             ? MAJORITY
             : environment.text(Variable.WRITE_QUORUM);
     int max = role == Role.LEADER ? followers : Leader.MAX_FOLLOWERS;
-    boolean named = text.equals(MAJORITY) || text.equals(ALL);
     int quorum =
-        named ? quorum(text, followers) : (int) environment.number(Variable.WRITE_QUORUM, 0, max);
+        switch (text) {
+          case MAJORITY -> Membership.majority(followers);
+          case ALL -> followers;
+          default -> (int) environment.number(Variable.WRITE_QUORUM, 0, max);
+        };
     int minimum = minWriteQuorum(environment, role, followers);
     if (quorum > 0 && quorum < minimum) {
       if (isAuto(environment, Variable.WRITE_QUORUM)) {
@@ -280,14 +277,6 @@ public record NodeConfig(
       throw new InvalidVariableException(Variable.WRITE_QUORUM, text);
     }
     return quorum;
-  }
-
-  private static int quorum(String text, int followers) {
-    return switch (text) {
-      case MAJORITY -> Membership.majority(followers);
-      case ALL -> followers;
-      default -> Integer.parseInt(text);
-    };
   }
 
   /** A leader without followers accepts only 1, although that quorum is unreachable. */
@@ -347,15 +336,6 @@ public record NodeConfig(
       throw new InvalidVariableException(Variable.FAILOVER, given.get());
     }
     return Optional.of(automatic);
-  }
-
-  private static boolean forwardsToLeader(Environment environment) throws InvalidVariableException {
-    String text = environment.text(Variable.FOLLOWER_WRITES);
-    return switch (text.toLowerCase(Locale.ROOT)) {
-      case "forward" -> true;
-      case "redirect" -> false;
-      default -> throw new InvalidVariableException(Variable.FOLLOWER_WRITES, text);
-    };
   }
 
   private static LeaderLimits limits(Environment environment, int followers)

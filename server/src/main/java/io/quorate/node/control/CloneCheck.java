@@ -1,13 +1,12 @@
 package io.quorate.node.control;
 
-import com.fasterxml.jackson.core.JsonParser;
 import io.netty.channel.EventLoop;
 import io.netty.handler.codec.http.HttpMethod;
+import io.quorate.client.http.JsonObject;
 import io.quorate.http.forward.InternalRequest;
 import io.quorate.http.forward.LeaderConnections;
-import io.quorate.http.text.JsonText;
 import io.quorate.replication.api.Identity;
-import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -80,25 +79,10 @@ public record CloneCheck(
    * between that at the request and the current one.
    */
   private boolean isOfOriginal(String status, long sentMillis) {
-    boolean sameData = false;
-    boolean otherProcess = false;
-    try (JsonParser json = JsonText.FACTORY.createParser(status)) {
-      json.nextToken();
-      for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
-        json.nextToken();
-        switch (name) {
-          case "incarnation" ->
-              sameData = identity.incarnationHex().equals(json.getValueAsString());
-          case "uptime_ms" ->
-              otherProcess =
-                  json.getValueAsLong() < sentMillis
-                      || json.getValueAsLong() > identity.uptimeMillis();
-          default -> json.skipChildren();
-        }
-      }
-    } catch (IOException malformed) {
-      return false;
-    }
+    JsonObject json = JsonObject.parse(status.getBytes(StandardCharsets.UTF_8));
+    long uptimeMillis = json.getLong("uptime_ms", sentMillis);
+    boolean sameData = identity.incarnationHex().equals(json.getString("incarnation"));
+    boolean otherProcess = uptimeMillis < sentMillis || uptimeMillis > identity.uptimeMillis();
     return sameData && otherProcess;
   }
 }

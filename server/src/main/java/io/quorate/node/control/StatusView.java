@@ -1,11 +1,8 @@
 package io.quorate.node.control;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import io.quorate.http.text.JsonText;
+import io.quorate.client.http.JsonObject;
 import io.quorate.replication.api.HttpUrl;
-import java.io.IOException;
-import java.util.ArrayList;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -27,44 +24,18 @@ record StatusView(long epoch, @Nullable HttpUrl leader, @Nullable List<Follower>
 
   /** Parses a response to {@code GET /v1/status}. Any other text yields a view without a leader. */
   static StatusView read(String status) {
-    long epoch = 0;
-    HttpUrl leader = null;
-    List<Follower> followers = null;
-    try (JsonParser json = JsonText.FACTORY.createParser(status)) {
-      json.nextToken();
-      for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
-        json.nextToken();
-        switch (name) {
-          case "epoch" -> epoch = json.getValueAsLong();
-          case "leader_url" -> leader = HttpUrl.parse(json.getValueAsString("")).orElse(null);
-          case "followers" -> followers = followers(json);
-          default -> json.skipChildren();
-        }
-      }
-      return new StatusView(epoch, leader, followers);
-    } catch (IOException malformed) {
-      return new StatusView(0, null, null);
-    }
+    JsonObject json = JsonObject.parse(status.getBytes(StandardCharsets.UTF_8));
+    return new StatusView(
+        json.getLong("epoch", 0),
+        HttpUrl.parse(json.getString("leader_url", "")).orElse(null),
+        json.isArray("followers")
+            ? json.getObjects("followers").stream().map(StatusView::follower).toList()
+            : null);
   }
 
-  private static List<Follower> followers(JsonParser json) throws IOException {
-    List<Follower> followers = new ArrayList<>();
-    while (json.nextToken() == JsonToken.START_OBJECT) {
-      String url = "";
-      boolean lost = false;
-      boolean learner = false;
-      for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
-        json.nextToken();
-        switch (name) {
-          case "url" -> url = json.getValueAsString("");
-          case "state" -> lost = json.getValueAsString("").equals("probing");
-          case "learner" -> learner = json.getValueAsBoolean();
-          default -> json.skipChildren();
-        }
-      }
-      followers.add(new Follower(url, lost, learner));
-    }
-    return followers;
+  private static Follower follower(JsonObject json) {
+    boolean lost = "probing".equals(json.getString("state"));
+    return new Follower(json.getString("url", ""), lost, json.getBoolean("learner", false));
   }
 
   /** Whether the node at this URL is a follower or a learner. */

@@ -1,11 +1,11 @@
 package io.quorate.replication.convergence;
 
+import io.quorate.access.Secrets;
 import io.quorate.core.data.Key;
 import io.quorate.core.store.Entry;
 import io.quorate.core.store.Store;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Map;
 
@@ -26,7 +26,7 @@ final class StoreDigester {
 
   private static final int LONGS = SUM_BYTES / Long.BYTES;
 
-  private final MessageDigest sha256 = sha256();
+  private final MessageDigest sha256 = Secrets.sha256();
 
   /** The sum of each bucket, least significant long first. */
   private final long[][] sums = new long[BUCKETS][LONGS];
@@ -34,14 +34,6 @@ final class StoreDigester {
   private long keys;
 
   private StoreDigester() {}
-
-  private static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException("every Java platform has SHA-256", impossible);
-    }
-  }
 
   /** Reads the whole store. Any thread may call. */
   static StoreDigester of(Store store) {
@@ -61,7 +53,7 @@ final class StoreDigester {
 
   /** SHA-256 of one live entry. */
   static byte[] digestOf(Key key, Entry entry, byte[] value) {
-    return hash(sha256(), key, entry, value);
+    return hash(Secrets.sha256(), key, entry, value);
   }
 
   long keys() {
