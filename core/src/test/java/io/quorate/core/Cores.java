@@ -3,6 +3,7 @@ package io.quorate.core;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.ProcessIdentity;
+import io.quorate.core.data.VersionRanges;
 import io.quorate.core.follower.LeaderAddress;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.message.Append;
@@ -16,6 +17,7 @@ import io.quorate.core.state.ClusterClock;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;
+import io.quorate.core.state.RequestNumbers;
 import io.quorate.core.state.TestLimits;
 import io.quorate.core.state.WallClock;
 import io.quorate.core.store.Store;
@@ -62,15 +64,7 @@ public final class Cores {
             .linkTimeoutNanos(1)
             .heartbeatNanos(1, 1)
             .make();
-    Node follower =
-        new Node(
-            settings(process, null, 0, limits),
-            new NodeState(limits.backlogBytes()),
-            new NoOpOutbox(),
-            () -> {},
-            0);
-    follower.start(0);
-    return follower;
+    return start(settings(process, null, 0, limits), new NoOpOutbox());
   }
 
   /**
@@ -85,15 +79,28 @@ public final class Cores {
     urls.add("http://leader");
     names.forEach(name -> urls.add("http://" + name));
     Membership members = new Membership(urls, 0, startQuorum, 0, 0);
-    Node leader =
-        new Node(
-            settings(new ProcessIdentity(99, 99), members, startQuorum, limits),
-            new NodeState(limits.backlogBytes()),
-            outbox,
-            () -> {},
-            0);
-    leader.start(0);
-    return leader;
+    return start(settings(new ProcessIdentity(99, 99), members, startQuorum, limits), outbox);
+  }
+
+  /** A leader role outside any node, which has yet to poll its followers and claim an epoch. */
+  public static Leader leaderRole(
+      ProcessIdentity process,
+      List<String> names,
+      int startQuorum,
+      LeaderLimits limits,
+      Outbox outbox) {
+    return Leader.inMemory(
+        new NodeState(limits.backlogBytes()),
+        process,
+        names,
+        LEADERSHIP_ID,
+        startQuorum,
+        MIN_WRITE_QUORUM,
+        limits,
+        clock(),
+        outbox,
+        new RequestNumbers(),
+        0);
   }
 
   /** A leader without followers, which leads already. */
@@ -101,6 +108,14 @@ public final class Cores {
     Node leader = leader(List.of(), 1, limits, new NoOpOutbox());
     leader.tick(0);
     return leaderOf(leader);
+  }
+
+  /** Starts an empty node at 0 ns. */
+  public static Node start(NodeSettings settings, Outbox outbox) {
+    NodeState state = new NodeState(settings.limits().backlogBytes());
+    Node node = new Node(settings, state, outbox, () -> {}, 0);
+    node.start(0);
+    return node;
   }
 
   private static NodeSettings settings(
@@ -132,6 +147,23 @@ public final class Cores {
   /** The first leader's heartbeat to a process that it knows, before the first write. */
   public static Heartbeat heartbeat(Leadership leadership, ProcessIdentity process) {
     return new Heartbeat(leadership, process, 0, false, false, 0, 0, 0, 0, MIN_WRITE_QUORUM, 0);
+  }
+
+  /** The reply of a follower with intact data that has applied everything through this version. */
+  public static Reply accepted(
+      ProcessIdentity process, Leadership entered, Leadership votedFor, long version) {
+    return new Reply(
+        Reply.Verdict.ACCEPTED,
+        process,
+        entered,
+        votedFor,
+        version,
+        version,
+        true,
+        false,
+        0,
+        Reply.Install.NONE,
+        new VersionRanges());
   }
 
   /** Sends a heartbeat to the node and returns the reply. */

@@ -14,15 +14,11 @@ import io.quorate.core.leader.Condition;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.leader.WriteRequest;
 import io.quorate.core.message.Append;
-import io.quorate.core.message.Heartbeat;
-import io.quorate.core.message.Outbox;
 import io.quorate.core.message.Reply;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.Replay;
-import io.quorate.core.state.RequestNumbers;
 import io.quorate.core.state.TestLimits;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -34,7 +30,6 @@ final class FullStoreTest {
   private static final int STORE_BYTES = 2_000;
   private static final int TOMBSTONES = 5;
 
-  private final List<Heartbeat> heartbeats = new ArrayList<>();
   private long nowNanos;
 
   private static LeaderLimits limits(int tombstones) {
@@ -49,35 +44,12 @@ final class FullStoreTest {
 
   /** A leader with two followers, of which only the first has ever responded. */
   private Leader leader(LeaderLimits limits) {
-    Outbox outbox =
-        new NoOpOutbox() {
-          @Override
-          public void heartbeat(int follower, long heartbeatNumber, Heartbeat heartbeat) {
-            if (follower == 0) {
-              heartbeats.add(heartbeat);
-            }
-          }
-        };
-    Leader leader =
-        Leader.inMemory(
-            new NodeState(1 << 20),
-            LEADER,
-            List.of("one", "other"),
-            5,
-            1,
-            1,
-            limits,
-            Cores.clock(),
-            outbox,
-            new RequestNumbers(),
-            0);
+    HeartbeatOutbox outbox = new HeartbeatOutbox();
+    Leader leader = Cores.leaderRole(LEADER, List.of("one", "other"), 1, limits, outbox);
     Follower one = new Follower(new ProcessIdentity(7, 7), new NodeState(1 << 20), 1, 0, 0, 0);
-    for (int number = 1; number <= 6; number++) {
+    for (int round = 0; round < 6; round++) {
       leader.tick(nowNanos++);
-      for (Heartbeat heartbeat : List.copyOf(heartbeats)) {
-        heartbeats.remove(heartbeat);
-        leader.onHeartbeatReply(0, number, one.onHeartbeat(heartbeat, nowNanos), nowNanos);
-      }
+      outbox.deliver(leader, List.of(one), nowNanos);
     }
     assertThat(leader.servingState().isServing()).isTrue();
     return leader;

@@ -14,7 +14,6 @@ import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeState;
-import io.quorate.core.state.RequestNumbers;
 import io.quorate.core.state.TestLimits;
 import io.quorate.core.view.FollowerState;
 import java.util.ArrayDeque;
@@ -40,18 +39,7 @@ final class SnapshotUnderWritesTest extends NoOpOutbox {
   private final Follower follower =
       new Follower(new ProcessIdentity(1, 1), followerState, 1, 0, 0, 0);
   private final Leader leader =
-      Leader.inMemory(
-          new NodeState(limits.backlogBytes()),
-          new ProcessIdentity(8, 8),
-          List.of("f0", "f1"),
-          9,
-          1,
-          1,
-          limits,
-          Cores.clock(),
-          this,
-          new RequestNumbers(),
-          0);
+      Cores.leaderRole(new ProcessIdentity(8, 8), List.of("f0", "f1"), 1, limits, this);
   private boolean reachable = true;
   private int snapshots;
   private int chunks;

@@ -9,7 +9,6 @@ import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
-import io.quorate.core.data.VersionRanges;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.Reply;
 import io.quorate.core.state.AvailabilitySettings;
@@ -98,18 +97,7 @@ final class StartOnAFullDiskTest {
 
   /** The reply of a follower that has everything. */
   private static Reply caughtUpReply() {
-    return new Reply(
-        Reply.Verdict.ACCEPTED,
-        new ProcessIdentity(5, 5),
-        LED,
-        LED,
-        1,
-        1,
-        true,
-        false,
-        0,
-        Reply.Install.NONE,
-        new VersionRanges());
+    return Cores.accepted(new ProcessIdentity(5, 5), LED, LED, 1);
   }
 
   /** Persists nothing by itself. */

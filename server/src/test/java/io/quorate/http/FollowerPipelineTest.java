@@ -30,8 +30,7 @@ final class FollowerPipelineTest {
   void followerRefusesReadsUntilItHasCaughtUp() {
     follower.caughtUp = false;
     ReceivedResponse get = wire.call("GET", "/v1/kv/k");
-    assertThat(get.status()).isEqualTo(503);
-    assertThat(get.header("Retry-After")).isEqualTo("1");
+    get.assertUnavailable();
   }
 
   @ParameterizedTest
@@ -53,8 +52,7 @@ final class FollowerPipelineTest {
         .isEqualTo(!method.equals("GET"));
     follower.node.leaderSearch.found = Optional.empty();
     ReceivedResponse nowhere = wire.call(method, target);
-    assertThat(nowhere.status()).isEqualTo(503);
-    assertThat(nowhere.header("Retry-After")).isEqualTo("1");
+    nowhere.assertUnavailable();
   }
 
   @Test

@@ -13,19 +13,14 @@ import java.net.SocketException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** The pipeline over real sockets. */
 final class LoopbackTest {
 
-  private final Loopback loopback = new Loopback();
+  @AutoClose private final Loopback loopback = new Loopback();
   private final TestLeader leader = new TestLeader(1);
-
-  @AfterEach
-  void stopLoops() {
-    loopback.close();
-  }
 
   @Test
   void responsesAreSentBeforeTheSocketCloses() throws IOException {
@@ -107,8 +102,7 @@ final class LoopbackTest {
       try (Socket third = Loopback.connect(port)) {
         Loopback.send(third, Wire.request("GET", "/v1/kv/k", ""));
         ReceivedResponse refused = Loopback.untilClosed(third).get(0);
-        assertThat(refused.status()).isEqualTo(503);
-        assertThat(refused.header("Retry-After")).isEqualTo("1");
+        refused.assertUnavailable();
         assertThat(refused.header("Content-Type")).isEqualTo("application/problem+json");
       }
     }

@@ -34,6 +34,12 @@ public record ReceivedResponse(int status, Map<String, String> headers, byte[] b
         .contains("\"outcome\":\"not_applied\"");
   }
 
+  /** Asserts that this is a 503 that tells the client to retry in a second. */
+  public void assertUnavailable() {
+    assertThat(status).isEqualTo(503);
+    assertThat(header("Retry-After")).isEqualTo("1");
+  }
+
   /**
    * Parses all responses in {@code bytes}, which must not end in a partial response.
    *

@@ -10,14 +10,14 @@ import java.io.IOException;
 import java.net.Socket;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A node whose role changes while it serves. */
 final class RoleChangeTest {
 
-  private final Loopback loopback = new Loopback();
+  @AutoClose private final Loopback loopback = new Loopback();
   private final TestLeader leader = new TestLeader(1);
   private final TestFollower follower = new TestFollower();
   private final HttpServer server = new HttpServer(HttpOptions.DEFAULT);
@@ -26,11 +26,6 @@ final class RoleChangeTest {
   @BeforeEach
   void listen() {
     port = loopback.bind(server);
-  }
-
-  @AfterEach
-  void stopLoops() {
-    loopback.close();
   }
 
   private Socket connect() throws IOException {

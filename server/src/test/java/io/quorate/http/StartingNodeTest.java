@@ -41,8 +41,7 @@ final class StartingNodeTest {
   })
   void otherRequestsAreRefusedWithProgressAndRetryAfter(String method, String target) {
     ReceivedResponse refused = wire.call(method, target);
-    assertThat(refused.status()).isEqualTo(503);
-    assertThat(refused.header("Retry-After")).isEqualTo("1");
+    refused.assertUnavailable();
     assertThat(refused.text())
         .contains("\"detail\":\"this node is starting\"", "\"read_bytes\":0", "\"total_bytes\":0");
     assertThat(refused.text().contains("not_applied")).isEqualTo(!method.equals("GET"));

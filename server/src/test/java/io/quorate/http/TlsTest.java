@@ -28,7 +28,7 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,7 +51,7 @@ final class TlsTest {
 
   @TempDir private Path directory = Path.of("");
 
-  private final Loopback loopback = new Loopback();
+  @AutoClose private final Loopback loopback = new Loopback();
   private final TestLeader leader = new TestLeader(1);
 
   private final TestAuthority authority;
@@ -63,11 +63,6 @@ final class TlsTest {
   @BeforeEach
   void certify() throws Exception {
     authority.write(directory, "n0");
-  }
-
-  @AfterEach
-  void stopLoops() {
-    loopback.close();
   }
 
   private int serve(HttpOptions options, Tls tls) throws Exception {

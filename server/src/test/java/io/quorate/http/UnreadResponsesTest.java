@@ -14,7 +14,7 @@ import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Clients that do not read what is sent to them, over real sockets. */
@@ -23,14 +23,9 @@ final class UnreadResponsesTest {
   /** More than the buffers of both sockets hold. */
   private static final int LARGE = 12 << 20;
 
-  private final Loopback loopback = new Loopback();
+  @AutoClose private final Loopback loopback = new Loopback();
   private final TestLeader leader = new TestLeader(1);
   private final Wire writer = new Wire(leader, options(60_000, Long.MAX_VALUE));
-
-  @AfterEach
-  void stopLoops() {
-    loopback.close();
-  }
 
   private static HttpOptions options(long responseMillis, long responseBytes) {
     HttpOptions.Timeouts defaults = HttpOptions.Timeouts.DEFAULT;

@@ -5,7 +5,9 @@ import io.quorate.core.state.StateHead;
 import io.quorate.log.LogInvariantViolation.Invariant;
 import io.quorate.log.recovery.RecoverySummary;
 import io.quorate.log.storage.CorruptionException;
+import io.quorate.log.storage.MemoryStorage;
 import io.quorate.log.storage.NoSpaceException;
+import io.quorate.log.storage.RefusedException;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -38,6 +40,14 @@ public final class LogProcess implements Log.Listener {
 
   public LogProcess(DataDirectory directory, LogSettings settings, LongSupplier nanoTime) {
     this.log = new Log(directory, settings, nanoTime, this);
+  }
+
+  /** Opens the directory and replays its log, with a clock that stands still. */
+  public static LogProcess start(MemoryStorage storage, long incarnation, LogSettings settings)
+      throws RefusedException, CorruptionException, IOException {
+    var process = new LogProcess(DataDirectory.open(storage, 1, incarnation), settings, () -> 0);
+    process.replay();
+    return process;
   }
 
   public StateModel replay() throws CorruptionException, IOException {

@@ -12,9 +12,7 @@ final class QuarantineTest {
 
   private static LogProcess start(MemoryStorage storage, long incarnation) throws Exception {
     var settings = new LogSettings(Fsync.ALWAYS, 2048, 100_000);
-    var process = new LogProcess(DataDirectory.open(storage, 1, incarnation), settings, () -> 0);
-    process.replay();
-    return process;
+    return LogProcess.start(storage, incarnation, settings);
   }
 
   private static MemoryStorage written() throws Exception {

@@ -58,11 +58,8 @@ final class RestoreTest {
     return new Mutation(Key.of("key" + version), new byte[3], 1, version);
   }
 
-  private static LogProcess start(MemoryStorage storage)
-      throws RefusedException, CorruptionException, IOException {
-    LogProcess process = new LogProcess(DataDirectory.open(storage, 1, 77), SETTINGS, () -> 0);
-    process.replay();
-    return process;
+  private static LogProcess start(MemoryStorage storage) throws Exception {
+    return LogProcess.start(storage, 77, SETTINGS);
   }
 
   private MemoryStorage restored() throws Exception {
@@ -152,15 +149,6 @@ final class RestoreTest {
     assertRefusedWithoutItsSnapshot(storage, Snapshots.name(0));
   }
 
-  /** Kills the process or crashes the machine, depending on the seed. */
-  private static void stop(MemoryStorage storage, int seed) {
-    if (seed % 4 == 0) {
-      storage.kill();
-    } else {
-      storage.crash();
-    }
-  }
-
   @Test
   void truncatedStreamLeavesNoDataAndACompleteOneCanFollow() throws Exception {
     byte[] bytes = Files.readAllBytes(backup);
@@ -191,7 +179,7 @@ final class RestoreTest {
           Restore.into(storage, backup, IDENTITY.incarnation());
           break;
         } catch (MemoryStorage.SimulatedCrash died) {
-          stop(storage, seed);
+          storage.killOrCrash(seed);
         }
         if (storage.has(DataDirectory.IDENTITY)) {
           complete++;
@@ -201,7 +189,7 @@ final class RestoreTest {
           again++;
           Restore.into(storage, backup, IDENTITY.incarnation());
         }
-        stop(storage, seed);
+        storage.killOrCrash(seed);
         LogProcess process = start(storage);
         assertThat(process.state.toString())
             .as("seed %d, after %d operations", seed, operations)

@@ -19,7 +19,6 @@ final class SnapshotCrash {
   /** More than the number of operations of a second snapshot or a start. */
   static final int OPERATIONS = 16;
 
-  private static final int MIN_WRITE_QUORUM = 1;
   private static final int MUTATIONS = 30;
   private static final LogSettings SETTINGS = new LogSettings(Fsync.ALWAYS, 2048, 100);
 
@@ -66,10 +65,7 @@ final class SnapshotCrash {
 
   private LogProcess start() throws IOException {
     try {
-      DataDirectory directory = DataDirectory.open(storage, MIN_WRITE_QUORUM, 5);
-      LogProcess process = new LogProcess(directory, SETTINGS, () -> 0);
-      process.replay();
-      return process;
+      return LogProcess.start(storage, 5, SETTINGS);
     } catch (CorruptionException | RefusedException refused) {
       throw new LogInvariantViolation(Invariant.STARTS, refused.toString());
     }

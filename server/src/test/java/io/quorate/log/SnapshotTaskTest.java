@@ -24,9 +24,7 @@ final class SnapshotTaskTest {
   private long version;
 
   private LogProcess start() throws Exception {
-    LogProcess process = new LogProcess(DataDirectory.open(storage, 1, 99), SETTINGS, () -> 0);
-    process.replay();
-    return process;
+    return LogProcess.start(storage, 99, SETTINGS);
   }
 
   private void appendMutations(LogProcess process, int mutations) {

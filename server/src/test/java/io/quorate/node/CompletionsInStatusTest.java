@@ -3,21 +3,10 @@ package io.quorate.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quorate.node.config.Environment;
-import io.quorate.node.config.NodeConfig;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodyHandlers;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -31,54 +20,24 @@ final class CompletionsInStatusTest {
           "\"round_trip\":\\{\"count\":(\\d+),\"p50_us\":([\\d.]+),\"p90_us\":([\\d.]+),"
               + "\"p99_us\":([\\d.]+),\"max_us\":([\\d.]+)}");
 
-  private final HttpClient client = HttpClient.newHttpClient();
-  private final List<NodeRuntime> nodes = new ArrayList<>();
+  @AutoClose private final LocalNodes nodes = new LocalNodes().set("EVENT_LOOPS", "3");
   private NodeRuntime leader;
 
   @BeforeEach
   void start() throws Exception {
-    NodeRuntime one = node("ROLE", "follower", "NODE_ID", "one:1");
-    NodeRuntime two = node("ROLE", "follower", "NODE_ID", "two:2");
-    leader = node("ROLE", "leader", "FOLLOWER_URLS", one.url() + "," + two.url());
+    NodeRuntime one = nodes.start("ROLE", "follower", "NODE_ID", "one:1");
+    NodeRuntime two = nodes.start("ROLE", "follower", "NODE_ID", "two:2");
+    leader = nodes.start("ROLE", "leader", "FOLLOWER_URLS", one.url() + "," + two.url());
     await().until(() -> status().split("\"streaming\"", -1).length == 3);
   }
 
-  @AfterEach
-  void stop() {
-    nodes.forEach(NodeRuntime::stop);
-  }
-
-  private NodeRuntime node(String... variables) throws Exception {
-    Map<String, String> environment =
-        new HashMap<>(
-            Map.of(
-                "BIND_ADDRESS", "127.0.0.1", "PORT", "0", "TRANSPORT", "nio", "EVENT_LOOPS", "3"));
-    for (int i = 0; i < variables.length; i += 2) {
-      environment.put(variables[i], variables[i + 1]);
-    }
-    NodeRuntime node = NodeRuntime.start(NodeConfig.read(new Environment(environment)));
-    nodes.add(node);
-    return node;
-  }
-
   private String status() throws IOException, InterruptedException {
-    return send(leader, HttpRequest.newBuilder(), "/v1/status");
-  }
-
-  private String send(NodeRuntime node, HttpRequest.Builder request, String path)
-      throws IOException, InterruptedException {
-    return client
-        .send(request.uri(URI.create(node.url() + path)).build(), BodyHandlers.ofString())
-        .body();
+    return nodes.get(leader.url() + "/v1/status").body();
   }
 
   private void put(int times, int quorum) throws IOException, InterruptedException {
     for (int i = 0; i < times; i++) {
-      assertThat(
-              send(
-                  leader,
-                  HttpRequest.newBuilder().PUT(BodyPublishers.ofString("v")),
-                  "/v1/kv/k?w=" + quorum))
+      assertThat(nodes.send("PUT", leader.url() + "/v1/kv/k?w=" + quorum, "v").body())
           .contains("\"required\":" + quorum);
     }
   }
@@ -120,7 +79,7 @@ final class CompletionsInStatusTest {
   @Test
   void followerStatusHasNoCompletionsOrRoundTrips() throws Exception {
     put(1, 2);
-    assertThat(send(nodes.get(0), HttpRequest.newBuilder(), "/v1/status"))
+    assertThat(nodes.get(nodes.url(0) + "/v1/status").body())
         .contains("\"role\":\"follower\"")
         .doesNotContain("completions", "round_trip");
   }

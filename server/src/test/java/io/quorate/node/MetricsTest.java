@@ -14,7 +14,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,16 +31,11 @@ final class MetricsTest {
   /** The name of a histogram ends with its unit. */
   private static final Pattern UNIT = Pattern.compile(".*(seconds|bytes)(_total)?");
 
-  private SmallCluster cluster;
+  @AutoClose private SmallCluster cluster;
 
   @BeforeEach
   void start(@TempDir Path disks) throws Exception {
     cluster = new SmallCluster(disks);
-  }
-
-  @AfterEach
-  void stop() {
-    cluster.close();
   }
 
   private void expect(int status, String method, String node, String path, String body)

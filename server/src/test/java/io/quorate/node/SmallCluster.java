@@ -3,21 +3,9 @@ package io.quorate.node;
 import static org.awaitility.Awaitility.await;
 
 import io.quorate.access.TestAuthority;
-import io.quorate.node.config.Environment;
-import io.quorate.node.config.NodeConfig;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
  * A leader and two followers with disks and certificates, in this process. The nodes also accept
@@ -25,10 +13,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
  */
 final class SmallCluster implements AutoCloseable {
 
-  private final HttpClient client = HttpClient.newHttpClient();
-  private final List<NodeRuntime> nodes = new ArrayList<>();
+  private final LocalNodes nodes = new LocalNodes();
   private final Path disks;
-  private final List<Throwable> failures = new CopyOnWriteArrayList<>();
+  private int started;
 
   /** Starts the nodes, and waits until both followers can confirm writes. */
   SmallCluster(Path disks) throws Exception {
@@ -43,32 +30,25 @@ final class SmallCluster implements AutoCloseable {
   }
 
   private NodeRuntime start(String... variables) throws Exception {
-    Map<String, String> environment =
-        new HashMap<>(Map.of("BIND_ADDRESS", "127.0.0.1", "PORT", "0", "TRANSPORT", "nio"));
-    environment.put("DATA_DIR", disks.resolve("node-" + nodes.size()).toString());
-    environment.put("EVENT_LOOPS", "3");
-    environment.put("LEASE_MS", "10000"); // no election on a busy machine
-    environment.put("MAX_VALUE_BYTES", "1000");
-    environment.put("SEGMENT_BYTES", "4194304");
-    environment.put("TLS", "optional");
-    environment.put("TLS_CERT", disks.resolve("cert.pem").toString());
-    environment.put("TLS_KEY", disks.resolve("key.pem").toString());
-    for (int i = 0; i < variables.length; i += 2) {
-      environment.put(variables[i], variables[i + 1]);
-    }
-    NodeRuntime node =
-        NodeRuntime.start(NodeConfig.read(new Environment(environment)), failures::add);
-    nodes.add(node);
-    return node;
+    return nodes
+        .set("DATA_DIR", disks.resolve("node-" + started++).toString())
+        .set("EVENT_LOOPS", "3")
+        .set("LEASE_MS", "10000") // no election on a busy machine
+        .set("MAX_VALUE_BYTES", "1000")
+        .set("SEGMENT_BYTES", "4194304")
+        .set("TLS", "optional")
+        .set("TLS_CERT", disks.resolve("cert.pem").toString())
+        .set("TLS_KEY", disks.resolve("key.pem").toString())
+        .start(variables);
   }
 
   String leader() {
-    return nodes.get(2).url();
+    return nodes.url(2);
   }
 
   /** The URL of the first follower. */
   String follower() {
-    return nodes.get(0).url();
+    return nodes.url(0);
   }
 
   HttpResponse<String> get(String node, String path, String... headers) throws Exception {
@@ -77,13 +57,7 @@ final class SmallCluster implements AutoCloseable {
 
   HttpResponse<String> send(String method, String node, String path, String body, String... headers)
       throws IOException, InterruptedException {
-    HttpRequest.Builder request =
-        HttpRequest.newBuilder(URI.create(node + path))
-            .method(method, BodyPublishers.ofString(body));
-    if (headers.length > 0) {
-      request.headers(headers);
-    }
-    return client.send(request.build(), BodyHandlers.ofString());
+    return nodes.send(method, node + path, body, headers);
   }
 
   Scrape scrape(String node) throws Exception {
@@ -92,9 +66,6 @@ final class SmallCluster implements AutoCloseable {
 
   @Override
   public void close() {
-    nodes.forEach(NodeRuntime::stop);
-    if (!failures.isEmpty()) {
-      throw new AssertionError("a node stopped after an internal error", failures.get(0));
-    }
+    nodes.close();
   }
 }

@@ -3,47 +3,18 @@ package io.quorate.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quorate.node.config.Environment;
-import io.quorate.node.config.NodeConfig;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** The feed of confirmed writes over real sockets, from nodes without disks. */
 final class WatchTest {
 
-  private final HttpClient client = HttpClient.newHttpClient();
-  private final List<NodeRuntime> nodes = new ArrayList<>();
-
-  @AfterEach
-  void stop() {
-    nodes.forEach(NodeRuntime::stop);
-  }
-
-  private NodeRuntime start(String... variables) throws Exception {
-    Map<String, String> environment =
-        new HashMap<>(
-            Map.of(
-                "BIND_ADDRESS", "127.0.0.1", "PORT", "0", "TRANSPORT", "nio", "EVENT_LOOPS", "2"));
-    for (int i = 0; i < variables.length; i += 2) {
-      environment.put(variables[i], variables[i + 1]);
-    }
-    NodeRuntime node = NodeRuntime.start(NodeConfig.read(new Environment(environment)));
-    nodes.add(node);
-    return node;
-  }
+  @AutoClose private final LocalNodes nodes = new LocalNodes().set("EVENT_LOOPS", "2");
 
   /**
    * Starts a leader and waits until it is ready. Without followers, writes are confirmed at once.
@@ -51,28 +22,13 @@ final class WatchTest {
   private String startLeader(String... variables) throws Exception {
     List<String> all = new ArrayList<>(List.of("ROLE", "leader"));
     all.addAll(List.of(variables));
-    String url = start(all.toArray(String[]::new)).url();
-    await().until(() -> send("GET", url + "/readyz", "").statusCode() == 200);
+    String url = nodes.start(all.toArray(String[]::new)).url();
+    await().until(() -> nodes.get(url + "/readyz").statusCode() == 200);
     return url;
   }
 
-  private HttpResponse<String> send(String method, String url, String body, String... fields)
-      throws Exception {
-    return send(method, url, body.getBytes(StandardCharsets.UTF_8), fields);
-  }
-
-  private HttpResponse<String> send(String method, String url, byte[] body, String... fields)
-      throws Exception {
-    HttpRequest.Builder request =
-        HttpRequest.newBuilder(URI.create(url)).method(method, BodyPublishers.ofByteArray(body));
-    if (fields.length > 0) {
-      request.headers(fields);
-    }
-    return client.send(request.build(), BodyHandlers.ofString());
-  }
-
   private void put(String node, String key, String value) throws Exception {
-    assertThat(send("PUT", node + "/v1/kv/" + key, value).statusCode()).isEqualTo(200);
+    assertThat(nodes.send("PUT", node + "/v1/kv/" + key, value).statusCode()).isEqualTo(200);
   }
 
   private static List<String> comment(String text, String reached) {
@@ -91,8 +47,8 @@ final class WatchTest {
   void watchReportsEveryConfirmedWriteInOrder() throws Exception {
     String node = startLeader();
     put(node, "a", "one");
-    send("PUT", node + "/v1/kv/b", new byte[] {(byte) 0xff, 0});
-    send("DELETE", node + "/v1/kv/a", "");
+    nodes.send("PUT", node + "/v1/kv/b", new byte[] {(byte) 0xff, 0});
+    nodes.send("DELETE", node + "/v1/kv/a", "");
     try (EventStream watch = new EventStream(node, "/v1/watch?from=0.0")) {
       assertThat(watch.head().get(0)).isEqualTo("HTTP/1.1 200 OK");
       assertThat(watch.head())
@@ -177,7 +133,7 @@ final class WatchTest {
 
   @Test
   void watchReportsABatchInOrderAndCanResumeWithinIt() throws Exception {
-    NodeRuntime follower = start("ROLE", "follower");
+    NodeRuntime follower = nodes.start("ROLE", "follower");
     String leader = startLeader("FOLLOWER_URLS", follower.url());
     put(leader, "k", "v");
     try (EventStream atLeader = new EventStream(leader, "/v1/watch?from=1.2");
@@ -186,7 +142,7 @@ final class WatchTest {
       String batch =
           "[{\"op\":\"put\",\"key\":\"z\",\"value\":\"1\"},{\"op\":\"delete\",\"key\":\"k\"},"
               + "{\"op\":\"put\",\"key\":\"a\",\"value\":\"2\"}]";
-      assertThat(send("POST", leader + "/v1/batch", batch).statusCode()).isEqualTo(200);
+      assertThat(nodes.send("POST", leader + "/v1/batch", batch).statusCode()).isEqualTo(200);
       put(leader, "b", "v");
       for (EventStream watch : List.of(atLeader, atFollower)) {
         assertThat(watch.nextEvent())
@@ -208,7 +164,7 @@ final class WatchTest {
 
   @Test
   void watchReportsABatchOnlyOnceItIsConfirmed() throws Exception {
-    NodeRuntime follower = start("ROLE", "follower");
+    NodeRuntime follower = nodes.start("ROLE", "follower");
     String leader =
         startLeader(
             "FOLLOWER_URLS",
@@ -223,7 +179,7 @@ final class WatchTest {
         "[{\"op\":\"put\",\"key\":\"a\",\"value\":\"1\"},{\"op\":\"put\",\"key\":\"b\",\"value\":\"2\"}]";
     try (EventStream watch = new EventStream(leader, "/v1/watch?from=0.0")) {
       assertThat(watch.next()).isEqualTo(comment("watching after 0.0", "0.0"));
-      assertThat(send("POST", leader + "/v1/batch?w=1&timeout=50ms", batch).statusCode())
+      assertThat(nodes.send("POST", leader + "/v1/batch?w=1&timeout=50ms", batch).statusCode())
           .isEqualTo(504);
       List<String> beat = watch.next();
       while (comment("nothing new", "0.0").equals(beat)) {
@@ -239,20 +195,20 @@ final class WatchTest {
   void watchRefusesInvalidRequests() throws Exception {
     String node = startLeader();
     String watch = node + "/v1/watch";
-    HttpResponse<String> from = send("GET", watch + "?from=7", "");
+    HttpResponse<String> from = nodes.get(watch + "?from=7");
     assertThat(from.statusCode()).isEqualTo(400);
     assertThat(from.body())
         .contains("from=7: from takes a revision such as 1.42: epoch and version");
-    HttpResponse<String> last = send("GET", watch, "", "Last-Event-ID", "x");
+    HttpResponse<String> last = nodes.send("GET", watch, "", "Last-Event-ID", "x");
     assertThat(last.statusCode()).isEqualTo(400);
     assertThat(last.body()).contains("Last-Event-ID: x: Last-Event-ID takes a revision");
-    assertThat(send("GET", watch + "?prefix=%ff", "").body()).contains("is not UTF-8");
-    assertThat(send("POST", watch, "").statusCode()).isEqualTo(405);
-    HttpResponse<String> head = send("HEAD", watch, "");
+    assertThat(nodes.get(watch + "?prefix=%ff").body()).contains("is not UTF-8");
+    assertThat(nodes.send("POST", watch, "").statusCode()).isEqualTo(405);
+    HttpResponse<String> head = nodes.send("HEAD", watch, "");
     assertThat(head.statusCode()).isEqualTo(200);
     assertThat(head.headers().firstValue("content-type"))
         .hasValue("text/event-stream; charset=utf-8");
-    assertThat(send("GET", node + "/v1/status", "").body()).contains("\"watchers\":0");
+    assertThat(nodes.get(node + "/v1/status").body()).contains("\"watchers\":0");
   }
 
   @Test
@@ -261,7 +217,7 @@ final class WatchTest {
     for (int i = 1; i <= 100; i++) {
       put(node, "k", "value " + i);
     }
-    HttpResponse<String> gone = send("GET", node + "/v1/watch?from=0.0", "");
+    HttpResponse<String> gone = nodes.get(node + "/v1/watch?from=0.0");
     assertThat(gone.statusCode()).isEqualTo(410);
     assertThat(gone.headers().firstValue("content-type")).hasValue("application/problem+json");
     String oldest = gone.body().replaceAll(".*\"oldest\":\"([0-9.]+)\".*", "$1");
@@ -290,8 +246,8 @@ final class WatchTest {
 
   @Test
   void watchReportsThatAWriteHoldsItBack() throws Exception {
-    NodeRuntime one = start("ROLE", "follower");
-    NodeRuntime two = start("ROLE", "follower");
+    NodeRuntime one = nodes.start("ROLE", "follower");
+    NodeRuntime two = nodes.start("ROLE", "follower");
     try (Relay relay = new Relay(two.url())) {
       String leader =
           startLeader(
@@ -311,7 +267,8 @@ final class WatchTest {
       assertThat(revision(atLeader.nextEvent())).isEqualTo("1.1");
       assertThat(revision(atFollower.nextEvent())).isEqualTo("1.1");
       relay.startDiscarding();
-      HttpResponse<String> unconfirmed = send("PUT", leader + "/v1/kv/k?w=2&timeout=50ms", "v");
+      HttpResponse<String> unconfirmed =
+          nodes.send("PUT", leader + "/v1/kv/k?w=2&timeout=50ms", "v");
       assertThat(unconfirmed.statusCode()).isEqualTo(504);
       put(leader, "k?w=1", "v");
       assertThat(atLeader.next()).isEqualTo(comment("held back by 1.2, 1 of 2 followers", "1.1"));
@@ -320,7 +277,7 @@ final class WatchTest {
               comment(
                   "held back: confirmed through 1.1 as far as this node knows, applied through 3",
                   "1.1"));
-      assertThat(send("GET", leader + "/v1/status", "").body())
+      assertThat(nodes.get(leader + "/v1/status").body())
           .contains("\"held_back_by\":{\"epoch\":1,\"version\":2,\"required\":2,\"acks\":1}")
           .contains("\"watchers\":1");
     }
@@ -364,7 +321,7 @@ final class WatchTest {
       for (int version = 1; version <= 12; version++) {
         assertThat(revision(watch.nextEvent())).isEqualTo("1." + version);
       }
-      assertThat(send("HEAD", node + "/v1/kv/absent", "").statusCode()).isEqualTo(404);
+      assertThat(nodes.send("HEAD", node + "/v1/kv/absent", "").statusCode()).isEqualTo(404);
       put(node, "k", "v");
       assertThat(revision(watch.nextEvent())).isEqualTo("1.13");
     } finally {
@@ -382,7 +339,7 @@ final class WatchTest {
       for (int i = 0; i < 12; i++) {
         put(node, "k" + i, value);
       }
-      await().until(() -> send("GET", node + "/v1/status", "").body().contains("\"watchers\":0"));
+      await().until(() -> nodes.get(node + "/v1/status").body().contains("\"watchers\":0"));
       assertThat(watch.head()).isNotEmpty();
     }
   }
@@ -394,7 +351,7 @@ final class WatchTest {
     try (EventStream watch = new EventStream(node, "/v1/watch?from=0.0")) {
       assertThat(watch.next()).isEqualTo(comment("watching after 0.0", "0.0"));
       assertThat(revision(watch.next())).isEqualTo("1.1");
-      nodes.remove(0).stop();
+      nodes.stop(0);
       assertThat(watch.nextEvent())
           .isEqualTo(
               List.of(
@@ -410,13 +367,13 @@ final class WatchTest {
     String node = startLeader("MAX_WATCHES", "1", "WATCH_HEARTBEAT_MS", "50");
     try (EventStream watch = new EventStream(node, "/v1/watch")) {
       assertThat(watch.next()).isEqualTo(comment("watching after 0.0", "0.0"));
-      HttpResponse<String> second = send("GET", node + "/v1/watch", "");
+      HttpResponse<String> second = nodes.get(node + "/v1/watch");
       assertThat(second.statusCode()).isEqualTo(503);
       assertThat(second.headers().firstValue("retry-after")).hasValue("1");
-      assertThat(send("GET", node + "/v1/status", "").body()).contains("\"watchers\":1");
-      assertThat(send("GET", node + "/metrics", "").body()).contains("quorate_watchers 1.0");
+      assertThat(nodes.get(node + "/v1/status").body()).contains("\"watchers\":1");
+      assertThat(nodes.get(node + "/metrics").body()).contains("quorate_watchers 1.0");
     }
-    await().until(() -> send("GET", node + "/v1/status", "").body().contains("\"watchers\":0"));
+    await().until(() -> nodes.get(node + "/v1/status").body().contains("\"watchers\":0"));
     try (EventStream next = new EventStream(node, "/v1/watch")) {
       assertThat(next.head().get(0)).isEqualTo("HTTP/1.1 200 OK");
     }

@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.data.Revision;
@@ -19,8 +17,7 @@ import io.quorate.core.membership.ClusterChangeOutcome;
 import io.quorate.replication.api.Settings;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,11 +26,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Which exceptions stop a node, and which do not. */
 final class CoreFailureTest {
 
-  private final MultiThreadIoEventLoopGroup loops =
-      new MultiThreadIoEventLoopGroup(2, NioIoHandler.newFactory());
-  private final LoopbackNode leader = new LoopbackNode(loops.next(), "one", 1, (path, body) -> {});
-  private final LoopbackNode follower =
-      new LoopbackNode(loops.next(), "two", 2, (path, body) -> {});
+  @AutoClose private final TestLoops loops = new TestLoops(2);
+  private final LoopbackNode leader = loops.node("one", 1);
+  private final LoopbackNode follower = loops.node("two", 2);
   private final IllegalStateException planted = new IllegalStateException("planted");
 
   private final Waiter throwing =
@@ -51,11 +46,6 @@ final class CoreFailureTest {
   void start() {
     leader.lead(List.of(follower.follow()), new Settings(1, 0, 0, TIMEOUT_NANOS));
     await().until(() -> leader.leader().notReadyReason().isEmpty() && follower.isCaughtUp());
-  }
-
-  @AfterEach
-  void stop() {
-    loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
   }
 
   /** The waiter is called by the write itself with w=0, and by the follower's reply with w=1. */
@@ -138,7 +128,8 @@ final class CoreFailureTest {
   @Test
   void memberWithAMalformedUrlIsUnreachable() {
     LoopbackNode node =
-        new LoopbackNode(loops.next(), "three", 3, (path, body) -> {})
+        loops
+            .node("three", 3)
             .leadThoseAt(List.of("http://no url"), new Settings(0, 0, 0, TIMEOUT_NANOS));
     NodeDriver driver = node.driver();
 

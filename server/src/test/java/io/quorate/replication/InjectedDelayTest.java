@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.netty.channel.EventLoop;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.leader.Condition;
@@ -23,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** A real leader's links over loopback, with an injected delay. Each node has its own loop. */
@@ -38,8 +36,7 @@ class InjectedDelayTest {
   /** The histogram of round trips keeps three digits. */
   private static final double ROUNDING = 1.001;
 
-  private final MultiThreadIoEventLoopGroup loops =
-      new MultiThreadIoEventLoopGroup(3, NioIoHandler.newFactory());
+  @AutoClose private final TestLoops loops = new TestLoops(3);
   private final EventLoop loopOfOne = loops.next();
   private final EventLoop loopOfOther = loops.next();
   private final RecordingFollower one = new RecordingFollower(loopOfOne, 1);
@@ -50,9 +47,7 @@ class InjectedDelayTest {
 
   private void start(long minDelayNanos, long maxDelayNanos) {
     Settings settings = new Settings(2, minDelayNanos, maxDelayNanos, LIMIT.toNanos());
-    LoopbackNode leading =
-        new LoopbackNode(loops.next(), "leader", SEED, (path, body) -> {})
-            .lead(List.of(one.node, other.node), settings);
+    LoopbackNode leading = loops.node("leader", SEED).lead(List.of(one.node, other.node), settings);
     await().until(leading::serves);
     leader = leading.leader();
     await().until(() -> one.node.isCaughtUp() && other.node.isCaughtUp());
@@ -82,11 +77,6 @@ class InjectedDelayTest {
       write(version);
     }
     awaitConfirmed(WRITES);
-  }
-
-  @AfterEach
-  void stop() {
-    loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
   }
 
   @Test

@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
 import io.quorate.core.Node;
 import io.quorate.core.data.Attributes;
 import io.quorate.core.data.EpochState;
@@ -36,7 +34,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -56,14 +53,14 @@ final class OddPeerMessagesTest {
   @Test
   void noMessageStopsTheNode() {
     for (int seed = 1; seed <= SEEDS; seed++) {
-      var loops = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
-      LoopbackNode node = new LoopbackNode(loops.next(), "node", seed, (path, body) -> {}).follow();
+      var loops = new TestLoops(1);
+      LoopbackNode node = loops.node("node", seed).follow();
       try {
         new Sender(seed, node).run();
       } catch (RuntimeException failure) {
         throw new AssertionError("seed " + seed, node.failure.getNow(failure));
       } finally {
-        loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
+        loops.close();
       }
     }
     assertThat(outcomes)

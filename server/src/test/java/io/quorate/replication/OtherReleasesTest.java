@@ -9,9 +9,6 @@ import com.sun.net.httpserver.HttpServer;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
-import io.netty.channel.EventLoop;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
 import io.quorate.replication.api.NodeServices.ReplicationResponse;
 import io.quorate.replication.api.NodeStatus;
 import io.quorate.replication.api.Settings;
@@ -24,9 +21,8 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** How a node of this release treats nodes that use other formats. */
@@ -34,16 +30,16 @@ final class OtherReleasesTest {
 
   private static final Settings ALONE = new Settings(0, 0, 0, ThreeNodes.TIMEOUT_NANOS);
 
-  private final MultiThreadIoEventLoopGroup loops =
-      new MultiThreadIoEventLoopGroup(2, NioIoHandler.newFactory());
+  @AutoClose private final TestLoops loops = new TestLoops(2);
 
   private LoopbackNode node(String id) {
-    return new LoopbackNode((EventLoop) loops.next(), id, id.hashCode(), (path, body) -> {});
+    return loops.node(id, id.hashCode());
   }
 
-  @AfterEach
-  void stopLoops() {
-    loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
+  private static ReplicationResponse sendHeartbeat(
+      LoopbackNode to, @Nullable String formats, ByteBuf body) {
+    return join(
+        to.published().node().onReplication(ReplicationFormat.HEARTBEAT, formats, null, body));
   }
 
   private static @Nullable String problem(LoopbackNode leader) {
@@ -94,12 +90,7 @@ final class OtherReleasesTest {
   void nodeRespondsToALaterFormatWithItsSupportedFormats() {
     LoopbackNode follower = node("f").follow();
     ByteBuf heartbeat = Unpooled.wrappedBuffer(new byte[] {10, 1, 2, 3});
-    ReplicationResponse response =
-        join(
-            follower
-                .published()
-                .node()
-                .onReplication(ReplicationFormat.HEARTBEAT, "10-11", null, heartbeat));
+    ReplicationResponse response = sendHeartbeat(follower, "10-11", heartbeat);
     assertThat(response.status()).isEqualTo(Formats.UNSUPPORTED_STATUS);
     assertThat(ByteBufUtil.hexDump(response.body())).isEqualTo("000609");
     await()
@@ -114,12 +105,7 @@ final class OtherReleasesTest {
   void malformedMessageIsRefused() {
     LoopbackNode follower = node("f").follow();
     ByteBuf text = Unpooled.copiedBuffer("{}", StandardCharsets.US_ASCII);
-    ReplicationResponse response =
-        join(
-            follower
-                .published()
-                .node()
-                .onReplication(ReplicationFormat.HEARTBEAT, null, null, text));
+    ReplicationResponse response = sendHeartbeat(follower, null, text);
     assertThat(response.status()).isEqualTo(400);
   }
 
@@ -129,12 +115,7 @@ final class OtherReleasesTest {
     for (int format : List.of(6, 7)) {
       ByteBuf heartbeat = Unpooled.buffer();
       ReplicationFormat.writeHeartbeat(heartbeat, format, ReplicationFormatTest.HEARTBEAT);
-      ReplicationResponse response =
-          join(
-              follower
-                  .published()
-                  .node()
-                  .onReplication(ReplicationFormat.HEARTBEAT, null, null, heartbeat));
+      ReplicationResponse response = sendHeartbeat(follower, null, heartbeat);
       assertThat(response.body().getByte(0)).isEqualTo((byte) format);
     }
   }

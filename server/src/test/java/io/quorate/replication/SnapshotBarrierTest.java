@@ -5,25 +5,20 @@ import static io.quorate.replication.ThreeNodes.join;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.netty.channel.DefaultEventLoop;
+import io.netty.channel.EventLoop;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Waiting for a state at one version. */
 final class SnapshotBarrierTest {
 
-  private final DefaultEventLoop loop = new DefaultEventLoop();
+  @AutoClose private final TestLoops loops = new TestLoops(1);
+  private final EventLoop loop = loops.next();
   private final AtomicInteger runs = new AtomicInteger();
   private volatile boolean atOneVersion;
   private final SnapshotBarrier barrier = new SnapshotBarrier(loop, () -> atOneVersion);
-
-  @AfterEach
-  void stop() {
-    loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
-  }
 
   private CompletableFuture<Boolean> begin(long timeoutNanos) {
     return barrier.await(runs::incrementAndGet, timeoutNanos).toCompletableFuture();

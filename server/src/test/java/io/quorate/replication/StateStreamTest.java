@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.channel.DefaultEventLoop;
+import io.netty.channel.EventLoop;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.state.NodeState;
@@ -21,7 +21,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** A node's state as the bytes of a snapshot, part by part. */
@@ -32,18 +32,14 @@ final class StateStreamTest {
   private static final long SEED = System.nanoTime();
 
   private final SplittableRandom random = new SplittableRandom(SEED);
-  private final DefaultEventLoop loop = new DefaultEventLoop();
+  @AutoClose private final TestLoops loops = new TestLoops(1);
+  private final EventLoop loop = loops.next();
   private final Background background = new Background("snapshot");
   private final SnapshotBarrier barrier = new SnapshotBarrier(loop, () -> true);
   private final NodeState state = new NodeState(1 << 20);
   private final Replay changes = state.replay();
   private final AtomicInteger begun = new AtomicInteger();
   private long version;
-
-  @AfterEach
-  void stop() {
-    loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
-  }
 
   private StateStream unstarted(long limitBytes) {
     return new StateStream(

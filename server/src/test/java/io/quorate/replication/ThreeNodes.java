@@ -4,9 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.netty.channel.EventLoop;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.leader.Condition;
@@ -32,18 +29,13 @@ final class ThreeNodes implements BeforeEachCallback, AfterEachCallback {
   static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(20);
 
   private final Settings settings;
-  private final MultiThreadIoEventLoopGroup loops =
-      new MultiThreadIoEventLoopGroup(3, NioIoHandler.newFactory());
-  final LoopbackNode first = node("first", 1);
-  final LoopbackNode second = node("second", 2);
-  final LoopbackNode third = node("third", 3);
+  private final TestLoops loops = new TestLoops(3);
+  final LoopbackNode first = loops.node("first", 1);
+  final LoopbackNode second = loops.node("second", 2);
+  final LoopbackNode third = loops.node("third", 3);
 
   ThreeNodes(Settings settings) {
     this.settings = settings;
-  }
-
-  private LoopbackNode node(String id, long seed) {
-    return new LoopbackNode((EventLoop) loops.next(), id, seed, (path, body) -> {});
   }
 
   @Override
@@ -60,7 +52,7 @@ final class ThreeNodes implements BeforeEachCallback, AfterEachCallback {
     for (LoopbackNode node : List.of(first, second, third)) {
       node.driver().stop().toCompletableFuture().join();
     }
-    loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
+    loops.close();
   }
 
   static void put(LoopbackNode leader, String key, String value) {

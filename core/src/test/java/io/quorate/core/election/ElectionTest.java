@@ -2,6 +2,7 @@ package io.quorate.core.election;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.Cores;
 import io.quorate.core.NoOpOutbox;
 import io.quorate.core.data.Disk;
 import io.quorate.core.data.EpochState;
@@ -74,18 +75,8 @@ final class ElectionTest {
   }
 
   private static Reply reply(int peer, Leadership votedFor, long version, long leaseLeftNanos) {
-    return new Reply(
-        Reply.Verdict.ACCEPTED,
-        new ProcessIdentity(10 + peer, 1),
-        HELD,
-        votedFor,
-        version,
-        version,
-        true,
-        false,
-        leaseLeftNanos,
-        Reply.Install.NONE,
-        new VersionRanges());
+    return Cores.accepted(new ProcessIdentity(10 + peer, 1), HELD, votedFor, version)
+        .boundFor(leaseLeftNanos);
   }
 
   private void replyToPreVote(Election election, int peer, long leaseLeftNanos, long nowNanos) {
@@ -149,19 +140,7 @@ final class ElectionTest {
   void peerWithACopyOfTheCandidatesDiskIsNotASecondVoter() {
     Election election = election(false);
     election.tick(0);
-    Reply ofClone =
-        new Reply(
-            Reply.Verdict.ACCEPTED,
-            new ProcessIdentity(1, 2),
-            HELD,
-            HELD,
-            5,
-            5,
-            true,
-            false,
-            0,
-            Reply.Install.NONE,
-            new VersionRanges());
+    Reply ofClone = Cores.accepted(new ProcessIdentity(1, 2), HELD, HELD, 5);
 
     election.onPreVoteReply(0, sent.latest(0), ofClone, 1);
     assertThat(election.stage()).isNotEqualTo(Election.Stage.VOTING);

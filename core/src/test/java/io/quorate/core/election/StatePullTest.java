@@ -8,9 +8,7 @@ import io.quorate.core.data.EpochState;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.SnapshotHead;
-import io.quorate.core.data.VersionRanges;
 import io.quorate.core.follower.Follower;
-import io.quorate.core.message.Reply;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.RequestNumbers;
@@ -45,19 +43,7 @@ final class StatePullTest {
   /** A node of an epoch that this node never entered. */
   private static Peer furthest() {
     Peer peer = new Peer(0, "furthest", new RequestNumbers());
-    peer.voteReply =
-        new Reply(
-            Reply.Verdict.ACCEPTED,
-            FURTHEST,
-            new Leadership(2, 7),
-            OWN,
-            4,
-            4,
-            true,
-            false,
-            0,
-            Reply.Install.NONE,
-            new VersionRanges());
+    peer.voteReply = Cores.accepted(FURTHEST, new Leadership(2, 7), OWN, 4);
     return peer;
   }
 }

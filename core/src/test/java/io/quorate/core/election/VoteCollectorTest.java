@@ -2,12 +2,12 @@ package io.quorate.core.election;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.Cores;
 import io.quorate.core.NoOpOutbox;
 import io.quorate.core.data.Disk;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.ProcessIdentity;
-import io.quorate.core.data.VersionRanges;
 import io.quorate.core.follower.Follower;
 import io.quorate.core.message.Reply;
 import io.quorate.core.state.AvailabilitySettings;
@@ -66,18 +66,7 @@ final class VoteCollectorTest {
   }
 
   private static Reply reply(Leadership votedFor) {
-    return new Reply(
-        Reply.Verdict.ACCEPTED,
-        new ProcessIdentity(2, 2),
-        HELD,
-        votedFor,
-        5,
-        5,
-        true,
-        false,
-        0,
-        Reply.Install.NONE,
-        new VersionRanges());
+    return Cores.accepted(new ProcessIdentity(2, 2), HELD, votedFor, 5);
   }
 
   private void receiveVote(long nowNanos) {

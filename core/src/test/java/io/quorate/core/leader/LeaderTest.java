@@ -2,6 +2,7 @@ package io.quorate.core.leader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.Cores;
 import io.quorate.core.NoOpOutbox;
 import io.quorate.core.data.Attributes;
 import io.quorate.core.data.EpochState;
@@ -13,12 +14,10 @@ import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Receipt;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.data.Revision;
-import io.quorate.core.data.VersionRanges;
 import io.quorate.core.identity.ClusterIdentity;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.Outbox;
 import io.quorate.core.message.QuorumMarks;
-import io.quorate.core.message.Reply;
 import io.quorate.core.state.AvailabilitySettings;
 import io.quorate.core.state.ClusterClock;
 import io.quorate.core.state.LeaderLimits;
@@ -160,18 +159,7 @@ final class LeaderTest {
     leader.onHeartbeatReply(
         follower,
         number,
-        new Reply(
-            Reply.Verdict.ACCEPTED,
-            new ProcessIdentity(100 + follower, boot),
-            entered,
-            CURRENT,
-            appliedVersion,
-            appliedVersion,
-            true,
-            false,
-            0,
-            Reply.Install.NONE,
-            new VersionRanges()),
+        Cores.accepted(new ProcessIdentity(100 + follower, boot), entered, CURRENT, appliedVersion),
         nowNanos);
   }
 
@@ -217,6 +205,7 @@ final class LeaderTest {
   /** Records the outcomes of its writes. */
   private static final class RecordingWaiter implements Waiter {
     private final List<String> outcomes = new ArrayList<>();
+    private final List<Refusal.Kind> refusals = new ArrayList<>();
     private String reason = "";
 
     @Override
@@ -234,6 +223,7 @@ final class LeaderTest {
     @Override
     public void refused(Refusal refusal) {
       outcomes.add(refusal.kind().name());
+      refusals.add(refusal.kind());
       reason = refusal.reason();
     }
   }
@@ -380,17 +370,7 @@ final class LeaderTest {
 
   /** Proposes a write on the condition that the key exists, and collects its refusal. */
   private List<Refusal.Kind> replace(Leader leader, String key, long timeoutMillis) {
-    List<Refusal.Kind> refusals = new ArrayList<>();
-    Waiter waiter =
-        new Waiter() {
-          @Override
-          public void completed(Write write, Outcome outcome) {}
-
-          @Override
-          public void refused(Refusal refusal) {
-            refusals.add(refusal.kind());
-          }
-        };
+    RecordingWaiter waiter = new RecordingWaiter();
     leader.propose(
         new WriteRequest(
             Key.of(key),
@@ -400,7 +380,7 @@ final class LeaderTest {
             nowNanos + timeoutMillis * MILLI,
             waiter),
         nowNanos);
-    return refusals;
+    return waiter.refusals;
   }
 
   @Test

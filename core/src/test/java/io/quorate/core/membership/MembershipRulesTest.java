@@ -3,17 +3,15 @@ package io.quorate.core.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.Cores;
-import io.quorate.core.NoOpOutbox;
-import io.quorate.core.Node;
+import io.quorate.core.HeartbeatOutbox;
 import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.ProcessIdentity;
+import io.quorate.core.follower.Follower;
 import io.quorate.core.leader.Leader;
-import io.quorate.core.message.Heartbeat;
+import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeState;
-import io.quorate.core.state.RequestNumbers;
 import io.quorate.core.state.TestLimits;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -27,9 +25,6 @@ final class MembershipRulesTest {
   private static final MembershipRules RULES = new MembershipRules(true, 1);
   private static final String NEW = "http://new:8080";
 
-  private record Sent(int follower, long number, Heartbeat heartbeat) {}
-
-  private final List<Sent> sent = new ArrayList<>();
   private long nowNanos;
 
   private static Membership cluster(int nodes) {
@@ -39,42 +34,20 @@ final class MembershipRulesTest {
 
   /** A leader that reaches only its first {@code reached} followers. */
   private Leader leader(int nodes, int reached) {
-    NoOpOutbox outbox =
-        new NoOpOutbox() {
-          @Override
-          public void heartbeat(int follower, long number, Heartbeat heartbeat) {
-            if (follower < reached) {
-              sent.add(new Sent(follower, number, heartbeat));
-            }
-          }
-        };
+    HeartbeatOutbox outbox = new HeartbeatOutbox();
+    LeaderLimits limits =
+        new TestLimits().linkTimeoutNanos(1_000_000_000).heartbeatNanos(1, 1).make();
     Leader leader =
-        Leader.inMemory(
-            new NodeState(1 << 20),
-            new ProcessIdentity(99, 99),
-            cluster(nodes).others(),
-            5,
-            reached,
-            1,
-            new TestLimits().linkTimeoutNanos(1_000_000_000).heartbeatNanos(1, 1).make(),
-            Cores.clock(),
-            outbox,
-            new RequestNumbers(),
-            0);
-    List<Node> followers =
+        Cores.leaderRole(
+            new ProcessIdentity(99, 99), cluster(nodes).others(), reached, limits, outbox);
+    List<Follower> followers =
         IntStream.range(0, reached)
-            .mapToObj(follower -> Cores.follower(new ProcessIdentity(follower, 7)))
+            .mapToObj(follower -> new ProcessIdentity(follower, 7))
+            .map(process -> new Follower(process, new NodeState(1), 1, 0, 0, 0))
             .toList();
     for (int round = 0; round < 6; round++) {
       leader.tick(nowNanos++);
-      for (Sent each : List.copyOf(sent)) {
-        sent.remove(each);
-        leader.onHeartbeatReply(
-            each.follower(),
-            each.number(),
-            Cores.send(followers.get(each.follower()), each.heartbeat(), nowNanos),
-            nowNanos);
-      }
+      outbox.deliver(leader, followers, nowNanos);
     }
     assertThat(leader.servingState().isServing()).isTrue();
     return leader;

@@ -2,6 +2,7 @@ package io.quorate.core.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.Cores;
 import io.quorate.core.NoOpOutbox;
 import io.quorate.core.Node;
 import io.quorate.core.data.Key;
@@ -70,26 +71,21 @@ final class ClusterClockTest {
 
   private Node node() {
     Membership alone = new Membership(List.of("http://leader"), 0, 0, 0, 0);
-    Node node =
-        new Node(
-            new NodeSettings(
-                new ProcessIdentity(1, 1),
-                alone,
-                0,
-                false,
-                () -> false,
-                0,
-                0,
-                0,
-                AvailabilitySettings.FIXED,
-                LIMITS,
-                machine,
-                () -> 7),
-            new NodeState(LIMITS.backlogBytes()),
-            new NoOpOutbox(),
-            () -> {},
-            0);
-    node.start(0);
+    NodeSettings settings =
+        new NodeSettings(
+            new ProcessIdentity(1, 1),
+            alone,
+            0,
+            false,
+            () -> false,
+            0,
+            0,
+            0,
+            AvailabilitySettings.FIXED,
+            LIMITS,
+            machine,
+            () -> 7);
+    Node node = Cores.start(settings, new NoOpOutbox());
     node.tick(0);
     return node;
   }

@@ -75,8 +75,7 @@ final class ClusterChangeTest {
   void timedOutPromotionIsReportedAsUnknown() {
     ReceivedResponse late =
         promote(new ClusterChangeResult.TimedOut("elected, and 0 of 1 followers have entered"));
-    assertThat(late.status()).isEqualTo(503);
-    assertThat(late.header("Retry-After")).isEqualTo("1");
+    late.assertUnavailable();
     assertThat(late.text())
         .contains("0 of 1 followers have entered")
         .contains("\"outcome\":\"unknown\"");
@@ -148,8 +147,7 @@ final class ClusterChangeTest {
     toLeader.put("/v1/kv/k", "v");
     leader.leaseExpired = true;
     ReceivedResponse refused = toLeader.call("GET", "/v1/kv/k");
-    assertThat(refused.status()).isEqualTo(503);
-    assertThat(refused.header("Retry-After")).isEqualTo("1");
+    refused.assertUnavailable();
     assertThat(refused.text()).contains("the lease has expired");
     assertThat(toLeader.call("GET", "/v1/kv/none").status()).isEqualTo(503);
     assertThat(toLeader.call("GET", "/v1/kv/k?consistency=local").text()).isEqualTo("v");

@@ -100,8 +100,7 @@ final class MembersTest {
   void unfinishedChangeIsReportedAsUnknown() {
     ReceivedResponse late =
         change("?add=http://n3", new ClusterChangeResult.TimedOut("n3 has not caught up yet"));
-    assertThat(late.status()).isEqualTo(503);
-    assertThat(late.header("Retry-After")).isEqualTo("1");
+    late.assertUnavailable();
     assertThat(late.text())
         .contains("\"detail\":\"n3 has not caught up yet\"")
         .contains("\"outcome\":\"unknown\"");

@@ -173,8 +173,7 @@ final class SnapshotTest {
     use(new TestSnapshot()).later();
     wire.another().send(GET);
     ReceivedResponse refused = wire.call("GET", "/v1/snapshot");
-    assertThat(refused.status()).isEqualTo(503);
-    assertThat(refused.header("Retry-After")).isEqualTo("1");
+    refused.assertUnavailable();
     assertThat(refused.text()).contains("2 snapshots are being sent");
     assertThat(wire.call("HEAD", "/v1/snapshot").status()).isEqualTo(200);
     first.complete(TestSnapshot.bytes("a"));
@@ -240,8 +239,7 @@ final class SnapshotTest {
   void followerThatHasNotCaughtUpRefusesAndNamesTheLeader() {
     follower.caughtUp = false;
     ReceivedResponse refused = wire.call("GET", "/v1/snapshot");
-    assertThat(refused.status()).isEqualTo(503);
-    assertThat(refused.header("Retry-After")).isEqualTo("1");
+    refused.assertUnavailable();
     assertThat(refused.text()).contains("send the request to the leader at http://leader:8080");
     assertThat(snapshot.requestedParts).hasValue(0);
   }
@@ -252,8 +250,7 @@ final class SnapshotTest {
     stopped.stopLeading();
     for (String method : List.of("GET", "HEAD")) {
       ReceivedResponse refused = new Wire(stopped).call(method, "/v1/snapshot");
-      assertThat(refused.status()).isEqualTo(503);
-      assertThat(refused.header("Retry-After")).isEqualTo("1");
+      refused.assertUnavailable();
     }
     assertThat(new Wire(stopped).call("GET", "/v1/snapshot").text())
         .contains("cannot serve now: " + stopped.servingState().describe());
@@ -274,8 +271,7 @@ final class SnapshotTest {
     for (int i = 0; i < 3; i++) {
       use(new TestSnapshot()).beginning = CompletableFuture.completedFuture(false);
       ReceivedResponse refused = wire.call("GET", "/v1/snapshot");
-      assertThat(refused.status()).isEqualTo(503);
-      assertThat(refused.header("Retry-After")).isEqualTo("1");
+      refused.assertUnavailable();
       assertThat(refused.text())
           .contains("for 5 s this node never had exactly the data of one version")
           .contains("send the request to the leader at http://leader:8080");

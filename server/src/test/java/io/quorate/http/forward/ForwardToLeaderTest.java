@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.netty.channel.socket.nio.NioSocketChannel;
 import io.quorate.access.Credentials;
 import io.quorate.core.follower.LeaderAddress;
 import io.quorate.http.HttpServer;
@@ -22,10 +21,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,7 +36,7 @@ final class ForwardToLeaderTest {
   private static final String OK = "HTTP/1.1 200 OK\r\ncontent-type: text/plain\r\n";
   private static final String DONE = OK + "keep-alive: timeout=50\r\ncontent-length: 4\r\n\r\ndone";
 
-  private final Loopback loopback = new Loopback();
+  @AutoClose private final Loopback loopback = new Loopback();
   private final TestFollower follower = new TestFollower();
   private int leaderPort;
   private int port;
@@ -50,34 +48,13 @@ final class ForwardToLeaderTest {
     setLeaderUrl("http://127.0.0.1:" + leaderPort);
   }
 
-  @AfterEach
-  void stopLoops() {
-    loopback.close();
-  }
-
   /** A server that redirects unless the client requests forwarding. */
   private static HttpServer redirecting() {
-    return new HttpServer(
-        HttpOptions.DEFAULT,
-        Credentials.UNSECURED,
-        new LeaderConnections(
-            NioSocketChannel.class,
-            Credentials.UNSECURED,
-            TimeUnit.SECONDS.toNanos(5),
-            LeaderConnections.MAX_POOL_SIZE),
-        false);
+    return Loopback.forwardingServer(HttpOptions.DEFAULT, Credentials.UNSECURED, false);
   }
 
   private static HttpServer forwarding(HttpOptions options) {
-    return new HttpServer(
-        options,
-        Credentials.UNSECURED,
-        new LeaderConnections(
-            NioSocketChannel.class,
-            Credentials.UNSECURED,
-            TimeUnit.SECONDS.toNanos(5),
-            LeaderConnections.MAX_POOL_SIZE),
-        true);
+    return Loopback.forwardingServer(options, Credentials.UNSECURED, true);
   }
 
   private void setLeaderUrl(@Nullable String url) {

@@ -2,13 +2,11 @@ package io.quorate.http.forward;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.netty.channel.socket.nio.NioSocketChannel;
 import io.quorate.access.Credentials;
 import io.quorate.access.Credentials.Tls;
 import io.quorate.access.Secrets;
 import io.quorate.access.TestAuthority;
 import io.quorate.core.follower.LeaderAddress;
-import io.quorate.http.HttpServer;
 import io.quorate.http.Loopback;
 import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestFollower;
@@ -20,8 +18,7 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,7 +31,7 @@ final class ForwardedLoginTest {
 
   private static final String BATCH = "[{\"op\": \"put\", \"key\": \"other\", \"value\": \"1\"}]";
 
-  private final Loopback loopback = new Loopback();
+  @AutoClose private final Loopback loopback = new Loopback();
   private final String token = Secrets.newToken();
   private int port;
 
@@ -52,28 +49,12 @@ final class ForwardedLoginTest {
         Credentials.read(TestAuthority.settings(Tls.OPTIONAL, directory, clients));
     int leader =
         loopback.serve(
-            new HttpServer(HttpOptions.DEFAULT, ofLeader, connections(ofLeader), false),
-            new TestLeader(1));
+            Loopback.forwardingServer(HttpOptions.DEFAULT, ofLeader, false), new TestLeader(1));
     TestFollower follower = new TestFollower();
     String url = "http://127.0.0.1:" + leader; // the follower detects that this port requires TLS
     follower.node.leaderSearch.found = Optional.of(new LeaderAddress(url, url));
     port =
-        loopback.serve(
-            new HttpServer(HttpOptions.DEFAULT, ofFollower, connections(ofFollower), true),
-            follower);
-  }
-
-  private static LeaderConnections connections(Credentials credentials) {
-    return new LeaderConnections(
-        NioSocketChannel.class,
-        credentials,
-        TimeUnit.SECONDS.toNanos(5),
-        LeaderConnections.MAX_POOL_SIZE);
-  }
-
-  @AfterEach
-  void stopLoops() {
-    loopback.close();
+        loopback.serve(Loopback.forwardingServer(HttpOptions.DEFAULT, ofFollower, true), follower);
   }
 
   private ReceivedResponse call(String method, String target, String body, String... fields)

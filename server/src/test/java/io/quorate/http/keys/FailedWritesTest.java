@@ -128,8 +128,7 @@ final class FailedWritesTest {
     wire.put("/v1/kv/k", "v").assertNotApplied(503);
     assertThat(wire.call("GET", "/v1/kv/k").status()).isEqualTo(503);
     ReceivedResponse local = wire.call("GET", "/v1/kv/k?consistency=local");
-    assertThat(local.status()).isEqualTo(503);
-    assertThat(local.header("Retry-After")).isEqualTo("1");
+    local.assertUnavailable();
   }
 
   @Test

@@ -164,8 +164,7 @@ final class KeyListTest {
     wire.put("/v1/kv/k", "v");
     leader.beforeLeaseIsRead = () -> leader.leaseExpired = true;
     ReceivedResponse refused = wire.call("GET", "/v1/kv");
-    assertThat(refused.status()).isEqualTo(503);
-    assertThat(refused.header("Retry-After")).isEqualTo("1");
+    refused.assertUnavailable();
     assertThat(refused.text()).contains("the lease has expired");
     assertThat(page(wire, "consistency=local").keys).containsExactly("k");
   }
@@ -184,8 +183,7 @@ final class KeyListTest {
             "{\"keys\":[{\"key\":\"k\",\"version\":1,\"epoch\":1}],\"next\":null,\"revision\":\"0.0\"}");
     follower.caughtUp = false;
     ReceivedResponse refused = followerWire.call("GET", "/v1/kv");
-    assertThat(refused.status()).isEqualTo(503);
-    assertThat(refused.header("Retry-After")).isEqualTo("1");
+    refused.assertUnavailable();
     assertThat(refused.text()).contains("has not caught up");
   }
 

@@ -72,8 +72,7 @@ final class MinVersionTest {
   void followerRefusesWhenTooManyReadsWait() {
     follower.node.reached = CompletableFuture.completedFuture(VersionWaitOutcome.TOO_MANY_WAITERS);
     ReceivedResponse refused = toFollower.call("GET", "/v1/kv/k?min_version=1.1");
-    assertThat(refused.status()).isEqualTo(503);
-    assertThat(refused.header("Retry-After")).isEqualTo("1");
+    refused.assertUnavailable();
   }
 
   @Test

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
-import io.quorate.log.DataDirectory;
 import io.quorate.log.Fsync;
 import io.quorate.log.History;
 import io.quorate.log.LogProcess;
@@ -29,9 +28,7 @@ final class LocalizedNamesTest {
   private long version;
 
   private static LogProcess start(MemoryStorage storage) throws Exception {
-    LogProcess process = new LogProcess(DataDirectory.open(storage, 1, 5), SETTINGS, () -> 0);
-    process.replay();
-    return process;
+    return LogProcess.start(storage, 5, SETTINGS);
   }
 
   /** A log with some segments, a snapshot, and more segments. */
@@ -103,11 +100,7 @@ final class LocalizedNamesTest {
         } catch (MemoryStorage.SimulatedCrash expectedOnce) {
           crashes++;
         }
-        if (seed % 4 == 0) {
-          storage.kill();
-        } else {
-          storage.crash();
-        }
+        storage.killOrCrash(seed);
         assertThat(start(storage).state.toString())
             .as("seed %d, %d", seed, operations)
             .isEqualTo(expected);

@@ -137,11 +137,7 @@ final class LogMergerTest {
         } catch (MemoryStorage.SimulatedCrash asPlanned) {
           crashes++;
         }
-        if (seed % 4 == 0) {
-          storage.kill();
-        } else {
-          storage.crash();
-        }
+        storage.killOrCrash(seed);
         assertThat(Verify.directory(storage)).contains("a clean end");
         assertThat(contents(storage))
             .as("seed %d, %d operations", seed, operations)

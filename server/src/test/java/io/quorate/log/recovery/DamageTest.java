@@ -23,7 +23,6 @@ import io.quorate.log.snapshot.SnapshotFile;
 import io.quorate.log.snapshot.Snapshots;
 import io.quorate.log.storage.CorruptionException;
 import io.quorate.log.storage.MemoryStorage;
-import io.quorate.log.storage.RefusedException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.channels.Channels;
@@ -66,11 +65,8 @@ final class DamageTest {
     return storage;
   }
 
-  private static LogProcess start(MemoryStorage storage)
-      throws RefusedException, CorruptionException, IOException {
-    LogProcess process = new LogProcess(DataDirectory.open(storage, 1, 99), SETTINGS, () -> 0);
-    process.replay();
-    return process;
+  private static LogProcess start(MemoryStorage storage) throws Exception {
+    return LogProcess.start(storage, 99, SETTINGS);
   }
 
   /**

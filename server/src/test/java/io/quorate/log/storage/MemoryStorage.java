@@ -106,6 +106,15 @@ public final class MemoryStorage implements Storage {
     operationsLeft = Long.MAX_VALUE;
   }
 
+  /** Kills the process or crashes the machine, depending on the seed. */
+  public void killOrCrash(int seed) {
+    if (seed % 4 == 0) {
+      kill();
+    } else {
+      crash();
+    }
+  }
+
   /** Crashes the machine and starts it again. */
   public void crash() {
     kill();

@@ -3,28 +3,25 @@ package io.quorate.replication.convergence;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.netty.channel.DefaultEventLoop;
+import io.netty.channel.EventLoop;
+import io.quorate.replication.TestLoops;
 import io.quorate.replication.api.Convergence;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class ConvergenceWaitTest {
 
   private static final long LONG_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-  private final DefaultEventLoop loop = new DefaultEventLoop();
+  @AutoClose private final TestLoops loops = new TestLoops(1);
+  private final EventLoop loop = loops.next();
   private final AtomicInteger polls = new AtomicInteger();
   private final AtomicInteger comparisons = new AtomicInteger();
-
-  @AfterEach
-  void stop() {
-    loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
-  }
 
   @Test
   void comparisonStartsOnceTheFollowersHaveCaughtUp() {
