@@ -27,16 +27,11 @@ public final class Page {
 
   private static final Map<String, AsciiString> TYPES =
       Map.of(
-          "html",
-          AsciiString.cached("text/html; charset=utf-8"),
-          "css",
-          AsciiString.cached("text/css; charset=utf-8"),
-          "js",
-          AsciiString.cached("text/javascript; charset=utf-8"),
-          "yaml",
-          AsciiString.cached("application/yaml"),
-          "svg",
-          AsciiString.cached("image/svg+xml"));
+          "html", AsciiString.cached("text/html; charset=utf-8"),
+          "css", AsciiString.cached("text/css; charset=utf-8"),
+          "js", AsciiString.cached("text/javascript; charset=utf-8"),
+          "yaml", AsciiString.cached("application/yaml"),
+          "svg", AsciiString.cached("image/svg+xml"));
 
   /** Forbids resources from other hosts. */
   private static final AsciiString POLICY =
