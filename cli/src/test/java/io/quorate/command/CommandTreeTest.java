@@ -131,6 +131,7 @@ final class CommandTreeTest {
   @Test
   void fileOfFlagsIsReadOnlyInThePlaceOfAFlag(@TempDir Path directory) throws IOException {
     String file = "@" + Files.writeString(directory.resolve("flags"), "--writes ten");
+    assertThat(refusal("switchover", file)).contains("--writes");
     assertThat(refusal("delays", file)).contains("got 'ten'");
     assertThat(refusal("delays", "--writes", file)).contains("got '" + file);
   }

@@ -59,7 +59,7 @@ final class ArgumentParser {
     for (int i = 0; i < arguments.size(); i++) {
       if (arguments.get(i).startsWith("@")) {
         OptionSpec before = i == 0 ? null : spec.optionsMap().get(arguments.get(i - 1));
-        return spec.positionalParameters().stream().allMatch(p -> p.paramLabel().endsWith("URL"))
+        return spec.positionalParameters().stream().allMatch(p -> p.paramLabel().contains("URL"))
             && (before == null || before.arity().max() == 0);
       }
     }

@@ -205,6 +205,20 @@ final class CommandsTest {
     assertThat(requests).containsExactly("POST /quorate/v1/promote?timeout=30s");
   }
 
+  @ParameterizedTest
+  @CsvSource({"promote, POST /new/v1/promote?timeout=30s", "members, GET /new/v1/members"})
+  void commandFollowsTheRedirectOfAProxy(String command, String request) {
+    node.createContext(
+        "/old",
+        exchange -> {
+          exchange.getResponseHeaders().add("Location", url() + "/new/v1/status");
+          exchange.sendResponseHeaders(308, -1);
+          exchange.close();
+        });
+    assertThat(run(command, url() + "/old")).isZero();
+    assertThat(requests).containsExactly(request);
+  }
+
   @Test
   void hostNameWithAnUnderscoreIsResolved() {
     assertThat(run("promote", "http://my_project_leader_1.invalid:8080")).isEqualTo(1);

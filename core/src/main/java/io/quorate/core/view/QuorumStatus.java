@@ -19,8 +19,4 @@ public record QuorumStatus(int minimum, QuorumPolicy.Mode mode, boolean automati
     return new QuorumStatus(
         policy.minimumOr(configuredMinimum), policy.mode(), policy.automaticDefault());
   }
-
-  public boolean isMinimumFixed() {
-    return mode == QuorumPolicy.Mode.FIXED;
-  }
 }

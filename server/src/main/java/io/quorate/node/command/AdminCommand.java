@@ -19,6 +19,7 @@ import io.quorate.command.JsonOption;
 import io.quorate.command.Subcommand;
 import io.quorate.command.Terminal;
 import io.quorate.command.TimeoutOption;
+import io.quorate.http.exchange.Paths;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
@@ -36,6 +37,9 @@ abstract class AdminCommand implements Subcommand {
 
   /** How long after a node's own timeout its response may arrive. */
   private static final Duration GRACE = Duration.ofSeconds(10);
+
+  private static final int MAX_REDIRECTS = 5;
+  private static final Duration REDIRECT_TIMEOUT = Duration.ofSeconds(2);
 
   @Mixin ClusterOptions cluster = new ClusterOptions();
   @Mixin TimeoutOption timeout;
@@ -57,18 +61,21 @@ abstract class AdminCommand implements Subcommand {
   }
 
   /** Sends the request to exactly this node. */
-  final int sendTo(NodeUrl node, Request request, Terminal terminal)
+  final int sendTo(NodeUrl given, Request request, Terminal terminal)
       throws CommandException, IOException {
     try (Transport transport = new Transport(cluster.credentials(terminal).forClient())) {
+      NodeUrl node = followRedirects(transport, given);
       return print(node, request, send(transport, node, request), terminal);
     }
   }
 
   /** Sends the request to the leader, through a follower if the leader is out of reach. */
-  final int sendToLeader(List<NodeUrl> nodes, Request request, Terminal terminal)
+  final int sendToLeader(List<NodeUrl> given, Request request, Terminal terminal)
       throws CommandException, IOException, InterruptedException {
     Duration searchTimeout = Collections.min(List.of(SEARCH_TIMEOUT, timeout.get().plusSeconds(2)));
     try (Transport transport = new Transport(cluster.credentials(terminal).forClient())) {
+      List<NodeUrl> nodes =
+          given.size() == 1 ? List.of(followRedirects(transport, given.get(0))) : given;
       NodeUrl node = best(new Router(transport, nodes).search(searchTimeout), request);
       Response response = send(transport, node, request);
       if (response.isProblem() && (response.status() == 307 || response.status() == 401)) {
@@ -79,6 +86,33 @@ abstract class AdminCommand implements Subcommand {
       }
       return print(node, request, response, terminal);
     }
+  }
+
+  /**
+   * Where a proxy at this URL sends its clients, as from HTTP to HTTPS. No node redirects its
+   * status.
+   */
+  private static NodeUrl followRedirects(Transport transport, NodeUrl given) {
+    NodeUrl node = given;
+    try {
+      for (int i = 0; i < MAX_REDIRECTS; i++) {
+        Response response =
+            transport.sendAnonymously(node, Request.get(Paths.STATUS), REDIRECT_TIMEOUT);
+        String location = response.header("Location");
+        String absolute =
+            location.startsWith("/") ? node.scheme() + node.authority() + location : location;
+        NodeUrl next = NodeUrl.parseWithPath(absolute.replace(Paths.STATUS, ""));
+        if (next == null
+            || (response.status() != 307 && response.status() != 308)
+            || !location.endsWith(Paths.STATUS)) {
+          break;
+        }
+        node = next;
+      }
+    } catch (IOException failed) {
+      // The command's own request reports why.
+    }
+    return node;
   }
 
   private static NodeUrl best(LeaderSearch.Result found, Request request) throws CommandException {
