@@ -43,7 +43,7 @@ public enum Statistic {
         && Math.floor(count * (1 - quantile) + ROUNDING) < Sweep.MIN_SAMPLES_BEYOND;
   }
 
-  boolean isPercentile() {
+  public boolean isPercentile() {
     return !Double.isNaN(quantile);
   }
 }

@@ -356,6 +356,11 @@ public record Sweep(
     }
   }
 
+  /** The name of each result. */
+  public List<String> resultNames() {
+    return results.stream().map(Result::name).toList();
+  }
+
   /** The results of one load, delay and operation, in the order of their quorums. */
   public List<Result> of(Load load, Delay delay, Operation operation) {
     return results.stream()

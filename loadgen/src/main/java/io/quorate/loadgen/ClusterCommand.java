@@ -13,6 +13,7 @@ import io.quorate.loadgen.client.Response;
 import io.quorate.loadgen.cluster.DelayRange;
 import io.quorate.loadgen.cluster.LocalCluster;
 import io.quorate.loadgen.cluster.NodeProcess;
+import io.quorate.loadgen.cluster.ScratchDirectory;
 import io.quorate.loadgen.cluster.TopologyKeeper;
 import io.quorate.loadgen.load.Flags;
 import java.io.IOException;
@@ -110,7 +111,8 @@ final class ClusterCommand extends LoadCommand {
     }
     Path data = data(leaderPort);
     Map<String, String> variables = fsync == null ? Map.of() : Map.of("FSYNC", fsync);
-    return new LocalCluster.Config(count, writeQuorum, delays, leaderPort, logs(), variables, data);
+    Path logs = ScratchDirectory.temporary("quorate-cluster-", "output");
+    return new LocalCluster.Config(count, writeQuorum, delays, leaderPort, logs, variables, data);
   }
 
   private @Nullable Path data(int leaderPort) throws CommandException {
@@ -145,14 +147,6 @@ final class ClusterCommand extends LoadCommand {
           "nothing together with --port 0: nodes must restart on the same ports");
     }
     return data;
-  }
-
-  private static Path logs() throws CommandException {
-    try {
-      return Files.createTempDirectory("quorate-cluster-");
-    } catch (IOException failed) {
-      throw CommandException.failed("cannot create a directory for the nodes' output: " + failed);
-    }
   }
 
   private static void requireFreePorts(LocalCluster.Config config) throws CommandException {

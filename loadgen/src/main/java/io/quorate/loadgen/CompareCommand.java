@@ -78,15 +78,15 @@ final class CompareCommand extends LoadCommand {
             : (Double) Flags.number("--fail-over", failOver, MIN_FACTOR, MAX_FACTOR);
     Sweep a = read(before);
     Sweep b = read(after);
-    if (Collections.disjoint(names(a), names(b))) {
+    if (Collections.disjoint(a.resultNames(), b.resultNames())) {
       throw CommandException.badUsage(
           after
               + ": has no result in common with "
               + before
               + ": got "
-              + names(b)
+              + b.resultNames()
               + ", takes at least one of "
-              + names(a));
+              + a.resultNames());
     }
     Comparison comparison = Comparison.of(a, b);
     PrintStream stdout = context().out();
@@ -110,10 +110,6 @@ final class CompareCommand extends LoadCommand {
                       regressions)));
     }
     return regressions.isEmpty() ? 0 : REGRESSED;
-  }
-
-  private static List<String> names(Sweep sweep) {
-    return sweep.results().stream().map(Sweep.Result::name).toList();
   }
 
   static Sweep read(Path given) throws CommandException {

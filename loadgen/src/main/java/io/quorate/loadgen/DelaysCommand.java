@@ -1,5 +1,6 @@
 package io.quorate.loadgen;
 
+import io.quorate.charts.Numbers;
 import io.quorate.charts.json.Json;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
@@ -9,9 +10,11 @@ import io.quorate.command.Terminal;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.NodeStatus;
 import io.quorate.loadgen.client.StatusReader;
+import io.quorate.loadgen.client.StopSignal;
 import io.quorate.loadgen.cluster.DelayRange;
 import io.quorate.loadgen.cluster.LinkDelays;
 import io.quorate.loadgen.cluster.LocalCluster;
+import io.quorate.loadgen.cluster.ScratchDirectory;
 import io.quorate.loadgen.load.Flags;
 import io.quorate.loadgen.load.Mix;
 import io.quorate.loadgen.load.PassRecording;
@@ -19,8 +22,6 @@ import io.quorate.loadgen.load.Quota;
 import io.quorate.loadgen.load.Traffic;
 import io.quorate.loadgen.load.Workload;
 import io.quorate.loadgen.load.WriteLog;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -90,8 +91,9 @@ final class DelaysCommand extends LoadCommand {
     int count = Flags.integer("--followers", followers, 1, TopologyFlags.MAX_FOLLOWERS);
     int writesEach = Flags.integer("--writes", writes, 1, 1_000_000);
     DelayRange first = new DelayRange(DELAYS_MS.get(0), DELAYS_MS.get(0));
+    Path logs = ScratchDirectory.temporary("quorate-delays-", "output");
     LocalCluster.Config config =
-        new LocalCluster.Config(count, "all", first, LocalCluster.ANY_PORT, logs());
+        new LocalCluster.Config(count, "all", first, LocalCluster.ANY_PORT, logs, Map.of(), null);
     WriteLog log =
         new WriteLog(Workload.uniform(ThreadLocalRandom.current().nextLong(), KEYS, VALUE_BYTES));
     try (HttpClient client = new HttpClient();
@@ -104,14 +106,6 @@ final class DelaysCommand extends LoadCommand {
               Locale.ROOT, ROW, "delay ms", "load", "sent", "links", "p50 us", "p99 us", "max us");
       measureAll(client, cluster, log, writesEach, terminal);
       return log.unconfirmedWrites() == 0 ? 0 : ExitStatus.FAILED;
-    }
-  }
-
-  private static Path logs() throws CommandException {
-    try {
-      return Files.createTempDirectory("quorate-delays-");
-    } catch (IOException failed) {
-      throw CommandException.failed("cannot create a directory for the nodes' output: " + failed);
     }
   }
 
@@ -148,11 +142,7 @@ final class DelaysCommand extends LoadCommand {
   /** Sets the delay. The leader then discards what it has measured. */
   private static void setDelay(HttpClient client, NodeUrl leader, double delayMs)
       throws CommandException {
-    String failure =
-        new LinkDelays(new DelayRange(delayMs, delayMs), Map.of()).apply(client, leader);
-    if (failure != null) {
-      throw CommandException.failed(failure);
-    }
+    new LinkDelays(new DelayRange(delayMs, delayMs), Map.of()).applyOrFail(client, leader);
   }
 
   private void await(Traffic traffic, int writesEach, LocalCluster cluster)
@@ -166,7 +156,7 @@ final class DelaysCommand extends LoadCommand {
       } catch (TimeoutException notYet) {
         String ended = cluster.exitMessage();
         if (context().stop().isRequested()) {
-          throw CommandException.failed("stopped by the user");
+          throw CommandException.failed(StopSignal.STOPPED);
         }
         if (ended != null) {
           throw CommandException.failed(ended);
@@ -209,15 +199,11 @@ final class DelaysCommand extends LoadCommand {
             row.load(),
             row.sent(),
             row.links(),
-            micros(row.p50Us()),
-            micros(row.p99Us()),
-            micros(row.maxUs()));
+            Numbers.fixed(row.p50Us(), 1),
+            Numbers.fixed(row.p99Us(), 1),
+            Numbers.fixed(row.maxUs(), 1));
     if (json.isSet()) {
       terminal.printer().println(Json.compact(row));
     }
-  }
-
-  private static String micros(double value) {
-    return String.format(Locale.ROOT, "%.1f", value);
   }
 }

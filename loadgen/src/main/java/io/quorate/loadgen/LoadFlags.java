@@ -148,9 +148,7 @@ final class LoadFlags {
       return Quota.ofWrites(
           Flags.integer("--writes", writes == null ? DEFAULT_WRITES : writes, 1, MAX_WRITES));
     }
-    if (writes != null) {
-      throw CommandException.flag("--writes", writes, "nothing together with --duration");
-    }
+    TopologyFlags.reject("--writes", writes, "--duration");
     return Quota.lasting(Durations.parse("--duration", duration, MAX_PASS_DURATION));
   }
 

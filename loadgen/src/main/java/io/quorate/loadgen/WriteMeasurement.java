@@ -26,8 +26,11 @@ import org.HdrHistogram.Histogram;
 /**
  * An open loop of writes with Poisson arrivals, each measured from its intended start, for callers
  * that need the figures but no report.
+ *
+ * @param quorum followers that must confirm each write
  */
-public final class WriteMeasurement {
+public record WriteMeasurement(
+    HttpClient client, NodeUrl leader, int quorum, CommandContext context) {
   private static final int WORKERS = 100;
   private static final int KEYS = 100;
   private static final int VALUE_BYTES = 64;
@@ -44,29 +47,19 @@ public final class WriteMeasurement {
    */
   public record Outcome(double perSecond, double p50Us, double p99Us) {}
 
-  private WriteMeasurement() {}
-
   /**
    * Starts {@code ratePerSecond} writes a second of {@value #VALUE_BYTES} bytes to {@value #KEYS}
    * keys for {@code length}, on at most {@value #WORKERS} connections.
    *
-   * @param quorum followers that must confirm each write
    * @throws CommandException when a write failed, the rate was not kept, or the user requested a
    *     stop
    */
-  public static Outcome run(
-      HttpClient client,
-      NodeUrl leader,
-      int quorum,
-      double ratePerSecond,
-      Duration length,
-      CommandContext context)
-      throws CommandException {
+  public Outcome run(double ratePerSecond, Duration length) throws CommandException {
     PassRecording recording = new PassRecording();
-    RunResult result = write(client, leader, quorum, ratePerSecond, length, context, recording);
+    RunResult result = write(ratePerSecond, length, recording);
     if (Boolean.FALSE.equals(result.rateReached())) {
       throw CommandException.failed(
-          label(ratePerSecond, quorum)
+          label(ratePerSecond)
               + ": only "
               + Math.round(recording.count() / result.seconds())
               + "/s completed");
@@ -83,15 +76,8 @@ public final class WriteMeasurement {
    *
    * @throws CommandException when a write failed, or the user requested a stop
    */
-  public static void warmUp(
-      HttpClient client,
-      NodeUrl leader,
-      int quorum,
-      double ratePerSecond,
-      Duration length,
-      CommandContext context)
-      throws CommandException {
-    write(client, leader, quorum, ratePerSecond, length, context, new PassRecording());
+  public void warmUp(double ratePerSecond, Duration length) throws CommandException {
+    write(ratePerSecond, length, new PassRecording());
   }
 
   /**
@@ -100,64 +86,38 @@ public final class WriteMeasurement {
    *
    * @throws CommandException when a write failed, or the user requested a stop
    */
-  public static double capacity(
-      HttpClient client,
-      NodeUrl leader,
-      int quorum,
-      int connections,
-      Duration length,
-      CommandContext context)
-      throws CommandException {
+  public double capacity(int connections, Duration length) throws CommandException {
     PassRecording recording = new PassRecording();
     RunResult result =
         write(
-            client,
-            leader,
-            quorum,
             connections,
             "closed loop, w=" + quorum,
             traffic -> traffic.closedLoop(Quota.lasting(length), recording),
-            context,
             recording);
     return recording.count() / result.seconds();
   }
 
-  private static String label(double ratePerSecond, int quorum) {
+  private String label(double ratePerSecond) {
     return "open loop at " + Math.round(ratePerSecond) + "/s, w=" + quorum;
   }
 
-  private static RunResult write(
-      HttpClient client,
-      NodeUrl leader,
-      int quorum,
-      double ratePerSecond,
-      Duration length,
-      CommandContext context,
-      PassRecording recording)
+  private RunResult write(double ratePerSecond, Duration length, PassRecording recording)
       throws CommandException {
     ResumableSchedule schedule =
         new ResumableSchedule(
             new ArrivalSchedule(Sweep.Arrivals.POISSON, ratePerSecond, System.nanoTime()),
             Duration.ZERO);
     return write(
-        client,
-        leader,
-        quorum,
         WORKERS,
-        label(ratePerSecond, quorum),
+        label(ratePerSecond),
         traffic -> traffic.openLoop(schedule, Quota.lasting(length), recording),
-        context,
         recording);
   }
 
-  private static RunResult write(
-      HttpClient client,
-      NodeUrl leader,
-      int quorum,
+  private RunResult write(
       int workers,
       String label,
       Function<Traffic, CompletableFuture<RunResult>> load,
-      CommandContext context,
       PassRecording recording)
       throws CommandException {
     WriteLog log = new WriteLog(Workload.uniform(System.nanoTime(), KEYS, VALUE_BYTES));

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,16 +20,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class BadInputTest {
   private static final String NO_WARMUP = Commands.NO_WARMUP;
 
-  private final Commands commands = new Commands();
+  @AutoClose private final Commands commands = new Commands();
   private final FakeNode leader = commands.leader;
   private final FakeNode first = commands.first;
 
   @TempDir private Path directory = Path.of("");
-
-  @AfterEach
-  void close() {
-    commands.close();
-  }
 
   @ParameterizedTest
   @CsvSource(

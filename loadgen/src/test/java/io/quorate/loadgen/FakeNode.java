@@ -2,8 +2,8 @@ package io.quorate.loadgen;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.quorate.client.Revision;
 import io.quorate.client.http.NodeUrl;
-import io.quorate.loadgen.client.KeyVersion;
 import io.quorate.loadgen.load.Workload;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,7 +27,7 @@ import java.util.function.Supplier;
 public final class FakeNode implements AutoCloseable {
   /** A value on a node. Not to be compared with {@code equals}. */
   @SuppressWarnings("ArrayRecordComponent")
-  public record StoredValue(KeyVersion version, byte[] value) {}
+  public record StoredValue(Revision version, byte[] value) {}
 
   static {
     System.setProperty("sun.net.httpserver.nodelay", "true");
@@ -111,7 +111,7 @@ public final class FakeNode implements AutoCloseable {
   }
 
   /** Puts a value on this node only. */
-  public void hold(int key, KeyVersion version, byte[] value) {
+  public void hold(int key, Revision version, byte[] value) {
     store.put(keyName(key), new StoredValue(version, value));
   }
 
@@ -168,7 +168,7 @@ public final class FakeNode implements AutoCloseable {
     long number = writes.incrementAndGet();
     lastWriteTarget = exchange.getRequestURI().toString();
     int statusCode = (int) writeStatus.applyAsLong(number);
-    StoredValue stored = new StoredValue(new KeyVersion(1, number), value);
+    StoredValue stored = new StoredValue(new Revision(1, number), value);
     if (statusCode == 200 || statusCode == 504) {
       apply(key, stored);
       followers.forEach(follower -> follower.apply(key, stored));

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.charts.file.SweepFile;
 import io.quorate.charts.json.Json;
-import io.quorate.loadgen.client.KeyVersion;
+import io.quorate.client.Revision;
 import io.quorate.loadgen.client.StopSignal;
 import io.quorate.loadgen.sweep.ResultTable;
 import java.io.IOException;
@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,16 +27,11 @@ final class SweepCommandTest {
   private static final String OWN = "{\"min_delay_ms\":0.1,\"max_delay_ms\":1.0}";
   private static final String NO_WARMUP = Commands.NO_WARMUP;
 
-  private final Commands commands = new Commands();
+  @AutoClose private final Commands commands = new Commands();
   private final FakeNode leader = commands.leader;
   private final StopSignal stop = commands.stop;
 
   @TempDir private Path directory = Path.of("");
-
-  @AfterEach
-  void close() {
-    commands.close();
-  }
 
   @Test
   void confirmedAndConvergedSweepExitsWithStatus0() throws IOException {
@@ -349,7 +344,7 @@ final class SweepCommandTest {
   @Test
   void usersKeyIsKeptAndKeysOfAnEarlierRunAreReused() {
     byte[] mine = {'m'};
-    leader.hold(1, new KeyVersion(1, 0), mine);
+    leader.hold(1, new Revision(1, 0), mine);
     List<String> drive =
         List.of("drive", "--url=" + leader.url(), "--duration=20ms", "--warmup=0s", "--keys=20");
 
@@ -358,7 +353,7 @@ final class SweepCommandTest {
 
     assertThat(leader.store)
         .hasSize(21)
-        .containsEntry("key-0001", new FakeNode.StoredValue(new KeyVersion(1, 0), mine))
+        .containsEntry("key-0001", new FakeNode.StoredValue(new Revision(1, 0), mine))
         .containsKey("key-2-0019");
     assertThat(printed())
         .contains(

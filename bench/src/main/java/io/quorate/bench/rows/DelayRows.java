@@ -83,13 +83,14 @@ public final class DelayRows implements Experiment {
     warm(bench, leader, quorum, RATE, SETTLE);
     bench.setDelay(leader, delay);
     Duration length = bench.plan().quorum();
-    return WriteMeasurement.run(bench.client(), leader, quorum, RATE, length, bench.context())
+    return new WriteMeasurement(bench.client(), leader, quorum, bench.context())
+        .run(RATE, length)
         .p50Us();
   }
 
   private static void warm(Bench bench, NodeUrl leader, int quorum, double rate, Duration length)
       throws CommandException {
-    WriteMeasurement.warmUp(bench.client(), leader, quorum, rate, length, bench.context());
+    new WriteMeasurement(bench.client(), leader, quorum, bench.context()).warmUp(rate, length);
   }
 
   private void addDelayErrors(Bench bench, NodeUrl leader) throws CommandException {

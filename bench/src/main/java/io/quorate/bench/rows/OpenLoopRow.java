@@ -8,11 +8,9 @@ import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Plan;
 import io.quorate.bench.tools.WarmUp;
 import io.quorate.bench.tools.Wrk;
-import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
 import io.quorate.loadgen.WriteMeasurement;
 import io.quorate.loadgen.cluster.LocalCluster;
-import java.time.Duration;
 import java.util.Locale;
 import java.util.Set;
 
@@ -32,21 +30,14 @@ public final class OpenLoopRow implements Experiment {
     Series rates = new Series();
     Plan plan = bench.plan();
     try (LocalCluster cluster = bench.cluster(Bench.FOLLOWERS)) {
-      NodeUrl leader = cluster.leader();
-      WarmUp.run(length -> capacity(bench, leader, length));
-      WriteMeasurement.warmUp(
-          bench.client(),
-          leader,
-          1,
-          HALF * capacity(bench, leader, plan.turn()),
-          plan.open(),
-          bench.context());
+      var writes = new WriteMeasurement(bench.client(), cluster.leader(), 1, bench.context());
+      WarmUp.run(length -> writes.capacity(Wrk.CONNECTIONS, length));
+      writes.warmUp(HALF * writes.capacity(Wrk.CONNECTIONS, plan.turn()), plan.open());
       for (int round = 1; round <= plan.rounds(); round++) {
         bench.printRound("PUT in an open loop", round);
-        double rate = HALF * capacity(bench, leader, plan.turn());
+        double rate = HALF * writes.capacity(Wrk.CONNECTIONS, plan.turn());
         rates.add(rate);
-        WriteMeasurement.Outcome open =
-            WriteMeasurement.run(bench.client(), leader, 1, rate, plan.open(), bench.context());
+        WriteMeasurement.Outcome open = writes.run(rate, plan.open());
         p99Millis.add(open.p99Us() / MICROS_PER_MILLI);
       }
     }
@@ -58,11 +49,5 @@ public final class OpenLoopRow implements Experiment {
             plan.open().toSeconds(),
             rates.samples().median());
     results.add(Result.measured(Row.PUT_P99, p99Millis.samples(), measured));
-  }
-
-  private static double capacity(Bench bench, NodeUrl leader, Duration length)
-      throws CommandException {
-    return WriteMeasurement.capacity(
-        bench.client(), leader, 1, Wrk.CONNECTIONS, length, bench.context());
   }
 }

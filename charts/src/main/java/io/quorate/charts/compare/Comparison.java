@@ -1,5 +1,6 @@
 package io.quorate.charts.compare;
 
+import io.quorate.charts.EnumNames;
 import io.quorate.charts.Numbers;
 import io.quorate.charts.Statistic;
 import io.quorate.charts.Sweep;
@@ -8,13 +9,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 
 /** Two sweeps side by side, result by result: A is the earlier one, B the later one. */
 public final class Comparison {
@@ -107,7 +106,7 @@ public final class Comparison {
       Map<String, Double> ratios = new LinkedHashMap<>();
       ratios.put("throughput", pair.throughputRatio());
       for (Statistic statistic : Statistic.values()) {
-        ratios.put(statistic.name().toLowerCase(Locale.ROOT), pair.ratio(statistic));
+        ratios.put(EnumNames.of(statistic), pair.ratio(statistic));
       }
       ratios.values().removeIf(ratio -> ratio.isNaN());
       byResult.put(pair.a().name(), ratios);
@@ -142,8 +141,7 @@ public final class Comparison {
         slower(pair, factor, regressions);
       }
     }
-    Set<String> inB = new HashSet<>();
-    b.results().forEach(result -> inB.add(result.name()));
+    List<String> inB = b.resultNames();
     for (Sweep.Result before : a.results()) {
       if (!inB.contains(before.name())) {
         regressions.add(before.name() + ": missing in B");

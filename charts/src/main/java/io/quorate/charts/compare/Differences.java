@@ -3,9 +3,7 @@ package io.quorate.charts.compare;
 import io.quorate.charts.Sweep;
 import io.quorate.charts.plot.Caption;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 
 /** The differences between two sweeps other than their figures, as text. */
 final class Differences {
@@ -47,21 +45,17 @@ final class Differences {
   }
 
   private void results(Sweep a, Sweep b) {
-    Set<String> inA = names(a);
-    Set<String> inB = names(b);
+    List<String> inA = a.resultNames();
+    List<String> inB = b.resultNames();
     if (inA.stream().noneMatch(inB::contains)) {
       lines.add("NOTHING TO COMPARE: no load, delay, quorum and operation is in both");
     }
-    for (Sweep.Result result : a.results()) {
-      if (!inB.contains(result.name())) {
-        lines.add("only in A: " + result.name());
-      }
-    }
-    for (Sweep.Result result : b.results()) {
-      if (!inA.contains(result.name())) {
-        lines.add("only in B: " + result.name());
-      }
-    }
+    inA.stream()
+        .filter(name -> !inB.contains(name))
+        .forEach(name -> lines.add("only in A: " + name));
+    inB.stream()
+        .filter(name -> !inA.contains(name))
+        .forEach(name -> lines.add("only in B: " + name));
     for (Sweep.Result before : a.results()) {
       for (Sweep.Result after : b.results()) {
         if (before.name().equals(after.name())) {
@@ -69,12 +63,6 @@ final class Differences {
         }
       }
     }
-  }
-
-  private static Set<String> names(Sweep sweep) {
-    Set<String> names = new HashSet<>();
-    sweep.results().forEach(result -> names.add(result.name()));
-    return names;
   }
 
   private void differ(String what, String a, String b) {

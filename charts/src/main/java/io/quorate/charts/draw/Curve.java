@@ -90,4 +90,9 @@ public record Curve(
         .flatMap(curve -> curve.dots().stream())
         .flatMap(dot -> Stream.ofNullable(dot.spread()));
   }
+
+  /** A solid line with the color and the mark of the series at {@code index}. */
+  public static Curve solid(String label, int index, List<Dot> dots) {
+    return new Curve(label, Style.color(index), Style.Line.SOLID, Style.mark(index), dots);
+  }
 }

@@ -47,12 +47,8 @@ public final class DistributionPictures {
       if (prediction == null || result.latency() == null) {
         continue;
       }
-      List<Curve> curves = List.of(predicted(prediction), measured(result));
-      NumberAxis share = Style.axis("share (%)");
-      share.setRange(-3, 103);
-      share.setTickUnit(Style.ticks(25));
-      XYPlot panel = CurvePanel.of(curves, null, share, "w = " + result.quorum());
-      panels.add(panel);
+      List<Curve> curves = List.of(predicted(prediction), measured(result.spectrum()));
+      panels.add(sharePanel(curves, result.quorum()));
       shown = curves;
       end = Math.max(end, result.latency().p99().us());
       end = Math.max(end, prediction.quantile(LAST_SHOWN_QUANTILE));
@@ -75,12 +71,20 @@ public final class DistributionPictures {
         FRAME_HEIGHT + PANEL_HEIGHT * count);
   }
 
-  private static Curve measured(Sweep.Result result) {
+  static Curve measured(List<Sweep.Point> spectrum) {
     List<Curve.Dot> dots =
-        result.spectrum().stream()
+        spectrum.stream()
             .map(point -> Curve.Dot.of(Numbers.toMs(point.us()), point.percentile()))
             .toList();
     return new Curve("measured", Style.color(0), Style.Line.SOLID, null, dots);
+  }
+
+  /** The cumulative distributions of one quorum. */
+  static XYPlot sharePanel(List<Curve> curves, int quorum) {
+    NumberAxis share = Style.axis("share (%)");
+    share.setRange(-3, 103);
+    share.setTickUnit(Style.ticks(25));
+    return CurvePanel.of(curves, null, share, "w = " + quorum);
   }
 
   private static Curve predicted(Prediction prediction) {

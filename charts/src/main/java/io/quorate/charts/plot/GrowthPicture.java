@@ -84,9 +84,7 @@ public final class GrowthPicture {
       for (int index = 0; index < points.size(); index++) {
         dots.add(Curve.Dot.of(index, figure.applyAsDouble(points.get(index))));
       }
-      curves.add(
-          new Curve(
-              lines.get(at).label(), Style.color(at), Style.Line.SOLID, Style.mark(at), dots));
+      curves.add(Curve.solid(lines.get(at).label(), at, dots));
     }
     return curves;
   }

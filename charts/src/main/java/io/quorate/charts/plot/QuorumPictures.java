@@ -38,10 +38,7 @@ public final class QuorumPictures {
   static Picture latency(Sweep sweep, List<Sweep.Result> results) {
     Sweep.Result first = results.get(0);
     List<Curve> curves = new ArrayList<>();
-    boolean predicted = false;
-    for (Sweep.Result result : results) {
-      predicted |= Residual.prediction(sweep, result) != null;
-    }
+    boolean predicted = results.stream().anyMatch(one -> Residual.prediction(sweep, one) != null);
     for (Statistic statistic : Statistic.PREDICTED) {
       curves.add(measured(results, statistic));
       if (predicted) {
@@ -69,11 +66,9 @@ public final class QuorumPictures {
 
   static Curve measured(List<Sweep.Result> results, Statistic statistic) {
     int at = Statistic.PREDICTED.indexOf(statistic);
-    return new Curve(
+    return Curve.solid(
         statistic.label() + (results.get(0).load() == Sweep.Load.LOADED ? "" : " measured"),
-        Style.color(at),
-        Style.Line.SOLID,
-        Style.mark(at),
+        at,
         results.stream().map(result -> dot(result, statistic, shifted(result, at))).toList());
   }
 
@@ -167,7 +162,7 @@ public final class QuorumPictures {
                 residual.unreliable()));
       }
     }
-    return new Curve(statistic.label(), Style.color(at), Style.Line.SOLID, Style.mark(at), dots);
+    return Curve.solid(statistic.label(), at, dots);
   }
 
   public static XYPlot panel(

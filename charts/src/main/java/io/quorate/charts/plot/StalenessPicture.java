@@ -10,7 +10,6 @@ import io.quorate.charts.draw.Style;
 import io.quorate.charts.model.StalenessPrediction;
 import java.util.ArrayList;
 import java.util.List;
-import org.jfree.chart.axis.NumberAxis;
 import org.jfree.chart.plot.CombinedDomainXYPlot;
 
 /** Charts how soon an acknowledged write becomes visible at the followers. */
@@ -34,11 +33,10 @@ final class StalenessPicture {
     }
     for (Staleness staleness : sweep.staleness()) {
       StalenessPrediction prediction = StalenessPrediction.of(sweep.settings(), staleness.quorum());
-      shown = List.of(predicted(prediction, endUs), measured(staleness));
-      NumberAxis share = Style.axis("share (%)");
-      share.setRange(-3, 103);
-      share.setTickUnit(Style.ticks(25));
-      panels.add(CurvePanel.of(shown, null, share, "w = " + staleness.quorum()));
+      shown =
+          List.of(
+              predicted(prediction, endUs), DistributionPictures.measured(staleness.spectrum()));
+      panels.add(DistributionPictures.sharePanel(shown, staleness.quorum()));
     }
     panels.getDomainAxis().setRange(0, Numbers.toMs(endUs) * 1.05);
     return new Picture(
@@ -53,14 +51,6 @@ final class StalenessPicture {
         panels,
         CurvePanel.legend(shown),
         FRAME_HEIGHT + PANEL_HEIGHT * panels.getSubplots().size());
-  }
-
-  private static Curve measured(Staleness staleness) {
-    List<Curve.Dot> dots =
-        staleness.spectrum().stream()
-            .map(point -> Curve.Dot.of(Numbers.toMs(point.us()), point.percentile()))
-            .toList();
-    return new Curve("measured", Style.color(0), Style.Line.SOLID, null, dots);
   }
 
   private static Curve predicted(StalenessPrediction prediction, double endUs) {

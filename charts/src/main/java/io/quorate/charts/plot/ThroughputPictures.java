@@ -82,21 +82,11 @@ public final class ThroughputPictures {
           (one, other) ->
               new Curve.Dot(one.x(), one.y() + other.y(), null, one.few() || other.few()));
     }
-    return new Curve(
-        "all successful",
-        Style.color(2),
-        Style.Line.SOLID,
-        Style.mark(2),
-        List.copyOf(totals.values()));
+    return Curve.solid("all successful", 2, List.copyOf(totals.values()));
   }
 
   private static Curve curve(String label, List<Sweep.Result> results, int index, double shift) {
-    return new Curve(
-        label,
-        Style.color(index),
-        Style.Line.SOLID,
-        Style.mark(index),
-        results.stream().map(result -> dot(result, shift)).toList());
+    return Curve.solid(label, index, results.stream().map(result -> dot(result, shift)).toList());
   }
 
   public static Curve.Dot dot(Sweep.Result result, double shift) {

@@ -63,11 +63,11 @@ public record Headline(String sentence, @Nullable String warning) {
     Median first = medians.get(0);
     Median last = medians.get(medians.size() - 1);
     return "The median is "
-        + Numbers.brief(inMs(first.measured()))
+        + Numbers.brief(Numbers.toMs(first.measured()))
         + " ms at w="
         + first.quorum()
         + " and "
-        + Numbers.brief(inMs(last.measured()))
+        + Numbers.brief(Numbers.toMs(last.measured()))
         + " ms at w="
         + last.quorum()
         + ".";
@@ -97,7 +97,7 @@ public record Headline(String sentence, @Nullable String warning) {
                 + " is the first quorum that has to "
                 + crossing
                 + ": +"
-                + Numbers.brief(inMs(stepUs))
+                + Numbers.brief(Numbers.toMs(stepUs))
                 + " ms at the median.";
       }
     }
@@ -149,7 +149,7 @@ public record Headline(String sentence, @Nullable String warning) {
     }
     String sentence =
         "Each further follower costs about "
-            + Numbers.brief(inMs(cost))
+            + Numbers.brief(Numbers.toMs(cost))
             + " ms at the median"
             + (loaded ? " under load" : "");
     if (!predicted) {
@@ -159,17 +159,13 @@ public record Headline(String sentence, @Nullable String warning) {
     String part =
         Math.round(explained / 10) >= Math.round(cost / 10)
             ? "all of it"
-            : Numbers.brief(inMs(explained)) + " of it";
+            : Numbers.brief(Numbers.toMs(explained)) + " of it";
     return new Headline(sentence + "; the injected delay explains " + part + ".", null);
   }
 
   private static double predictedOf(Median median) {
     Double predicted = median.predicted();
     return predicted == null ? 0 : predicted;
-  }
-
-  private static double inMs(double us) {
-    return Numbers.toMs(us);
   }
 
   /** The latency increase per follower, by least squares. */
@@ -213,8 +209,8 @@ public record Headline(String sentence, @Nullable String warning) {
             Locale.ROOT,
             "what the delay does not explain differs by %.2f ms between quorums, and all followers"
                 + " together cost %.2f ms.",
-            inMs(highest - lowest),
-            inMs(signal))
+            Numbers.toMs(highest - lowest),
+            Numbers.toMs(signal))
         : null;
   }
 }

@@ -85,8 +85,7 @@ public final class QuorumAdvisor {
       lines.addAll(conflict());
       return lines;
     }
-    boolean local =
-        requirements.staleShare() == null || stale(chosen.quorum()) <= requirements.staleShare();
+    boolean local = isFresh(chosen.quorum());
     lines.add(
         "choose w="
             + chosen.quorum()

@@ -1,6 +1,7 @@
 package io.quorate.charts.summary;
 
 import io.quorate.charts.EnumNames;
+import io.quorate.charts.Numbers;
 import io.quorate.charts.Statistic;
 import io.quorate.charts.Sweep;
 import io.quorate.charts.model.Residual;
@@ -16,7 +17,6 @@ public final class ResidualTable {
 
   private static final List<Statistic> SHOWN =
       List.of(Statistic.MEAN, Statistic.P50, Statistic.P99);
-  private static final double MICROS_PER_MILLI = 1e3;
 
   private ResidualTable() {}
 
@@ -68,8 +68,6 @@ public final class ResidualTable {
   }
 
   private static String milliseconds(@Nullable Double micros, boolean few) {
-    return micros == null
-        ? "-"
-        : (few ? "~" : "") + String.format(Locale.ROOT, "%.3f", micros / MICROS_PER_MILLI);
+    return micros == null ? "-" : (few ? "~" : "") + Numbers.ms(micros);
   }
 }

@@ -2,6 +2,7 @@ package io.quorate.it.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.client.Revision;
 import io.quorate.it.Nodes;
 import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.ClusterPlan;
@@ -12,7 +13,6 @@ import io.quorate.it.support.workload.Watcher;
 import io.quorate.it.support.workload.WriteLoad;
 import io.quorate.loadgen.history.History;
 import io.quorate.loadgen.history.Operation;
-import io.quorate.loadgen.history.Revision;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;

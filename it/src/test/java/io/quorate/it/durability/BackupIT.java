@@ -2,6 +2,7 @@ package io.quorate.it.durability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.client.Revision;
 import io.quorate.it.Nodes;
 import io.quorate.it.support.client.VersionedValue;
 import io.quorate.it.support.cluster.Cluster;
@@ -12,7 +13,6 @@ import io.quorate.it.support.util.JarRun;
 import io.quorate.it.support.workload.WriteLoad;
 import io.quorate.loadgen.history.History;
 import io.quorate.loadgen.history.Operation;
-import io.quorate.loadgen.history.Revision;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package io.quorate.loadgen.history;
 
+import io.quorate.client.Revision;
 import io.quorate.loadgen.history.Operation.Kind;
 import io.quorate.loadgen.history.Operation.Outcome;
 import io.quorate.loadgen.history.Violation.Promise;

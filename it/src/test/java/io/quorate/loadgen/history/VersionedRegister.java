@@ -1,5 +1,6 @@
 package io.quorate.loadgen.history;
 
+import io.quorate.client.Revision;
 import io.quorate.loadgen.history.Operation.Kind;
 import io.quorate.loadgen.history.Operation.Outcome;
 import java.util.ArrayList;
@@ -85,7 +86,7 @@ final class VersionedRegister implements SequentialSpec {
 
   @Override
   public Object initialState() {
-    return new State(Revision.INITIAL, true, null, Map.of());
+    return new State(Revision.NONE, true, null, Map.of());
   }
 
   @Override

@@ -119,7 +119,7 @@ public final class HttpClient implements AutoCloseable {
               responseTimeout);
       return new Response(
           response.status(),
-          KeyVersion.ofETag(response.header("ETag")),
+          EntityTags.parse(response.header("ETag")),
           response.body(),
           sentNanos,
           System.nanoTime(),

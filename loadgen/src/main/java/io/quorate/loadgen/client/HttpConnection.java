@@ -8,6 +8,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoop;
+import io.quorate.client.Revision;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Transport;
 import java.net.InetSocketAddress;
@@ -217,7 +218,7 @@ public final class HttpConnection implements AutoCloseable {
     }
 
     @Override
-    public void onResponse(int status, @Nullable KeyVersion version, byte[] body, boolean isLast) {
+    public void onResponse(int status, @Nullable Revision version, byte[] body, boolean isLast) {
       if (callback == null) {
         abandon(from, node + " sent an unsolicited response");
         return;

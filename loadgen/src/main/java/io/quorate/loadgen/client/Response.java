@@ -2,6 +2,7 @@ package io.quorate.loadgen.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.charts.json.Json;
+import io.quorate.client.Revision;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("ArrayRecordComponent")
 public record Response(
     int status,
-    @Nullable KeyVersion version,
+    @Nullable Revision version,
     byte[] body,
     long sentNanos,
     long arrivedNanos,

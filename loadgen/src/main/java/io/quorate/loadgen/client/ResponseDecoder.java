@@ -3,6 +3,7 @@ package io.quorate.loadgen.client;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
+import io.quorate.client.Revision;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +42,7 @@ final class ResponseDecoder extends ByteToMessageDecoder {
     boolean wantsBody();
 
     /** A complete response has arrived. */
-    void onResponse(int status, @Nullable KeyVersion version, byte[] body, boolean isLast);
+    void onResponse(int status, @Nullable Revision version, byte[] body, boolean isLast);
 
     /** The received bytes are not a valid response of a node. */
     void onMalformed(String reason);
@@ -50,7 +51,7 @@ final class ResponseDecoder extends ByteToMessageDecoder {
   private final Receiver receiver;
   private int status;
   private int contentLength;
-  private @Nullable KeyVersion version;
+  private @Nullable Revision version;
   private boolean isLast;
 
   /** The current body, if it is kept. */
@@ -153,7 +154,7 @@ final class ResponseDecoder extends ByteToMessageDecoder {
       }
       case 'e' -> {
         if (startsWith(in, start, end, ETAG)) {
-          version = KeyVersion.ofETag(in, skipSpaces(in, start + ETAG.length, end), end);
+          version = EntityTags.parse(in, skipSpaces(in, start + ETAG.length, end), end);
         }
       }
       default -> {}

@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 /** Reads the status of nodes. */
 public final class StatusReader {
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(5);
-  private static final int OK = 200;
 
   private final HttpClient client;
 
@@ -30,7 +29,7 @@ public final class StatusReader {
     if (!response.arrived()) {
       throw CommandException.failed(node + " does not respond: " + response.describe());
     }
-    NodeStatus status = response.status() == OK ? NodeStatus.of(response.body()) : null;
+    NodeStatus status = response.status() == Response.OK ? NodeStatus.of(response.body()) : null;
     if (status == null || !status.isLeader()) {
       throw CommandException.failed(node + " is not a leader: " + response.describe());
     }
@@ -56,7 +55,7 @@ public final class StatusReader {
             node,
             Request.get(ofLeader ? "/v1/status?leader=true&timeout=1s" : "/v1/status"),
             RESPONSE_TIMEOUT);
-    return response.status() == OK ? NodeStatus.of(response.body()) : null;
+    return response.status() == Response.OK ? NodeStatus.of(response.body()) : null;
   }
 
   /** Those of the nodes that do not respond to this machine. */
@@ -76,6 +75,6 @@ public final class StatusReader {
 
   /** Whether a node reports that it is ready; a leader does once it is serving. */
   public boolean isReady(NodeUrl node) {
-    return client.execute(node, Request.get("/readyz"), RESPONSE_TIMEOUT).status() == OK;
+    return client.execute(node, Request.get("/readyz"), RESPONSE_TIMEOUT).status() == Response.OK;
   }
 }

@@ -75,6 +75,14 @@ public record LinkDelays(
         : "PATCH /v1/config " + json + " of " + leader + ": " + response.describe();
   }
 
+  /** As {@link #apply}, for a command that cannot continue without these delays. */
+  public void applyOrFail(HttpClient client, NodeUrl leader) throws CommandException {
+    String failure = apply(client, leader);
+    if (failure != null) {
+      throw CommandException.failed(failure);
+    }
+  }
+
   /** The body of the request that sets these delays. */
   public String json() {
     return Json.compact(this);

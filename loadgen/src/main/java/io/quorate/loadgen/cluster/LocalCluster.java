@@ -51,28 +51,6 @@ public final class LocalCluster implements AutoCloseable {
       Map<String, String> variables,
       @Nullable Path data) {
 
-    /** A cluster that keeps its data in memory only. */
-    public Config(
-        int followers,
-        @Nullable String writeQuorum,
-        DelayRange delays,
-        int leaderPort,
-        Path logs,
-        Map<String, String> variables) {
-      this(followers, writeQuorum, delays, leaderPort, logs, variables, null);
-    }
-
-    /** A cluster without additional environment variables. */
-    public Config(
-        int followers, @Nullable String writeQuorum, DelayRange delays, int leaderPort, Path logs) {
-      this(followers, writeQuorum, delays, leaderPort, logs, Map.of());
-    }
-
-    /** Where a node keeps its data. Node 0 is the initial leader. */
-    static Path data(Path all, int node) {
-      return all.resolve("node-" + node);
-    }
-
     /** Nodes that keep their data can change roles, so they are not named by role. */
     private String name(int node) {
       return data != null ? "node-" + node : node == 0 ? "leader" : "follower-" + node;
@@ -166,7 +144,7 @@ public final class LocalCluster implements AutoCloseable {
     environment.putAll(config.variables());
     environment.putAll(role);
     if (config.data() != null) {
-      environment.put("DATA_DIR", Config.data(config.data(), number).toString());
+      environment.put("DATA_DIR", config.data().resolve(name).toString());
     }
     environment.put("BIND_ADDRESS", HOST);
     environment.put("PORT", Integer.toString(config.port(number)));

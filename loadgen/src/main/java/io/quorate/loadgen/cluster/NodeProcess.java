@@ -6,15 +6,12 @@ import io.quorate.loadgen.client.StopSignal;
 import io.quorate.loadgen.process.Launcher;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +29,6 @@ public final class NodeProcess implements AutoCloseable {
   private static final Pattern LISTENING = Pattern.compile("listening on (https?://\\S+)");
   private static final Duration POLL = Duration.ofMillis(50);
   private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(5);
-  private static final int KEPT_LINES = 5;
 
   /**
    * Variables that nodes inherit. The JVM needs the locale variables to decode the path of its own
@@ -57,8 +53,8 @@ public final class NodeProcess implements AutoCloseable {
   private final Thread drain;
   private final CompletableFuture<Optional<NodeUrl>> listening = new CompletableFuture<>();
 
-  /** The last lines of the node's output. Guarded by itself. */
-  private final Deque<String> lastLines = new ArrayDeque<>();
+  /** The last line of the node's output. */
+  private volatile String lastLine = "(it printed nothing)";
 
   /** The part of our environment that a node inherits, without variables meant for another node. */
   public static Map<String, String> inheritedVariables() {
@@ -100,32 +96,21 @@ public final class NodeProcess implements AutoCloseable {
   }
 
   private void drain() {
-    try (BufferedReader lines =
-            new BufferedReader(
-                new InputStreamReader(child.getInputStream(), StandardCharsets.UTF_8));
+    try (BufferedReader lines = child.inputReader(StandardCharsets.UTF_8);
         PrintWriter file =
             new PrintWriter(Files.newBufferedWriter(log, StandardCharsets.UTF_8), true)) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         file.println(line);
-        keep(line);
+        lastLine = line;
         Matcher matcher = LISTENING.matcher(line);
         if (matcher.find()) {
           listening.complete(Optional.ofNullable(NodeUrl.parse(matcher.group(1))));
         }
       }
     } catch (IOException | UncheckedIOException cutOff) {
-      keep("(output lost: " + cutOff.getMessage() + ")");
+      lastLine = "(output lost: " + cutOff.getMessage() + ")";
     } finally {
       listening.complete(Optional.empty());
-    }
-  }
-
-  private void keep(String line) {
-    synchronized (lastLines) {
-      lastLines.addLast(line);
-      if (lastLines.size() > KEPT_LINES) {
-        lastLines.removeFirst();
-      }
     }
   }
 
@@ -164,7 +149,7 @@ public final class NodeProcess implements AutoCloseable {
     Optional<NodeUrl> url = listening.join();
     if (url.isEmpty()) {
       awaitExit(Duration.ofSeconds(1));
-      throw CommandException.failed(name + " did not start: " + lastLine());
+      throw CommandException.failed(name + " did not start: " + lastLine);
     }
     return url.get();
   }
@@ -173,13 +158,7 @@ public final class NodeProcess implements AutoCloseable {
   public @Nullable String exitMessage() {
     return child.isAlive()
         ? null
-        : name + " ended with status " + child.exitValue() + ", its last line: " + lastLine();
-  }
-
-  private String lastLine() {
-    synchronized (lastLines) {
-      return lastLines.isEmpty() ? "(it printed nothing)" : lastLines.getLast();
-    }
+        : name + " ended with status " + child.exitValue() + ", its last line: " + lastLine;
   }
 
   /** Kills the node (SIGKILL), and waits for it to exit. */

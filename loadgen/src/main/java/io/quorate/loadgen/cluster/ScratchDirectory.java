@@ -27,6 +27,16 @@ public record ScratchDirectory(Path path) implements AutoCloseable {
     }
   }
 
+  /** Creates a temporary directory for the nodes' {@code content}, such as "output". */
+  public static Path temporary(String prefix, String content) throws CommandException {
+    try {
+      return Files.createTempDirectory(prefix);
+    } catch (IOException failed) {
+      throw CommandException.failed(
+          "cannot create a directory for the nodes' " + content + ": " + failed);
+    }
+  }
+
   /** Deletes a directory recursively. */
   public static void delete(Path directory) throws CommandException {
     try (Stream<Path> files = Files.walk(directory)) {

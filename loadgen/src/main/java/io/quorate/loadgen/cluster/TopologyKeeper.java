@@ -2,6 +2,7 @@ package io.quorate.loadgen.cluster;
 
 import io.quorate.charts.Topology;
 import io.quorate.client.http.NodeUrl;
+import io.quorate.client.http.Threads;
 import io.quorate.command.CommandException;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.LeaderSearch;
@@ -67,11 +68,7 @@ public final class TopologyKeeper {
         byFollower.put(follower.id(), DelayRange.of(topology.links().get(place - 1)));
       }
     }
-    String failure =
-        new LinkDelays(DelayRange.of(topology), byFollower).apply(client, leader.url());
-    if (failure != null) {
-      throw CommandException.failed(failure);
-    }
+    new LinkDelays(DelayRange.of(topology), byFollower).applyOrFail(client, leader.url());
     configured = leader.status().incarnation();
   }
 
@@ -84,16 +81,13 @@ public final class TopologyKeeper {
     if (topology.isUniform()) {
       return;
     }
-    Thread thread =
-        new Thread(
-            () -> {
-              while (!stop.await(POLL)) {
-                poll(responsive.get());
-              }
-            },
-            "topology");
-    thread.setDaemon(true); // may be blocked on unresponsive nodes
-    thread.start();
+    Runnable polling =
+        () -> {
+          while (!stop.await(POLL)) {
+            poll(responsive.get());
+          }
+        };
+    Threads.daemon("topology", polling).start(); // may be blocked on unresponsive nodes
   }
 
   private void poll(List<NodeUrl> responsive) {

@@ -1,5 +1,6 @@
 package io.quorate.loadgen.history;
 
+import io.quorate.client.Revision;
 import io.quorate.loadgen.history.Violation.Promise;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +19,7 @@ final class FinalStates {
   static void check(
       List<Operation> operations, WriteIndex origins, Consumer<Violation> violations) {
     List<Operation> finals = new ArrayList<>();
-    Revision newest = Revision.INITIAL;
+    Revision newest = Revision.NONE;
     Operation newestConfirmed = null;
     for (Operation operation : operations) {
       Revision revision = origins.revisionOf(operation);
@@ -51,7 +52,7 @@ final class FinalStates {
       Revision revision = origins.revisionOf(read);
       return revision != null && revision.compareTo(newest) >= 0;
     }
-    return newest.equals(Revision.INITIAL)
+    return newest.equals(Revision.NONE)
         || operations.stream()
             .filter(Operation::mayDelete)
             .map(origins::revisionOf)

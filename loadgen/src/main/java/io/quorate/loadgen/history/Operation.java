@@ -1,5 +1,6 @@
 package io.quorate.loadgen.history;
 
+import io.quorate.client.Revision;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 

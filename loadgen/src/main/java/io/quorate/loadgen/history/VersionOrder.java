@@ -1,5 +1,6 @@
 package io.quorate.loadgen.history;
 
+import io.quorate.client.Revision;
 import io.quorate.loadgen.history.Operation.Outcome;
 import io.quorate.loadgen.history.Violation.Promise;
 import java.util.ArrayList;
@@ -36,7 +37,7 @@ final class VersionOrder {
 
   /** A position in the order of versions, and the operation there. */
   private record Position(Revision revision, @Nullable Operation operation) {
-    static final Position NOTHING = new Position(Revision.INITIAL, null);
+    static final Position NOTHING = new Position(Revision.NONE, null);
   }
 
   /** Invocations sort before completions of the same time: such operations are concurrent. */
@@ -173,7 +174,7 @@ final class VersionOrder {
   }
 
   private void checkEmptyRead(Operation read, Position before) {
-    if (hasUnversionedDelete || before.revision().equals(Revision.INITIAL)) {
+    if (hasUnversionedDelete || before.revision().equals(Revision.NONE)) {
       return;
     }
     Revision delete = deletes.ceilingKey(before.revision());

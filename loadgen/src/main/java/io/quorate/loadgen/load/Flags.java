@@ -1,5 +1,6 @@
 package io.quorate.loadgen.load;
 
+import io.quorate.charts.EnumNames;
 import io.quorate.command.CommandException;
 import io.quorate.command.Durations;
 import java.nio.file.Path;
@@ -51,16 +52,7 @@ public final class Flags {
 
   /** Milliseconds, decimals allowed. */
   public static double milliseconds(String flag, String got, double max) throws CommandException {
-    try {
-      double value = Double.parseDouble(got);
-      if (value >= 0 && value <= max) {
-        return value;
-      }
-    } catch (NumberFormatException notANumber) {
-      // Rejected below, as a number out of range is.
-    }
-    throw CommandException.flag(
-        flag, got, "milliseconds from 0 to " + (long) max + ", decimals allowed");
+    return number(flag, got, 0, max, "milliseconds from 0 to " + (long) max + ", decimals allowed");
   }
 
   /** A duration, or {@code 0s} for none. */
@@ -97,6 +89,11 @@ public final class Flags {
   /** A number between two bounds, decimals allowed. */
   public static double number(String flag, String got, double min, double max)
       throws CommandException {
+    return number(flag, got, min, max, "a number from " + min + " to " + max);
+  }
+
+  private static double number(String flag, String got, double min, double max, String expected)
+      throws CommandException {
     try {
       double value = Double.parseDouble(got);
       if (value >= min && value <= max) {
@@ -105,13 +102,13 @@ public final class Flags {
     } catch (NumberFormatException notANumber) {
       // Rejected below, as a number out of range is.
     }
-    throw CommandException.flag(flag, got, "a number from " + min + " to " + max);
+    throw CommandException.flag(flag, got, expected);
   }
 
   /** A constant of an enum, in lower case. */
   public static <E extends Enum<E>> E enumValue(String flag, String got, Class<E> type)
       throws CommandException {
-    List<String> names = Arrays.stream(type.getEnumConstants()).map(Pass::lowerCaseName).toList();
+    List<String> names = Arrays.stream(type.getEnumConstants()).map(EnumNames::of).toList();
     int at = names.indexOf(got);
     if (at < 0) {
       throw CommandException.flag(flag, got, String.join(", ", names));

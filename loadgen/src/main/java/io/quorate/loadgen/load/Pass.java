@@ -1,12 +1,12 @@
 package io.quorate.loadgen.load;
 
+import io.quorate.charts.EnumNames;
 import io.quorate.charts.Sweep;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Random;
 
 /**
@@ -63,16 +63,12 @@ public record Pass(Sweep.Load load, Sweep.Delay delay, int quorum, int round) {
     return "w="
         + quorum
         + " "
-        + lowerCaseName(load)
+        + EnumNames.of(load)
         + (delay == Sweep.Delay.NONE ? " no delay" : "");
   }
 
   /** The name of the pass in files and tags, without the round. */
   public String name() {
-    return lowerCaseName(load) + (delay == Sweep.Delay.NONE ? "-nolag" : "") + "-w" + quorum;
-  }
-
-  public static String lowerCaseName(Enum<?> constant) {
-    return constant.name().toLowerCase(Locale.ROOT);
+    return EnumNames.of(load) + (delay == Sweep.Delay.NONE ? "-nolag" : "") + "-w" + quorum;
   }
 }

@@ -1,10 +1,10 @@
 package io.quorate.loadgen.load;
 
 import io.netty.channel.EventLoop;
+import io.quorate.client.Revision;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.HttpConnection;
-import io.quorate.loadgen.client.KeyVersion;
 import io.quorate.loadgen.client.LoadRequest;
 import io.quorate.loadgen.client.Response;
 import java.time.Duration;
@@ -26,7 +26,7 @@ public final class StalenessLoad implements AutoCloseable {
   private static final Duration RESPONSE_SLACK = Duration.ofSeconds(2);
 
   /** A confirmed write. */
-  private record Written(String key, KeyVersion version, long confirmedNanos) {}
+  private record Written(String key, Revision version, long confirmedNanos) {}
 
   private final EventLoop loop;
   private final HttpConnection leader;
@@ -102,7 +102,7 @@ public final class StalenessLoad implements AutoCloseable {
   }
 
   private void onWriteResponse(long number, String key, Response response) {
-    KeyVersion version = response.version();
+    Revision version = response.version();
     if (response.status() != Response.OK || version == null) {
       log.unconfirmed(number);
       recording.writes().failed(response.kind());
@@ -128,7 +128,7 @@ public final class StalenessLoad implements AutoCloseable {
       failed(response);
       return;
     }
-    KeyVersion observed = response.version();
+    Revision observed = response.version();
     if (observed != null && observed.compareTo(written.version()) >= 0) {
       recording.reads().succeeded(0);
       write();

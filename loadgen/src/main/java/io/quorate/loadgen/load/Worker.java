@@ -2,8 +2,8 @@ package io.quorate.loadgen.load;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import io.quorate.client.Revision;
 import io.quorate.loadgen.client.HttpConnection;
-import io.quorate.loadgen.client.KeyVersion;
 import io.quorate.loadgen.client.Response;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -81,7 +81,7 @@ final class Worker implements Consumer<Response> {
       recording.failed(missingVersion ? "200 without a version" : response.kind());
     }
     if (!reading) {
-      KeyVersion version = response.version();
+      Revision version = response.version();
       if (succeeded && version != null) {
         traffic.log().confirmed(number, version);
       } else {

@@ -1,6 +1,6 @@
 package io.quorate.loadgen.load;
 
-import io.quorate.loadgen.client.KeyVersion;
+import io.quorate.client.Revision;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashSet;
@@ -27,7 +27,7 @@ public final class WriteLog {
   private final Workload workload;
 
   /** For each key, the newest confirmed version. */
-  private final @Nullable KeyVersion[] newest;
+  private final @Nullable Revision[] newest;
 
   /** The number of the write that {@code newest} belongs to. */
   private final long[] newestNumber;
@@ -43,7 +43,7 @@ public final class WriteLog {
   public WriteLog(Workload workload) {
     this.workload = workload;
     int keys = workload.keys().keys();
-    newest = new KeyVersion[keys];
+    newest = new Revision[keys];
     newestNumber = new long[keys];
     Arrays.fill(newestNumber, Workload.NO_NUMBER);
   }
@@ -63,9 +63,9 @@ public final class WriteLog {
   }
 
   /** Records that write {@code number} was confirmed with {@code version}. */
-  void confirmed(long number, KeyVersion version) {
+  void confirmed(long number, Revision version) {
     int key = workload.key(number);
-    KeyVersion known = newest[key];
+    Revision known = newest[key];
     if (known == null || version.compareTo(known) > 0) {
       newest[key] = version;
       newestNumber[key] = number;
@@ -98,8 +98,8 @@ public final class WriteLog {
    *
    * @param version null if the node does not have the key
    */
-  public @Nullable String problem(int key, @Nullable KeyVersion version, byte[] value) {
-    KeyVersion known = newest[key];
+  public @Nullable String problem(int key, @Nullable Revision version, byte[] value) {
+    Revision known = newest[key];
     if (version == null) {
       return known == null ? null : "is missing, but " + known + " was confirmed";
     }

@@ -1,6 +1,7 @@
 package io.quorate.loadgen.play;
 
 import io.quorate.charts.Topology;
+import io.quorate.client.http.Threads;
 import io.quorate.command.CommandException;
 import io.quorate.loadgen.client.CommandContext;
 import io.quorate.loadgen.client.HttpClient;
@@ -11,7 +12,6 @@ import io.quorate.loadgen.cluster.ScratchDirectory;
 import io.quorate.loadgen.cluster.TopologyKeeper;
 import java.io.IOException;
 import java.net.ServerSocket;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -33,7 +33,7 @@ public final class Play {
    */
   public static int run(Topology topology, int port, boolean opensBrowser, CommandContext context)
       throws CommandException {
-    Path scratch = scratch();
+    Path scratch = ScratchDirectory.temporary("quorate-play-", "data");
     LocalCluster.Config config =
         new LocalCluster.Config(
             topology.followers(),
@@ -59,9 +59,8 @@ public final class Play {
         if (opensBrowser) {
           open(server.url());
         }
-        Thread checking = new Thread(() -> runChecker(checker, clients, context.stop()), "checker");
-        checking.setDaemon(true); // may be blocked on unresponsive nodes
-        checking.start();
+        // The checker may be blocked on unresponsive nodes.
+        Threads.daemon("checker", () -> runChecker(checker, clients, context.stop())).start();
         while (!context.stop().await(POLL)) {
           playground.reapplyCuts();
           server.publish();
@@ -89,14 +88,6 @@ public final class Play {
       return server;
     } catch (IOException inUse) {
       throw CommandException.failed("port " + port + " is in use; --port takes a free port");
-    }
-  }
-
-  private static Path scratch() throws CommandException {
-    try {
-      return Files.createTempDirectory("quorate-play-");
-    } catch (IOException failed) {
-      throw CommandException.failed("cannot create a directory for the nodes' data: " + failed);
     }
   }
 

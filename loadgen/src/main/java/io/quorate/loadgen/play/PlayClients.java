@@ -2,14 +2,14 @@ package io.quorate.loadgen.play;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.charts.json.Json;
+import io.quorate.client.Revision;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Request;
+import io.quorate.client.http.Threads;
 import io.quorate.loadgen.client.HttpClient;
-import io.quorate.loadgen.client.KeyVersion;
 import io.quorate.loadgen.client.Response;
 import io.quorate.loadgen.history.Operation.Kind;
 import io.quorate.loadgen.history.Operation.Outcome;
-import io.quorate.loadgen.history.Revision;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,8 +28,6 @@ final class PlayClients implements AutoCloseable {
   private static final int KEYS = 4;
   private static final long PAUSE_NANOS = Duration.ofMillis(40).toNanos();
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(4);
-  private static final int OK = 200;
-  private static final int NOT_FOUND = 404;
 
   private final HttpClient client;
   private final Playground playground;
@@ -51,8 +49,7 @@ final class PlayClients implements AutoCloseable {
   void start() {
     for (int number = 1; number <= CLIENTS; number++) {
       SplittableRandom random = new SplittableRandom(number);
-      Thread thread = new Thread(() -> run(random), "player-" + number);
-      thread.setDaemon(true);
+      Thread thread = Threads.daemon("player-" + number, () -> run(random));
       thread.start();
       threads.add(thread);
     }
@@ -101,7 +98,7 @@ final class PlayClients implements AutoCloseable {
             ? Outcome.NOT_APPLIED
             : Outcome.UNKNOWN;
     Revision revision = Json.parse(response.body(), Revision.class);
-    Outcome outcome = response.status() == OK && json.isObject() ? Outcome.OK : failure;
+    Outcome outcome = response.status() == Response.OK && json.isObject() ? Outcome.OK : failure;
     current.written(invocation, outcome, revision, json.path("required").asInt(1) > 0);
   }
 
@@ -112,15 +109,12 @@ final class PlayClients implements AutoCloseable {
     Response response =
         client.execute(
             node, Request.get("/v1/kv/" + key + "?consistency=" + consistency), RESPONSE_TIMEOUT);
-    KeyVersion version = response.version();
-    if (response.status() == OK && version != null) {
-      current.read(
-          invocation,
-          new String(response.body(), StandardCharsets.UTF_8),
-          new Revision(version.epoch(), version.version()));
+    Revision version = response.version();
+    if (response.status() == Response.OK && version != null) {
+      current.read(invocation, new String(response.body(), StandardCharsets.UTF_8), version);
       return true;
     }
-    if (response.status() == NOT_FOUND) {
+    if (response.status() == Response.NOT_FOUND) {
       current.read(invocation, null, null);
       return true;
     }

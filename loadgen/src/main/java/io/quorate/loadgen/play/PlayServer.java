@@ -7,6 +7,7 @@ import io.quorate.client.http.Credentials;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Request;
 import io.quorate.client.http.StreamedResponse;
+import io.quorate.client.http.Threads;
 import io.quorate.client.http.Transport;
 import io.quorate.command.CommandException;
 import java.io.IOException;
@@ -58,12 +59,7 @@ final class PlayServer implements AutoCloseable {
   private final EventStream plays = new EventStream();
   private final FiguresReader figuresReader;
   private final ExecutorService threads =
-      Executors.newCachedThreadPool(
-          task -> {
-            Thread thread = new Thread(task, "page");
-            thread.setDaemon(true);
-            return thread;
-          });
+      Executors.newCachedThreadPool(task -> Threads.daemon("page", task));
   private final Transport transport = new Transport(Credentials.NONE);
   private final HttpServer server;
 

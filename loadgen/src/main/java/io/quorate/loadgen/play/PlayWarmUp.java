@@ -36,7 +36,7 @@ final class PlayWarmUp {
   static void run(LocalCluster cluster, DelayRange delay, HttpClient client, StopSignal stop)
       throws CommandException {
     NodeUrl leader = cluster.leader();
-    setDelay(LinkDelays.NONE, client, leader);
+    LinkDelays.NONE.applyOrFail(client, leader);
     Workload workload = Workload.uniform(1, KEYS, VALUE_BYTES);
     Traffic.Config config =
         new Traffic.Config(
@@ -55,14 +55,6 @@ final class PlayWarmUp {
     for (int key = 0; key < KEYS; key++) {
       client.execute(leader, Request.ofKey("DELETE", workload.keyName(key)), TIMEOUT);
     }
-    setDelay(new LinkDelays(delay, Map.of()), client, leader);
-  }
-
-  private static void setDelay(LinkDelays delays, HttpClient client, NodeUrl leader)
-      throws CommandException {
-    String failure = delays.apply(client, leader);
-    if (failure != null) {
-      throw CommandException.failed(failure);
-    }
+    new LinkDelays(delay, Map.of()).applyOrFail(client, leader);
   }
 }

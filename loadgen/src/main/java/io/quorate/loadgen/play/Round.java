@@ -1,9 +1,9 @@
 package io.quorate.loadgen.play;
 
+import io.quorate.client.Revision;
 import io.quorate.loadgen.history.Operation;
 import io.quorate.loadgen.history.Operation.Kind;
 import io.quorate.loadgen.history.Operation.Outcome;
-import io.quorate.loadgen.history.Revision;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

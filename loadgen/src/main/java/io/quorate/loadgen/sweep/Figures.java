@@ -1,10 +1,10 @@
 package io.quorate.loadgen.sweep;
 
 import io.quorate.charts.Interval;
+import io.quorate.charts.Numbers;
 import io.quorate.charts.Sweep;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramIterationValue;
@@ -59,9 +59,7 @@ public record Figures(double mean, double p50, double p90, double p99, double p9
   /** A percentile in milliseconds, marked with {@code ~} if it is unreliable. */
   public static String format(Histogram nanos, double percentile) {
     String mark = hasFewSamples(nanos, percentile) ? "~" : "";
-    return mark
-        + String.format(
-            Locale.ROOT, "%.3f", nanos.getValueAtPercentile(percentile) / NANOS_PER_MILLI);
+    return mark + Numbers.fixed(nanos.getValueAtPercentile(percentile) / NANOS_PER_MILLI, 3);
   }
 
   /** How many samples are greater than the one at the percentile. */

@@ -1,5 +1,6 @@
 package io.quorate.loadgen.sweep;
 
+import io.quorate.charts.EnumNames;
 import io.quorate.charts.Sweep;
 import io.quorate.command.CommandException;
 import io.quorate.loadgen.load.Pass;
@@ -149,8 +150,7 @@ final class InterleavedLoad {
   private String progress() {
     int all = cycles * passes.size();
     double seconds = (System.nanoTime() - startNanos) / 1e9;
-    return String.format(
-            Locale.ROOT, "%s: block %d of %d", Pass.lowerCaseName(load), ended + 1, all)
+    return String.format(Locale.ROOT, "%s: block %d of %d", EnumNames.of(load), ended + 1, all)
         + (ended < passes.size()
             ? ""
             : String.format(Locale.ROOT, ", %.0f s left", seconds * (all - ended) / ended));

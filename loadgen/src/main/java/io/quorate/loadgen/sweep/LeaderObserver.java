@@ -48,7 +48,12 @@ final class LeaderObserver {
 
   /** Call this before the first block of a load, and after writes that are not measured. */
   void begin(Sweep.Load load) {
-    observe(load);
+    status = awaitCaughtUp();
+    report = null;
+    if (status != null && load != Sweep.Load.LIGHT) {
+      Response response = client.execute(leader, Request.get("/v1/arrivals"), RESPONSE_TIMEOUT);
+      report = response.as(ArrivalTracker.Report.class);
+    }
   }
 
   /**
@@ -68,7 +73,7 @@ final class LeaderObserver {
   void endBlock(Pass pass) {
     NodeStatus statusBefore = status;
     ArrivalTracker.Report reportBefore = report;
-    observe(pass.load());
+    begin(pass.load());
     // Without injected delay, writes arrive in order, and chance decides who completes a quorum.
     if (pass.delay() == Sweep.Delay.NONE) {
       return;
@@ -78,15 +83,6 @@ final class LeaderObserver {
     }
     if (reportBefore != null && report != null) {
       arrivals.add(pass.quorum(), reportBefore, report);
-    }
-  }
-
-  private void observe(Sweep.Load load) {
-    status = awaitCaughtUp();
-    report = null;
-    if (status != null && load != Sweep.Load.LIGHT) {
-      Response response = client.execute(leader, Request.get("/v1/arrivals"), RESPONSE_TIMEOUT);
-      report = response.as(ArrivalTracker.Report.class);
     }
   }
 

@@ -126,11 +126,6 @@ final class LoadRunner {
     return cutShort == null ? monitor.cutShort() : cutShort;
   }
 
-  /** Why no run can continue, or null. */
-  @Nullable String cutShort() {
-    return monitor.cutShort();
-  }
-
   /** Returns why the leader does not inject this delay, or null. */
   @Nullable String setDelay(Sweep.Delay wanted) {
     return explain(delay.set(wanted));

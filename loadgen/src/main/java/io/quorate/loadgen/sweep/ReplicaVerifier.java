@@ -32,8 +32,6 @@ public final class ReplicaVerifier {
   private static final Duration RESPONSE_SLACK = Duration.ofSeconds(5);
   private static final Duration STOP_POLL = Duration.ofMillis(10);
   private static final int MAX_PROBLEMS = 20;
-  private static final int OK = 200;
-  private static final int NOT_FOUND = 404;
 
   private final HttpClient client;
   private final WriteLog log;
@@ -88,7 +86,7 @@ public final class ReplicaVerifier {
   private @Nullable String checkLeaderReport(NodeUrl leader, int followers, StopSignal stop) {
     Response response = convergence(leader, stop);
     JsonNode json = response.json();
-    if (response.status() != OK || !json.isObject()) {
+    if (response.status() != Response.OK || !json.isObject()) {
       problem("GET /v1/convergence of the leader: " + response.describe());
       return null;
     }
@@ -140,7 +138,7 @@ public final class ReplicaVerifier {
     for (int node = 0; node < nodes.size(); node++) {
       NodeUrl url = nodes.get(node);
       Response response = pending.get(node).join();
-      NodeStatus status = response.status() == OK ? NodeStatus.of(response.body()) : null;
+      NodeStatus status = response.status() == Response.OK ? NodeStatus.of(response.body()) : null;
       if (status == null) {
         problem(url + ": cannot identify the node: " + response.describe());
         continue;
@@ -186,8 +184,8 @@ public final class ReplicaVerifier {
     boolean allRead = true;
     for (int node = 0; node < nodes.size(); node++) {
       Response response = responses.get(node);
-      boolean present = response.status() == OK && response.version() != null;
-      if (present || response.status() == NOT_FOUND) {
+      boolean present = response.status() == Response.OK && response.version() != null;
+      if (present || response.status() == Response.NOT_FOUND) {
         String mismatch = log.problem(key, present ? response.version() : null, response.body());
         if (mismatch == null && readable(first) && !same(first, response)) {
           mismatch =
@@ -213,7 +211,7 @@ public final class ReplicaVerifier {
   }
 
   private static boolean readable(Response response) {
-    return response.status() == NOT_FOUND || response.version() != null;
+    return response.status() == Response.NOT_FOUND || response.version() != null;
   }
 
   private static boolean same(Response one, Response other) {
@@ -221,7 +219,8 @@ public final class ReplicaVerifier {
       return false;
     }
     boolean sameVersion = Objects.equals(one.version(), other.version());
-    return one.status() == NOT_FOUND || (sameVersion && Arrays.equals(one.body(), other.body()));
+    return one.status() == Response.NOT_FOUND
+        || (sameVersion && Arrays.equals(one.body(), other.body()));
   }
 
   private static String describe(Response response) {

@@ -1,7 +1,8 @@
 package io.quorate.loadgen.sweep;
 
+import io.quorate.charts.EnumNames;
+import io.quorate.charts.Statistic;
 import io.quorate.charts.Sweep;
-import io.quorate.loadgen.load.Pass;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -16,16 +17,6 @@ public final class ResultTable {
   static final int WIDTH = 100;
 
   private static final String ROW = "%-15s %2s %-5s%9s %9s %9s %9s %9s %8s %8s %8s";
-  private static final List<Function<Sweep.Latency, Sweep.Figure>> FIGURES =
-      List.of(
-          Sweep.Latency::mean,
-          Sweep.Latency::p50,
-          Sweep.Latency::p90,
-          Sweep.Latency::p99,
-          Sweep.Latency::p999,
-          Sweep.Latency::max);
-  private static final int PERCENTILES_FROM = 1;
-  private static final int PERCENTILES_TO = 4;
 
   /** Printed under the table if a result is marked. */
   public static final String CUT_SHORT =
@@ -109,9 +100,9 @@ public final class ResultTable {
   private static String row(Sweep.Result result) {
     String delay = result.delay() == Sweep.Delay.NONE ? " no delay" : "";
     return format(
-        Pass.lowerCaseName(result.load()) + delay + (result.complete() ? "" : "*"),
+        EnumNames.of(result.load()) + delay + (result.complete() ? "" : "*"),
         Integer.toString(result.quorum()),
-        Pass.lowerCaseName(result.operation()),
+        EnumNames.of(result.operation()),
         result.latency(),
         Sweep.Figure::us,
         1,
@@ -141,11 +132,10 @@ public final class ResultTable {
       String perSecond,
       String errors) {
     List<Object> cells = new ArrayList<>(List.of(load, quorum, operation));
-    for (int at = 0; at < FIGURES.size(); at++) {
-      Sweep.Figure figure = latency == null ? null : FIGURES.get(at).apply(latency);
-      boolean percentile = at >= PERCENTILES_FROM && at <= PERCENTILES_TO;
+    for (Statistic statistic : Statistic.values()) {
+      Sweep.Figure figure = latency == null ? null : latency.of(statistic);
       boolean few =
-          percentile
+          statistic.isPercentile()
               && figure != null
               && figure.beyond() < (long) rounds * Sweep.MIN_SAMPLES_BEYOND;
       cells.add(figure == null ? NONE : cell(value.apply(figure), few));

@@ -1,9 +1,9 @@
 package io.quorate.loadgen.sweep;
 
+import io.quorate.charts.EnumNames;
 import io.quorate.charts.Sweep;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.loadgen.client.NodeStatus;
-import io.quorate.loadgen.load.Pass;
 import io.quorate.loadgen.load.Quota;
 import io.quorate.loadgen.load.Workload;
 import java.util.List;
@@ -74,14 +74,12 @@ final class SettingsText {
                 Locale.ROOT,
                 "open loop, %s/s, %s arrivals, at most %d connections",
                 number(settings.rate()),
-                Pass.lowerCaseName(Objects.requireNonNull(settings.arrivals())),
+                EnumNames.of(Objects.requireNonNull(settings.arrivals())),
                 settings.connections());
     String reads =
         settings.reads() == 0
             ? "writes"
-            : number(100 * settings.reads())
-                + " % reads from "
-                + Pass.lowerCaseName(settings.readFrom());
+            : number(100 * settings.reads()) + " % reads from " + EnumNames.of(settings.readFrom());
     String theta = settings.theta() == null ? "" : " (theta " + settings.theta() + ")";
     String bytes =
         settings.minValueBytes() == settings.maxValueBytes()
@@ -97,7 +95,7 @@ final class SettingsText {
             "%s, %,d %s keys%s, %s",
             reads,
             settings.keys(),
-            Pass.lowerCaseName(settings.keyDistribution()),
+            EnumNames.of(settings.keyDistribution()),
             theta,
             bytes);
     return List.of(loop, requests);

@@ -1,5 +1,6 @@
 package io.quorate.loadgen.sweep;
 
+import io.quorate.charts.EnumNames;
 import io.quorate.charts.Sweep;
 import io.quorate.loadgen.load.Pass;
 import java.util.ArrayList;
@@ -34,7 +35,7 @@ final class SweepResults {
 
   /** A result's name in files and in the log: no comma, no space. */
   static String name(Pass pass, Sweep.Operation operation) {
-    return pass.name() + "-" + Pass.lowerCaseName(operation);
+    return pass.name() + "-" + EnumNames.of(operation);
   }
 
   /** The latencies of all rounds of a pass, nanoseconds. */

@@ -1,5 +1,6 @@
 package io.quorate.loadgen.sweep;
 
+import io.quorate.charts.EnumNames;
 import io.quorate.charts.Sweep;
 import io.quorate.loadgen.cluster.DelayRange;
 import io.quorate.loadgen.cluster.LinkDelays;
@@ -78,11 +79,7 @@ final class WarmUp {
   /** Runs the passes of one load in turn, on the connections that will be measured. */
   @Nullable String before(List<Pass> passes, Traffic traffic) {
     return run(
-        traffic,
-        passes,
-        settings.warmup(),
-        Pass.lowerCaseName(passes.get(0).load()) + " warm-up",
-        false);
+        traffic, passes, settings.warmup(), EnumNames.of(passes.get(0).load()) + " warm-up", false);
   }
 
   private @Nullable String run(

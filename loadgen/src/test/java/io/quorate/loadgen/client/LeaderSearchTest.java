@@ -11,22 +11,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class LeaderSearchTest {
-  private final Commands commands = new Commands();
+  @AutoClose private final Commands commands = new Commands();
   private final FakeNode leader = commands.leader;
   private final FakeNode first = commands.first;
   private final FakeNode second = commands.second;
 
   @TempDir private Path directory = Path.of("");
-
-  @AfterEach
-  void end() {
-    commands.close();
-  }
 
   @Test
   void sweepOfAFollowerMeasuresAndReportsItsLeader() throws IOException {

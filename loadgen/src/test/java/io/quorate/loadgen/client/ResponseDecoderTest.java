@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.quorate.client.Revision;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +28,7 @@ final class ResponseDecoderTest implements ResponseDecoder.Receiver {
   }
 
   @Override
-  public void onResponse(int status, @Nullable KeyVersion version, byte[] body, boolean isLast) {
+  public void onResponse(int status, @Nullable Revision version, byte[] body, boolean isLast) {
     String text = new String(body, StandardCharsets.UTF_8);
     received.add(status + " " + version + " " + text + (isLast ? " last" : ""));
   }

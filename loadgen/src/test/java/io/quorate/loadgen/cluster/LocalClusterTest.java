@@ -23,22 +23,17 @@ import java.util.List;
 import java.util.Map;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class LocalClusterTest {
   private static final Duration LIMIT = Duration.ofSeconds(20);
 
-  private final HttpClient client = new HttpClient();
+  @AutoClose private final HttpClient client = new HttpClient();
   private final StopSignal stop = new StopSignal();
 
   @TempDir private Path directory = Path.of("");
-
-  @AfterEach
-  void close() {
-    client.close();
-  }
 
   @Test
   void nodesRunUntilTheClusterIsClosed() throws CommandException, IOException {

@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.HdrHistogram.Histogram;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,19 +24,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ClosedLoopTest {
   private static final Duration LIMIT = Duration.ofSeconds(5);
 
-  private final HttpClient client = new HttpClient();
-  private final FakeNode follower = FakeNode.follower();
-  private final FakeNode leader = FakeNode.leader(follower);
+  @AutoClose private final HttpClient client = new HttpClient();
+  @AutoClose private final FakeNode follower = FakeNode.follower();
+  @AutoClose private final FakeNode leader = FakeNode.leader(follower);
   private final WriteLog log = new WriteLog(Workload.uniform(1, 8, 16));
   private volatile boolean released;
   private final PassRecording recording = new PassRecording();
-
-  @AfterEach
-  void close() {
-    client.close();
-    leader.close();
-    follower.close();
-  }
 
   @Test
   void everyConfirmedWriteHasALatency() {

@@ -6,22 +6,15 @@ import io.quorate.loadgen.FakeNode;
 import io.quorate.loadgen.client.HttpClient;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 final class StalenessLoadTest {
-  private final HttpClient client = new HttpClient();
-  private final FakeNode follower = FakeNode.follower();
-  private final FakeNode leader = FakeNode.leader(follower);
+  @AutoClose private final HttpClient client = new HttpClient();
+  @AutoClose private final FakeNode follower = FakeNode.follower();
+  @AutoClose private final FakeNode leader = FakeNode.leader(follower);
   private final WriteLog log = new WriteLog(Workload.uniform(1, 8, 16));
   private final PassRecording recording = new PassRecording();
-
-  @AfterEach
-  void close() {
-    client.close();
-    leader.close();
-    follower.close();
-  }
 
   private StalenessLoad load(int writes) {
     return new StalenessLoad(

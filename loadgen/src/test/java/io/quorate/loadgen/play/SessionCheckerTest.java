@@ -2,9 +2,9 @@ package io.quorate.loadgen.play;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.client.Revision;
 import io.quorate.loadgen.history.Operation.Kind;
 import io.quorate.loadgen.history.Operation.Outcome;
-import io.quorate.loadgen.history.Revision;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

@@ -8,24 +8,18 @@ import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.cluster.DelayRange;
 import io.quorate.loadgen.cluster.LinkDelays;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 final class InjectedDelayTest {
   private static final String NONE = "{\"min_delay_ms\":0.0,\"max_delay_ms\":0.0}";
   private static final String OWN = "{\"min_delay_ms\":0.1,\"max_delay_ms\":1.0}";
 
-  private final HttpClient client = new HttpClient();
-  private final FakeNode leader = FakeNode.leader();
+  @AutoClose private final HttpClient client = new HttpClient();
+  @AutoClose private final FakeNode leader = FakeNode.leader();
   private final InjectedDelay delay =
       new InjectedDelay(
           client, leader.url(), new LinkDelays(new DelayRange(0.1, 1), Map.of()), leader::url);
-
-  @AfterEach
-  void close() {
-    client.close();
-    leader.close();
-  }
 
   @Test
   void restoreSendsNothingWhenTheDelayIsUnchanged() {

@@ -3,10 +3,10 @@ package io.quorate.loadgen.sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.charts.Sweep;
+import io.quorate.client.Revision;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.loadgen.FakeNode;
 import io.quorate.loadgen.client.HttpClient;
-import io.quorate.loadgen.client.KeyVersion;
 import io.quorate.loadgen.client.StopSignal;
 import io.quorate.loadgen.load.Mix;
 import io.quorate.loadgen.load.PassRecording;
@@ -18,31 +18,23 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 final class ReplicaVerifierTest {
   private static final int WRITES = 60;
 
-  private final HttpClient client = new HttpClient();
-  private final FakeNode first = FakeNode.follower();
-  private final FakeNode second = FakeNode.follower();
-  private final FakeNode leader = FakeNode.leader(first, second);
+  @AutoClose private final HttpClient client = new HttpClient();
+  @AutoClose private final FakeNode first = FakeNode.follower();
+  @AutoClose private final FakeNode second = FakeNode.follower();
+  @AutoClose private final FakeNode leader = FakeNode.leader(first, second);
   private final Workload workload = Workload.uniform(42, 10, 24);
   private final WriteLog log = new WriteLog(workload);
 
   @BeforeEach
   void write() {
     write(WRITES);
-  }
-
-  @AfterEach
-  void close() {
-    client.close();
-    leader.close();
-    first.close();
-    second.close();
   }
 
   @Test
@@ -77,14 +69,14 @@ final class ReplicaVerifierTest {
   @Test
   void proofFindsAnOlderVersion() {
     FakeNode.StoredValue stored = stored(first, 4);
-    first.hold(4, new KeyVersion(1, stored.version().version() - 1), stored.value());
+    first.hold(4, new Revision(1, stored.version().version() - 1), stored.value());
     assertFinds(first.url() + ": key-0004 has version");
   }
 
   @Test
   void proofFindsANewerVersionOfTheSameValue() {
     FakeNode.StoredValue stored = stored(first, 4);
-    first.hold(4, new KeyVersion(1, stored.version().version() + 1000), stored.value());
+    first.hold(4, new Revision(1, stored.version().version() + 1000), stored.value());
     assertFinds("with a value that no unconfirmed write had");
   }
 
@@ -121,7 +113,7 @@ final class ReplicaVerifierTest {
     long number = log.begin();
     log.unconfirmed(number);
     int key = workload.key(number);
-    second.hold(key, new KeyVersion(2, 1), workload.value(number));
+    second.hold(key, new Revision(2, 1), workload.value(number));
     assertFinds(second.url() + ": " + FakeNode.keyName(key) + " has version 2.1 of 24 bytes where");
   }
 

@@ -1,7 +1,7 @@
 package io.quorate.it.support.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.loadgen.history.Revision;
+import io.quorate.client.Revision;
 import java.util.Optional;
 
 /** The value of a key on a node, and the epoch and version of its write. */

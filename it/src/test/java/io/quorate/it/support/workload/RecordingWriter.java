@@ -1,11 +1,11 @@
 package io.quorate.it.support.workload;
 
+import io.quorate.client.Revision;
 import io.quorate.client.http.NotSentException;
 import io.quorate.it.support.client.WriteResult;
 import io.quorate.it.support.client.WriteTarget;
 import io.quorate.loadgen.history.History;
 import io.quorate.loadgen.history.Operation.Outcome;
-import io.quorate.loadgen.history.Revision;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.function.Supplier;

@@ -2,10 +2,10 @@ package io.quorate.it.support.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quorate.client.Revision;
 import io.quorate.it.support.client.Access;
 import io.quorate.it.support.cluster.NodeHandle;
 import io.quorate.it.support.util.Eventually;
-import io.quorate.loadgen.history.Revision;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,11 +1,11 @@
 package io.quorate.it.support.workload;
 
+import io.quorate.client.Revision;
 import io.quorate.it.support.client.VersionedValue;
 import io.quorate.it.support.client.WriteResult;
 import io.quorate.it.support.client.WriteTarget;
 import io.quorate.it.support.util.Eventually;
 import io.quorate.loadgen.history.History;
-import io.quorate.loadgen.history.Revision;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

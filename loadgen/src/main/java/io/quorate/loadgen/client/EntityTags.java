@@ -2,16 +2,16 @@ package io.quorate.loadgen.client;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.quorate.client.Revision;
 import java.nio.charset.StandardCharsets;
-import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
-/** A key's version and the epoch that assigned it. The larger pair is the newer one. */
-public record KeyVersion(long epoch, long version) implements Comparable<KeyVersion> {
+/** Parses entity tags directly from the bytes of a response. */
+final class EntityTags {
   private static final int MAX_DIGITS = 18;
   private static final long NOT_A_NUMBER = -1;
-  private static final Comparator<KeyVersion> ORDER =
-      Comparator.comparingLong(KeyVersion::epoch).thenComparingLong(KeyVersion::version);
+
+  private EntityTags() {}
 
   /**
    * The version in an entity tag, {@code "epoch.version"} with its quotes, or null.
@@ -19,7 +19,7 @@ public record KeyVersion(long epoch, long version) implements Comparable<KeyVers
    * @param start where the tag starts in {@code line}
    * @param end where the line ends, including anything after the tag
    */
-  static @Nullable KeyVersion ofETag(ByteBuf line, int start, int end) {
+  static @Nullable Revision parse(ByteBuf line, int start, int end) {
     if (start >= end || line.getByte(start) != '"') {
       return null;
     }
@@ -30,12 +30,12 @@ public record KeyVersion(long epoch, long version) implements Comparable<KeyVers
     }
     long epoch = number(line, start + 1, point);
     long version = number(line, point + 1, quote);
-    return epoch < 0 || version < 0 ? null : new KeyVersion(epoch, version);
+    return epoch < 0 || version < 0 ? null : new Revision(epoch, version);
   }
 
   /** As above, for the value of a header. */
-  static @Nullable KeyVersion ofETag(String tag) {
-    return ofETag(Unpooled.wrappedBuffer(tag.getBytes(StandardCharsets.US_ASCII)), 0, tag.length());
+  static @Nullable Revision parse(String tag) {
+    return parse(Unpooled.wrappedBuffer(tag.getBytes(StandardCharsets.US_ASCII)), 0, tag.length());
   }
 
   private static long number(ByteBuf line, int start, int end) {
@@ -51,15 +51,5 @@ public record KeyVersion(long epoch, long version) implements Comparable<KeyVers
       value = 10 * value + digit;
     }
     return value;
-  }
-
-  @Override
-  public int compareTo(KeyVersion other) {
-    return ORDER.compare(this, other);
-  }
-
-  @Override
-  public String toString() {
-    return epoch + "." + version;
   }
 }
