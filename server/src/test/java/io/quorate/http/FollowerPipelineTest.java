@@ -138,7 +138,7 @@ final class FollowerPipelineTest {
         CompletableFuture.failedFuture(new RejectedExecutionException("planted"));
     ReceivedResponse refused = wire.call("GET", "/v1/digest");
     assertThat(refused.status()).isEqualTo(503);
-    assertThat(refused.header("Retry-After")).isNotNull();
+    assertThat(refused.header("Retry-After")).isNotEmpty();
     assertThat(wire.isOpen()).isTrue();
   }
 
