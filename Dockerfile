@@ -76,6 +76,8 @@ ENTRYPOINT ["/opt/quorate/for-host-user", "/opt/quorate/entrypoint", "sweep"]
 FROM base AS node
 # The mount point for DATA_DIR. A new volume inherits its owner.
 RUN install --directory --owner quorate --group quorate /var/lib/quorate && ln -s /opt/quorate/quorate /usr/local/bin/
+# Entry points copied from release 1.0 run Java through this name.
+RUN ln -s /usr/bin/env /opt/quorate/with-collector
 # A cache from a heap above 32 GB, the default on a large build machine, could not be used with a smaller heap.
 RUN TRANSPORT=epoll bash /opt/quorate/lib/train /opt/quorate/lib/node.aot java @/opt/quorate/lib/node.options -Xmx512m \
         -jar /opt/quorate/lib/quorate.jar node

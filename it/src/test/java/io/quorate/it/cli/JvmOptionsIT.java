@@ -65,6 +65,16 @@ final class JvmOptionsIT {
     assertThat(directory.resolve("out")).isEmptyFile();
   }
 
+  @ParameterizedTest
+  @CsvSource({"sweep @flags, sweep @flags u", "node status, status u", "node backup f, backup f"})
+  void entryPointOfTheImageKeepsTheDefaultsOfItsJar(String given, String run) throws IOException {
+    String script = Files.readString(Path.of("../docker/entrypoint"));
+    quorate.set(
+        "SCRIPT", script.strip().replace("/opt/quorate/bin/quorate", "echo") + " $QUORATE_URL");
+    assertThat(quorate.output("DATA_DIR=d QUORATE_URL=u sh -c \"$SCRIPT\" - " + given).strip())
+        .isEqualTo(run);
+  }
+
   @Test
   void partlyInstalledLocaleKeepsArgumentsIntact() {
     quorate.output(
