@@ -4,6 +4,7 @@ import io.quorate.core.follower.Follower;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.LeaderHealth;
 import io.quorate.core.message.Outbox;
+import io.quorate.core.message.QuorumMarks;
 import io.quorate.core.message.Reply;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeState;
@@ -84,7 +85,7 @@ final class PreVote {
             peer.index,
             peer.requestNumber,
             Heartbeat.probe(settings.initialMinimum(), settings.leaseNanos())
-                .with(new LeaderHealth(0, false, isTakeover())));
+                .with(new LeaderHealth(0, false, isTakeover()), QuorumMarks.NONE));
       }
     }
   }

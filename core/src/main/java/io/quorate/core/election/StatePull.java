@@ -166,11 +166,7 @@ final class StatePull {
     if (!state.isUninitialised()) {
       ancestors.add(new EpochState.Ancestor(epochState.leadership(), state.applied().through()));
     }
-    for (EpochState.Ancestor ancestor : epochState.ancestors()) {
-      if (ancestors.size() < EpochState.MAX_ANCESTORS) {
-        ancestors.add(ancestor);
-      }
-    }
-    return ancestors;
+    ancestors.addAll(epochState.ancestors());
+    return ancestors.stream().limit(EpochState.MAX_ANCESTORS).toList();
   }
 }

@@ -63,11 +63,7 @@ final class LeadershipClaim {
   }
 
   private int responded() {
-    int responded = 0;
-    for (FollowerProgress follower : followers) {
-      responded += follower.lastReply == null ? 0 : 1;
-    }
-    return responded;
+    return (int) followers.stream().filter(follower -> follower.lastReply != null).count();
   }
 
   private String describeNonEmptyFollowers() {

@@ -66,10 +66,6 @@ public record Heartbeat(
         QuorumMarks.NONE);
   }
 
-  public Heartbeat with(LeaderHealth reported) {
-    return with(reported, marks);
-  }
-
   public Heartbeat with(LeaderHealth reported, QuorumMarks reached) {
     return new Heartbeat(
         leadership,

@@ -146,22 +146,22 @@ public record Reply(
 
   /** A copy that marks the node as a leader. */
   public Reply asLeader() {
-    return with(true, false, removed, members);
+    return with(true, false, removed, leaseLeftNanos, members, policy, settings, marks);
   }
 
   /** A copy that marks the node as a candidate. */
   public Reply asCandidate() {
-    return with(false, true, removed, members);
+    return with(false, true, removed, leaseLeftNanos, members, policy, settings, marks);
   }
 
   /** A copy that marks the node as removed from its cluster. */
   public Reply asRemoved() {
-    return with(leading, candidate, true, members);
+    return with(leading, candidate, true, leaseLeftNanos, members, policy, settings, marks);
   }
 
   /** A copy that includes a membership that the requester has missed. */
   public Reply with(Membership newer) {
-    return with(leading, candidate, removed, newer);
+    return with(leading, candidate, removed, leaseLeftNanos, newer, policy, settings, marks);
   }
 
   /**
@@ -196,11 +196,6 @@ public record Reply(
         policy,
         settings,
         marks);
-  }
-
-  private Reply with(
-      boolean isLeader, boolean isCandidate, boolean isRemoved, @Nullable Membership newer) {
-    return with(isLeader, isCandidate, isRemoved, leaseLeftNanos, newer, policy, settings, marks);
   }
 
   private Reply with(

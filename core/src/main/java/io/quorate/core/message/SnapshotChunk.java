@@ -18,10 +18,4 @@ public record SnapshotChunk(
     ProcessIdentity process,
     int number,
     boolean last,
-    List<Mutation> mutations) {
-
-  /** The snapshot's version. */
-  public long version() {
-    return head.version();
-  }
-}
+    List<Mutation> mutations) {}

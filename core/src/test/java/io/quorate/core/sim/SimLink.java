@@ -317,7 +317,8 @@ final class SimLink {
       snapshotInProgress = true;
     }
     Ledger ledger = world.oracle.ledgerOf(owner);
-    boolean underWrites = chunk.last() && ledger != null && ledger.appended() > chunk.version();
+    boolean underWrites =
+        chunk.last() && ledger != null && ledger.appended() > chunk.head().version();
     Request request = new Request(session);
     chunkRequest = request;
     this.<Reply>transmit(
