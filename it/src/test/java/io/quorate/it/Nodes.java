@@ -10,8 +10,7 @@ import io.quorate.it.support.container.EngineVolume;
 import io.quorate.it.support.process.DiskDirectory;
 import io.quorate.it.support.process.ProcessCluster;
 import io.quorate.it.support.process.ProcessNode;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.quorate.it.support.util.Unchecked;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -132,11 +131,7 @@ public final class Nodes implements BeforeEachCallback, AfterEachCallback {
 
   /** A directory for the files of this test. */
   public Path directory() {
-    try {
-      return Files.createDirectories(logs.toAbsolutePath());
-    } catch (IOException failed) {
-      throw new UncheckedIOException(failed);
-    }
+    return Unchecked.get(() -> Files.createDirectories(logs.toAbsolutePath()));
   }
 
   @Override

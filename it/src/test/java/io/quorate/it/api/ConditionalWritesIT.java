@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.it.Nodes;
 import io.quorate.it.support.client.Access;
 import io.quorate.it.support.client.Response;
-import io.quorate.it.support.client.VersionedValue;
 import io.quorate.it.support.client.WriteResult;
 import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.cluster.NodeHandle;
@@ -58,8 +57,7 @@ final class ConditionalWritesIT {
     } finally {
       clients.shutdownNow();
     }
-    assertThat(cluster.leader().client().get("counter", "").map(VersionedValue::value))
-        .contains("" + CLIENTS * INCREMENTS);
+    assertThat(cluster.leader().client().value("counter", "")).contains("" + CLIENTS * INCREMENTS);
     Replicas.assertConverged(cluster);
   }
 
@@ -105,10 +103,7 @@ final class ConditionalWritesIT {
       WriteResult written = cluster.leader().client().put("key", "value " + number, "w=0");
       String revision = written.epoch() + "." + written.version();
       for (NodeHandle node : cluster.nodes()) {
-        assertThat(
-                node.client()
-                    .get("key", "consistency=local&min_version=" + revision)
-                    .map(VersionedValue::value))
+        assertThat(node.client().value("key", "consistency=local&min_version=" + revision))
             .as(node.name())
             .contains("value " + number);
       }

@@ -8,7 +8,6 @@ import io.quorate.it.support.client.WriteResult;
 import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.cluster.NodeHandle;
-import io.quorate.it.support.cluster.Replicas;
 import io.quorate.it.support.workload.HistoryAssertions;
 import io.quorate.it.support.workload.WriteLoad;
 import io.quorate.loadgen.history.History;
@@ -54,8 +53,7 @@ final class ForwardingIT {
     } finally {
       loads.forEach(WriteLoad::close);
     }
-    Replicas.assertConverged(current);
-    HistoryAssertions.assertConsistent(current, history);
+    HistoryAssertions.assertConvergedAndConsistent(current, history);
   }
 
   @Test

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.it.Nodes;
 import io.quorate.it.support.client.NodeClient;
 import io.quorate.it.support.client.Response;
-import io.quorate.it.support.client.VersionedValue;
 import io.quorate.it.support.client.WriteResult;
 import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.ClusterPlan;
@@ -39,7 +38,7 @@ final class IdempotencyIT {
     assertThat("/v1/writes/" + WriteResult.of(third).revision())
         .isEqualTo(first.header("Location"));
     assertThat(third.header("Idempotency-Replayed")).isEqualTo("true");
-    assertThat(leader.get("key", "").map(VersionedValue::value)).contains("newer");
+    assertThat(leader.value("key", "")).contains("newer");
     Replicas.assertConverged(cluster);
   }
 
@@ -63,7 +62,7 @@ final class IdempotencyIT {
     assertThat(other.status()).as("%s", other).isEqualTo(422);
     assertThat(WriteResult.of(other).revision()).isEqualTo(WriteResult.of(first).revision());
     assertThat(WriteResult.of(other).outcome()).isEqualTo("not_applied");
-    assertThat(next.get("key", "").map(VersionedValue::value)).contains("value");
+    assertThat(next.value("key", "")).contains("value");
   }
 
   /** The next leader has only one of its two followers. */

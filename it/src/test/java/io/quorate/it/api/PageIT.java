@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.it.Nodes;
 import io.quorate.it.support.client.Access;
-import io.quorate.it.support.client.VersionedValue;
 import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.cluster.Leadership;
@@ -60,8 +59,7 @@ final class PageIT {
     browser.type("#keys textarea", "from the page");
     browser.click("#keys button.main");
     awaitText("#keys .feedback", "Confirmed by 3 followers");
-    assertThat(leader.client().get("<b>key</b>", "").map(VersionedValue::value))
-        .contains("from the page");
+    assertThat(leader.client().value("<b>key</b>", "")).contains("from the page");
 
     for (int width : new int[] {390, 820, 1440}) {
       browser.screenshot(SCREENSHOTS.resolve("page-" + width + "-light.png"), width, "light");

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.it.Nodes;
 import io.quorate.it.support.client.NodeClient;
 import io.quorate.it.support.client.Response;
-import io.quorate.it.support.client.VersionedValue;
 import io.quorate.it.support.client.WriteResult;
 import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.ClusterPlan;
@@ -45,7 +44,7 @@ final class TimeToLiveIT {
     assertThat(leader.status().path("last_version").asLong()).isEqualTo(expiring.version() + 1);
     Replicas.assertConverged(cluster);
     for (NodeHandle node : cluster.nodes()) {
-      assertThat(node.client().get("stays", "").map(VersionedValue::value)).contains("newer");
+      assertThat(node.client().value("stays", "")).contains("newer");
     }
   }
 

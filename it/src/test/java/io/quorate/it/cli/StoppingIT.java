@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.it.Nodes;
 import io.quorate.it.support.client.NodeClient;
-import io.quorate.it.support.client.VersionedValue;
 import io.quorate.it.support.client.WriteResult;
 import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.ClusterPlan;
@@ -38,8 +37,7 @@ final class StoppingIT {
 
     assertThat(inFlight.get(10, TimeUnit.SECONDS).status()).isEqualTo(200);
     assertThat(cluster.leader().awaitExit()).isZero();
-    assertThat(cluster.follower(1).client().get("key", "").map(VersionedValue::value))
-        .contains("under way");
+    assertThat(cluster.follower(1).client().value("key", "")).contains("under way");
     cluster.follower(1).terminate();
     assertThat(cluster.follower(1).awaitExit()).isZero();
   }

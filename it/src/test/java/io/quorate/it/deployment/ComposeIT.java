@@ -9,7 +9,6 @@ import io.quorate.it.support.client.Access;
 import io.quorate.it.support.client.ClientCredentials;
 import io.quorate.it.support.client.NodeClient;
 import io.quorate.it.support.client.Response;
-import io.quorate.it.support.client.VersionedValue;
 import io.quorate.it.support.container.ContainerEngine;
 import io.quorate.it.support.container.EngineCondition;
 import io.quorate.it.support.container.Hardening;
@@ -321,7 +320,7 @@ final class ComposeIT {
   }
 
   private Optional<String> value(String key) {
-    return leader().get(key, "consistency=confirmed").map(VersionedValue::value);
+    return leader().value(key, "consistency=confirmed");
   }
 
   @Test
@@ -375,9 +374,7 @@ final class ComposeIT {
     awaitSixHealthyNodes();
 
     Eventually.asserted(
-        () ->
-            assertThat(node(3).get("key", "consistency=local").map(VersionedValue::value))
-                .contains("before the wipe"));
+        () -> assertThat(node(3).value("key", "consistency=local")).contains("before the wipe"));
     assertThat(incarnation(3)).isNotEqualTo(incarnation);
     assertThat(leader().convergence("20s").path("converged").toString()).isEqualTo("true");
   }

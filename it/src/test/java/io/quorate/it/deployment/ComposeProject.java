@@ -10,6 +10,7 @@ import io.quorate.it.support.client.NodeClient;
 import io.quorate.it.support.container.ContainerEngine;
 import io.quorate.it.support.util.Command;
 import io.quorate.it.support.util.FreePorts;
+import io.quorate.it.support.util.Unchecked;
 import io.quorate.loadgen.process.Launcher;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -94,11 +95,7 @@ final class ComposeProject implements AutoCloseable {
   record Result(int status, String printed) {}
 
   private void copySources() {
-    try {
-      Files.walkFileTree(ROOT, new SourceCopier(directory));
-    } catch (IOException failed) {
-      throw new UncheckedIOException(failed);
-    }
+    Unchecked.run(() -> Files.walkFileTree(ROOT, new SourceCopier(directory)));
   }
 
   private static final class SourceCopier extends SimpleFileVisitor<Path> {

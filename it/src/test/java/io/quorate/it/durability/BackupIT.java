@@ -32,13 +32,13 @@ final class BackupIT {
   private static final int KEYS = 200;
 
   @RegisterExtension private final Nodes nodes = new Nodes();
+  private final History history = new History();
 
   @Test
   @Tag("smoke")
   void snapshotTakenUnderLoadRestoresAConsistentCluster() throws Exception {
     Cluster cluster = nodes.processes(ClusterPlan.withDisks(2));
     WriteLoad.Shape shape = WriteLoad.Shape.of("key-", KEYS, 4, 1);
-    History history = new History();
     Path leaderSnapshot = nodes.directory().resolve("leader.snapshot");
     Path followerSnapshot = nodes.directory().resolve("follower.snapshot");
     try (WriteLoad load = WriteLoad.start(cluster.leader().client(), shape, history)) {
@@ -59,7 +59,7 @@ final class BackupIT {
     Replicas.assertConverged(restored);
     Map<String, Optional<VersionedValue>> contents = readAllKeys(restored.leader());
     Replicas.assertContents(restored, contents);
-    assertThat(contents).isEqualTo(stateAt(newest(contents), history));
+    assertThat(contents).isEqualTo(stateAt(newest(contents)));
     assertThat(restored.leader().client().put("key-1", "goes on", "w=2").epoch())
         .isGreaterThan(newest(contents).epoch());
   }
@@ -71,7 +71,6 @@ final class BackupIT {
         ClusterPlan.withDisks(2).with("MIN_DELAY_MS", "0.1").with("MAX_DELAY_MS", "20");
     Cluster cluster = nodes.processes(delayed);
     WriteLoad.Shape shape = WriteLoad.Shape.of("key-", KEYS, 4, 1);
-    History history = new History();
     Path followerSnapshot = nodes.directory().resolve("follower.snapshot");
     try (WriteLoad load = WriteLoad.start(cluster.leader().client(), shape, history)) {
       load.awaitConfirmed(500);
@@ -87,7 +86,7 @@ final class BackupIT {
     Replicas.assertConverged(restored);
     Map<String, Optional<VersionedValue>> contents = readAllKeys(restored.leader());
     Replicas.assertContents(restored, contents);
-    assertThat(contents).isEqualTo(stateAt(newest(contents), history));
+    assertThat(contents).isEqualTo(stateAt(newest(contents)));
   }
 
   private static JarRun verify(Path path) throws IOException, InterruptedException {
@@ -144,7 +143,7 @@ final class BackupIT {
   }
 
   /** The state of a store that holds every write up to this version and none after it. */
-  private static Map<String, Optional<VersionedValue>> stateAt(Revision version, History history) {
+  private Map<String, Optional<VersionedValue>> stateAt(Revision version) {
     Map<String, Optional<VersionedValue>> state = new TreeMap<>();
     history.operations().stream()
         .filter(write -> write.revision() != null && write.revision().compareTo(version) <= 0)

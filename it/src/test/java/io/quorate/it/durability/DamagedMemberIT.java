@@ -6,7 +6,6 @@ import io.quorate.it.Nodes;
 import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.cluster.Leadership;
-import io.quorate.it.support.cluster.Replicas;
 import io.quorate.it.support.process.ProcessCluster;
 import io.quorate.it.support.process.ProcessNode;
 import io.quorate.it.support.util.Eventually;
@@ -60,8 +59,7 @@ final class DamagedMemberIT {
     Eventually.asserted(() -> assertThat(node.client().readiness().status()).isEqualTo(200));
     cluster.awaitStreaming();
 
-    Replicas.assertConverged(cluster);
-    HistoryAssertions.assertConsistent(cluster, history);
+    HistoryAssertions.assertConvergedAndConsistent(cluster, history);
     Path aside = file.resolveSibling("damaged-1");
     assertThat(Files.mismatch(before, aside.resolve(file.getFileName()))).isEqualTo(-1);
     assertThat(node.printedSinceStart()).contains("set aside in " + aside);

@@ -5,12 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.it.Nodes;
 import io.quorate.it.support.client.NodeClient;
-import io.quorate.it.support.client.VersionedValue;
 import io.quorate.it.support.client.WriteResult;
 import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.cluster.Leadership;
-import io.quorate.it.support.cluster.Replicas;
 import io.quorate.it.support.process.DiskDirectory;
 import io.quorate.it.support.process.ProcessCluster;
 import io.quorate.it.support.process.ProcessNode;
@@ -39,6 +37,7 @@ final class DiskFaultsIT {
   private static final String BIG = "x".repeat(50_000);
 
   @RegisterExtension private final Nodes nodes = new Nodes();
+  private final History history = new History();
 
   private static ClusterPlan smallSegments() {
     return ClusterPlan.withDisks(2)
@@ -51,7 +50,6 @@ final class DiskFaultsIT {
     try (SmallDisk disk = smallDiskOf("leader")) {
       ProcessCluster cluster = nodes.processes(smallSegments());
       NodeClient leader = cluster.leader().client();
-      History history = new History();
       RecordingWriter writer = new RecordingWriter(leader, history);
       assertThat(writer.put("key", "before", "w=2").status()).isEqualTo(200);
       disk.fill();
@@ -61,8 +59,7 @@ final class DiskFaultsIT {
       assertThat(refused.status()).isEqualTo(507);
       assertThat(refused.outcome()).isEqualTo("not_applied");
       assertThat(refused.version()).isZero();
-      assertThat(leader.get("key", "consistency=confirmed").map(VersionedValue::value))
-          .contains("before");
+      assertThat(leader.value("key", "consistency=confirmed")).contains("before");
       JsonNode status = leader.status();
       assertThat(status.path("confirmed_version")).isEqualTo(status.path("last_version"));
 
@@ -70,8 +67,7 @@ final class DiskFaultsIT {
       Eventually.asserted(
           () -> assertThat(leader.put("probe", BIG, "w=2").status()).isEqualTo(200));
       assertThat(writer.put("key", "after", "w=2").status()).isEqualTo(200);
-      Replicas.assertConverged(cluster);
-      HistoryAssertions.assertConsistent(cluster, history);
+      HistoryAssertions.assertConvergedAndConsistent(cluster, history);
       cluster.leader().kill();
     }
   }
@@ -82,7 +78,6 @@ final class DiskFaultsIT {
       ProcessCluster cluster = nodes.processes(smallSegments());
       ProcessNode full = cluster.follower(2);
       NodeClient leader = cluster.leader().client();
-      History history = new History();
       RecordingWriter writer = new RecordingWriter(leader, history);
       assertThat(writer.put("key", "before", "w=2").status()).isEqualTo(200);
       disk.fill();
@@ -93,18 +88,15 @@ final class DiskFaultsIT {
       }
 
       int last = WRITES - 1;
-      assertThat(leader.get("big-" + last % 20, "consistency=confirmed").map(VersionedValue::value))
-          .contains(BIG + last);
+      assertThat(leader.value("big-" + last % 20, "consistency=confirmed")).contains(BIG + last);
       assertThat(writer.put("key", "by both", "w=2&timeout=500ms").status()).isIn(503, 504);
-      assertThat(full.client().get("key", "consistency=local").map(VersionedValue::value))
-          .contains("before");
+      assertThat(full.client().value("key", "consistency=local")).contains("before");
       assertThat(full.isRunning()).isTrue();
       disk.freeSpace();
       cluster.awaitState(full, "streaming");
       Eventually.asserted(
           () -> assertThat(leader.put("probe", "again", "w=2").status()).isEqualTo(200));
-      Replicas.assertConverged(cluster);
-      HistoryAssertions.assertConsistent(cluster, history);
+      HistoryAssertions.assertConvergedAndConsistent(cluster, history);
       full.kill();
     }
   }
@@ -114,7 +106,6 @@ final class DiskFaultsIT {
   void leaderUnableToWriteItsLogServesReadsAndPersistsAllOnceSpaceIsFreed() {
     ProcessCluster cluster = nodes.processes(ClusterPlan.withDisks(2));
     NodeClient leader = cluster.leader().client();
-    History history = new History();
     RecordingWriter writer = new RecordingWriter(leader, history);
     assertThat(writer.put("key", "before", "w=2").status()).isEqualTo(200);
     Path straceLog = nodes.directory().resolve("strace.log");
@@ -122,15 +113,13 @@ final class DiskFaultsIT {
     try (FailingDisk disk = FailingDisk.full(cluster.leader().processId(), straceLog)) {
       assertThat(writer.put("other", "told", "w=2&timeout=500ms").status()).isIn(503, 504);
       Eventually.asserted(() -> assertThat(leader.put("probe", "", "w=2").status()).isEqualTo(507));
-      assertThat(leader.get("key", "consistency=confirmed").map(VersionedValue::value))
-          .contains("before");
+      assertThat(leader.value("key", "consistency=confirmed")).contains("before");
     }
 
     Eventually.asserted(() -> assertThat(leader.put("probe", "", "w=2").status()).isEqualTo(200));
     assertThat(writer.put("key", "after", "w=2").status()).isEqualTo(200);
     assertThat(cluster.leader().isRunning()).isTrue();
-    Replicas.assertConverged(cluster);
-    HistoryAssertions.assertConsistent(cluster, history);
+    HistoryAssertions.assertConvergedAndConsistent(cluster, history);
   }
 
   @Test
@@ -148,16 +137,13 @@ final class DiskFaultsIT {
     try (FailingDisk disk = FailingDisk.full(alone.processId(), straceLog)) {
       alone.resume();
       alone.awaitListening();
-      Eventually.asserted(
-          () ->
-              assertThat(alone.client().get("key", "").map(VersionedValue::value))
-                  .contains("before"));
+      Eventually.asserted(() -> assertThat(alone.client().value("key", "")).contains("before"));
       assertThat(alone.client().put("key", "refused", "w=0").status()).isEqualTo(503);
     }
 
     Eventually.asserted(
         () -> assertThat(alone.client().put("key", "after", "w=0").status()).isEqualTo(200));
-    assertThat(alone.client().get("key", "").map(VersionedValue::value)).contains("after");
+    assertThat(alone.client().value("key", "")).contains("after");
   }
 
   private SmallDisk smallDiskOf(String node) {
@@ -188,7 +174,6 @@ final class DiskFaultsIT {
     ProcessCluster cluster = nodes.processes(ClusterPlan.withDisks(2));
     ProcessNode failing = name.equals("leader") ? cluster.leader() : cluster.follower(1);
     WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 100, 4, 1, 2);
-    History history = new History();
     Path straceLog = nodes.directory().resolve("strace.log");
     try (WriteLoad load = WriteLoad.start(ClusterClient.of(cluster), shape, history);
         ReadLoad readers = ReadLoad.ofAnyLeader(cluster, shape, history)) {
@@ -197,25 +182,20 @@ final class DiskFaultsIT {
         assertThat(failing.awaitExit()).isEqualTo(DISK_FAILURE_STATUS);
       }
       assertThat(failing.printed()).contains(failing.disk().path().toString());
-      Cluster current = failing == cluster.leader() ? promoteFirstFollower(cluster) : cluster;
+      Cluster current =
+          failing == cluster.leader() ? Leadership.promote(cluster, cluster.follower(1)) : cluster;
       load.awaitConfirmed(100);
       failing.start();
       current.awaitStreaming();
       load.stop();
       readers.stop();
-      Replicas.assertConverged(current);
-      HistoryAssertions.assertConsistent(current, history);
+      HistoryAssertions.assertConvergedAndConsistent(current, history);
     }
-  }
-
-  private static Cluster promoteFirstFollower(Cluster cluster) {
-    return Leadership.promote(cluster, cluster.follower(1));
   }
 
   @Test
   void leaderWithADamagedLogAndNoSuccessorRefusesToStartAndIsRebuiltFromItsPeers() {
     ProcessCluster cluster = nodes.processes(ClusterPlan.withDisks(2));
-    History history = new History();
     RecordingWriter writer = new RecordingWriter(cluster.leader().client(), history);
     for (int number = 1; number <= 30; number++) {
       String value = "the value with number " + number + ".";
@@ -237,8 +217,7 @@ final class DiskFaultsIT {
     Cluster current = cluster.awaitLeader();
     assertThat(current.leader()).isSameAs(cluster.leader());
     current.awaitStreaming();
-    Replicas.assertConverged(current);
-    HistoryAssertions.assertConsistent(current, history);
+    HistoryAssertions.assertConvergedAndConsistent(current, history);
     new DiskDirectory(movedAway).wipe();
   }
 }

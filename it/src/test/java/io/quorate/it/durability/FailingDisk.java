@@ -2,7 +2,7 @@ package io.quorate.it.durability;
 
 import io.quorate.it.support.util.Command;
 import io.quorate.it.support.util.Eventually;
-import java.io.IOException;
+import io.quorate.it.support.util.Unchecked;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,11 +75,7 @@ final class FailingDisk implements AutoCloseable {
   }
 
   private static String read(Path file) {
-    try {
-      return Files.readString(file);
-    } catch (IOException failed) {
-      throw new UncheckedIOException(failed);
-    }
+    return Unchecked.get(() -> Files.readString(file));
   }
 
   @Override

@@ -32,6 +32,7 @@ final class RestartIT {
   private static final int MISSED = 20;
 
   @RegisterExtension private final Nodes nodes = new Nodes();
+  private final History history = new History();
 
   @Test
   void restartedFollowerReceivesOnlyWhatItMissed() {
@@ -39,7 +40,7 @@ final class RestartIT {
     NodeHandle restarted = cluster.follower(2);
     Map<String, Optional<VersionedValue>> expected = new TreeMap<>();
     put(cluster, "first", KEYS, 2, expected);
-    String incarnation = incarnation(restarted);
+    String incarnation = restarted.incarnation();
     restarted.kill();
     put(cluster, "missed", MISSED, 1, expected);
     long sentBefore = sentBytes(cluster, restarted);
@@ -49,7 +50,7 @@ final class RestartIT {
 
     Replicas.assertConverged(cluster);
     Replicas.assertContents(cluster, expected);
-    assertThat(incarnation(restarted)).isEqualTo(incarnation);
+    assertThat(restarted.incarnation()).isEqualTo(incarnation);
     long sent = sentBytes(cluster, restarted);
     long since = sent >= sentBefore ? sent - sentBefore : sent;
     System.out.println(
@@ -66,7 +67,6 @@ final class RestartIT {
   void clusterKeepsItsDataWhenAllNodesAreKilledAtOnce() {
     Cluster cluster = nodes.processes(ClusterPlan.withDisks(2));
     WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 100, 4, 1, 2).withDeletes(20);
-    History history = new History();
     try (WriteLoad load = WriteLoad.start(cluster.leader().client(), shape, history)) {
       load.awaitConfirmed(300);
       cluster.nodes().parallelStream().forEach(NodeHandle::kill);
@@ -78,8 +78,7 @@ final class RestartIT {
 
     assertThat(current.leader()).isSameAs(cluster.leader());
     current.awaitStreaming();
-    Replicas.assertConverged(current);
-    HistoryAssertions.assertConsistent(current, history);
+    HistoryAssertions.assertConvergedAndConsistent(current, history);
     assertThat(Leadership.isUnclean(current.leader())).isFalse();
   }
 
@@ -87,7 +86,6 @@ final class RestartIT {
   @Test
   void leaderWithATornOrEmptyDiskLeadsAgainWithAllConfirmedWrites() {
     ProcessCluster cluster = nodes.processes(ClusterPlan.withDisks(2));
-    History history = new History();
     RecordingWriter writer = new RecordingWriter(cluster.leader().client(), history);
     WriteResult first = writer.put("key", "first", "w=2");
     assertThat(first.status()).isEqualTo(200);
@@ -95,26 +93,25 @@ final class RestartIT {
     assertThat(writer.put("key", "of the tail", "w=2").status()).isEqualTo(200);
     cluster.leader().kill();
     cluster.leader().disk().tear("begins the tail");
-    long tornEpoch = restartLeader(cluster, history, first.epoch());
+    long tornEpoch = restartLeader(cluster, first.epoch());
     assertThat(cluster.leader().printed()).containsPattern("[0-9]+ bytes");
 
     assertThat(writer.put("key", "before the wipe", "w=2").status()).isEqualTo(200);
-    String incarnation = incarnation(cluster.leader());
+    String incarnation = cluster.leader().incarnation();
     cluster.leader().kill();
     cluster.leader().wipe();
-    restartLeader(cluster, history, tornEpoch);
-    assertThat(incarnation(cluster.leader())).isNotEqualTo(incarnation);
+    restartLeader(cluster, tornEpoch);
+    assertThat(cluster.leader().incarnation()).isNotEqualTo(incarnation);
     WriteResult last = writer.put("key", "after the wipe", "w=2");
     assertThat(last.status()).isEqualTo(200);
     HistoryAssertions.assertConsistent(cluster, history);
   }
 
-  private static long restartLeader(Cluster cluster, History history, long epochBefore) {
+  private long restartLeader(Cluster cluster, long epochBefore) {
     cluster.leader().start();
     assertThat(cluster.awaitLeader().leader()).isSameAs(cluster.leader());
     cluster.awaitStreaming();
-    Replicas.assertConverged(cluster);
-    HistoryAssertions.assertConsistent(cluster, history);
+    HistoryAssertions.assertConvergedAndConsistent(cluster, history);
     long epoch = Leadership.epochOf(cluster.leader());
     assertThat(epoch).isGreaterThan(epochBefore);
     return epoch;
@@ -139,8 +136,7 @@ final class RestartIT {
     assertThat(refused.status()).as("%s", refused).isEqualTo(503);
     cluster.leader().resume();
     cluster.awaitStreaming();
-    assertThat(restarted.client().get("key", "consistency=local").map(VersionedValue::value))
-        .contains("value");
+    assertThat(restarted.client().value("key", "consistency=local")).contains("value");
   }
 
   /** The node is configured as a follower, and its empty disk has no record of the promotion. */
@@ -164,8 +160,7 @@ final class RestartIT {
     Cluster again = Leadership.promote(cluster, cluster.follower(2));
     again.awaitStreaming();
     Replicas.assertConverged(again);
-    assertThat(wiped.client().get("key", "consistency=local").map(VersionedValue::value))
-        .contains("value");
+    assertThat(wiped.client().value("key", "consistency=local")).contains("value");
   }
 
   /**
@@ -178,7 +173,7 @@ final class RestartIT {
     NodeHandle wiped = cluster.follower(2);
     Map<String, Optional<VersionedValue>> expected = new TreeMap<>();
     put(cluster, "first", MISSED, 2, expected);
-    String incarnation = incarnation(wiped);
+    String incarnation = wiped.incarnation();
     cluster.leader().kill();
     wiped.kill();
     wiped.wipe();
@@ -191,7 +186,7 @@ final class RestartIT {
     assertThat(refused.json().path("needed").asInt()).as("%s", refused).isEqualTo(2);
     cluster.leader().start();
     cluster.awaitLeader().awaitStreaming();
-    assertThat(incarnation(wiped)).isNotEqualTo(incarnation);
+    assertThat(wiped.incarnation()).isNotEqualTo(incarnation);
     Replicas.assertConverged(cluster);
     Replicas.assertContents(cluster, expected);
     cluster.leader().kill();
@@ -219,9 +214,5 @@ final class RestartIT {
 
   private static long sentBytes(Cluster cluster, NodeHandle follower) {
     return cluster.followerStatus(follower).path("sent_bytes").asLong();
-  }
-
-  private static String incarnation(NodeHandle node) {
-    return node.client().status().path("incarnation").asText();
   }
 }

@@ -1,6 +1,7 @@
 package io.quorate.it.durability;
 
 import io.quorate.it.support.util.Command;
+import io.quorate.it.support.util.Unchecked;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
@@ -23,11 +24,7 @@ final class SmallDisk implements AutoCloseable {
    * @param mountPoint a path that does not exist yet
    */
   static SmallDisk mount(Path mountPoint, int megabytes) {
-    try {
-      Files.createDirectory(mountPoint);
-    } catch (IOException failed) {
-      throw new UncheckedIOException(failed);
-    }
+    Unchecked.run(() -> Files.createDirectory(mountPoint));
     String size = "size=" + megabytes + "m";
     if (!run("mount", "-t", "tmpfs", "-o", size, "quorate-it", mountPoint.toString())) {
       String line = "the full-disk test is skipped: no tmpfs can be mounted here";
@@ -65,11 +62,7 @@ final class SmallDisk implements AutoCloseable {
 
   /** Frees the space that {@link #fill} used. */
   void freeSpace() {
-    try {
-      Files.deleteIfExists(ballast());
-    } catch (IOException failed) {
-      throw new UncheckedIOException(failed);
-    }
+    Unchecked.run(() -> Files.deleteIfExists(ballast()));
   }
 
   private Path ballast() {

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.it.Nodes;
 import io.quorate.it.support.client.NodeClient;
 import io.quorate.it.support.client.Response;
-import io.quorate.it.support.client.VersionedValue;
 import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.cluster.Leadership;
@@ -55,7 +54,7 @@ final class AvailabilityIT {
     cluster.follower(1).kill();
     Cluster current = cluster.awaitLeader();
     NodeClient leader = current.leader().client();
-    assertThat(leader.get("key-kept", "").map(VersionedValue::value)).contains("before");
+    assertThat(leader.value("key-kept", "")).contains("before");
     assertThat(leader.put("key-new", "after", "").status()).isEqualTo(200);
     try (Watcher watcher = new Watcher(List.of(current.leader()), current.leader())) {
       Eventually.asserted(
@@ -83,7 +82,7 @@ final class AvailabilityIT {
     cluster.nodes().forEach(NodeHandle::kill);
     cluster.followers().subList(1, 4).forEach(NodeHandle::start);
     NodeHandle next = cluster.awaitLeader().leader();
-    assertThat(next.client().get("key", "").map(VersionedValue::value)).contains("by one");
+    assertThat(next.client().value("key", "")).contains("by one");
     assertThat(next.client().put("key", "refused", "w=1").status()).isEqualTo(400);
   }
 

@@ -7,7 +7,6 @@ import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.cluster.Leadership;
 import io.quorate.it.support.cluster.NodeHandle;
-import io.quorate.it.support.cluster.Replicas;
 import io.quorate.it.support.container.ContainerCluster;
 import io.quorate.it.support.container.ContainerNode;
 import io.quorate.it.support.container.EngineNetwork;
@@ -136,7 +135,6 @@ final class ContainerFailoverIT {
     }
     Collections.sort(recoveries);
     System.out.println("ms until the next writes after each kill of a leader: " + recoveries);
-    Replicas.assertConverged(current);
-    HistoryAssertions.assertConsistent(current, history);
+    HistoryAssertions.assertConvergedAndConsistent(current, history);
   }
 }

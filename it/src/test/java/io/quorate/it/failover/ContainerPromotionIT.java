@@ -8,7 +8,6 @@ import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.cluster.Leadership;
 import io.quorate.it.support.cluster.NodeHandle;
-import io.quorate.it.support.cluster.Replicas;
 import io.quorate.it.support.container.ContainerCluster;
 import io.quorate.it.support.container.ContainerNode;
 import io.quorate.it.support.container.EngineNetwork;
@@ -32,6 +31,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 final class ContainerPromotionIT {
 
   @RegisterExtension private final Nodes nodes = new Nodes();
+  private final History history = new History();
 
   @Test
   void killedLeaderReturnsInANewContainerAsAFollower() {
@@ -39,7 +39,6 @@ final class ContainerPromotionIT {
     ContainerNode old = cluster.leader();
     String container = old.containerId();
     WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 60, 4, 1, 2).withDeletes(20);
-    History history = new History();
     try (WriteLoad load = WriteLoad.start(ClusterClient.of(cluster), shape, history);
         ReadLoad readers = ReadLoad.ofAnyLeader(cluster, shape, history)) {
       load.awaitConfirmed(200);
@@ -55,8 +54,7 @@ final class ContainerPromotionIT {
       assertThat(old.containerId()).isNotEqualTo(container);
       assertThat(Leadership.isLeader(old)).isFalse();
       assertThat(Leadership.isUnclean(current.leader())).isFalse();
-      Replicas.assertConverged(current);
-      HistoryAssertions.assertConsistent(current, history);
+      HistoryAssertions.assertConvergedAndConsistent(current, history);
     }
   }
 
@@ -66,7 +64,6 @@ final class ContainerPromotionIT {
     EngineNetwork peerNetwork = cluster.peerNetworks().get(0);
     ContainerNode old = cluster.leader();
     WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 60, 4, 1, 2).withDeletes(20);
-    History history = new History();
     try (WriteLoad load = WriteLoad.start(ClusterClient.of(cluster), shape, history);
         ReadLoad readers = ReadLoad.ofAnyLeader(cluster, shape, history)) {
       load.awaitConfirmed(200);
@@ -89,8 +86,7 @@ final class ContainerPromotionIT {
       load.awaitConfirmed(100);
       load.stop();
       readers.stop();
-      Replicas.assertConverged(current);
-      HistoryAssertions.assertConsistent(current, history);
+      HistoryAssertions.assertConvergedAndConsistent(current, history);
     }
   }
 
@@ -105,7 +101,6 @@ final class ContainerPromotionIT {
   void clusterKeepsItsDataWhenAllContainersAreKilledAtOnce() {
     ContainerCluster cluster = nodes.containers(ClusterPlan.withDisks(2), 1);
     WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 60, 4, 1, 2).withDeletes(20);
-    History history = new History();
     try (WriteLoad load = WriteLoad.start(ClusterClient.of(cluster), shape, history)) {
       load.awaitConfirmed(200);
       cluster.nodes().parallelStream().forEach(NodeHandle::kill);
@@ -115,7 +110,6 @@ final class ContainerPromotionIT {
     Cluster current = cluster.awaitLeader();
     current.awaitStreaming();
     assertThat(current.leader()).isSameAs(cluster.leader());
-    Replicas.assertConverged(current);
-    HistoryAssertions.assertConsistent(current, history);
+    HistoryAssertions.assertConvergedAndConsistent(current, history);
   }
 }

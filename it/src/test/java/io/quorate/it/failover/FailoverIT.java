@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.it.Nodes;
 import io.quorate.it.support.client.NodeClient;
-import io.quorate.it.support.client.VersionedValue;
 import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.cluster.Leadership;
@@ -46,8 +45,7 @@ final class FailoverIT {
     assertThat(current.leader()).isNotEqualTo(first);
     assertThat(Leadership.isUnclean(current.leader())).isFalse();
     NodeClient leader = current.leader().client();
-    assertThat(leader.get("key", "consistency=confirmed").map(VersionedValue::value))
-        .contains("before");
+    assertThat(leader.value("key", "consistency=confirmed")).contains("before");
     assertThat(leader.put("key", "after", "w=2").status()).isEqualTo(200);
     first.start();
     current.awaitStreaming();
@@ -102,8 +100,7 @@ final class FailoverIT {
                     () ->
                         assertThat(Leadership.status(node).path("failover").asText())
                             .isEqualTo("automatic")));
-    assertThat(current.leader().client().get("key", "").map(VersionedValue::value))
-        .contains("value");
+    assertThat(current.leader().client().value("key", "")).contains("value");
   }
 
   @Test

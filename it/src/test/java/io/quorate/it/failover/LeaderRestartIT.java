@@ -6,7 +6,6 @@ import io.quorate.it.Nodes;
 import io.quorate.it.support.client.Access;
 import io.quorate.it.support.client.NodeClient;
 import io.quorate.it.support.client.Response;
-import io.quorate.it.support.client.VersionedValue;
 import io.quorate.it.support.client.WriteResult;
 import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.ClusterPlan;
@@ -31,12 +30,12 @@ final class LeaderRestartIT {
   private static final int WRITES = 10;
 
   @RegisterExtension private final Nodes nodes = new Nodes();
+  private final History history = new History();
 
   @Test
   void leaderRestartedEmptyRefusesToLeadAndNamesWhatFollowersHold() {
     Cluster cluster = nodes.processes(ClusterPlan.of(2).with("WRITE_QUORUM", "all"));
     NodeClient leader = cluster.leader().client();
-    History history = new History();
     RecordingWriter writer = new RecordingWriter(leader, history);
     for (int key = 1; key <= WRITES; key++) {
       assertThat(writer.put("key-" + key, "kept", "").status()).isEqualTo(200);
@@ -57,7 +56,7 @@ final class LeaderRestartIT {
     assertThat(refused.status()).isEqualTo(503);
     assertThat(refused.outcome()).isEqualTo("not_applied");
     for (NodeHandle follower : cluster.followers()) {
-      assertThat(follower.client().get("key-1", "").map(VersionedValue::value)).contains("kept");
+      assertThat(follower.client().value("key-1", "")).contains("kept");
       assertThat(follower.client().status().path("keys").asInt()).isEqualTo(WRITES);
     }
     HistoryAssertions.assertConsistent(cluster.followers(), history);
@@ -76,7 +75,6 @@ final class LeaderRestartIT {
     Cluster cluster = nodes.processes(ClusterPlan.of(2));
     NodeHandle leader = cluster.leader();
     WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 20, 4, 2).withDeletes(20);
-    History history = new History();
     try (WriteLoad load = WriteLoad.start(leader.client(), shape, history);
         ReadLoad readers = ReadLoad.start(cluster, shape, history)) {
       load.awaitConfirmed(300);
@@ -86,8 +84,8 @@ final class LeaderRestartIT {
           () ->
               assertThat(load.failures())
                   .hasSizeGreaterThan(20)
-                  .isSubsetOf(WriteResult.noResponse(), WriteResult.unsent())
-                  .contains(WriteResult.unsent()));
+                  .isSubsetOf(WriteResult.NO_RESPONSE, WriteResult.UNSENT)
+                  .contains(WriteResult.UNSENT));
       cluster.followers().forEach(follower -> readers.awaitReads(follower, 50));
       load.stop();
       readers.stop();

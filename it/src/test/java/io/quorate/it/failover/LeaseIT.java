@@ -9,8 +9,7 @@ import io.quorate.it.support.cluster.Replicas;
 import io.quorate.it.support.process.ProcessCluster;
 import io.quorate.it.support.process.ProcessNode;
 import io.quorate.it.support.util.Eventually;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.quorate.it.support.util.Unchecked;
 import java.net.URI;
 import java.nio.file.Files;
 import java.util.LinkedHashMap;
@@ -94,10 +93,6 @@ final class LeaseIT {
   }
 
   private static byte[] identity(ProcessNode node) {
-    try {
-      return Files.readAllBytes(node.disk().path().resolve("identity"));
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
-    }
+    return Unchecked.get(() -> Files.readAllBytes(node.disk().path().resolve("identity")));
   }
 }

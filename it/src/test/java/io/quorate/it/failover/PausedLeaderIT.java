@@ -1,5 +1,6 @@
 package io.quorate.it.failover;
 
+import static java.util.concurrent.CompletableFuture.supplyAsync;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.it.Nodes;
@@ -10,7 +11,6 @@ import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.cluster.Leadership;
 import io.quorate.it.support.cluster.NodeHandle;
-import io.quorate.it.support.cluster.Replicas;
 import io.quorate.it.support.util.Eventually;
 import io.quorate.it.support.workload.HistoryAssertions;
 import io.quorate.it.support.workload.RecordingWriter;
@@ -20,7 +20,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -44,7 +43,7 @@ final class PausedLeaderIT {
     // Assigned a version before the leader is paused, and confirmed by nobody.
     cluster.followers().forEach(NodeHandle::pause);
     CompletableFuture<WriteResult> waiting =
-        CompletableFuture.supplyAsync(() -> oldWriter.put("waiting", "waiting", "w=2&timeout=60s"));
+        supplyAsync(() -> oldWriter.put("waiting", "waiting", "w=2&timeout=60s"));
     Eventually.asserted(
         () -> assertThat(old.client().status().path("last_version").asLong()).isEqualTo(2));
     old.pause();
@@ -55,10 +54,9 @@ final class PausedLeaderIT {
     // Sent during the pause, so the old leader receives these reads only once it resumes.
     List<CompletableFuture<Response>> reads = new ArrayList<>();
     for (int count = 0; count < READS; count++) {
-      reads.add(sendAsync(() -> old.client().read("key", "consistency=confirmed")));
+      reads.add(supplyAsync(() -> old.client().read("key", "consistency=confirmed")));
     }
-    CompletableFuture<WriteResult> late =
-        CompletableFuture.supplyAsync(() -> oldWriter.put("key", "late", "w=1"));
+    CompletableFuture<WriteResult> late = supplyAsync(() -> oldWriter.put("key", "late", "w=1"));
 
     Cluster current = Leadership.promote(cluster, cluster.follower(1));
     RecordingWriter newWriter = new RecordingWriter(current.leader().client(), history);
@@ -68,7 +66,7 @@ final class PausedLeaderIT {
     for (CompletableFuture<Response> read : reads) {
       assertThat(statusOf(read)).isIn(NO_RESPONSE, 307, 503);
     }
-    assertThat(statusOf(sendAsync(() -> old.client().read("key", "consistency=confirmed"))))
+    assertThat(statusOf(supplyAsync(() -> old.client().read("key", "consistency=confirmed"))))
         .isIn(NO_RESPONSE, 307, 503);
     assertThat(waiting.get(10, TimeUnit.SECONDS))
         .satisfies(response -> assertThat(response.status()).isIn(NO_RESPONSE, 503))
@@ -79,12 +77,7 @@ final class PausedLeaderIT {
     WriteResult redirected = oldWriter.put("key", "redirected", "w=1");
     assertThat(redirected.status()).isEqualTo(307);
     assertThat(redirected.location()).startsWith(current.leader().url());
-    Replicas.assertConverged(current);
-    HistoryAssertions.assertConsistent(current, history);
-  }
-
-  private static CompletableFuture<Response> sendAsync(Supplier<Response> request) {
-    return CompletableFuture.supplyAsync(request);
+    HistoryAssertions.assertConvergedAndConsistent(current, history);
   }
 
   private static int statusOf(CompletableFuture<Response> pending) throws Exception {

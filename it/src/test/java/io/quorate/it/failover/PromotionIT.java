@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.it.Nodes;
 import io.quorate.it.support.client.Response;
-import io.quorate.it.support.client.VersionedValue;
 import io.quorate.it.support.client.WriteResult;
 import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.ClusterPlan;
@@ -31,13 +30,13 @@ final class PromotionIT {
   private static final String TIMEOUT = "timeout=20s";
 
   @RegisterExtension private final Nodes nodes = new Nodes();
+  private final History history = new History();
 
   @Test
   void promotedFollowerHoldsAllConfirmedWritesAndTheOldLeaderFollowsIt() {
     Cluster cluster = nodes.processes(ClusterPlan.withDisks(2));
     NodeHandle old = cluster.leader();
     WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 100, 4, 1, 2).withDeletes(20);
-    History history = new History();
     Cluster current;
     try (WriteLoad load = WriteLoad.start(ClusterClient.of(cluster), shape, history);
         ReadLoad readers = ReadLoad.ofAnyLeader(cluster, shape, history)) {
@@ -62,8 +61,7 @@ final class PromotionIT {
       assertThat(redirected.status()).as(follower.name()).isEqualTo(307);
       assertThat(redirected.location()).startsWith(current.leader().url() + "/v1/kv/key-1");
     }
-    Replicas.assertConverged(current);
-    HistoryAssertions.assertConsistent(current, history);
+    HistoryAssertions.assertConvergedAndConsistent(current, history);
 
     assertPersistedRolesOutrankConfiguredOnes(current, old);
     HistoryAssertions.assertConsistent(current, history);
@@ -102,7 +100,7 @@ final class PromotionIT {
     Replicas.assertConverged(current);
     for (NodeHandle node : current.nodes()) {
       assertThat(node.client().get("alone", "consistency=local")).isEmpty();
-      assertThat(node.client().get("both", "consistency=local").map(VersionedValue::value))
+      assertThat(node.client().value("both", "consistency=local"))
           .as(node.name())
           .contains("confirmed");
     }
@@ -149,7 +147,6 @@ final class PromotionIT {
     Cluster cluster = nodes.processes(ClusterPlan.withDisks(2));
     NodeHandle behind = cluster.follower(1);
     NodeHandle wiped = cluster.follower(2);
-    History history = new History();
     RecordingWriter writer = new RecordingWriter(cluster.leader().client(), history);
     assertThat(writer.put("key", "of both", "w=2").status()).isEqualTo(200);
     behind.kill();
@@ -177,7 +174,6 @@ final class PromotionIT {
   void atMostOneOfTwoFollowersPromotedAtOnceLeads() {
     Cluster cluster = nodes.processes(ClusterPlan.withDisks(2));
     WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 20, 4, 1, 2);
-    History history = new History();
     try (WriteLoad load = WriteLoad.start(ClusterClient.of(cluster), shape, history);
         ReadLoad readers = ReadLoad.ofAnyLeader(cluster, shape, history)) {
       load.awaitConfirmed(100);
@@ -198,8 +194,7 @@ final class PromotionIT {
       current.awaitStreaming();
       load.stop();
       readers.stop();
-      Replicas.assertConverged(current);
-      HistoryAssertions.assertConsistent(current, history);
+      HistoryAssertions.assertConvergedAndConsistent(current, history);
     }
   }
 
@@ -229,7 +224,7 @@ final class PromotionIT {
     assertThat(response.status()).as("%s", response).isEqualTo(200);
     assertThat(response.json().path("unclean").asBoolean()).isTrue();
     assertThat(Leadership.isUnclean(promoted)).isTrue();
-    assertThat(promoted.client().get("key", "consistency=confirmed").map(VersionedValue::value))
+    assertThat(promoted.client().value("key", "consistency=confirmed"))
         .isEqualTo(Optional.of("kept"));
     assertThat(promoted.client().put("key", "by the next", "w=1").status()).isEqualTo(200);
   }

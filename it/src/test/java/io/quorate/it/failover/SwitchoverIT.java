@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.it.Nodes;
 import io.quorate.it.support.client.NodeClient;
 import io.quorate.it.support.client.Response;
-import io.quorate.it.support.client.VersionedValue;
 import io.quorate.it.support.client.WriteResult;
 import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.ClusterPlan;
@@ -29,6 +28,7 @@ final class SwitchoverIT {
   private static final String TIMEOUT = "timeout=10s";
 
   @RegisterExtension private final Nodes nodes = new Nodes();
+  private final History history = new History();
 
   @Test
   void writesThatFollowRedirectsSurviveASwitchoverAndBack() {
@@ -37,7 +37,6 @@ final class SwitchoverIT {
     NodeHandle first = cluster.leader();
     NodeHandle second = cluster.follower(2);
     WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 100, 4, 1, 2).withDeletes(20);
-    History history = new History();
     try (WriteLoad load = WriteLoad.start(ClusterClient.of(cluster), shape, history);
         ReadLoad readers = ReadLoad.ofAnyLeader(cluster, shape, history)) {
       load.awaitConfirmed(200);
@@ -58,8 +57,7 @@ final class SwitchoverIT {
     }
     assertThat(Leadership.isUnclean(first)).isFalse();
     cluster.awaitStreaming();
-    Replicas.assertConverged(cluster);
-    HistoryAssertions.assertConsistent(cluster, history);
+    HistoryAssertions.assertConvergedAndConsistent(cluster, history);
   }
 
   private static void switchOver(NodeHandle from, NodeHandle to, String target) {
@@ -83,7 +81,6 @@ final class SwitchoverIT {
     Cluster current =
         nodes.processes(ClusterPlan.withDisks(2).everywhere("WRITE_TIMEOUT_MS", "5000"));
     WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 100, 8, 1);
-    History history = new History();
     try (WriteLoad load = WriteLoad.start(ClusterClient.of(current), shape, history)) {
       for (int round = 0; round < 10; round++) {
         load.awaitConfirmed(100);
@@ -134,8 +131,7 @@ final class SwitchoverIT {
     assertThat(refused.detail()).isNotBlank();
     assertThat(Leadership.isReadyLeader(cluster.leader())).isTrue();
     assertThat(leader.put("key", "after", "w=1").status()).isEqualTo(200);
-    assertThat(leader.get("key", "consistency=confirmed").map(VersionedValue::value))
-        .contains("after");
+    assertThat(leader.value("key", "consistency=confirmed")).contains("after");
     down.start();
     cluster.awaitStreaming();
     Replicas.assertConverged(cluster);

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.it.Nodes;
 import io.quorate.it.support.client.NodeClient;
-import io.quorate.it.support.client.VersionedValue;
 import io.quorate.it.support.client.WriteResult;
 import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.ClusterPlan;
@@ -82,7 +81,7 @@ final class ClusterIdentityIT {
             assertThat(restored.followerStatus(follower).path("problem").asText())
                 .contains("belongs to cluster " + oldId));
     assertThat(follower.client().readiness().text()).contains("belongs to cluster " + oldId);
-    assertThat(leader.get("kept", "").map(VersionedValue::value)).contains("value");
+    assertThat(leader.value("kept", "")).contains("value");
     assertThat(leader.get("lost", "")).isEmpty();
   }
 
@@ -112,7 +111,7 @@ final class ClusterIdentityIT {
       node.start();
     }
     NodeClient leader = cluster(all).awaitSettled().leader().client();
-    assertThat(leader.get("key", "").map(VersionedValue::value)).contains("value");
+    assertThat(leader.value("key", "")).contains("value");
     assertThat(leader.status().path("write_quorum").asInt()).isOne();
   }
 
@@ -126,7 +125,7 @@ final class ClusterIdentityIT {
 
     Cluster moved = cluster(startWithClusterUrls("after")).awaitSettled();
 
-    assertThat(moved.leader().client().get("key", "").map(VersionedValue::value)).contains("value");
+    assertThat(moved.leader().client().value("key", "")).contains("value");
     assertThat(Leadership.isUnclean(moved.leader())).isFalse();
   }
 

@@ -8,7 +8,6 @@ import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.cluster.ClusterView;
 import io.quorate.it.support.cluster.NodeHandle;
-import io.quorate.it.support.cluster.Replicas;
 import io.quorate.it.support.process.ProcessNode;
 import io.quorate.it.support.workload.ClusterClient;
 import io.quorate.it.support.workload.HistoryAssertions;
@@ -61,8 +60,7 @@ final class ClusterUrlsIT {
       load.stop();
       assertThat(load.failures()).isEmpty();
     }
-    Replicas.assertConverged(current);
-    HistoryAssertions.assertConsistent(current, history);
+    HistoryAssertions.assertConvergedAndConsistent(current, history);
   }
 
   /** Nodes with CLUSTER_URLS, none of them started. */

@@ -84,8 +84,7 @@ final class MembersIT {
     WriteResult byAll = writer.put("key-1", "by all", "w=all");
     assertThat(byAll.status()).isEqualTo(200);
     assertThat(byAll.acknowledged()).isEqualTo(2);
-    Replicas.assertConverged(current);
-    HistoryAssertions.assertConsistent(current, history);
+    HistoryAssertions.assertConvergedAndConsistent(current, history);
     old.followers().forEach(MembersIT::awaitRemoved);
   }
 

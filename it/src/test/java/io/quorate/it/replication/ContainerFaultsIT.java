@@ -27,7 +27,7 @@ final class ContainerFaultsIT {
   void killedFollowersCatchUpInNewContainersWithEmptyDisks() {
     ContainerCluster cluster = nodes.containers(FaultWorkload.plan(3), 1);
     List<ContainerNode> killed = List.of(cluster.follower(1), cluster.follower(3));
-    List<String> incarnations = killed.stream().map(ContainerFaultsIT::incarnation).toList();
+    List<String> incarnations = killed.stream().map(NodeHandle::incarnation).toList();
     try (FaultWorkload clients = FaultWorkload.start(cluster, 0, 1)) {
       clients.awaitConfirmed(200);
       killed.parallelStream().forEach(NodeHandle::kill);
@@ -44,7 +44,7 @@ final class ContainerFaultsIT {
           });
 
       clients.awaitConfirmedByAll(20);
-      assertThat(killed.stream().map(ContainerFaultsIT::incarnation))
+      assertThat(killed.stream().map(NodeHandle::incarnation))
           .doesNotContainAnyElementsOf(incarnations);
       clients.stopAndCheck();
     }
@@ -54,7 +54,7 @@ final class ContainerFaultsIT {
   void pausedFollowersCatchUpAfterTheyResume() {
     ContainerCluster cluster = nodes.containers(FaultWorkload.plan(3), 1);
     List<ContainerNode> paused = List.of(cluster.follower(1), cluster.follower(3));
-    List<String> incarnations = paused.stream().map(ContainerFaultsIT::incarnation).toList();
+    List<String> incarnations = paused.stream().map(NodeHandle::incarnation).toList();
     try (FaultWorkload clients = FaultWorkload.start(cluster, 0, 1)) {
       clients.awaitConfirmed(200);
       paused.forEach(NodeHandle::pause);
@@ -73,7 +73,7 @@ final class ContainerFaultsIT {
           });
 
       clients.awaitConfirmedByAll(20);
-      assertThat(paused.stream().map(ContainerFaultsIT::incarnation))
+      assertThat(paused.stream().map(NodeHandle::incarnation))
           .containsExactlyElementsOf(incarnations);
       clients.stopAndCheck();
     }
@@ -86,7 +86,7 @@ final class ContainerFaultsIT {
       clients.awaitConfirmed(200);
       for (int number = 1; number <= 3; number++) {
         ContainerNode restarted = cluster.follower(number);
-        String incarnation = incarnation(restarted);
+        String incarnation = restarted.incarnation();
         String container = restarted.containerId();
 
         Timed.run(
@@ -100,7 +100,7 @@ final class ContainerFaultsIT {
 
         clients.awaitConfirmedByAll(20);
         assertThat(restarted.containerId()).isNotEqualTo(container);
-        assertThat(incarnation(restarted)).isNotEqualTo(incarnation);
+        assertThat(restarted.incarnation()).isNotEqualTo(incarnation);
       }
       clients.stopAndCheck();
     }
@@ -114,9 +114,5 @@ final class ContainerFaultsIT {
 
   private static void awaitStreaming(Cluster cluster, List<ContainerNode> followers) {
     followers.forEach(follower -> cluster.awaitState(follower, "streaming"));
-  }
-
-  private static String incarnation(NodeHandle node) {
-    return node.client().status().path("incarnation").asText();
   }
 }

@@ -9,7 +9,6 @@ import io.quorate.it.support.client.VersionedValue;
 import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.cluster.NodeHandle;
-import io.quorate.it.support.cluster.Replicas;
 import io.quorate.it.support.workload.HistoryAssertions;
 import io.quorate.it.support.workload.RecordingWriter;
 import io.quorate.loadgen.history.History;
@@ -29,14 +28,13 @@ final class ConvergenceIT {
   private static final String ALTERED = "key-17";
 
   @RegisterExtension private final Nodes nodes = new Nodes();
+  private final History history = new History();
 
   @ParameterizedTest
   @ValueSource(strings = {"byte", "version"})
   void convergenceCheckNamesTheKeyAlteredOnAFollower(String what) {
-    History history = new History();
-    Cluster cluster = filledCluster(history);
-    Replicas.assertConverged(cluster);
-    HistoryAssertions.assertConsistent(cluster, history);
+    Cluster cluster = filledCluster();
+    HistoryAssertions.assertConvergedAndConsistent(cluster, history);
     NodeHandle altered = cluster.follower(2);
     VersionedValue before = altered.client().get(ALTERED, "").orElseThrow();
     altered.client().alter(ALTERED, what);
@@ -66,8 +64,7 @@ final class ConvergenceIT {
 
   @Test
   void unreachableFollowerMakesTheConvergenceCheckInconclusive() {
-    History history = new History();
-    Cluster cluster = filledCluster(history);
+    Cluster cluster = filledCluster();
     NodeHandle killed = cluster.follower(1);
     killed.kill();
 
@@ -79,7 +76,7 @@ final class ConvergenceIT {
     HistoryAssertions.assertConsistent(List.of(cluster.leader(), cluster.follower(2)), history);
   }
 
-  private Cluster filledCluster(History history) {
+  private Cluster filledCluster() {
     Cluster cluster = nodes.processes(ClusterPlan.of(2));
     RecordingWriter writer = new RecordingWriter(cluster.leader().client(), history);
     for (int key = 0; key < KEYS; key++) {

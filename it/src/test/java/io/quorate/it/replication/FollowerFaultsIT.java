@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class FollowerFaultsIT {
 
   @RegisterExtension private final Nodes nodes = new Nodes();
+  private final History history = new History();
 
   /**
    * With a backlog that reaches back to the first write, and with one that holds only the newest.
@@ -33,9 +34,8 @@ final class FollowerFaultsIT {
   void killedFollowerRestartsEmptyUnderLoadAndCatchesUp(String backlogBytes) {
     Cluster cluster = nodes.processes(ClusterPlan.of(3).with("BACKLOG_BYTES", backlogBytes));
     NodeHandle killed = cluster.follower(2);
-    String firstIncarnation = incarnation(killed);
+    String firstIncarnation = killed.incarnation();
     WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 100, 4, 1, 2).withDeletes(20);
-    History history = new History();
     try (WriteLoad load = WriteLoad.start(cluster.leader().client(), shape, history);
         ReadLoad readers = ReadLoad.start(cluster, shape, history)) {
       load.awaitConfirmed(500);
@@ -49,15 +49,11 @@ final class FollowerFaultsIT {
       readers.stop();
 
       assertThat(load.failures()).isEmpty();
-      assertThat(incarnation(killed)).isNotEqualTo(firstIncarnation);
+      assertThat(killed.incarnation()).isNotEqualTo(firstIncarnation);
       Replicas.assertConverged(cluster);
       Replicas.assertContents(cluster, load.newest());
       HistoryAssertions.assertConsistent(cluster, history);
     }
-  }
-
-  private static String incarnation(NodeHandle node) {
-    return node.client().status().path("incarnation").asText();
   }
 
   @Test
@@ -66,7 +62,6 @@ final class FollowerFaultsIT {
     NodeHandle paused = cluster.follower(3);
     NodeClient leader = cluster.leader().client();
     WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 100, 4, 0, 1, 2).withDeletes(20);
-    History history = new History();
     RecordingWriter writer = new RecordingWriter(leader, history);
     try (WriteLoad load = WriteLoad.start(leader, shape, history);
         ReadLoad readers = ReadLoad.start(cluster, shape, history)) {

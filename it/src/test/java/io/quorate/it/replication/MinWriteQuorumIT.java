@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.it.Nodes;
 import io.quorate.it.support.client.NodeClient;
-import io.quorate.it.support.client.VersionedValue;
 import io.quorate.it.support.client.WriteResult;
 import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.cluster.NodeHandle;
@@ -20,14 +19,14 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 final class MinWriteQuorumIT {
 
   private static final String MIN_QUORUM = "MIN_WRITE_QUORUM";
+  private static final ClusterPlan PLAN =
+      ClusterPlan.withDisks(2).everywhere(MIN_QUORUM, "2").with("WRITE_QUORUM", "2");
 
   @RegisterExtension private final Nodes nodes = new Nodes();
 
   @Test
   void leaderRefusesWritesBelowTheMinimumAndADataDirectoryKeepsItsMinimum() {
-    ClusterPlan plan =
-        ClusterPlan.withDisks(2).everywhere(MIN_QUORUM, "2").with("WRITE_QUORUM", "2");
-    ProcessCluster cluster = nodes.processes(plan);
+    ProcessCluster cluster = nodes.processes(PLAN);
     NodeClient leader = cluster.leader().client();
     assertThat(leader.status().path("min_write_quorum").asInt()).isEqualTo(2);
 
@@ -41,7 +40,7 @@ final class MinWriteQuorumIT {
     follower.kill();
     ProcessNode other =
         nodes.unstarted(
-            "other-floor", plan.everywhere(MIN_QUORUM, "1").variablesOfFollower(), follower.disk());
+            "other-floor", PLAN.everywhere(MIN_QUORUM, "1").variablesOfFollower(), follower.disk());
     other.spawn();
     assertThat(other.awaitExit()).isIn(1, 2);
     assertThat(other.printed().lines().filter(line -> line.contains(MIN_QUORUM)))
@@ -56,9 +55,7 @@ final class MinWriteQuorumIT {
 
   @Test
   void leaderWithAMinimumOfTwoServesOnlyOnceBothFollowersEnterItsEpoch() {
-    ClusterPlan plan =
-        ClusterPlan.withDisks(2).everywhere(MIN_QUORUM, "2").with("WRITE_QUORUM", "2");
-    ProcessCluster cluster = nodes.processes(plan);
+    ProcessCluster cluster = nodes.processes(PLAN);
     NodeClient leader = cluster.leader().client();
     assertThat(leader.put("key", "by both", "").status()).isEqualTo(200);
     cluster.nodes().parallelStream().forEach(NodeHandle::kill);
@@ -73,8 +70,7 @@ final class MinWriteQuorumIT {
 
     cluster.follower(2).start();
     cluster.awaitLeader().awaitStreaming();
-    assertThat(leader.get("key", "consistency=confirmed").map(VersionedValue::value))
-        .contains("by both");
+    assertThat(leader.value("key", "consistency=confirmed")).contains("by both");
     Replicas.assertConverged(cluster);
   }
 }

@@ -10,7 +10,6 @@ import io.quorate.it.support.client.WriteResult;
 import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.cluster.NodeHandle;
-import io.quorate.it.support.cluster.Replicas;
 import io.quorate.it.support.util.Eventually;
 import io.quorate.it.support.workload.HistoryAssertions;
 import io.quorate.it.support.workload.RecordingWriter;
@@ -63,8 +62,7 @@ final class WriteQuorumIT {
     Eventually.asserted(() -> assertThat(report(leader, four).path("acks").asInt()).isEqualTo(5));
     cluster.awaitStreaming();
     assertThat(writer.put("other", "by four again", "w=4").status()).isEqualTo(200);
-    Replicas.assertConverged(cluster);
-    HistoryAssertions.assertConsistent(cluster, history);
+    HistoryAssertions.assertConvergedAndConsistent(cluster, history);
   }
 
   /**

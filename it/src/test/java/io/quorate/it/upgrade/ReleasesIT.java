@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.it.Nodes;
 import io.quorate.it.support.client.NodeClient;
 import io.quorate.it.support.client.Response;
-import io.quorate.it.support.client.VersionedValue;
 import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.cluster.Leadership;
@@ -74,8 +73,7 @@ final class ReleasesIT {
       readers.stop();
     }
     assertThat(Leadership.isUnclean(current.leader())).isFalse();
-    Replicas.assertConverged(current);
-    HistoryAssertions.assertConsistent(current, history);
+    HistoryAssertions.assertConvergedAndConsistent(current, history);
   }
 
   /** Default settings give the cluster a quorum policy and an ID, which both releases must keep. */
@@ -109,8 +107,7 @@ final class ReleasesIT {
       load.stop();
       readers.stop();
     }
-    Replicas.assertConverged(current);
-    HistoryAssertions.assertConsistent(current, history);
+    HistoryAssertions.assertConvergedAndConsistent(current, history);
   }
 
   /** The earlier release's default is a majority of the followers, which is both of them. */
@@ -147,8 +144,7 @@ final class ReleasesIT {
     assertThat(added.status()).isEqualTo(409);
     assertThat(added.detail()).contains("is of an earlier release");
     Cluster current = Releases.changeAll(cluster, Release.V0_1);
-    assertThat(current.leader().client().get("key", "").map(VersionedValue::value))
-        .contains("value");
+    assertThat(current.leader().client().value("key", "")).contains("value");
   }
 
   @ParameterizedTest

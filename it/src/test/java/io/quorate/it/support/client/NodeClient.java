@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Request;
 import io.quorate.client.http.Transport;
+import io.quorate.it.support.util.Unchecked;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URLEncoder;
@@ -100,6 +101,11 @@ public final class NodeClient implements WriteTarget {
     return VersionedValue.of(read(key, query));
   }
 
+  /** The same, without the revision. */
+  public Optional<String> value(String key, String query) {
+    return get(key, query).map(VersionedValue::value);
+  }
+
   /** Reads a key and returns the raw response, whatever its status. */
   public Response read(String key, String query) {
     return send("GET", keyPath(key, query), new byte[0]);
@@ -157,11 +163,7 @@ public final class NodeClient implements WriteTarget {
     if (response.status() != 200) {
       throw new AssertionError("a snapshot of " + url + " failed: " + response);
     }
-    try {
-      Files.write(file, response.bytes());
-    } catch (IOException unwritable) {
-      throw new UncheckedIOException(unwritable);
-    }
+    Unchecked.run(() -> Files.write(file, response.bytes()));
   }
 
   public Response readiness() {

@@ -24,18 +24,10 @@ public record WriteResult(
     String location,
     String detail) {
 
-  private static final WriteResult NO_RESPONSE = new WriteResult(0, 0, 0, 0, 0, "unknown", "", "");
-
-  private static final WriteResult UNSENT = new WriteResult(0, 0, 0, 0, 0, "not_applied", "", "");
+  public static final WriteResult NO_RESPONSE = new WriteResult(0, 0, 0, 0, 0, "unknown", "", "");
 
   /** No node accepted the connection. */
-  public static WriteResult unsent() {
-    return UNSENT;
-  }
-
-  public static WriteResult noResponse() {
-    return NO_RESPONSE;
-  }
+  public static final WriteResult UNSENT = new WriteResult(0, 0, 0, 0, 0, "not_applied", "", "");
 
   public static WriteResult of(Response response) {
     JsonNode json = response.json();

@@ -32,6 +32,10 @@ public interface NodeHandle extends NodeAddress {
   /** Kills the node if it was started, even if it is paused. */
   void destroy();
 
+  default String incarnation() {
+    return client().status().path("incarnation").asText();
+  }
+
   /** Host and port as other nodes know them. The node uses them as its id. */
   default String id() {
     return url().substring(url().indexOf("://") + 3);

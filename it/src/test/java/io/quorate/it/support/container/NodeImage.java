@@ -1,7 +1,6 @@
 package io.quorate.it.support.container;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.quorate.it.support.util.Unchecked;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,7 +33,8 @@ public final class NodeImage {
   }
 
   private static String build() {
-    String dockerfile = withJarsInPlaceOfTheBuildStage(read(DOCKERFILE), label());
+    String shipped = Unchecked.get(() -> Files.readString(DOCKERFILE));
+    String dockerfile = withJarsInPlaceOfTheBuildStage(shipped, label());
     ImageFromDockerfile image =
         new ImageFromDockerfile("quorate-it:" + ContainerEngine.RUN, false)
             .withFileFromString("Dockerfile", dockerfile)
@@ -52,14 +52,6 @@ public final class NodeImage {
     ContainerEngine.LABELS.forEach(
         (key, value) -> label.append(' ').append(key).append('=').append(value));
     return label.toString();
-  }
-
-  private static String read(Path dockerfile) {
-    try {
-      return Files.readString(dockerfile);
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
-    }
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.quorate.it.support.process;
 
+import io.quorate.it.support.util.Unchecked;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -16,21 +17,14 @@ public record DiskDirectory(Path path) {
   /** Deletes the directory with all its contents. The node must not be running. */
   public void wipe() {
     for (Path path : walk(Comparator.reverseOrder())) {
-      try {
-        Files.delete(path);
-      } catch (IOException failed) {
-        throw new UncheckedIOException(failed);
-      }
+      Unchecked.run(() -> Files.delete(path));
     }
   }
 
   /** Renames the directory, so that the node finds none. Returns the new path. */
   public Path moveAway() {
-    try {
-      return Files.move(path, path.resolveSibling(path.getFileName() + "-moved-away"));
-    } catch (IOException failed) {
-      throw new UncheckedIOException(failed);
-    }
+    return Unchecked.get(
+        () -> Files.move(path, path.resolveSibling(path.getFileName() + "-moved-away")));
   }
 
   /** The position of a text in a file. */
@@ -39,14 +33,10 @@ public record DiskDirectory(Path path) {
   /** Flips one bit in the middle of this text, which must occur exactly once. */
   public Location damage(String text) {
     Location location = locate(text);
-    try {
-      byte[] bytes = Files.readAllBytes(location.file());
-      bytes[location.offset() + text.length() / 2] ^= 4;
-      Files.write(location.file(), bytes);
-      return location;
-    } catch (IOException failed) {
-      throw new UncheckedIOException(failed);
-    }
+    byte[] bytes = Unchecked.get(() -> Files.readAllBytes(location.file()));
+    bytes[location.offset() + text.length() / 2] ^= 4;
+    Unchecked.run(() -> Files.write(location.file(), bytes));
+    return location;
   }
 
   /**
@@ -55,15 +45,11 @@ public record DiskDirectory(Path path) {
    */
   public Location tear(String text) {
     Location location = locate(text);
-    try {
-      byte[] bytes = Files.readAllBytes(location.file());
-      Arrays.fill(bytes, location.offset(), bytes.length, (byte) 0);
-      Files.deleteIfExists(path.resolve("seal"));
-      Files.write(location.file(), bytes);
-      return location;
-    } catch (IOException failed) {
-      throw new UncheckedIOException(failed);
-    }
+    byte[] bytes = Unchecked.get(() -> Files.readAllBytes(location.file()));
+    Arrays.fill(bytes, location.offset(), bytes.length, (byte) 0);
+    Unchecked.run(() -> Files.deleteIfExists(path.resolve("seal")));
+    Unchecked.run(() -> Files.write(location.file(), bytes));
+    return location;
   }
 
   private Location locate(String text) {
@@ -86,11 +72,8 @@ public record DiskDirectory(Path path) {
   }
 
   private static int offsetOf(String text, Path file) {
-    try {
-      return new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1).indexOf(text);
-    } catch (IOException failed) {
-      throw new UncheckedIOException(failed);
-    }
+    return Unchecked.get(
+        () -> new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1).indexOf(text));
   }
 
   private List<Path> walk(Comparator<Path> order) {

@@ -9,6 +9,7 @@ import io.quorate.it.support.util.Command;
 import io.quorate.it.support.util.Eventually;
 import io.quorate.it.support.util.FreePorts;
 import io.quorate.it.support.util.Jars;
+import io.quorate.it.support.util.Unchecked;
 import io.quorate.loadgen.process.Launcher;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -138,11 +139,8 @@ public final class ProcessNode implements NodeHandle {
 
   @Override
   public String printed() {
-    try {
-      return Files.exists(log) ? Files.readString(log, StandardCharsets.UTF_8) : "";
-    } catch (IOException failed) {
-      throw new UncheckedIOException(failed);
-    }
+    return Unchecked.get(
+        () -> Files.exists(log) ? Files.readString(log, StandardCharsets.UTF_8) : "");
   }
 
   @Override
@@ -174,11 +172,7 @@ public final class ProcessNode implements NodeHandle {
 
   /** Closes the node's standard input. */
   public void closeStandardInput() {
-    try {
-      startedProcess().getOutputStream().close();
-    } catch (IOException failed) {
-      throw new UncheckedIOException(failed);
-    }
+    Unchecked.run(() -> startedProcess().getOutputStream().close());
   }
 
   @Override

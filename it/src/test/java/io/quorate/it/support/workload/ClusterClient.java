@@ -69,7 +69,7 @@ public final class ClusterClient implements WriteTarget {
       throw noResponse;
     }
     failOver(node);
-    return WriteResult.unsent();
+    return WriteResult.UNSENT;
   }
 
   /** Moves on to the next node, unless another thread has already done so. */

@@ -7,7 +7,6 @@ import io.quorate.it.support.client.WriteResult;
 import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.cluster.NodeHandle;
-import io.quorate.it.support.cluster.Replicas;
 import io.quorate.it.support.util.Eventually;
 import io.quorate.loadgen.history.History;
 import java.util.List;
@@ -98,8 +97,7 @@ public final class FaultWorkload implements AutoCloseable {
     assertThat(fullQuorumWrites.failures())
         .extracting(WriteResult::outcome)
         .isSubsetOf("not_applied", "unconfirmed");
-    Replicas.assertConverged(cluster);
-    HistoryAssertions.assertConsistent(cluster, history);
+    HistoryAssertions.assertConvergedAndConsistent(cluster, history);
   }
 
   @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.NodeAddress;
+import io.quorate.it.support.cluster.Replicas;
 import io.quorate.it.support.util.Eventually;
 import io.quorate.loadgen.history.History;
 import io.quorate.loadgen.history.HistoryChecker;
@@ -23,6 +24,12 @@ public final class HistoryAssertions {
   private static final int MAX_REPORTED_VIOLATIONS = 10;
 
   private HistoryAssertions() {}
+
+  /** Runs the leader's convergence check, and then checks the history. */
+  public static void assertConvergedAndConsistent(Cluster cluster, History history) {
+    Replicas.assertConverged(cluster);
+    assertConsistent(cluster, history);
+  }
 
   /** Reads every written key from each node, and checks these reads together with the history. */
   public static void assertConsistent(Cluster cluster, History history) {

@@ -52,7 +52,7 @@ public final class RecordingWriter {
       response = write.get();
     } catch (UncheckedIOException noResponse) {
       boolean sent = !(noResponse.getCause() instanceof NotSentException);
-      response = sent ? WriteResult.noResponse() : WriteResult.unsent();
+      response = sent ? WriteResult.NO_RESPONSE : WriteResult.UNSENT;
     }
     Outcome outcome = outcome(response);
     boolean assigned = response.version() > 0 && outcome != Outcome.NOT_APPLIED;
