@@ -39,11 +39,8 @@ final class DeleteCommand extends WriteCommand {
       throw CommandException.badUsage("--if-match is for one key; leave it out with --prefix");
     }
     long deleted = client.deletePrefix(key, quorum.get());
-    if (json.isSet()) {
-      terminal.printJson(out -> out.writeNumberField("deleted", deleted));
-    } else {
-      terminal.println("deleted " + deleted + (deleted == 1 ? " key" : " keys"));
-    }
+    String text = "deleted " + deleted + (deleted == 1 ? " key" : " keys");
+    json.print(terminal, text, out -> out.writeNumberField("deleted", deleted));
     return ExitStatus.OK;
   }
 }

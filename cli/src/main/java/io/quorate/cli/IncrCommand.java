@@ -34,15 +34,13 @@ final class IncrCommand extends WriteCommand {
               + Formats.escaped(key)
               + ", or the sum, is not a 64-bit integer; put one, or use another key");
     }
-    if (json.isSet()) {
-      terminal.printJson(
-          out -> {
-            out.writeStringField("key", key);
-            out.writeNumberField("value", sum);
-          });
-    } else {
-      terminal.println(Long.toString(sum));
-    }
+    json.print(
+        terminal,
+        Long.toString(sum),
+        out -> {
+          out.writeStringField("key", key);
+          out.writeNumberField("value", sum);
+        });
     return ExitStatus.OK;
   }
 }

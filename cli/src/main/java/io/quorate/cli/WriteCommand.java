@@ -20,17 +20,15 @@ abstract class WriteCommand extends ClientCommand {
 
   /** Prints the revision of a write. */
   final int print(Terminal terminal, String key, WriteResult result) throws IOException {
-    if (json.isSet()) {
-      terminal.printJson(
-          out -> {
-            out.writeStringField("key", key);
-            Formats.writeRevision(out, result.revision());
-            out.writeNumberField("acks", result.acks());
-            out.writeNumberField("required", result.required());
-          });
-    } else {
-      terminal.println(result.revision().toString());
-    }
+    json.print(
+        terminal,
+        result.revision().toString(),
+        out -> {
+          out.writeStringField("key", key);
+          Formats.writeRevision(out, result.revision());
+          out.writeNumberField("acks", result.acks());
+          out.writeNumberField("required", result.required());
+        });
     return ExitStatus.OK;
   }
 }

@@ -76,12 +76,10 @@ final class BundledFont {
    * format.
    */
   private static void configure(Path configuration) {
-    if (System.getProperty(HEADLESS_PROPERTY) == null) {
-      System.setProperty(HEADLESS_PROPERTY, "true");
-    }
+    System.getProperties().putIfAbsent(HEADLESS_PROPERTY, "true");
     boolean linux = System.getProperty("os.name", "").toLowerCase(Locale.ROOT).contains("linux");
-    if (linux && System.getProperty(CONFIGURATION_PROPERTY) == null) {
-      System.setProperty(CONFIGURATION_PROPERTY, configuration.toString());
+    if (linux) {
+      System.getProperties().putIfAbsent(CONFIGURATION_PROPERTY, configuration.toString());
     }
   }
 

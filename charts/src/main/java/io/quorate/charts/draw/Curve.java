@@ -4,6 +4,8 @@ import io.quorate.charts.Interval;
 import java.awt.Color;
 import java.awt.Shape;
 import java.util.List;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -53,32 +55,21 @@ public record Curve(
 
   /** The maximum of all values and spreads that are drawn; 0 if there are none. */
   public static double highest(List<Curve> curves) {
-    double highest = 0;
-    for (Curve curve : curves) {
-      for (Dot dot : curve.dots()) {
-        Spread spread = dot.spread();
-        highest = Math.max(highest, Double.isNaN(dot.y()) ? 0 : dot.y());
-        highest = Math.max(highest, spread == null ? 0 : spread.high());
-      }
-    }
-    return highest;
+    return extents(curves, Spread::high).reduce(0, Math::max);
   }
 
   /** The minimum of all values and spreads that are drawn; at most 0. */
   public static double lowest(List<Curve> curves) {
-    double lowest = 0;
-    for (Curve curve : curves) {
-      for (Dot dot : curve.dots()) {
-        Spread spread = dot.spread();
-        lowest = Math.min(lowest, Double.isNaN(dot.y()) ? 0 : dot.y());
-        lowest = Math.min(lowest, spread == null ? 0 : spread.low());
-      }
-    }
-    return lowest;
+    return extents(curves, Spread::low).reduce(0, Math::min);
+  }
+
+  private static DoubleStream extents(List<Curve> curves, ToDoubleFunction<Spread> end) {
+    DoubleStream values = allDots(curves).mapToDouble(Dot::y).filter(y -> !Double.isNaN(y));
+    return DoubleStream.concat(values, spreads(curves).mapToDouble(end));
   }
 
   public static boolean anyFew(List<Curve> curves) {
-    return curves.stream().anyMatch(curve -> curve.dots().stream().anyMatch(Dot::few));
+    return allDots(curves).anyMatch(Dot::few);
   }
 
   public static boolean anySpread(List<Curve> curves, Spread.Kind kind) {
@@ -86,9 +77,11 @@ public record Curve(
   }
 
   private static Stream<Spread> spreads(List<Curve> curves) {
-    return curves.stream()
-        .flatMap(curve -> curve.dots().stream())
-        .flatMap(dot -> Stream.ofNullable(dot.spread()));
+    return allDots(curves).flatMap(dot -> Stream.ofNullable(dot.spread()));
+  }
+
+  private static Stream<Dot> allDots(List<Curve> curves) {
+    return curves.stream().flatMap(curve -> curve.dots().stream());
   }
 
   /** A solid line with the color and the mark of the series at {@code index}. */

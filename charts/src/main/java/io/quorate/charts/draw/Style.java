@@ -12,7 +12,7 @@ import java.awt.geom.Rectangle2D;
 import java.text.NumberFormat;
 import java.util.List;
 import java.util.Locale;
-import org.jfree.chart.axis.CategoryAxis;
+import org.jfree.chart.axis.Axis;
 import org.jfree.chart.axis.NumberAxis;
 import org.jfree.chart.axis.NumberTickUnit;
 import org.jfree.chart.axis.ValueAxis;
@@ -125,17 +125,10 @@ public final class Style {
     return new NumberTickUnit(size, NumberFormat.getNumberInstance(Locale.ROOT));
   }
 
-  public static void ink(ValueAxis axis) {
-    axis.setLabelFont(LABEL_FONT);
-    axis.setLabelPaint(INK);
-    axis.setTickLabelFont(TICK_FONT);
-    axis.setTickLabelPaint(INK);
-    axis.setTickLabelInsets(new RectangleInsets(4, 4, 4, 4));
-    axis.setAxisLinePaint(INK);
-    axis.setTickMarkPaint(INK);
-  }
-
-  public static void ink(CategoryAxis axis) {
+  public static void ink(Axis axis) {
+    if (axis instanceof ValueAxis) {
+      axis.setTickLabelInsets(new RectangleInsets(4, 4, 4, 4));
+    }
     axis.setLabelFont(LABEL_FONT);
     axis.setLabelPaint(INK);
     axis.setTickLabelFont(TICK_FONT);
@@ -156,13 +149,8 @@ public final class Style {
   }
 
   private static String rule(String light, String dark) {
-    return String.format(
-        Locale.ROOT,
-        "svg.chart [fill=\"%s\"]{fill:%s}svg.chart [stroke=\"%s\"]{stroke:%s}",
-        light,
-        dark,
-        light,
-        dark);
+    String rule = "svg.chart [fill=\"%1$s\"]{fill:%2$s}svg.chart [stroke=\"%1$s\"]{stroke:%2$s}";
+    return String.format(Locale.ROOT, rule, light, dark);
   }
 
   private static Stroke dashes(float width, float... lengths) {

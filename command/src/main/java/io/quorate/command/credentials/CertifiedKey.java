@@ -85,7 +85,7 @@ public record CertifiedKey(List<X509Certificate> chain, PrivateKey key) {
 
   private static void requireValid(String variable, X509Certificate certificate)
       throws UnusableFileException {
-    Instant expires = certificate.getNotAfter().toInstant();
+    Instant expires = notAfter(certificate);
     Instant notBefore = certificate.getNotBefore().toInstant();
     if (Instant.now().isAfter(expires)) {
       throw new UnusableFileException(
