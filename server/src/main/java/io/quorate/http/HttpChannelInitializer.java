@@ -118,16 +118,12 @@ public final class HttpChannelInitializer extends ChannelInitializer<Channel> {
     pipeline.addLast(routing);
     pipeline.addLast(accessCheck);
     if (!connectionLimit.accept(channel)) {
+      boolean tls = isTlsEnabled();
+      long waitNanos =
+          tls ? options.timeouts().headNanos() : ExcessConnectionHandler.PLAINTEXT_WAIT_NANOS;
       pipeline.addLast(
-          isTlsEnabled()
-              ? new ExcessConnectionHandler(
-                  channel, connectionLimit, pipelining, null, options.timeouts().headNanos())
-              : new ExcessConnectionHandler(
-                  channel,
-                  connectionLimit,
-                  pipelining,
-                  framing,
-                  ExcessConnectionHandler.PLAINTEXT_WAIT_NANOS));
+          new ExcessConnectionHandler(
+              channel, connectionLimit, pipelining, tls ? null : framing, waitNanos));
     }
     pipeline.addLast(loadLimit);
     pipeline.addLast(

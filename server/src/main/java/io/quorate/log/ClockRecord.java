@@ -46,11 +46,8 @@ public record ClockRecord(long bootIdHigh, long bootIdLow, long uptimeMillis, lo
     if (!storage.list().contains(FILE)) {
       return null;
     }
-    ByteBuffer bytes = ByteBuffer.allocate(BYTES + 1);
-    try (StorageFile file = storage.openToRead(FILE)) {
-      file.read(bytes, 0);
-    }
-    return bytes.position() == BYTES
+    ByteBuffer bytes = storage.read(FILE, BYTES + 1);
+    return bytes.limit() == BYTES
             && bytes.getLong(0) == MAGIC
             && bytes.getInt(CRC_OFFSET) == Checksum.of(bytes, 0, CRC_OFFSET)
         ? new ClockRecord(bytes.getLong(8), bytes.getLong(16), bytes.getLong(24), bytes.getLong(32))

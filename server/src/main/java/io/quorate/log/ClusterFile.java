@@ -7,7 +7,6 @@ import io.quorate.core.identity.ClusterIdentity;
 import io.quorate.log.storage.Checksum;
 import io.quorate.log.storage.CorruptionException;
 import io.quorate.log.storage.Storage;
-import io.quorate.log.storage.StorageFile;
 import io.quorate.log.storage.StoredFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -51,11 +50,7 @@ final class ClusterFile {
   }
 
   private static String readLine(StoredFiles storage) throws IOException {
-    ByteBuffer bytes = ByteBuffer.allocate(MAX_BYTES);
-    try (StorageFile file = storage.openToRead(FILE)) {
-      file.read(bytes, 0);
-    }
-    return US_ASCII.decode(bytes.flip()).toString();
+    return US_ASCII.decode(storage.read(FILE, MAX_BYTES)).toString();
   }
 
   static void write(Storage storage, ClusterIdentity identity) throws IOException {

@@ -289,11 +289,7 @@ public final class DataDirectory implements AutoCloseable {
               + IDENTITY
               + "; move that away, or choose another directory");
     }
-    ByteBuffer bytes = ByteBuffer.allocate(MAX_IDENTITY_BYTES + 1);
-    try (StorageFile file = storage.openToRead(IDENTITY)) {
-      file.read(bytes, 0);
-    }
-    bytes.flip();
+    ByteBuffer bytes = storage.read(IDENTITY, MAX_IDENTITY_BYTES + 1);
     boolean hasMagic = bytes.remaining() >= FORMAT_END && bytes.getLong(0) == MAGIC;
     int format = hasMagic ? bytes.getInt(FORMAT_OFFSET) : FORMAT;
     if ((format < FORMAT || format > FORMAT_WITH_POLICY) && !isOfKnownFormat(bytes)) {

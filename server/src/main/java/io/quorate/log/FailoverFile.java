@@ -1,7 +1,6 @@
 package io.quorate.log;
 
 import io.quorate.log.storage.Storage;
-import io.quorate.log.storage.StorageFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -26,11 +25,8 @@ final class FailoverFile {
     if (!storage.list().contains(FILE)) {
       return null;
     }
-    ByteBuffer bytes = ByteBuffer.allocate(AUTOMATIC.length() + 1);
-    try (StorageFile file = storage.openToRead(FILE)) {
-      file.read(bytes, 0);
-    }
-    String mode = StandardCharsets.US_ASCII.decode(bytes.flip()).toString().strip();
+    ByteBuffer bytes = storage.read(FILE, AUTOMATIC.length() + 1);
+    String mode = StandardCharsets.US_ASCII.decode(bytes).toString().strip();
     if (!mode.equals(AUTOMATIC) && !mode.equals(MANUAL)) {
       return null;
     }

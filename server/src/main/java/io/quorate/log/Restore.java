@@ -17,6 +17,7 @@ import java.nio.channels.ReadableByteChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Creates a data directory from a snapshot file. */
@@ -209,10 +210,7 @@ public final class Restore {
     }
 
     private SnapshotFile.Writer requireWriter() {
-      if (writer == null) {
-        throw new IllegalStateException("an entry before the head");
-      }
-      return writer;
+      return Objects.requireNonNull(writer, "an entry before the head");
     }
 
     private void append(ByteBuffer bytes) {

@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.util.Iterator;
 import java.util.Locale;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -149,10 +150,7 @@ public final class SnapshotTask {
   }
 
   private Phase end() throws CorruptionException, IOException {
-    StorageFile out = file;
-    if (out == null) {
-      throw new IllegalStateException("no file was begun");
-    }
+    StorageFile out = Objects.requireNonNull(file, "no file was begun");
     append(out, writer.end(through));
     out.fsync();
     out.close();

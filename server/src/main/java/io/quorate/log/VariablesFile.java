@@ -1,6 +1,5 @@
 package io.quorate.log;
 
-import io.quorate.log.storage.StorageFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -26,11 +25,8 @@ public final class VariablesFile {
     if (!directory.storage().list().contains(FILE)) {
       return List.of();
     }
-    ByteBuffer bytes = ByteBuffer.allocate(MAX_BYTES);
-    try (StorageFile file = directory.storage().openToRead(FILE)) {
-      file.read(bytes, 0);
-    }
-    String stored = StandardCharsets.US_ASCII.decode(bytes.flip()).toString();
+    ByteBuffer bytes = directory.storage().read(FILE, MAX_BYTES);
+    String stored = StandardCharsets.US_ASCII.decode(bytes).toString();
     String text = stored.substring(0, Math.max(0, stored.lastIndexOf(' ')));
     return stored.equals(ClusterFile.withChecksum(text)) ? text.lines().toList() : List.of();
   }

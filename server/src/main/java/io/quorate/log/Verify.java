@@ -5,7 +5,7 @@ import io.quorate.log.legacy.LocalizedNames;
 import io.quorate.log.legacy.LogsByStart;
 import io.quorate.log.recovery.LatestRevisionFinder;
 import io.quorate.log.recovery.Recovery;
-import io.quorate.log.segment.SegmentFormat;
+import io.quorate.log.recovery.RecoverySummary;
 import io.quorate.log.snapshot.SnapshotFile;
 import io.quorate.log.snapshot.Snapshots;
 import io.quorate.log.storage.CorruptionException;
@@ -91,17 +91,16 @@ public final class Verify {
   private static String log(StoredFiles log, DirectoryIdentity identity, long sealed)
       throws CorruptionException, IOException {
     LatestRevisionFinder newest = new LatestRevisionFinder();
-    Recovery.Result found = new Recovery(log, identity.incarnation(), newest).run(sealed);
-    Recovery.LastSegment last = found.last();
+    RecoverySummary found =
+        RecoverySummary.of(new Recovery(log, identity.incarnation(), newest).run(sealed));
     String torn =
-        last == null || last.droppedBytes() == 0
+        found.droppedBytes() == 0
             ? "a clean end"
             : String.format(
                 Locale.ROOT,
-                "a torn end of %d bytes at %s, byte %d, which the next start truncates",
-                last.droppedBytes(),
-                SegmentFormat.name(last.number()),
-                last.offset());
+                "a torn end of %d bytes at %s, which the next start truncates",
+                found.droppedBytes(),
+                found.droppedFrom());
     return String.format(
         Locale.ROOT,
         ("%s: a data directory: incarnation %016x, floor %d, epoch %d, version %d,"

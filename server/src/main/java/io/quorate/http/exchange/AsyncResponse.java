@@ -32,10 +32,10 @@ public final class AsyncResponse {
         .thenAccept(next)
         .exceptionally(
             failure -> {
-              if (isCancellation(failure)) {
+              if (isCausedBy(failure, CancellationException.class)) {
                 return null; // the client has disconnected
               }
-              if (isRejection(failure)) {
+              if (isCausedBy(failure, RejectedExecutionException.class)) {
                 exchange.refuse(
                     Problem.unavailable("too many requests of this kind are waiting already"));
               } else {
@@ -45,13 +45,7 @@ public final class AsyncResponse {
             });
   }
 
-  private static boolean isCancellation(Throwable failure) {
-    return failure instanceof CancellationException
-        || failure.getCause() instanceof CancellationException;
-  }
-
-  private static boolean isRejection(Throwable failure) {
-    return failure instanceof RejectedExecutionException
-        || failure.getCause() instanceof RejectedExecutionException;
+  private static boolean isCausedBy(Throwable failure, Class<? extends Throwable> type) {
+    return type.isInstance(failure) || type.isInstance(failure.getCause());
   }
 }

@@ -9,6 +9,7 @@ import io.quorate.http.text.JsonText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -17,17 +18,11 @@ import java.util.Map;
  */
 public final class Problem {
 
-  /** The outcome of a write that did not succeed. */
+  /** The outcome of a write that did not succeed. Responses have its name in lower case. */
   public enum Outcome {
-    NOT_APPLIED("not_applied"),
-    UNCONFIRMED("unconfirmed"),
-    UNKNOWN("unknown");
-
-    private final String wireName;
-
-    Outcome(String wireName) {
-      this.wireName = wireName;
-    }
+    NOT_APPLIED,
+    UNCONFIRMED,
+    UNKNOWN
   }
 
   private static final String RETRY_AFTER_SECONDS = "1";
@@ -76,7 +71,7 @@ public final class Problem {
   }
 
   public Problem outcome(Outcome of) {
-    outcome = of.wireName;
+    outcome = of.name().toLowerCase(Locale.ROOT);
     return this;
   }
 

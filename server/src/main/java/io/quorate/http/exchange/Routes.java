@@ -72,8 +72,7 @@ public final class Routes {
 
   /** Adds a route that ignores the body. */
   public Routes on(HttpMethod method, String path, Permission needs, Action action) {
-    RequestKind kind = RequestKind.of(method, path);
-    return on(method, path, new Match(needs, action, maxBodyBytes, null, kind));
+    return withBody(method, path, needs, action, maxBodyBytes, null);
   }
 
   /**
@@ -88,8 +87,10 @@ public final class Routes {
       Action action,
       int bodyBytes,
       @Nullable BodyBudget budget) {
-    RequestKind kind = RequestKind.of(method, path);
-    return on(method, path, new Match(needs, action, bodyBytes, budget, kind));
+    Match match = new Match(needs, action, bodyBytes, budget, RequestKind.of(method, path));
+    Map<String, Map<HttpMethod, Match>> paths = path.endsWith("/") ? prefixes : exact;
+    paths.computeIfAbsent(path, p -> new LinkedHashMap<>()).put(method, match);
+    return this;
   }
 
   /** Adds a route for all methods of one path. The body is ignored. */
@@ -101,12 +102,6 @@ public final class Routes {
   /** Sets the action for all other paths. The body is ignored. */
   public Routes otherwise(Action action) {
     fallback = new Match(Permission.NOTHING, action, maxBodyBytes, null, RequestKind.OTHER);
-    return this;
-  }
-
-  private Routes on(HttpMethod method, String path, Match match) {
-    Map<String, Map<HttpMethod, Match>> paths = path.endsWith("/") ? prefixes : exact;
-    paths.computeIfAbsent(path, p -> new LinkedHashMap<>()).put(method, match);
     return this;
   }
 

@@ -13,17 +13,10 @@ import org.jspecify.annotations.Nullable;
  * redirects it otherwise. Web pages opt in, because browsers do not follow a redirect to another
  * node.
  */
-public final class ForwardOrRedirect implements Action {
+public record ForwardOrRedirect(RedirectToLeader redirect, ForwardToLeader forward)
+    implements Action {
 
   private static final String HEADER = "follower-writes";
-
-  private final RedirectToLeader redirect;
-  private final ForwardToLeader forward;
-
-  public ForwardOrRedirect(RedirectToLeader redirect, ForwardToLeader forward) {
-    this.redirect = redirect;
-    this.forward = forward;
-  }
 
   private static boolean wantsForwarding(HttpHeaders headers) {
     return headers.get(HEADER, "").strip().toLowerCase(Locale.ROOT).equals("forward");

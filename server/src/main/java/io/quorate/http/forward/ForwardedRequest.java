@@ -1,7 +1,6 @@
 package io.quorate.http.forward;
 
 import io.netty.channel.EventLoop;
-import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpStatusClass;
 import io.quorate.access.TlsFailure;
@@ -267,7 +266,7 @@ final class ForwardedRequest implements LeaderConnectionHandler.Receiver {
     if (done) {
       return;
     }
-    mayBeApplied |= !isRead();
+    mayBeApplied |= exchange.isWrite();
     if (mayResend()) {
       retryLater(reason);
     } else {
@@ -275,13 +274,9 @@ final class ForwardedRequest implements LeaderConnectionHandler.Receiver {
     }
   }
 
-  private boolean isRead() {
-    return exchange.method().equals(HttpMethod.GET) || exchange.method().equals(HttpMethod.HEAD);
-  }
-
   /** Only writes of keys honor an idempotency key. */
   private boolean mayResend() {
-    return isRead()
+    return !exchange.isWrite()
         || (exchange.isKeyValueRequest() && exchange.headers().contains(IDEMPOTENCY_KEY));
   }
 

@@ -20,6 +20,7 @@ import io.quorate.http.exchange.EmptyBodyParts;
 import io.quorate.http.exchange.Response;
 import io.quorate.replication.api.BodyParts;
 import io.quorate.replication.api.ConnectionFailure;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
@@ -136,11 +137,7 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
     head = null;
     buffered.release();
     buffered = Unpooled.EMPTY_BUFFER;
-    Channel open = channel;
-    if (open == null) {
-      throw new IllegalStateException("a request without a connection");
-    }
-    return open;
+    return Objects.requireNonNull(channel, "a request without a connection");
   }
 
   @Override

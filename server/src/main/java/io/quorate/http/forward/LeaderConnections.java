@@ -6,14 +6,12 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.pool.AbstractChannelPoolHandler;
 import io.netty.channel.pool.AbstractChannelPoolMap;
-import io.netty.channel.pool.ChannelHealthChecker;
 import io.netty.channel.pool.ChannelPool;
 import io.netty.channel.pool.FixedChannelPool;
 import io.netty.handler.codec.http.HttpClientCodec;
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandler;
-import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.FutureListener;
 import io.quorate.access.Credentials;
 import io.quorate.access.TlsFailure;
@@ -193,12 +191,9 @@ public final class LeaderConnections {
                 .addLast(new LeaderConnectionHandler(url.hostHeader(), pools.get(key)::release));
           }
         },
-        new ChannelHealthChecker() {
-          @Override
-          public Future<Boolean> isHealthy(Channel channel) {
-            boolean usable = channel.isActive() && handlerOf(channel).isUsable(System.nanoTime());
-            return channel.eventLoop().newSucceededFuture(usable);
-          }
+        channel -> {
+          boolean usable = channel.isActive() && handlerOf(channel).isUsable(System.nanoTime());
+          return channel.eventLoop().newSucceededFuture(usable);
         },
         null, // each request has its own timeout
         -1,

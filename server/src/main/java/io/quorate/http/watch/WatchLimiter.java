@@ -54,11 +54,6 @@ public final class WatchLimiter {
     }
   }
 
-  /** A client waiting for a permit. */
-  private static final class Waiter {
-    final CompletableFuture<Optional<Permit>> permit = new CompletableFuture<>();
-  }
-
   private final int maxWatches;
 
   /**
@@ -67,7 +62,7 @@ public final class WatchLimiter {
   private int inUse;
 
   private final Set<Permit> evictable = new LinkedHashSet<>();
-  private final Set<Waiter> waiters = new LinkedHashSet<>();
+  private final Set<CompletableFuture<Optional<Permit>>> waiters = new LinkedHashSet<>();
 
   public WatchLimiter(int maxWatches) {
     this.maxWatches = maxWatches;
@@ -78,28 +73,27 @@ public final class WatchLimiter {
     if (maxWatches == 0) {
       return CompletableFuture.completedFuture(Optional.empty());
     }
-    Waiter waiter = new Waiter();
+    CompletableFuture<Optional<Permit>> waiter = new CompletableFuture<>();
     synchronized (this) {
       waiters.add(waiter);
     }
     assignPermits();
-    if (!waiter.permit.isDone()) {
+    if (!waiter.isDone()) {
       waiter
-          .permit
           .completeOnTimeout(Optional.empty(), WAIT_MILLIS, TimeUnit.MILLISECONDS)
           .thenRun(() -> removeWaiter(waiter));
     }
-    return waiter.permit;
+    return waiter;
   }
 
-  private synchronized void removeWaiter(Waiter waiter) {
+  private synchronized void removeWaiter(CompletableFuture<Optional<Permit>> waiter) {
     waiters.remove(waiter);
   }
 
   /** Assigns free or evictable permits to waiting clients, until either runs out. */
   private void assignPermits() {
     while (true) {
-      Waiter waiter;
+      CompletableFuture<Optional<Permit>> waiter;
       Runnable onEvict = () -> {};
       synchronized (this) {
         if (waiters.isEmpty() || (inUse == maxWatches && evictable.isEmpty())) {
@@ -118,7 +112,7 @@ public final class WatchLimiter {
       }
       onEvict.run();
       Permit permit = new Permit();
-      if (!waiter.permit.complete(Optional.of(permit))) {
+      if (!waiter.complete(Optional.of(permit))) {
         permit.release();
       }
     }

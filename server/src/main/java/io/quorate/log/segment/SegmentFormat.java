@@ -27,9 +27,7 @@ public final class SegmentFormat {
 
   private static final long MAGIC = 0x51554f525345474dL; // QUORSEGM
   private static final int FORMAT = 1;
-  private static final int NUMBER = 12;
   private static final int FIRST = 20;
-  private static final int INCARNATION = 28;
   private static final int CRC = 36;
 
   private static final String PREFIX = "segment-";
@@ -59,14 +57,8 @@ public final class SegmentFormat {
   public static @Nullable Long firstPosition(StorageFile file, long number, long incarnation)
       throws IOException {
     ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES);
-    if (file.read(header, 0) < HEADER_BYTES
-        || header.getLong(0) != MAGIC
-        || header.getInt(Long.BYTES) != FORMAT
-        || header.getLong(NUMBER) != number
-        || header.getLong(INCARNATION) != incarnation
-        || header.getInt(CRC) != Checksum.of(header, 0, CRC)) {
-      return null;
-    }
-    return header.getLong(FIRST);
+    file.read(header, 0);
+    long first = header.getLong(FIRST);
+    return header.flip().equals(header(number, first, incarnation)) ? first : null;
   }
 }

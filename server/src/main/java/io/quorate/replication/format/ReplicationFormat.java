@@ -263,10 +263,8 @@ public final class ReplicationFormat {
     int minWriteQuorum = in.readInt();
     long leaseNanos = in.readLong();
     long membersEpoch = Formats.supportsMembershipChanges(format) ? need(in, 8).readLong() : 0;
-    VoteRequest request =
-        new VoteRequest(candidate, released, force, minWriteQuorum, leaseNanos, membersEpoch);
     checkEnd(in);
-    return request;
+    return new VoteRequest(candidate, released, force, minWriteQuorum, leaseNanos, membersEpoch);
   }
 
   public static void writePull(ByteBuf out, int format, Pull pull) {
