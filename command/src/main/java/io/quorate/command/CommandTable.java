@@ -1,12 +1,7 @@
 package io.quorate.command;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,7 +39,7 @@ final class CommandTable {
   private static List<Entry> read() {
     List<Entry> entries = new ArrayList<>();
     String heading = "";
-    for (String line : Objects.requireNonNull(resource("commands.txt")).split("\n", -1)) {
+    for (String line : Resources.text(CommandTable.class, "commands.txt").strip().split("\n", -1)) {
       if (line.startsWith("[")) {
         heading = line.substring(1, line.indexOf(']'));
       } else if (!line.isBlank() && !line.startsWith("#")) {
@@ -53,15 +48,6 @@ final class CommandTable {
       }
     }
     return List.copyOf(entries);
-  }
-
-  /** The text of a resource of this package; null if this jar lacks it. */
-  static @Nullable String resource(String name) {
-    try (InputStream text = CommandTable.class.getResourceAsStream(name)) {
-      return text == null ? null : new String(text.readAllBytes(), StandardCharsets.UTF_8).strip();
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
-    }
   }
 
   static List<Entry> available() {

@@ -9,7 +9,8 @@ final class VersionCommand implements Subcommand {
   @Override
   public int run(Terminal terminal) throws IOException {
     // Only quorate.jar has this file, which also names the commit.
-    terminal.println(Objects.requireNonNullElse(CommandTable.resource("version.txt"), release()));
+    boolean hasCommit = getClass().getResource("version.txt") != null;
+    terminal.println(hasCommit ? Resources.text(getClass(), "version.txt").strip() : release());
     return ExitStatus.OK;
   }
 

@@ -1,15 +1,9 @@
 package io.quorate.loadgen;
 
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import io.quorate.command.Resources;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 /** The command that starts a node from the jar that this code runs from. */
@@ -65,15 +59,8 @@ public final class NodeCommand {
   }
 
   private static List<String> options(List<String> heap) {
-    InputStream file = NodeCommand.class.getResourceAsStream(OPTIONS);
-    try (BufferedReader lines =
-        new BufferedReader(
-            new InputStreamReader(Objects.requireNonNull(file), StandardCharsets.UTF_8))) {
-      Stream<String> common =
-          lines.lines().map(String::strip).filter(line -> !line.isEmpty() && !line.startsWith("#"));
-      return Stream.concat(common, heap.stream()).toList();
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
-    }
+    Stream<String> lines = Resources.text(NodeCommand.class, OPTIONS).lines().map(String::strip);
+    Stream<String> common = lines.filter(line -> !line.isEmpty() && !line.startsWith("#"));
+    return Stream.concat(common, heap.stream()).toList();
   }
 }

@@ -8,6 +8,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
+import io.quorate.client.http.Transport;
 import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
@@ -69,7 +70,7 @@ final class SelfHandshake {
     }
 
     String describe() {
-      return first == null ? "the handshake does not complete" : TlsFailure.reason(first);
+      return first == null ? "the handshake does not complete" : Transport.reason(first);
     }
   }
 }

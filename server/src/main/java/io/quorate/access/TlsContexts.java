@@ -10,6 +10,7 @@ import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
+import io.quorate.client.http.Transport;
 import io.quorate.command.credentials.CertifiedKey;
 import io.quorate.command.credentials.UnusableFileException;
 import java.io.IOException;
@@ -89,8 +90,8 @@ record TlsContexts(
           accepting, connecting, own.expires(authorities), check(own, accepting, probe, host));
     } catch (SSLException refused) {
       throw own == null
-          ? new UnusableFileException("TLS_CA: cannot be used: " + TlsFailure.reason(refused))
-          : CertifiedKey.unusable("TLS_KEY", own.key(), TlsFailure.reason(refused));
+          ? new UnusableFileException("TLS_CA: cannot be used: " + Transport.reason(refused))
+          : CertifiedKey.unusable("TLS_KEY", own.key(), Transport.reason(refused));
     }
   }
 

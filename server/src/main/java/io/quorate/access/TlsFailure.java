@@ -2,6 +2,7 @@ package io.quorate.access;
 
 import io.netty.handler.ssl.SslClosedEngineException;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
+import io.quorate.client.http.Transport;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
@@ -16,17 +17,7 @@ public final class TlsFailure extends Exception {
   }
 
   public static TlsFailure of(Throwable cause) {
-    return new TlsFailure("TLS failed: " + reason(cause), cause);
-  }
-
-  /** The message of the root cause, which is the informative one. */
-  static String reason(Throwable cause) {
-    Throwable innermost = cause;
-    while (innermost.getCause() != null) {
-      innermost = innermost.getCause();
-    }
-    String reason = innermost.getMessage();
-    return reason == null ? innermost.toString() : reason;
+    return new TlsFailure("TLS failed: " + Transport.reason(cause), cause);
   }
 
   /**

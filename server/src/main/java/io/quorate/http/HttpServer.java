@@ -56,11 +56,6 @@ public final class HttpServer {
   /** Null if clients are always redirected to the leader. */
   private final @Nullable Forwarding forwarding;
 
-  /** Creates an unauthenticated server that redirects and never forwards. */
-  public HttpServer(HttpOptions options) {
-    this(options, Credentials.UNSECURED, null, false);
-  }
-
   /**
    * @param credentials used to authenticate clients and peers
    * @param toLeader connections for forwarding client requests to the leader

@@ -57,12 +57,10 @@ public final class DataDirectory implements AutoCloseable {
   private final Storage storage;
   private volatile DirectoryIdentity identity;
   private boolean closed;
-  private final boolean isNew;
 
-  private DataDirectory(Storage storage, DirectoryIdentity identity, boolean isNew) {
+  private DataDirectory(Storage storage, DirectoryIdentity identity) {
     this.storage = storage;
     this.identity = identity;
-    this.isNew = isNew;
   }
 
   /** Opens a directory of the machine's file system as {@link #open(Storage, int, long)} does. */
@@ -107,7 +105,7 @@ public final class DataDirectory implements AutoCloseable {
       LogMerger.merge(storage, identity);
       LocalizedNames.rename(storage);
       opened = true;
-      return new DataDirectory(storage, identity, found == null);
+      return new DataDirectory(storage, identity);
     } finally {
       if (!opened) {
         storage.close();
@@ -228,11 +226,6 @@ public final class DataDirectory implements AutoCloseable {
       throw new ClosedChannelException();
     }
     ClusterFile.write(storage, cluster);
-  }
-
-  /** Whether the directory was empty before it was opened. */
-  public boolean isNew() {
-    return isNew;
   }
 
   /** The directory's location, for messages. */

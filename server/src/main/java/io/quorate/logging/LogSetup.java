@@ -6,9 +6,11 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.Configurator;
 import ch.qos.logback.classic.spi.ConfiguratorRank;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.LayoutBase;
 import ch.qos.logback.core.OutputStreamAppender;
-import ch.qos.logback.core.encoder.EncoderBase;
+import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
 import ch.qos.logback.core.spi.ContextAwareBase;
+import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 
@@ -25,13 +27,16 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     if (hasFile(LogSetup.class.getClassLoader())) {
       return ExecutionStatus.INVOKE_NEXT_IF_ANY;
     }
-    EncoderBase<ILoggingEvent> lines = encoder(System.getenv().getOrDefault("LOG_FORMAT", ""));
+    LayoutBase<ILoggingEvent> lines = layout(System.getenv().getOrDefault("LOG_FORMAT", ""));
     lines.setContext(context);
     lines.start();
+    LayoutWrappingEncoder<ILoggingEvent> encoder = new LayoutWrappingEncoder<>();
+    encoder.setLayout(lines);
+    encoder.setCharset(StandardCharsets.UTF_8);
     OutputStreamAppender<ILoggingEvent> stderr = new OutputStreamAppender<>();
     stderr.setContext(context);
     stderr.setName("stderr");
-    stderr.setEncoder(lines);
+    stderr.setEncoder(encoder);
     stderr.setOutputStream(StandardError.INSTANCE);
     stderr.start();
     var root = context.getLogger(Logger.ROOT_LOGGER_NAME);
@@ -44,10 +49,10 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
    * Falls back to text if the variable is invalid; the node refuses it later, when it reads all
    * variables.
    */
-  static EncoderBase<ILoggingEvent> encoder(String format) {
+  static LayoutBase<ILoggingEvent> layout(String format) {
     return switch (LogFormat.parse(format).orElse(LogFormat.TEXT)) {
-      case TEXT -> new TextLogEncoder();
-      case JSON -> new JsonLogEncoder();
+      case TEXT -> new TextLogLayout();
+      case JSON -> new JsonLogLayout();
     };
   }
 

@@ -73,4 +73,9 @@ public final class Loopback implements AutoCloseable {
   public void close() {
     loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
   }
+
+  /** An unauthenticated server that redirects and never forwards. */
+  public static HttpServer server(HttpOptions options) {
+    return new HttpServer(options, Credentials.UNSECURED, null, false);
+  }
 }

@@ -24,7 +24,7 @@ final class LoopbackTest {
 
   @Test
   void responsesAreSentBeforeTheSocketCloses() throws IOException {
-    int port = loopback.serve(new HttpServer(HttpOptions.DEFAULT), leader);
+    int port = loopback.serve(Loopback.server(HttpOptions.DEFAULT), leader);
     try (Socket socket = Loopback.connect(port)) {
       Loopback.send(
           socket,
@@ -39,7 +39,7 @@ final class LoopbackTest {
 
   @Test
   void halfClosedClientStillGetsItsResponses() throws IOException {
-    int port = loopback.serve(new HttpServer(HttpOptions.DEFAULT), leader);
+    int port = loopback.serve(Loopback.server(HttpOptions.DEFAULT), leader);
     try (Socket socket = Loopback.connect(port)) {
       Loopback.send(
           socket, Wire.request("PUT", "/v1/kv/k", "v") + Wire.request("GET", "/v1/kv/k", ""));
@@ -56,7 +56,7 @@ final class LoopbackTest {
     TestSnapshot snapshot = new TestSnapshot().part("a");
     follower.node.snapshot = snapshot;
     CompletableFuture<ByteBuf> rest = snapshot.later();
-    int port = loopback.serve(new HttpServer(HttpOptions.DEFAULT), follower);
+    int port = loopback.serve(Loopback.server(HttpOptions.DEFAULT), follower);
     try (Socket socket = Loopback.connect(port)) {
       Loopback.send(socket, "GET /v1/snapshot HTTP/1.0\r\n\r\n");
       rest.completeExceptionally(new StreamAbortedException("planted"));
@@ -68,7 +68,7 @@ final class LoopbackTest {
 
   @Test
   void refusalArrivesWhileTheBodyIsStillBeingSent() throws IOException {
-    int port = loopback.serve(new HttpServer(HttpOptions.DEFAULT), leader);
+    int port = loopback.serve(Loopback.server(HttpOptions.DEFAULT), leader);
     try (Socket socket = Loopback.connect(port)) {
       Loopback.send(socket, Wire.request("PUT", "/v1/kv/k", "v".repeat(3_000_000)));
       assertThat(Loopback.untilClosed(socket))
@@ -80,7 +80,7 @@ final class LoopbackTest {
 
   @Test
   void bodyCutOffByADisconnectIsNotStored() throws IOException {
-    int port = loopback.serve(new HttpServer(HttpOptions.DEFAULT), leader);
+    int port = loopback.serve(Loopback.server(HttpOptions.DEFAULT), leader);
     try (Socket socket = Loopback.connect(port)) {
       Loopback.send(socket, "PUT /v1/kv/k HTTP/1.1\r\nHost: a\r\nContent-Length: 5\r\n\r\nvalu");
       socket.shutdownOutput();
@@ -92,7 +92,7 @@ final class LoopbackTest {
   @Test
   void connectionsBeyondTheLimitGetARefusal() throws IOException {
     HttpOptions two = new HttpOptions(1 << 20, 1 << 20, 8192, 8192, 2, 8, false);
-    int port = loopback.serve(new HttpServer(two), leader);
+    int port = loopback.serve(Loopback.server(two), leader);
     try (Socket first = Loopback.connect(port);
         Socket second = Loopback.connect(port)) {
       Loopback.send(first, Wire.request("GET", "/livez", ""));
@@ -118,7 +118,7 @@ final class LoopbackTest {
 
   @Test
   void responsesCompletedByAnotherThreadArriveInOrder() throws Exception {
-    int port = loopback.serve(new HttpServer(HttpOptions.DEFAULT), leader.holding());
+    int port = loopback.serve(Loopback.server(HttpOptions.DEFAULT), leader.holding());
     try (Socket socket = Loopback.connect(port)) {
       for (int i = 0; i < 50; i++) {
         Loopback.send(socket, Wire.request("PUT", "/v1/kv/k" + i, "v"));
@@ -145,7 +145,7 @@ final class LoopbackTest {
     for (int i = 0; i < parts; i++) {
       snapshot.part("v".repeat(64 << 10));
     }
-    int port = loopback.serve(new HttpServer(HttpOptions.DEFAULT), follower);
+    int port = loopback.serve(Loopback.server(HttpOptions.DEFAULT), follower);
     try (Socket socket = Loopback.connect(port)) {
       Loopback.send(socket, Wire.request("GET", "/v1/snapshot", "", "Connection: close"));
       // Until the socket is full, and no more parts are requested.
@@ -180,7 +180,7 @@ final class LoopbackTest {
     for (int i = 0; i < 600; i++) {
       snapshot.part("v".repeat(64 << 10));
     }
-    int port = loopback.serve(new HttpServer(HttpOptions.DEFAULT), follower);
+    int port = loopback.serve(Loopback.server(HttpOptions.DEFAULT), follower);
     try (Socket socket = Loopback.connect(port)) {
       Loopback.send(socket, Wire.request("GET", "/v1/snapshot", ""));
       assertThat(socket.getInputStream().read()).isEqualTo('H');
@@ -191,7 +191,7 @@ final class LoopbackTest {
 
   @Test
   void stoppingServerCompletesInFlightRequests() throws IOException {
-    HttpServer server = new HttpServer(HttpOptions.DEFAULT);
+    HttpServer server = Loopback.server(HttpOptions.DEFAULT);
     int port = loopback.serve(server, leader.holding());
     try (Socket idle = Loopback.connect(port);
         Socket busy = Loopback.connect(port)) {

@@ -20,7 +20,7 @@ final class RoleChangeTest {
   @AutoClose private final Loopback loopback = new Loopback();
   private final TestLeader leader = new TestLeader(1);
   private final TestFollower follower = new TestFollower();
-  private final HttpServer server = new HttpServer(HttpOptions.DEFAULT);
+  private final HttpServer server = Loopback.server(HttpOptions.DEFAULT);
   private int port;
 
   @BeforeEach

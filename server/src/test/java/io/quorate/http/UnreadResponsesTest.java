@@ -42,7 +42,7 @@ final class UnreadResponsesTest {
 
   private int serveLargeValue(HttpOptions options) {
     assertThat(writer.put("/v1/kv/k", "v".repeat(LARGE)).status()).isEqualTo(200);
-    return loopback.serve(new HttpServer(options), leader);
+    return loopback.serve(Loopback.server(options), leader);
   }
 
   @Test

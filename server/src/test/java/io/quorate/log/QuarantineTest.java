@@ -38,7 +38,7 @@ final class QuarantineTest {
           // The next start has to cope.
         }
         storage.crash();
-        boolean moved = DataDirectory.open(storage, 1, 2).isNew();
+        boolean moved = DataDirectory.open(storage, 1, 2).incarnation() == 2;
         String run = "seed " + seed + ", crash after " + operations;
         assertThat(moved || !completed).as(run).isTrue();
         String prefix = moved ? "damaged-1/" : "";

@@ -135,7 +135,7 @@ final class RealFilesTest {
   @Test
   void directoryIsLockedToOneProcessAndOneMinWriteQuorum() throws Exception {
     DataDirectory held = DataDirectory.open(temporary, 2, 5);
-    assertThat(held.isNew()).isTrue();
+    assertThat(held.incarnation()).isEqualTo(5);
     assertThatThrownBy(() -> DataDirectory.open(temporary, 2, 6))
         .isInstanceOf(RefusedException.class)
         .hasMessage(temporary + " is in use by another process");
@@ -145,7 +145,6 @@ final class RealFilesTest {
         .hasMessageContaining("MIN_WRITE_QUORUM=2, not 3");
     try (DataDirectory again = DataDirectory.open(temporary, 2, 6)) {
       assertThat(again.incarnation()).isEqualTo(5);
-      assertThat(again.isNew()).isFalse();
     }
   }
 

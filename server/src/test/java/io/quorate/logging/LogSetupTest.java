@@ -1,6 +1,5 @@
 package io.quorate.logging;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -44,14 +43,14 @@ final class LogSetupTest {
 
   @Test
   void environmentChoosesTheLogFormat() {
-    assertThat(LogSetup.encoder("")).isInstanceOf(TextLogEncoder.class);
-    assertThat(LogSetup.encoder("TEXT")).isInstanceOf(TextLogEncoder.class);
-    assertThat(LogSetup.encoder("json")).isInstanceOf(JsonLogEncoder.class);
+    assertThat(LogSetup.layout("")).isInstanceOf(TextLogLayout.class);
+    assertThat(LogSetup.layout("TEXT")).isInstanceOf(TextLogLayout.class);
+    assertThat(LogSetup.layout("json")).isInstanceOf(JsonLogLayout.class);
   }
 
   @Test
   void invalidFormatIsRefusedWithTheOtherVariables() {
-    assertThat(LogSetup.encoder("xml")).isInstanceOf(TextLogEncoder.class);
+    assertThat(LogSetup.layout("xml")).isInstanceOf(TextLogLayout.class);
     assertThatThrownBy(() -> NodeConfig.read(environment("xml")))
         .hasMessage("LOG_FORMAT: got \"xml\"; takes text or json");
   }
@@ -77,6 +76,6 @@ final class LogSetupTest {
     Logger logger = context.getLogger("some.place.Sender");
     LoggingEvent event =
         new LoggingEvent("caller", logger, level, "a {}", thrown, new Object[] {1});
-    return new String(new TextLogEncoder().encode(event), UTF_8);
+    return new TextLogLayout().doLayout(event);
   }
 }

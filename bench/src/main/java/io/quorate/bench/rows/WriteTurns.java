@@ -7,18 +7,22 @@ import java.util.List;
 import java.util.Locale;
 import org.HdrHistogram.Histogram;
 
-/** The turns of one store under one kind of load. */
-final class WriteTurns {
-  private final Series perSecond = new Series();
+/**
+ * The turns of one store under one kind of load.
+ *
+ * @param micros CPU time of all processes per write
+ * @param microsOfEach CPU time of each process per write; the leader is last
+ */
+record WriteTurns(
+    Series perSecond,
+    Series micros,
+    List<Series> microsOfEach,
+    Series p50Micros,
+    Series p99Micros) {
 
-  /** CPU time of all processes per write, microseconds. */
-  private final Series micros = new Series();
-
-  /** CPU time of each process per write; the leader is last. */
-  private final List<Series> microsOfEach = new ArrayList<>();
-
-  private final Series p50Micros = new Series();
-  private final Series p99Micros = new Series();
+  WriteTurns() {
+    this(new Series(), new Series(), new ArrayList<>(), new Series(), new Series());
+  }
 
   void add(ReplicatedStore.Turn turn) {
     Histogram latencies = turn.latencies();
@@ -34,22 +38,6 @@ final class WriteTurns {
       }
       microsOfEach.get(each).add(turn.micros().get(each));
     }
-  }
-
-  Series perSecond() {
-    return perSecond;
-  }
-
-  Series p50Micros() {
-    return p50Micros;
-  }
-
-  Series p99Micros() {
-    return p99Micros;
-  }
-
-  Series micros() {
-    return micros;
   }
 
   /** The CPU time in one round, as in {@code 9.1 µs (leader 5.1, followers 1.1 2.0 0.9)}. */

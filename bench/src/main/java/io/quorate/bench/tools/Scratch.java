@@ -1,11 +1,10 @@
 package io.quorate.bench.tools;
 
 import io.quorate.command.CommandException;
+import io.quorate.loadgen.cluster.ScratchDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.stream.Stream;
 
 /** A directory that is removed with its contents when this is closed. */
 public record Scratch(Path directory) implements AutoCloseable {
@@ -28,17 +27,9 @@ public record Scratch(Path directory) implements AutoCloseable {
   /** Removes the directory, and reports what cannot be removed. */
   @Override
   public void close() {
-    try (Stream<Path> within = Files.walk(directory)) {
-      within
-          .sorted(Comparator.reverseOrder())
-          .map(Path::toFile)
-          .forEach(
-              file -> {
-                if (!file.delete()) {
-                  System.err.println("left behind: " + file);
-                }
-              });
-    } catch (IOException failed) {
+    try {
+      ScratchDirectory.delete(directory);
+    } catch (CommandException failed) {
       System.err.println("left behind: " + directory);
     }
   }

@@ -2,8 +2,8 @@ package io.quorate.bench.tools;
 
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
+import io.quorate.command.Resources;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -81,14 +81,8 @@ public final class Wrk {
   private Path file(Script script) throws CommandException {
     String name = script.name().toLowerCase(Locale.ROOT) + ".lua";
     Path file = bench.scratch().resolve(name);
-    try (InputStream packed = Wrk.class.getResourceAsStream(name)) {
-      if (packed == null) {
-        throw new IllegalStateException("the jar has no " + name);
-      }
-      if (!Files.exists(file)) {
-        Files.copy(packed, file);
-      }
-      return file;
+    try {
+      return Files.exists(file) ? file : Files.writeString(file, Resources.text(Wrk.class, name));
     } catch (IOException failed) {
       throw CommandException.failed("cannot write " + file + ": " + failed.getMessage());
     }

@@ -64,7 +64,11 @@ public record NodeUrl(String host, int port, boolean encrypted, String path) {
       String path = url.group("path").replaceFirst("/+$", "");
       return port == 0 || port > 65_535
           ? null
-          : new NodeUrl(host.startsWith("[") ? host : IDN.toASCII(host), port, encrypted, path);
+          : new NodeUrl(
+              host.matches("\\[.*|([\\w-]+\\.?)++") ? host : IDN.toASCII(host),
+              port,
+              encrypted,
+              path);
     } catch (IllegalArgumentException noName) {
       return null;
     }

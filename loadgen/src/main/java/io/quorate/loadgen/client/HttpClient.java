@@ -17,6 +17,7 @@ import io.quorate.client.http.NotSentException;
 import io.quorate.client.http.Request;
 import io.quorate.client.http.Threads;
 import io.quorate.client.http.Transport;
+import io.quorate.command.TimerSlack;
 import io.quorate.command.credentials.CommandCredentials;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,9 +1,6 @@
 package io.quorate.loadgen.play;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import io.quorate.command.Resources;
 
 /** The files of the page: most are the same as on every node. */
 final class PageFiles {
@@ -25,7 +22,8 @@ final class PageFiles {
   }
 
   static String text(String name) {
-    return new String(bytes(name), StandardCharsets.UTF_8);
+    String resource = PageFiles.class.getResource(name) == null ? NODE_PAGE_PATH + name : name;
+    return Resources.text(PageFiles.class, resource);
   }
 
   /** Whether there is such a file. */
@@ -33,17 +31,5 @@ final class PageFiles {
     return name.matches("[a-z]+\\.[a-z]+")
         && (PageFiles.class.getResource(name) != null
             || PageFiles.class.getResource(NODE_PAGE_PATH + name) != null);
-  }
-
-  static byte[] bytes(String name) {
-    String resource = PageFiles.class.getResource(name) == null ? NODE_PAGE_PATH + name : name;
-    try (InputStream stream = PageFiles.class.getResourceAsStream(resource)) {
-      if (stream == null) {
-        throw new IllegalStateException("not in the jar: " + name);
-      }
-      return stream.readAllBytes();
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
-    }
   }
 }

@@ -132,11 +132,7 @@ final class PlayServer implements AutoCloseable {
 
   private static void respond(HttpExchange exchange, int status, String type, String text)
       throws IOException {
-    respond(exchange, status, type, text.getBytes(StandardCharsets.UTF_8));
-  }
-
-  private static void respond(HttpExchange exchange, int status, String type, byte[] body)
-      throws IOException {
+    byte[] body = text.getBytes(StandardCharsets.UTF_8);
     exchange.getResponseHeaders().set("content-type", type);
     exchange.getResponseHeaders().set("cache-control", "no-store");
     exchange.sendResponseHeaders(status, body.length == 0 ? -1 : body.length);
@@ -146,7 +142,7 @@ final class PlayServer implements AutoCloseable {
   private static void file(HttpExchange exchange, String name) throws IOException {
     if (PageFiles.has(name)) {
       String extension = name.substring(name.lastIndexOf('.') + 1);
-      respond(exchange, OK, TYPES.getOrDefault(extension, "text/plain"), PageFiles.bytes(name));
+      respond(exchange, OK, TYPES.getOrDefault(extension, "text/plain"), PageFiles.text(name));
     } else {
       respond(exchange, NOT_FOUND, "text/plain", "there is no such file");
     }

@@ -4,13 +4,12 @@ import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.util.AsciiString;
+import io.quorate.command.Resources;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.Response;
 import io.quorate.http.text.AcceptHeader;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -81,13 +80,6 @@ public final class Page {
   }
 
   private static byte[] read(String name) {
-    try (InputStream stream = Page.class.getResourceAsStream(name)) {
-      if (stream == null) {
-        throw new IllegalStateException("not in the jar: " + name);
-      }
-      return stream.readAllBytes();
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
-    }
+    return Resources.text(Page.class, name).getBytes(StandardCharsets.UTF_8);
   }
 }

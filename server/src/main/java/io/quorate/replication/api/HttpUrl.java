@@ -1,12 +1,8 @@
 package io.quorate.replication.api;
 
-import io.netty.util.NetUtil;
-import java.net.IDN;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
+import io.quorate.client.http.NodeUrl;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -30,20 +26,11 @@ import java.util.regex.Pattern;
  */
 public record HttpUrl(String scheme, String host, int port, String path) {
 
-  private static final Pattern URL =
-      Pattern.compile(
-          "(?<scheme>(?i:https?))://"
-              + "(?<host>\\[[^\\]/]+]|[\\p{L}\\p{M}\\p{N}._-]+)"
-              + "(:(?<port>[0-9]{0,5}))?"
-              + "(?<path>(/[a-zA-Z0-9._~!$&'()*+,;=:@/%-]*)?)");
+  /** Stricter than a client: a name has no empty label, and a zone no special characters. */
+  private static final Pattern HOST =
+      Pattern.compile("([\\w-]+\\.)*[\\w-]+\\.?|\\[[^%]+(%[\\w.~-]+)?]");
 
-  private static final Pattern NAME = Pattern.compile("([a-zA-Z0-9_-]+\\.)*[a-zA-Z0-9_-]+\\.?");
-  private static final Pattern BAD_PERCENT_ESCAPE = Pattern.compile("%(?![0-9a-fA-F]{2})");
-  private static final Pattern ENDS_IN_NUMBER = Pattern.compile("(.*\\.)?[0-9]+\\.?");
-
-  /** A URL may spell the percent sign before a zone as {@code %25} (RFC 6874). */
-  private static final Pattern SCOPED =
-      Pattern.compile("(?<address>[^%]+)(%(25(?=[a-zA-Z]))?(?<zone>[a-zA-Z0-9._~-]+))?");
+  private static final Pattern WITH_PORT = Pattern.compile("\\w+://[^/]*:[0-9]+(/.*)?");
 
   private static final int MAX_NAME_LENGTH = 253;
 
@@ -51,57 +38,16 @@ public record HttpUrl(String scheme, String host, int port, String path) {
    * Parses a URL; empty if the text is not a URL, or has other parts, such as a user or a query.
    */
   public static Optional<HttpUrl> parse(String text) {
-    Matcher url = URL.matcher(text);
-    if (!url.matches() || BAD_PERCENT_ESCAPE.matcher(url.group("path")).find()) {
-      return Optional.empty();
-    }
-    String digits = url.group("port");
-    int port = digits == null || digits.isEmpty() ? 0 : Integer.parseInt(digits);
-    if (port > 0xffff || (port == 0 && digits != null && !digits.isEmpty())) {
-      return Optional.empty();
-    }
-    String path = url.group("path").replaceAll("/+$", "");
-    return host(url.group("host"))
-        .map(host -> new HttpUrl(url.group("scheme").toLowerCase(Locale.ROOT), host, port, path));
-  }
-
-  private static Optional<String> host(String text) {
-    if (text.startsWith("[")) {
-      Matcher scoped = SCOPED.matcher(text.substring(1, text.length() - 1));
-      if (!scoped.matches() || !isIpv6(scoped.group("address"))) {
-        return Optional.empty();
-      }
-      String zone = scoped.group("zone");
-      return Optional.of("[" + scoped.group("address") + (zone == null ? "" : "%" + zone) + "]");
-    }
-    String name = toAscii(text);
-    boolean valid =
-        name.length() <= MAX_NAME_LENGTH
-            && NAME.matcher(name).matches()
-            && (!ENDS_IN_NUMBER.matcher(name).matches() || NetUtil.isValidIpV4Address(name));
-    return valid ? Optional.of(name) : Optional.empty();
-  }
-
-  private static String toAscii(String name) {
-    if (name.chars().allMatch(c -> c < 0x80)) {
-      return name;
-    }
-    try {
-      return IDN.toASCII(name);
-    } catch (IllegalArgumentException noName) {
-      return "";
-    }
-  }
-
-  /** Whether the text is an IPv6 address without brackets and zone. Makes no DNS query. */
-  public static boolean isIpv6(String text) {
-    try {
-      return text.indexOf(':') >= 0
-          && text.indexOf('%') < 0
-          && InetAddress.getByName("[" + text + "]") != null;
-    } catch (UnknownHostException none) {
-      return false;
-    }
+    boolean hasPort = WITH_PORT.matcher(text).matches();
+    return Optional.ofNullable(NodeUrl.parseWithPath(text))
+        .filter(url -> url.host().length() <= MAX_NAME_LENGTH && HOST.matcher(url.host()).matches())
+        .map(
+            url ->
+                new HttpUrl(
+                    url.encrypted() ? "https" : "http",
+                    url.host(),
+                    hasPort ? url.port() : 0,
+                    url.path()));
   }
 
   /** An address or a name as the host of a URL: an IPv6 address gets brackets. */

@@ -408,9 +408,6 @@ public final class FollowerLink {
     }
 
     @Override
-    public void sent() {}
-
-    @Override
     public void onResponse(LinkResponse response) {
       SnapshotChunk chunk;
       try {

@@ -74,9 +74,6 @@ final class JoinProbe implements LinkConnectionHandler.Exchange {
   }
 
   @Override
-  public void sent() {}
-
-  @Override
   public void onResponse(LinkResponse response) {
     int status = response.status();
     ByteBuf body = response.body();

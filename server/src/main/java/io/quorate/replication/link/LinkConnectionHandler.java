@@ -22,7 +22,7 @@ final class LinkConnectionHandler extends ChannelInboundHandlerAdapter {
     long timeoutNanos();
 
     /** The bytes of the request were handed to the socket. */
-    void sent();
+    default void sent() {}
 
     /**
      * The follower responded.

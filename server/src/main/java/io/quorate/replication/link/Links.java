@@ -197,10 +197,6 @@ public final class Links implements Outbox {
     return List.copyOf(links);
   }
 
-  FollowerLink get(int follower) {
-    return links.get(follower);
-  }
-
   /** Applies the settings to all current and future links. */
   public void change(Settings newSettings) {
     settings = newSettings;

@@ -17,9 +17,6 @@ record RawExchange(CompletableFuture<byte[]> result) implements LinkConnectionHa
   }
 
   @Override
-  public void sent() {}
-
-  @Override
   public void onResponse(LinkResponse response) {
     int status = response.status();
     ByteBuf body = response.body();

@@ -43,7 +43,7 @@ final class ForwardToLeaderTest {
 
   @BeforeEach
   void serve() {
-    leaderPort = loopback.serve(new HttpServer(HttpOptions.DEFAULT), new TestLeader(1));
+    leaderPort = loopback.serve(Loopback.server(HttpOptions.DEFAULT), new TestLeader(1));
     port = loopback.serve(forwarding(HttpOptions.DEFAULT), follower);
     setLeaderUrl("http://127.0.0.1:" + leaderPort);
   }

@@ -3,7 +3,6 @@ package io.quorate.http.request;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.http.HttpServer;
 import io.quorate.http.Loopback;
 import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestFollower;
@@ -89,7 +88,7 @@ final class HostileRequestsTest {
   @Test
   void socketIsClosedAfterTheRefusal() throws IOException {
     try (Loopback loopback = new Loopback()) {
-      int port = loopback.serve(new HttpServer(HttpOptions.DEFAULT), new TestLeader(1));
+      int port = loopback.serve(Loopback.server(HttpOptions.DEFAULT), new TestLeader(1));
       List<String> all = new ArrayList<>(HostileBytes.whole());
       HostileBytes.afterThePath().forEach(rest -> all.add(Node.LEADER.line + rest));
       for (String hostile : all) {

@@ -60,7 +60,7 @@ final class FileSystemStorageTest {
 
     Files.delete(notes);
     try (DataDirectory directory = DataDirectory.open(parent, 1, 1)) {
-      assertThat(directory.isNew()).isTrue();
+      assertThat(directory.incarnation()).isEqualTo(1);
     }
   }
 

@@ -3,17 +3,17 @@ package io.quorate.logging;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
-import ch.qos.logback.core.encoder.EncoderBase;
+import ch.qos.logback.core.LayoutBase;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Writes log events as JSON, one object per line, including any stack trace:
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * {@code node} and {@code epoch} are present once they are known, {@code exception} if there is
  * one.
  */
-final class JsonLogEncoder extends EncoderBase<ILoggingEvent> {
+final class JsonLogLayout extends LayoutBase<ILoggingEvent> {
 
   private final JsonFactory json = new JsonFactory();
   private final DateTimeFormatter time =
@@ -34,12 +34,7 @@ final class JsonLogEncoder extends EncoderBase<ILoggingEvent> {
           .withZone(ZoneOffset.UTC);
 
   @Override
-  public byte @Nullable [] headerBytes() {
-    return null;
-  }
-
-  @Override
-  public byte[] encode(ILoggingEvent event) {
+  public String doLayout(ILoggingEvent event) {
     ByteArrayOutputStream line = new ByteArrayOutputStream();
     try (JsonGenerator fields = json.createGenerator(line)) {
       fields.writeStartObject();
@@ -49,7 +44,7 @@ final class JsonLogEncoder extends EncoderBase<ILoggingEvent> {
       throw new UncheckedIOException(impossible);
     }
     line.write('\n');
-    return line.toByteArray();
+    return line.toString(StandardCharsets.UTF_8);
   }
 
   private void write(JsonGenerator fields, ILoggingEvent event) throws IOException {
@@ -69,10 +64,5 @@ final class JsonLogEncoder extends EncoderBase<ILoggingEvent> {
     if (thrown != null) {
       fields.writeStringField("exception", ThrowableProxyUtil.asString(thrown));
     }
-  }
-
-  @Override
-  public byte @Nullable [] footerBytes() {
-    return null;
   }
 }

@@ -1,6 +1,5 @@
 package io.quorate.logging;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
@@ -15,12 +14,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-final class JsonLogEncoderTest {
+final class JsonLogLayoutTest {
 
   private final LoggerContext context = new LoggerContext();
 
   private String line(Level level, String message, @Nullable Throwable thrown) {
-    JsonLogEncoder lines = new JsonLogEncoder();
+    JsonLogLayout lines = new JsonLogLayout();
     lines.setContext(context);
     LoggingEvent event =
         new LoggingEvent(
@@ -30,7 +29,7 @@ final class JsonLogEncoderTest {
             message,
             thrown,
             new Object[] {1});
-    return new String(lines.encode(event), UTF_8);
+    return lines.doLayout(event);
   }
 
   private static Map<String, String> fields(String line) throws IOException {

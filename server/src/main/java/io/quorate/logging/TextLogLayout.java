@@ -3,13 +3,11 @@ package io.quorate.logging;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
-import ch.qos.logback.core.encoder.EncoderBase;
-import java.nio.charset.StandardCharsets;
+import ch.qos.logback.core.LayoutBase;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Writes log events as lines of text, followed by any stack trace:
@@ -18,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *  2026-01-31T12:00:00.000+01:00 INFO  LeaderFacade leading with epoch 1
  * </pre>
  */
-final class TextLogEncoder extends EncoderBase<ILoggingEvent> {
+final class TextLogLayout extends LayoutBase<ILoggingEvent> {
 
   private static final int LEVEL_WIDTH = 5;
 
@@ -27,12 +25,7 @@ final class TextLogEncoder extends EncoderBase<ILoggingEvent> {
           .withZone(ZoneId.systemDefault());
 
   @Override
-  public byte @Nullable [] headerBytes() {
-    return null;
-  }
-
-  @Override
-  public byte[] encode(ILoggingEvent event) {
+  public String doLayout(ILoggingEvent event) {
     String level = event.getLevel().toString();
     String logger = event.getLoggerName();
     StringBuilder line = new StringBuilder();
@@ -48,11 +41,6 @@ final class TextLogEncoder extends EncoderBase<ILoggingEvent> {
     if (thrown != null) {
       line.append(ThrowableProxyUtil.asString(thrown));
     }
-    return line.toString().getBytes(StandardCharsets.UTF_8);
-  }
-
-  @Override
-  public byte @Nullable [] footerBytes() {
-    return null;
+    return line.toString();
   }
 }
