@@ -5,7 +5,11 @@ import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandleProxies;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A signal to the process group, such as Ctrl-C, reaches the job by itself, and many programs
  * skip their cleanup on a second one. Java does not tell how a signal was addressed. So an idle
- * {@code cat} in the group serves as a canary: if it has died, the whole group was signalled.
+ * {@code cat} in the group serves as a canary: if the signal has ended it, the whole group was
+ * signalled.
  */
 final class SignalRelay implements AutoCloseable {
   /** The signals to forward. The JVM reserves SIGQUIT for thread dumps. */
@@ -28,7 +33,13 @@ final class SignalRelay implements AutoCloseable {
     ALRM
   }
 
+  /** The exit status of a process that a signal ends. The numbers differ between systems. */
+  private static final Map<Signal, Integer> STATUSES = new ConcurrentHashMap<>();
+
   private @Nullable Process canary = startCanary();
+
+  /** The statuses of canaries whose signals are still to be handled, which happens in any order. */
+  private final Set<Integer> canaryStatuses = new HashSet<>();
 
   /** Replaces the JVM's handlers. Uses reflection, as javac's warning cannot be suppressed. */
   static void intercept(Consumer<Signal> listener) {
@@ -41,10 +52,12 @@ final class SignalRelay implements AutoCloseable {
             MethodHandles.publicLookup()
                 .findVirtual(
                     Consumer.class, "accept", MethodType.methodType(void.class, Object.class));
+        Object named = type.getConstructor(String.class).newInstance(signal.name());
+        STATUSES.put(signal, 128 + (int) type.getMethod("getNumber").invoke(named));
         type.getMethod("handle", type, handlerType)
             .invoke(
                 null,
-                type.getConstructor(String.class).newInstance(signal.name()),
+                named,
                 MethodHandleProxies.asInterfaceInstance(handlerType, accept.bindTo(handler)));
       } catch (ReflectiveOperationException unsupported) {
         // The system lacks the signal, or the signal ends this JVM and the watchdog stops the job.
@@ -56,7 +69,7 @@ final class SignalRelay implements AutoCloseable {
     Process previous = canary;
     canary = startCanary();
     // Windows has no cat, and its console sends Ctrl-C to every process.
-    boolean toGroup = previous == null ? signal == Signal.INT : wasSignalled(previous);
+    boolean toGroup = previous == null ? signal == Signal.INT : wasSignalled(previous, signal);
     Stream<ProcessHandle> missed =
         targets.stream().filter(target -> !toGroup || !ProcessTree.isInOwnGroup(target));
     if (signal == Signal.TERM) {
@@ -69,13 +82,14 @@ final class SignalRelay implements AutoCloseable {
   }
 
   /** Ends the canary's input. A pending signal takes effect before the canary can exit. */
-  private static boolean wasSignalled(Process canary) throws InterruptedException {
+  private boolean wasSignalled(Process previous, Signal signal) throws InterruptedException {
     try {
-      canary.getOutputStream().close();
-      return canary.waitFor() != 0;
+      previous.getOutputStream().close();
     } catch (IOException dead) {
-      return true;
+      // Its status tells why.
     }
+    canaryStatuses.add(previous.waitFor());
+    return canaryStatuses.remove(STATUSES.get(signal));
   }
 
   private static @Nullable Process startCanary() {
