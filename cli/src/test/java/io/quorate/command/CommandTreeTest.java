@@ -33,7 +33,7 @@ final class CommandTreeTest {
   private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
   static List<String> commands() {
-    return Objects.requireNonNull(CommandTable.resource("commands.txt"))
+    return Resources.text(CommandTable.class, "commands.txt")
         .lines()
         .filter(line -> line.matches("\\w+ (cli|server|loadgen) .*"))
         .map(line -> line.split(" ", 2)[0])

@@ -149,8 +149,11 @@ public final class Style {
   }
 
   private static String rule(String light, String dark) {
-    String rule = "svg.chart [fill=\"%1$s\"]{fill:%2$s}svg.chart [stroke=\"%1$s\"]{stroke:%2$s}";
-    return String.format(Locale.ROOT, rule, light, dark);
+    return String.format(
+        Locale.ROOT,
+        "svg.chart [fill=\"%1$s\"]{fill:%2$s}svg.chart [stroke=\"%1$s\"]{stroke:%2$s}",
+        light,
+        dark);
   }
 
   private static Stroke dashes(float width, float... lengths) {

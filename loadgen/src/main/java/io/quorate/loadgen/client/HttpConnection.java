@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Closes an abandoned channel without waiting for the result.
  */
-@SuppressWarnings("FutureReturnValueIgnored")
 public final class HttpConnection implements AutoCloseable {
   private static final long TIMEOUT_CHECK_MILLIS = 100;
 

@@ -99,7 +99,6 @@ final class ClosedLoop implements Pacer {
   }
 
   /** The pause is never cancelled: the code after it checks whether the connections were closed. */
-  @SuppressWarnings("FutureReturnValueIgnored")
   private void nextAfterPause(Worker worker) {
     loop.schedule(
         () -> {

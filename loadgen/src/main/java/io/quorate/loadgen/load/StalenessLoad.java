@@ -156,8 +156,6 @@ public final class StalenessLoad implements AutoCloseable {
     writeLater();
   }
 
-  @SuppressWarnings(
-      "FutureReturnValueIgnored") // the scheduled task checks whether the run has ended
   private void writeLater() {
     loop.schedule(this::write, FAILED_PAUSE_MILLIS, TimeUnit.MILLISECONDS);
   }

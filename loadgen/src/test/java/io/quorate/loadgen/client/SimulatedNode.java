@@ -35,7 +35,6 @@ import java.util.function.LongFunction;
  * request at a time and responds with a version. Only serving takes time, so every latency is
  * exact.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // a lost response fails the test's own assertions
 public final class SimulatedNode implements AutoCloseable {
   /** The resolution of virtual time. Service times and schedules must be multiples of it. */
   public static final Duration TICK = Duration.ofNanos(100_000);

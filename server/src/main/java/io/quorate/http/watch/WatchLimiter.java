@@ -54,6 +54,11 @@ public final class WatchLimiter {
     }
   }
 
+  /** A client waiting for a permit. */
+  private static final class Waiter {
+    final CompletableFuture<Optional<Permit>> permit = new CompletableFuture<>();
+  }
+
   private final int maxWatches;
 
   /**
@@ -62,7 +67,7 @@ public final class WatchLimiter {
   private int inUse;
 
   private final Set<Permit> evictable = new LinkedHashSet<>();
-  private final Set<CompletableFuture<Optional<Permit>>> waiters = new LinkedHashSet<>();
+  private final Set<Waiter> waiters = new LinkedHashSet<>();
 
   public WatchLimiter(int maxWatches) {
     this.maxWatches = maxWatches;
@@ -73,27 +78,28 @@ public final class WatchLimiter {
     if (maxWatches == 0) {
       return CompletableFuture.completedFuture(Optional.empty());
     }
-    CompletableFuture<Optional<Permit>> waiter = new CompletableFuture<>();
+    Waiter waiter = new Waiter();
     synchronized (this) {
       waiters.add(waiter);
     }
     assignPermits();
-    if (!waiter.isDone()) {
+    if (!waiter.permit.isDone()) {
       waiter
+          .permit
           .completeOnTimeout(Optional.empty(), WAIT_MILLIS, TimeUnit.MILLISECONDS)
           .thenRun(() -> removeWaiter(waiter));
     }
-    return waiter;
+    return waiter.permit;
   }
 
-  private synchronized void removeWaiter(CompletableFuture<Optional<Permit>> waiter) {
+  private synchronized void removeWaiter(Waiter waiter) {
     waiters.remove(waiter);
   }
 
   /** Assigns free or evictable permits to waiting clients, until either runs out. */
   private void assignPermits() {
     while (true) {
-      CompletableFuture<Optional<Permit>> waiter;
+      Waiter waiter;
       Runnable onEvict = () -> {};
       synchronized (this) {
         if (waiters.isEmpty() || (inUse == maxWatches && evictable.isEmpty())) {
@@ -112,7 +118,7 @@ public final class WatchLimiter {
       }
       onEvict.run();
       Permit permit = new Permit();
-      if (!waiter.complete(Optional.of(permit))) {
+      if (!waiter.permit.complete(Optional.of(permit))) {
         permit.release();
       }
     }

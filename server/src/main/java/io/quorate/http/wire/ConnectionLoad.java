@@ -8,7 +8,6 @@ import io.netty.channel.ChannelOutboundBuffer;
  * Accounts one connection's requests and response bytes to the node's totals. Owned by the
  * connection's event loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // a failure closes the channel
 final class ConnectionLoad {
 
   private final NodeLoad load;

@@ -14,7 +14,6 @@ import org.slf4j.LoggerFactory;
  * Dispatches each complete request to its route, and handles unexpected exceptions: they are logged
  * once and close the connection, after a 500 if a route threw them.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // a failure closes the channel
 public final class DispatchHandler extends ChannelInboundHandlerAdapter {
 
   private static final Logger LOG = LoggerFactory.getLogger(DispatchHandler.class);

@@ -34,7 +34,6 @@ import org.jspecify.annotations.Nullable;
  * Completing a response never resumes reading synchronously, because the caller may be in the
  * middle of a state change.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // a failure closes the channel
 public final class HttpPipeliningHandler extends ChannelDuplexHandler implements Connection {
 
   private final RequestDecoder decoder;

@@ -13,7 +13,6 @@ import io.quorate.http.request.RequestDecoder;
  * gets 1.5 times the timeout, which is more than was advertised to its client. A connection that a
  * leader has used gets ten times the timeout, because leaders use some connections rarely.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // a failure closes the channel
 public final class IdleCloseHandler extends ChannelInboundHandlerAdapter {
 
   private static final int CHECKS = 4;

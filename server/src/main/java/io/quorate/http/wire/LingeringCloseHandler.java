@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
  * time and size before closing the socket. Closing a socket with unread input would reset the
  * connection, and the client would lose the last response.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // a failure closes the channel
 public final class LingeringCloseHandler extends ChannelDuplexHandler {
 
   private static final long LINGER_MILLIS = 2_000;

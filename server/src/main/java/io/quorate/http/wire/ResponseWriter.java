@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  * Coalesces the responses of one connection, so that a burst is sent in one buffer with one flush.
  * Owned by the connection's event loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // a failure closes the channel
 final class ResponseWriter {
 
   /**

@@ -8,7 +8,6 @@ public final class CorruptionException extends Exception {
 
   private static final long serialVersionUID = 1;
 
-  private final String file;
   private final long offset;
 
   /**
@@ -18,12 +17,8 @@ public final class CorruptionException extends Exception {
    */
   public CorruptionException(String file, long offset, String damage) {
     super(file + ", byte " + offset + ": " + damage);
-    this.file = file;
-    this.offset = offset;
-  }
 
-  public String file() {
-    return file;
+    this.offset = offset;
   }
 
   public long offset() {
