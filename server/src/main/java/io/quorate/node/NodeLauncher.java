@@ -1,5 +1,6 @@
 package io.quorate.node;
 
+import io.quorate.client.http.Threads;
 import io.quorate.command.ExitStatus;
 import io.quorate.logging.StandardError;
 import io.quorate.node.config.DescriptorBudget;
@@ -63,17 +64,14 @@ final class NodeLauncher {
    */
   private static void announce(NodeConfig config, NodeRuntime node) throws InterruptedException {
     String clusterId = node.clusterId();
-    Thread printer =
-        new Thread(
-            () -> {
-              System.out.println(config.role().label() + " listening on " + node.url());
-              System.out.println(
-                  describePersistence(config)
-                      + (clusterId == null ? "" : "; cluster " + clusterId));
-              System.out.flush();
-            },
-            "stdout");
-    printer.setDaemon(true);
+    Runnable print =
+        () -> {
+          System.out.println(config.role().label() + " listening on " + node.url());
+          System.out.println(
+              describePersistence(config) + (clusterId == null ? "" : "; cluster " + clusterId));
+          System.out.flush();
+        };
+    Thread printer = Threads.daemon("stdout", print);
     printer.start();
     printer.join(ANNOUNCE_MILLIS);
   }

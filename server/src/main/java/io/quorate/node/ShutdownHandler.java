@@ -1,5 +1,6 @@
 package io.quorate.node;
 
+import io.quorate.client.http.Threads;
 import io.quorate.logging.StandardError;
 import java.io.IOException;
 import java.io.InputStream;
@@ -29,9 +30,7 @@ final class ShutdownHandler {
   void install(boolean watchStdin) {
     Runtime.getRuntime().addShutdownHook(hook);
     if (watchStdin) {
-      Thread watch = new Thread(() -> awaitEof(System.in), "stdin");
-      watch.setDaemon(true);
-      watch.start();
+      Threads.daemon("stdin", () -> awaitEof(System.in)).start();
     }
   }
 

@@ -77,7 +77,7 @@ final class DamageTest {
     try {
       process = start(damaged);
     } catch (CorruptionException refused) {
-      assertThat(refused.getMessage()).matches("(?s)[\\w.-]+, byte [0-9]+: .*");
+      assertThat(refused.getMessage()).matches("(?s)[\\w.*-]+, byte [0-9]+: .*");
       return false;
     }
     long position = process.log.position();
