@@ -123,8 +123,8 @@ final class RareMutantsTest {
               "an empty candidate ignores the cluster that contacts it",
               "first-nodes-wiped.txt",
               "PreVote.java",
-              "electorate.foundingConflict(nowNanos)",
-              "null"),
+              "conflict = electorate.foundingConflict(nowNanos)",
+              "conflict = null"),
           Mutant.of(
               "an empty voter ignores the cluster that contacts it",
               "first-nodes-wiped.txt",
