@@ -38,7 +38,7 @@ record NodeHealth(ClusterStatus.Node node) {
     return node.id()
         + " is "
         + state().replace('_', ' ')
-        + (problem().isEmpty() ? "" : " and " + problem());
+        + (problem().isEmpty() ? "" : (" and " + problem()).replace(" and is unreachable:", ":"));
   }
 
   private static String describe(ClusterStatus.Downtime downtime) {

@@ -61,6 +61,12 @@ final class UsageTest {
   }
 
   @Test
+  void versionHasAJsonForm() throws IOException {
+    assertThat(run("version --json")).isZero();
+    assertThat(out.toString(StandardCharsets.UTF_8)).startsWith("{\"version\":\"");
+  }
+
+  @Test
   void textStaysInItsCell() {
     assertThat(Formats.escaped("\u00e9\t\n\\\u001b")).isEqualTo("\u00e9\\t\\n\\\\\\x1b");
     assertThat(Formats.escaped(new byte[] {-1, 'a'})).isEqualTo("\\xff\\x61");

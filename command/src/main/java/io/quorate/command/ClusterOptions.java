@@ -49,14 +49,10 @@ public final class ClusterOptions {
   private @Nullable Path tokenFile;
 
   /** Replaces the help of {@code --url}, for a command that has another default. */
-  public static void describeUrl(CommandLine line, String fallback) {
+  public static void describeUrl(CommandLine line, String description) {
     CommandSpec spec = line.getCommandSpec();
     OptionSpec url = spec.findOption("--url");
-    spec.remove(url)
-        .addOption(
-            url.toBuilder()
-                .description("any node, or several with commas (default: " + fallback + ")")
-                .build());
+    spec.remove(url).addOption(url.toBuilder().description(description).build());
   }
 
   /** The flag or variable that names the nodes. */

@@ -38,6 +38,10 @@ public final class CommandRunner {
     int status = ExitStatus.FAILED;
     try {
       status = run(defaultCommand, new Terminal(System.in, out, err, variables), arguments);
+    } catch (OutOfMemoryError full) {
+      // For the other commands, a node's status would mean "not found".
+      status = defaultCommand.equals("node") ? ExitStatus.JVM_FAILED : ExitStatus.FAILED;
+      err.println("out of memory: " + full.getMessage() + "; raise -Xmx in JAVA_TOOL_OPTIONS");
     } catch (RuntimeException | Error bug) {
       bug.printStackTrace(err);
     } finally {

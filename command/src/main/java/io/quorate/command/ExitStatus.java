@@ -19,6 +19,9 @@ public final class ExitStatus {
   public static final int UNKNOWN_OUTCOME = 5;
   public static final int LOCK_LOST = 6;
 
+  /** Of a node, and of the commands of server.jar. */
+  public static final int JVM_FAILED = 3;
+
   /** As in a shell. */
   public static final int CANNOT_RUN = 127;
 

@@ -3,19 +3,27 @@ package io.quorate.command;
 import java.io.IOException;
 import java.util.Objects;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 
 @Command(description = "Prints the version.")
 final class VersionCommand implements Subcommand {
+  @Mixin private final JsonOption json = new JsonOption();
+
   @Override
   public int run(Terminal terminal) throws IOException {
     // Only quorate.jar has this file, which also names the commit.
     boolean hasCommit = getClass().getResource("version.txt") != null;
-    terminal.println(hasCommit ? Resources.text(getClass(), "version.txt").strip() : release());
+    String text = hasCommit ? Resources.text(getClass(), "version.txt").strip() : release();
+    json.print(terminal, text, out -> out.writeStringField("version", number()));
     return ExitStatus.OK;
   }
 
   static String release() {
+    return "quorate " + number();
+  }
+
+  private static String number() {
     String version = VersionCommand.class.getPackage().getImplementationVersion();
-    return "quorate " + Objects.requireNonNullElse(version, "unpackaged");
+    return Objects.requireNonNullElse(version, "unpackaged");
   }
 }

@@ -118,7 +118,7 @@ final class DriveCommand extends LoadCommand {
 
   @Override
   public void configure(CommandLine line) {
-    ClusterOptions.describeUrl(line, "QUORATE_URL");
+    ClusterOptions.describeUrl(line, "any node, or several with commas (default: QUORATE_URL)");
   }
 
   @Override

@@ -58,7 +58,9 @@ final class SweepCommand extends LoadCommand {
 
   @Override
   public void configure(CommandLine line) {
-    ClusterOptions.describeUrl(line, "LEADER_URL, or else a cluster of its own; never QUORATE_URL");
+    ClusterOptions.describeUrl(
+        line,
+        "any node, or several with commas (default: LEADER_URL, or else a cluster of its own; never QUORATE_URL)");
   }
 
   @Override

@@ -68,7 +68,7 @@ public final class FakeNode implements AutoCloseable {
 
   public volatile String lastWriteTarget = "";
 
-  /** The leader to which this follower forwards requests, if they ask for that. */
+  /** The leader to which this follower forwards requests, if they request it. */
   volatile FakeNode forwardsTo = this;
 
   private final HttpServer server;

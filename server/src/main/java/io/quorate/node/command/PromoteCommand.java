@@ -2,12 +2,14 @@ package io.quorate.node.command;
 
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Request;
+import io.quorate.command.ClusterOptions;
 import io.quorate.command.CommandException;
 import io.quorate.command.Terminal;
 import io.quorate.http.exchange.Paths;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -27,6 +29,11 @@ final class PromoteCommand extends AdminCommand {
 
   PromoteCommand() {
     super("30s");
+  }
+
+  @Override
+  public void configure(CommandLine line) {
+    ClusterOptions.describeUrl(line, "the follower (default: QUORATE_URL)");
   }
 
   @Override
