@@ -21,6 +21,7 @@ import io.quorate.core.membership.ClusterChangeOutcome;
 import io.quorate.core.membership.MembershipChange;
 import io.quorate.core.membership.MembershipChangeRequest;
 import io.quorate.core.membership.MembershipRules;
+import io.quorate.core.membership.PreferredZone;
 import io.quorate.core.membership.QuorumChange;
 import io.quorate.core.membership.QuorumChanger;
 import io.quorate.core.membership.Switchover;
@@ -75,6 +76,7 @@ public final class Node {
   private final Switchover switchover;
   private final MembershipChange change;
   private final QuorumChanger quorums;
+  private final PreferredZone preferredZone;
   private final PeerRequestHandler peerRequests;
   private final CommitNotifier notifier;
   private final ClusterIdGuard guard;
@@ -112,6 +114,7 @@ public final class Node {
     MembershipRules rules = new MembershipRules(settings.durable(), settings.initialMinimum());
     this.change = new MembershipChange(state, roles, slot, switchover, rules, settings.limits());
     this.quorums = new QuorumChanger(roles, state, settings.durable());
+    this.preferredZone = new PreferredZone(roles, state, switchover, listener, settings.limits());
     PullServer pulls = new PullServer(state, settings.process(), settings.limits().chunkBytes());
     this.peerRequests =
         new PeerRequestHandler(state, follower, roles, switchover, change, persistence, pulls);
@@ -193,6 +196,8 @@ public final class Node {
             }
             switchover.tick(nowNanos);
             change.tick(nowNanos);
+            preferredZone.tick(
+                slot.isOccupied() || change.isInProgress() || quorums.isInProgress(), nowNanos);
             gate.deleteExpired(nowNanos);
             advance(nowNanos);
             notifier.expire(nowNanos);
@@ -370,7 +375,8 @@ public final class Node {
       @Nullable Membership members,
       Consumer<Reply> callback,
       long nowNanos) {
-    step(nowNanos, () -> peerRequests.onHeartbeat(heartbeat, address, members, callback, nowNanos));
+    Consumer<Reply> labelled = reply -> callback.accept(reply.inZone(settings.zone()));
+    step(nowNanos, () -> peerRequests.onHeartbeat(heartbeat, address, members, labelled, nowNanos));
   }
 
   /** Applies the leader's mutations, and replies once they, or newer ones, are persisted. */
@@ -546,6 +552,11 @@ public final class Node {
 
   public NodeState state() {
     return state;
+  }
+
+  /** This node's zone; empty if it has none. */
+  public String zone() {
+    return settings.zone();
   }
 
   public ProcessIdentity process() {

@@ -39,7 +39,8 @@ final class ClusterIdGuardTest {
             AvailabilitySettings.FIXED,
             new TestLimits().make(),
             Cores.WALL,
-            () -> 99);
+            () -> 99,
+            "");
     Node node = new Node(settings, state, new NoOpOutbox(), () -> {}, 0);
     node.start(0);
     node.tick(0);

@@ -92,6 +92,7 @@ public final class Cores {
     return Leader.inMemory(
         new NodeState(limits.backlogBytes()),
         process,
+        "",
         names,
         LEADERSHIP_ID,
         startQuorum,
@@ -132,7 +133,8 @@ public final class Cores {
         AvailabilitySettings.FIXED,
         limits,
         WALL,
-        () -> LEADERSHIP_ID);
+        () -> LEADERSHIP_ID,
+        "");
   }
 
   /** The node's leader role; throws if the node does not lead. */

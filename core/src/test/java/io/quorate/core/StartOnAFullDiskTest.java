@@ -55,7 +55,8 @@ final class StartOnAFullDiskTest {
             AvailabilitySettings.FIXED,
             LIMITS,
             Cores.WALL,
-            () -> 22);
+            () -> 22,
+            "");
     Node node = new Node(settings, state, heartbeats, () -> {}, 0);
     node.start(0);
     return node;

@@ -66,6 +66,7 @@ public final class LeaderFixture implements Outbox {
         Leader.inMemory(
             new NodeState(1 << 20),
             new ProcessIdentity(0, 1),
+            "",
             names,
             42,
             followers,

@@ -280,4 +280,9 @@ public final class LoopbackLeader implements LeaderReplica {
       @Nullable HttpUrl add, @Nullable String remove, long timeoutNanos) {
     throw new UnsupportedOperationException();
   }
+
+  @Override
+  public int possibleZones() {
+    return 1;
+  }
 }

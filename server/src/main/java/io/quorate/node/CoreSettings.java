@@ -44,7 +44,8 @@ final class CoreSettings {
         config.availability(),
         config.limits(),
         wall,
-        random::nextLong);
+        random::nextLong,
+        config.zone());
   }
 
   /** The initial membership, with the leader first. */
@@ -54,6 +55,7 @@ final class CoreSettings {
     config.followerUrls().forEach(url -> urls.add(url.toString()));
     Settings settings = config.settings();
     return new Membership(
-        urls, 0, settings.writeQuorum(), settings.minDelayNanos(), settings.maxDelayNanos());
+            urls, 0, settings.writeQuorum(), settings.minDelayNanos(), settings.maxDelayNanos())
+        .with(settings.zones());
   }
 }

@@ -116,6 +116,7 @@ final class FollowerFacade implements FollowerReplica, PublishedRole {
     Membership members = leader == null ? null : leader.members();
     return new NodeStatus(
         identity.id(),
+        driver.core().zone(),
         Role.FOLLOWER,
         core.state().epochState().leadership().epoch(),
         leader == null ? null : leader.id(),

@@ -70,6 +70,9 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
   /** How many followers are connected. */
   private volatile int connected;
 
+  private volatile int connectedZones = 1;
+  private volatile int possibleZones;
+
   private volatile ServingState servingState = ServingState.Basic.STARTING;
 
   private volatile int fixedMinimum;
@@ -93,6 +96,7 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
         new ConfirmedReads(
             loop, System::nanoTime, System::currentTimeMillis, leader.settings().leaseNanos());
     this.fixedMinimum = leader.minimum().fixed();
+    this.possibleZones = leader.zones().possible();
     this.samples = new WriteSamples(leader, links.size());
     this.arrivals = new ArrivalsCollector(loop, leader, links);
     for (int follower = 0; follower < links.size(); follower++) {
@@ -117,7 +121,8 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
         next.minDelayNanos(),
         next.maxDelayNanos(),
         settings.writeTimeoutNanos(),
-        delays);
+        delays,
+        next.zones());
   }
 
   /**
@@ -143,6 +148,8 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
     fixedMinimum = leader.minimum().fixed();
     automaticQuorum = driver.core().state().policy().automaticDefault();
     connected = leader.followers().connected(nowNanos);
+    connectedZones = leader.followers().connectedZones(nowNanos);
+    possibleZones = leader.zones().possible();
     reads.setClock(driver.core().clockOriginNanos());
     reads.setLease(leader.readLease());
     servingState = leader.servingState();
@@ -217,6 +224,11 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
   @Override
   public int fixedMinimum() {
     return fixedMinimum;
+  }
+
+  @Override
+  public int possibleZones() {
+    return possibleZones;
   }
 
   @Override
@@ -329,6 +341,12 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
     if (!state.isServing()) {
       return Optional.of(state.describe());
     }
+    int zones = settings.zones().writeZones();
+    int zonesNow = connectedZones;
+    if (zonesNow < zones) {
+      return Optional.of(
+          "writes need " + zones + " zones, and the connected nodes are in " + zonesNow);
+    }
     int quorum = settings.writeQuorum();
     int connectedNow = connected;
     return connectedNow >= quorum
@@ -352,6 +370,8 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
             result.complete(Change.NOT_LEADING);
           } else if (!settings.equals(from)) {
             result.complete(Change.CONFLICT);
+          } else if (to.zones().addsTo(from.zones()) && leader.zones().withoutSupport() != null) {
+            result.complete(Change.ZONES_UNSUPPORTED);
           } else {
             settings = to;
             driver.links().change(to);
@@ -370,7 +390,8 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
     driver
         .core()
         .changeSettings(
-            new ClusterSettings(to.writeQuorum(), to.minDelayNanos(), to.maxDelayNanos()),
+            new ClusterSettings(
+                to.writeQuorum(), to.minDelayNanos(), to.maxDelayNanos(), to.zones()),
             now + timeoutNanos,
             committed -> result.complete(committed ? Change.APPLIED : Change.UNCOMMITTED),
             now);

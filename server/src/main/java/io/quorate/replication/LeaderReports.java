@@ -58,6 +58,7 @@ final class LeaderReports {
   NodeStatus status(Settings settings, long nowNanos) {
     return new NodeStatus(
         identity.id(),
+        driver.core().zone(),
         Role.LEADER,
         leader.leadership().epoch(),
         identity.id(),
@@ -152,6 +153,7 @@ final class LeaderReports {
           new FollowerStatus(
               link.nodeId(),
               link.url().toString(),
+              leader.zones().of(followers.size()),
               view.state().name().toLowerCase(Locale.ROOT),
               view.acknowledgedVersion(),
               view.lag(),

@@ -187,6 +187,11 @@ public final class NodeDriver {
     }
 
     @Override
+    public void onMoveToZone(String zone) {
+      RoleLog.logMoveToZone(zone);
+    }
+
+    @Override
     public void onFailure(Throwable bug) {
       if (bug instanceof RejectedExecutionException && loop.isShuttingDown()) {
         return; // the last tasks of a loop cannot schedule others

@@ -122,4 +122,8 @@ final class RoleLog {
     }
     last = state;
   }
+
+  static void logMoveToZone(String zone) {
+    LOG.info("switching over to a node in the preferred zone {}", zone);
+  }
 }

@@ -95,10 +95,11 @@ final class RolePublisher {
     return members == null
         ? new Settings(0, 0, 0, driver.writeTimeoutNanos())
         : new Settings(
-            leader.minimum().defaultQuorum(),
-            members.minDelayNanos(),
-            members.maxDelayNanos(),
-            driver.writeTimeoutNanos());
+                leader.minimum().defaultQuorum(),
+                members.minDelayNanos(),
+                members.maxDelayNanos(),
+                driver.writeTimeoutNanos())
+            .with(members.zoning().settings());
   }
 
   /**

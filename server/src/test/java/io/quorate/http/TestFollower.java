@@ -96,6 +96,7 @@ public final class TestFollower implements FollowerReplica {
     return CompletableFuture.completedFuture(
         new NodeStatus(
             "f0",
+            "",
             Role.FOLLOWER,
             0,
             null,

@@ -24,6 +24,7 @@ import io.quorate.core.view.ArrivalCounts;
 import io.quorate.core.view.FaultTolerance;
 import io.quorate.core.view.QuorumStatus;
 import io.quorate.core.view.WriteView;
+import io.quorate.core.view.ZoneStatus;
 import io.quorate.http.text.QuorumRange;
 import io.quorate.metrics.Durations;
 import io.quorate.replication.api.ClusterChangeResult;
@@ -487,6 +488,7 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
   static final NodeStatus STATUS =
       new NodeStatus(
           "n0",
+          "",
           Role.LEADER,
           2,
           "n0",
@@ -515,6 +517,7 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
               new NodeStatus.FollowerStatus(
                   "f0",
                   "http://f0:8080",
+                  "",
                   "streaming",
                   8,
                   1,
@@ -537,7 +540,7 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
               true,
               true,
               1,
-              new FaultTolerance(6, 5, 3, QUORUMS),
+              new FaultTolerance(6, 5, 3, QUORUMS, ZoneStatus.NONE),
               "00000000000000c1"));
 
   /** Node ids to revisions, null where a node has none. */
@@ -546,5 +549,10 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
     versions.put("n0", leader);
     versions.put("f0", follower);
     return versions;
+  }
+
+  @Override
+  public int possibleZones() {
+    return 1;
   }
 }

@@ -18,6 +18,7 @@ import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.data.Receipt;
 import io.quorate.core.data.SnapshotHead;
+import io.quorate.core.data.Zoning;
 import io.quorate.core.leader.Waiter;
 import io.quorate.core.message.Append;
 import io.quorate.core.message.Heartbeat;
@@ -203,7 +204,14 @@ final class OddPeerMessagesTest {
               QuorumPolicy.Mode.of(random.nextInt(3)).orElseThrow(),
               random.nextBoolean());
       return new Membership(
-          urls, (int) mostly(0), (int) number(3), mostly(0), mostly(0), config, policy);
+          urls,
+          (int) mostly(0),
+          (int) number(3),
+          mostly(0),
+          mostly(0),
+          config,
+          policy,
+          Zoning.NONE);
     }
 
     private List<Mutation> mutations() {

@@ -3,6 +3,7 @@ package io.quorate.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.quorate.core.data.ZoneSettings;
 import io.quorate.replication.api.LeaderReplica.SampledWrite;
 import io.quorate.replication.api.LeaderReplica.Samples;
 import io.quorate.replication.api.Settings;
@@ -28,7 +29,7 @@ final class WriteSamplesTest {
   @Test
   void slowFollowerAcknowledgesAWriteLater() {
     Map<Integer, Settings.Delay> slow = Map.of(1, new Settings.Delay(SLOW_NANOS, SLOW_NANOS));
-    Settings own = new Settings(2, 0, 0, ThreeNodes.TIMEOUT_NANOS, slow);
+    Settings own = new Settings(2, 0, 0, ThreeNodes.TIMEOUT_NANOS, slow, ZoneSettings.NONE);
     ThreeNodes.join(nodes.first.leader().change(SETTINGS, own, false, 0));
     assertThat(samples(-1)).isEqualTo(new Samples(0, List.of()));
     ThreeNodes.put(nodes.first, "key", "value");

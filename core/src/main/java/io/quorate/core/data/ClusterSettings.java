@@ -8,4 +8,15 @@ package io.quorate.core.data;
  * @param minDelayNanos lower bound of the injected delay
  * @param maxDelayNanos upper bound of the injected delay
  */
-public record ClusterSettings(int writeQuorum, long minDelayNanos, long maxDelayNanos) {}
+public record ClusterSettings(
+    int writeQuorum, long minDelayNanos, long maxDelayNanos, ZoneSettings zones) {
+
+  /** Settings that make no use of zones. */
+  public ClusterSettings(int writeQuorum, long minDelayNanos, long maxDelayNanos) {
+    this(writeQuorum, minDelayNanos, maxDelayNanos, ZoneSettings.NONE);
+  }
+
+  public ClusterSettings with(ZoneSettings newZones) {
+    return new ClusterSettings(writeQuorum, minDelayNanos, maxDelayNanos, newZones);
+  }
+}

@@ -26,7 +26,8 @@ public record Membership(
     long minDelayNanos,
     long maxDelayNanos,
     JointConfig config,
-    QuorumPolicy policy) {
+    QuorumPolicy policy,
+    Zoning zoning) {
 
   public Membership {
     urls = List.copyOf(urls);
@@ -42,7 +43,8 @@ public record Membership(
         minDelayNanos,
         maxDelayNanos,
         JointConfig.initial(urls.size()),
-        QuorumPolicy.NONE);
+        QuorumPolicy.NONE,
+        Zoning.NONE);
   }
 
   /**
@@ -68,21 +70,33 @@ public record Membership(
         newMinDelayNanos,
         newMaxDelayNanos,
         config,
-        policy);
+        policy,
+        zoning);
   }
 
   /** A copy with other settings. The quorum is capped at the number of followers. */
   public Membership with(ClusterSettings settings) {
-    return with(settings.writeQuorum(), settings.minDelayNanos(), settings.maxDelayNanos());
+    return with(settings.writeQuorum(), settings.minDelayNanos(), settings.maxDelayNanos())
+        .with(settings.zones());
+  }
+
+  public Membership with(ZoneSettings settings) {
+    return with(new Zoning(settings, zoning.labels()));
+  }
+
+  public Membership with(Zoning newZoning) {
+    return new Membership(
+        urls, self, writeQuorum, minDelayNanos, maxDelayNanos, config, policy, newZoning);
   }
 
   public ClusterSettings settings() {
-    return new ClusterSettings(writeQuorum, minDelayNanos, maxDelayNanos);
+    return new ClusterSettings(writeQuorum, minDelayNanos, maxDelayNanos, zoning.settings());
   }
 
   /** A copy with another configuration. */
   public Membership with(JointConfig newConfig) {
-    return new Membership(urls, self, writeQuorum, minDelayNanos, maxDelayNanos, newConfig, policy);
+    return new Membership(
+        urls, self, writeQuorum, minDelayNanos, maxDelayNanos, newConfig, policy, zoning);
   }
 
   /** A copy with another policy, and with the default write quorum that follows from it. */
@@ -91,7 +105,8 @@ public record Membership(
         newPolicy.automaticDefault()
             ? Math.min(newPolicy.defaultQuorum(config.size()), config.size() - 1)
             : writeQuorum;
-    return new Membership(urls, self, quorum, minDelayNanos, maxDelayNanos, config, newPolicy);
+    return new Membership(
+        urls, self, quorum, minDelayNanos, maxDelayNanos, config, newPolicy, zoning);
   }
 
   /** The URLs of the other nodes, in the order of their links and follower indexes. */
@@ -207,7 +222,8 @@ public record Membership(
   /** The membership to send to this node. A removed node gets one in which it has no index. */
   public Membership seenBy(int node) {
     int seen = node == NO_NODE || config.isRemoved(node) ? NO_NODE : node;
-    return new Membership(urls, seen, writeQuorum, minDelayNanos, maxDelayNanos, config, policy);
+    return new Membership(
+        urls, seen, writeQuorum, minDelayNanos, maxDelayNanos, config, policy, zoning);
   }
 
   /** A copy that is confirmed by the leadership of this epoch. */
@@ -227,14 +243,16 @@ public record Membership(
 
   private Membership reordered(IntStream nodes) {
     List<Integer> order = nodes.boxed().toList();
+    List<String> kept = order.stream().map(urls::get).toList();
     return new Membership(
-        order.stream().map(urls::get).toList(),
+        kept,
         order.indexOf(self),
         writeQuorum,
         minDelayNanos,
         maxDelayNanos,
         config.reordered(order),
-        policy);
+        policy,
+        zoning.restrictedTo(kept));
   }
 
   /**
@@ -258,7 +276,7 @@ public record Membership(
             all.size() - 1,
             current.urls.indexOf(leaving));
     return new Membership(
-        all, current.self, writeQuorum, minDelayNanos, maxDelayNanos, next, policy);
+        all, current.self, writeQuorum, minDelayNanos, maxDelayNanos, next, policy, zoning);
   }
 
   /**
@@ -292,7 +310,7 @@ public record Membership(
         new JointConfig(config.epoch(), incoming, config.incoming(), NO_NODE, NO_NODE);
     IntStream others =
         IntStream.range(0, urls.size()).filter(node -> node != leaving && !next.isRemoved(node));
-    return new Membership(urls, self, quorum, minDelayNanos, maxDelayNanos, next, policy)
+    return new Membership(urls, self, quorum, minDelayNanos, maxDelayNanos, next, policy, zoning)
         .with(policy)
         .reordered(leaving == NO_NODE ? others : IntStream.concat(others, IntStream.of(leaving)));
   }

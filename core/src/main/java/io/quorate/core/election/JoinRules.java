@@ -21,7 +21,8 @@ public final class JoinRules {
       return "is in this cluster already, under another name";
     } else if (reply.leading()) {
       return "is the leader of another cluster";
-    } else if (state.policy().isSet() && reply.policy() == null) {
+    } else if ((state.policy().isSet() && reply.policy() == null)
+        || (state.zoneSettings().writeZones() > 1 && reply.zone() == null)) {
       return "is of an earlier release: upgrade it first";
     }
     // A removed node's data is expendable, and may be older than any remembered ancestor.

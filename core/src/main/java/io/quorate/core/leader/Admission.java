@@ -35,6 +35,9 @@ final class Admission {
   /** Why the write is refused; null if it is admitted. */
   @Nullable Refusal refusal(WriteRequest request, long nowNanos) {
     Refusal refusal = checkQuorumAndLoad(request.writeQuorum(), nowNanos);
+    if (refusal == null && request.zones() > 1) {
+      refusal = checkZones(request.zones(), nowNanos);
+    }
     if (refusal == null) {
       refusal = checkCapacity(request);
     }
@@ -87,6 +90,24 @@ final class Admission {
               + " followers are connected");
     }
     return null;
+  }
+
+  private @Nullable Refusal checkZones(int required, long nowNanos) {
+    int connected = followers.connectedZones(nowNanos);
+    if (connected >= required) {
+      return required > writes.zones().spannedBy(followers.streamingMask()) ? checkOverdue() : null;
+    }
+    int possible = writes.zones().possible();
+    String needs = "the write needs " + required + " zones, but ";
+    return possible < required
+        ? new Refusal(
+            Refusal.Kind.IMPOSSIBLE_QUORUM,
+            needs
+                + "the nodes are in only "
+                + possible
+                + "; set ZONE on them, or lower write_zones")
+        : new Refusal(
+            Refusal.Kind.TOO_FEW_CONNECTED, needs + "the connected nodes are in only " + connected);
   }
 
   private @Nullable Refusal checkCapacity(WriteRequest request) {
@@ -151,8 +172,14 @@ final class Admission {
           Refusal.Kind.TOO_MANY_WAITING,
           "unconfirmed writes take " + pending.sizeBytes() + " bytes of " + limits.pendingBytes());
     }
-    int overdue = pending.overdue() + writes.underReplicated();
-    if (overdue >= limits.overdueWrites() && required > followers.streaming()) {
+    Refusal overdue = checkOverdue();
+    return overdue != null && required > followers.streaming() ? overdue : null;
+  }
+
+  /** The limit for writes that the streaming followers cannot confirm. */
+  private @Nullable Refusal checkOverdue() {
+    int overdue = writes.pending().overdue() + writes.underReplicated();
+    if (overdue >= limits.overdueWrites()) {
       return new Refusal(
           Refusal.Kind.TOO_MANY_WAITING,
           overdue + " writes are past their deadline and unconfirmed, which is the limit");

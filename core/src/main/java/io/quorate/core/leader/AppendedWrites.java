@@ -35,6 +35,7 @@ final class AppendedWrites {
   private Consumer<Mutation> confirmListener = mutation -> {};
   private final QuorumCompletionCounts completions;
   private final LeaderLimits limits;
+  private final Zones zones;
 
   /** Bit f is set if follower f is a voter. */
   private final long voterMask;
@@ -57,7 +58,9 @@ final class AppendedWrites {
   private boolean serving;
 
   /** Assigns versions above the newest one in the state. */
-  AppendedWrites(NodeState state, LeaderLimits limits, List<FollowerProgress> followers) {
+  AppendedWrites(
+      NodeState state, LeaderLimits limits, List<FollowerProgress> followers, String zone) {
+    this.zones = new Zones(state, followers, zone);
     this.state = state;
     this.store = state.store();
     this.backlog = state.history().backlog();
@@ -169,6 +172,7 @@ final class AppendedWrites {
       write.minimum = minimum;
       awaitedMinimum = Math.max(awaitedMinimum, minimum);
     }
+    write.requireZones(request.zones(), zones);
     append(write, request.skipsLog());
     return write;
   }
@@ -270,15 +274,20 @@ final class AppendedWrites {
    * Makes the timed-out writes visible that cannot reach their quorum now, and that every later
    * leader would inherit.
    *
-   * @param streaming how many voters are streaming
+   * @param streamingMask bit f is set if follower f is a streaming voter
    * @param minimum the minimum write quorum
    */
-  void releaseStuck(int streaming, int minimum) {
-    if (pending.overdue() == 0 || pending.largestQuorum() <= streaming) {
+  void releaseStuck(long streamingMask, int minimum) {
+    int streaming = Long.bitCount(streamingMask);
+    if (pending.overdue() == 0
+        || (pending.largestQuorum() <= streaming && !pending.anyRequiresZones())) {
       return;
     }
+    int streamingZones = zones.spannedBy(streamingMask);
     for (Write write : pending.between(0, Long.MAX_VALUE)) {
-      boolean stuck = write.isOverdue() && write.writeQuorum() > streaming;
+      boolean stuck =
+          write.isOverdue()
+              && (write.writeQuorum() > streaming || write.requiredZones() > streamingZones);
       if (stuck && write.acknowledgements() >= minimum && write.isPersisted(persistedPosition)) {
         makeVisible(write);
         underReplicated.add(write);
@@ -362,6 +371,10 @@ final class AppendedWrites {
 
   Store store() {
     return store;
+  }
+
+  Zones zones() {
+    return zones;
   }
 
   Backlog backlog() {

@@ -10,6 +10,7 @@ import io.quorate.core.state.SnapshotReader;
 import io.quorate.core.state.WallClock;
 import io.quorate.core.view.FollowerState;
 import io.quorate.core.view.FollowerView;
+import io.quorate.core.view.ZoneStatus;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -227,6 +228,30 @@ public final class Followers {
     return count(follower -> follower.state == FollowerState.STREAMING);
   }
 
+  /** The streaming voters: bit f is follower f. */
+  long streamingMask() {
+    return mask(follower -> follower.state == FollowerState.STREAMING);
+  }
+
+  private long mask(Predicate<FollowerProgress> condition) {
+    long mask = 0;
+    for (FollowerProgress follower : voters) {
+      mask |= condition.test(follower) ? 1L << follower.index : 0;
+    }
+    return mask;
+  }
+
+  /** In how many zones the leader and the connected voters are; at least 1. */
+  public int connectedZones(long nowNanos) {
+    return writes.zones().spannedBy(mask(follower -> isConnected(follower, nowNanos)));
+  }
+
+  ZoneStatus zoneStatus(long nowNanos) {
+    return writes
+        .zones()
+        .status(mask(follower -> follower.entered && isConnected(follower, nowNanos)));
+  }
+
   public int connected(long nowNanos) {
     int connected = 0;
     for (FollowerProgress follower : voters) {
@@ -278,13 +303,23 @@ public final class Followers {
         && isConnected(follower, nowNanos);
   }
 
-  /** The most up-to-date streaming voter; {@link JointConfig#NO_NODE} if there is none. */
+  /**
+   * The most up-to-date streaming voter, in the preferred zone if possible; {@link
+   * JointConfig#NO_NODE} if there is none.
+   */
   public int transferTarget(long nowNanos) {
     return all.stream()
         .filter(follower -> follower.voter && isStreaming(follower.index, nowNanos))
-        .max(Comparator.comparingLong(follower -> follower.acknowledged.through()))
+        .max(
+            Comparator.comparing(this::isInPreferredZone)
+                .thenComparingLong(follower -> follower.acknowledged.through()))
         .map(follower -> follower.index)
         .orElse(JointConfig.NO_NODE);
+  }
+
+  private boolean isInPreferredZone(FollowerProgress follower) {
+    String preferred = writes.state().zoneSettings().leaderZone();
+    return !preferred.isEmpty() && preferred.equals(writes.zones().of(follower.index));
   }
 
   /** Whether the follower is connected and has acknowledged every write. */

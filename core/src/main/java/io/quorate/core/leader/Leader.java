@@ -58,6 +58,7 @@ public final class Leader {
   private final Replicator replicator;
   private final Admission admission;
   private final HeldRefusals refusals;
+  private final ZonedRetries zonedRetries;
   private boolean stopped;
 
   /**
@@ -72,6 +73,7 @@ public final class Leader {
   public static Leader inMemory(
       NodeState state,
       ProcessIdentity process,
+      String zone,
       List<String> names,
       long leadershipId,
       int startQuorum,
@@ -84,6 +86,7 @@ public final class Leader {
     List<FollowerProgress> progress = progress(names, limits);
     return new Leader(
         state,
+        zone,
         progress,
         new LeadershipClaim(progress, leadershipId, startQuorum),
         LeaderSettings.inMemory(process, initialMinimum),
@@ -102,6 +105,7 @@ public final class Leader {
   public static Leader elected(
       NodeState state,
       Membership members,
+      String zone,
       LeaderSettings settings,
       LeaderLimits limits,
       ClusterClock clock,
@@ -111,6 +115,7 @@ public final class Leader {
     Leader leader =
         new Leader(
             state,
+            zone,
             progress(members, limits),
             new LeadershipClaim(state.epochState().leadership()),
             settings,
@@ -125,6 +130,7 @@ public final class Leader {
 
   private Leader(
       NodeState state,
+      String zone,
       List<FollowerProgress> progress,
       LeadershipClaim claim,
       LeaderSettings settings,
@@ -136,7 +142,7 @@ public final class Leader {
     this.state = state;
     this.settings = settings;
     this.clock = clock;
-    this.writes = new AppendedWrites(state, limits, progress);
+    this.writes = new AppendedWrites(state, limits, progress, zone);
     this.retention = new Retention(writes, limits, clock.millis(nowNanos));
     this.claim = claim;
     this.followers =
@@ -156,6 +162,7 @@ public final class Leader {
             claim, settings, writes, retention, followers, contact, outbox, limits, numbers);
     this.admission = new Admission(state.disk(), limits, minimum, writes, followers);
     this.refusals = new HeldRefusals(limits.waitingWrites());
+    this.zonedRetries = new ZonedRetries(writes, followers, limits.waitingWrites());
     this.expirer =
         new Expirer(writes, followers, minimum, admission, clock, limits, this::replicate);
   }
@@ -187,7 +194,7 @@ public final class Leader {
       request.waiter().refused(new Refusal(Refusal.Kind.NOT_LEADING, servingState().describe()));
       return;
     }
-    if (writes.handleDuplicate(request, followers)) {
+    if (writes.handleDuplicate(zonedRetries.guard(request), followers)) {
       return;
     }
     boolean conditional = request.anyChange(change -> !change.condition().isNone());
@@ -250,10 +257,11 @@ public final class Leader {
     }
     readClocks(nowNanos);
     writes.expire(nowNanos);
+    zonedRetries.tick(nowNanos);
     retention.forgetReceipts(clock.millis(nowNanos));
     advance(nowNanos);
     replicator.tick(nowNanos);
-    writes.releaseStuck(followers.streaming(), minimum.enforced());
+    writes.releaseStuck(followers.streamingMask(), minimum.enforced());
     retention.collectTombstones(followers.minAcknowledged(), followers::isNeededBySnapshot);
   }
 
@@ -374,6 +382,7 @@ public final class Leader {
     stopped = true;
     writes.store().setLeaderEpoch(0);
     writes.abandon();
+    zonedRetries.abandon();
     refusals.release(false, Long.MAX_VALUE);
     settingsChanges.abandon();
   }
@@ -409,8 +418,14 @@ public final class Leader {
     return writes.pending().waiting();
   }
 
-  /** The most followers that any unconfirmed write waits for; 0 if there is none. */
+  /**
+   * The most followers that any unconfirmed write waits for; 0 if there is none. A write that
+   * requires zones counts as waiting for all, because the fastest may share a zone.
+   */
   public int largestQuorum() {
+    if (writes.pending().anyRequiresZones()) {
+      return followers.sizeWithLearner();
+    }
     int largest = writes.pending().largestQuorum();
     return largest == 0 ? 0 : Math.max(largest, minimum.enforced());
   }
@@ -458,6 +473,10 @@ public final class Leader {
     return settingsChanges;
   }
 
+  public Zones zones() {
+    return writes.zones();
+  }
+
   public MinimumQuorum minimum() {
     return minimum;
   }
@@ -467,7 +486,8 @@ public final class Leader {
         followers.size() + 1,
         followers.available(nowNanos) + 1,
         minimum.defaultQuorum(),
-        QuorumStatus.of(state.policy(), settings.initialMinimum()));
+        QuorumStatus.of(state.policy(), settings.initialMinimum()),
+        followers.zoneStatus(nowNanos));
   }
 
   /** What this leader knows about its followers. */

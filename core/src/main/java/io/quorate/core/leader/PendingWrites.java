@@ -42,6 +42,9 @@ final class PendingWrites {
   /** The number of pending writes for each quorum size. */
   private final int[] countByQuorum = new int[Leader.MAX_FOLLOWERS + 1];
 
+  /** How many pending writes require several zones. */
+  private int zoned;
+
   /** The size of all pending writes. */
   private long sizeBytes;
 
@@ -71,6 +74,7 @@ final class PendingWrites {
     }
     size++;
     countByQuorum[write.writeQuorum()]++;
+    zoned += write.requiredZones() > 1 ? 1 : 0;
     sizeBytes += write.sizeBytes();
     earliestDeadlineNanos = Math.min(earliestDeadlineNanos, write.deadlineNanos());
   }
@@ -114,6 +118,7 @@ final class PendingWrites {
     }
     size--;
     countByQuorum[write.writeQuorum()]--;
+    zoned -= write.requiredZones() > 1 ? 1 : 0;
     sizeBytes -= write.sizeBytes();
     overdue -= write.isOverdue() ? 1 : 0;
   }
@@ -182,6 +187,10 @@ final class PendingWrites {
       quorum--;
     }
     return quorum;
+  }
+
+  boolean anyRequiresZones() {
+    return zoned > 0;
   }
 
   int countWithQuorum(int quorum) {

@@ -179,6 +179,7 @@ final class Replicator {
       // The next heartbeat names this process: only then can it know when it has caught up.
       follower.nextHeartbeatNanos = nowNanos;
     }
+    writes.zones().record(index, reply.zone());
     switch (reply.verdict()) {
       case ACCEPTED -> onAccepted(follower, reply);
       case OTHER_LEADERSHIP -> {

@@ -40,6 +40,11 @@ public final class Write {
   /** The minimum write quorum, if the write has to satisfy it on top of its own; else 0. */
   int minimum;
 
+  private int requiredZones = 1;
+
+  /** Null unless the write requires several zones. */
+  private @Nullable Zones zones;
+
   private boolean overdue;
 
   /**
@@ -164,8 +169,23 @@ public final class Write {
     return decidingFollower;
   }
 
+  /** Makes this many of these zones a part of the write's quorum. */
+  void requireZones(int count, Zones among) {
+    requiredZones = count;
+    zones = count > 1 ? among : null;
+  }
+
+  public int requiredZones() {
+    return requiredZones;
+  }
+
+  /** In how many zones the write is, if it requires several; else 1. */
+  public int reachedZones() {
+    return zones == null ? 1 : zones.spannedBy(acknowledgedBy);
+  }
+
   boolean hasQuorum() {
-    return acknowledgements() >= writeQuorum;
+    return acknowledgements() >= writeQuorum && reachedZones() >= requiredZones;
   }
 
   boolean hasMinimum() {

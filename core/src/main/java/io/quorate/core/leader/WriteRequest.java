@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  *     explicit {@code w=0} does that
  * @param deadlineNanos when to stop waiting
  * @param waiter receives the outcome
+ * @param zones in how many zones the write must be persisted, the leader's included. More than 1
+ *     takes a quorum above 0, since elections preserve no other writes
  */
 public record WriteRequest(
     List<Change> changes,
@@ -25,7 +27,8 @@ public record WriteRequest(
     int writeQuorum,
     boolean skipsLog,
     long deadlineNanos,
-    Waiter waiter) {
+    Waiter waiter,
+    int zones) {
 
   /**
    * Identifies a request that its client may retry.
@@ -42,7 +45,7 @@ public record WriteRequest(
       int writeQuorum,
       long deadlineNanos,
       Waiter waiter) {
-    this(changes, idempotency, writeQuorum, writeQuorum == 0, deadlineNanos, waiter);
+    this(changes, idempotency, writeQuorum, writeQuorum == 0, deadlineNanos, waiter, 1);
   }
 
   /** A put, or a delete where the value is null, of one key. */
@@ -56,8 +59,14 @@ public record WriteRequest(
     this(List.of(new Change(key, value, condition, 0)), null, required, deadlineNanos, waiter);
   }
 
+  public WriteRequest withZones(int count) {
+    return new WriteRequest(
+        changes, idempotency, writeQuorum, skipsLog, deadlineNanos, waiter, count);
+  }
+
   WriteRequest withWaiter(Waiter other) {
-    return new WriteRequest(changes, idempotency, writeQuorum, skipsLog, deadlineNanos, other);
+    return new WriteRequest(
+        changes, idempotency, writeQuorum, skipsLog, deadlineNanos, other, zones);
   }
 
   boolean anyChange(Predicate<Change> test) {
@@ -87,7 +96,7 @@ public record WriteRequest(
                 .map(each -> each.resolve(store.newest(each.key()), timeMillis))
                 .toList();
         return new WriteRequest(
-            resolved, idempotency, writeQuorum, skipsLog, deadlineNanos, waiter);
+            resolved, idempotency, writeQuorum, skipsLog, deadlineNanos, waiter, zones);
       }
     }
     return this;

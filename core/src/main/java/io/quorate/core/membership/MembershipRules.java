@@ -65,6 +65,10 @@ public record MembershipRules(boolean durable, int initialMinimum) {
           + " would be left, and the minimum write quorum (MIN_WRITE_QUORUM) is "
           + minimum;
     }
+    String lastOfZone = leader.zones().removalRejection(members.followerOf(leaving), "");
+    if (lastOfZone != null) {
+      return lastOfZone;
+    }
     // The joint configuration needs an election quorum of both the old and the new voters.
     return checkElectionQuorum(
         Math.min(

@@ -32,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  * @param settings the settings that the node stores with that policy; null if it has none, and if
  *     its release does not report them
  * @param marks the node's quorum marks, in the reply to a leader whose epoch it has not entered
+ * @param zone the process's zone, or empty, in the reply to a heartbeat; null in other replies, and
+ *     if the node's release has no zones
  */
 public record Reply(
     Verdict verdict,
@@ -50,7 +52,8 @@ public record Reply(
     @Nullable Membership members,
     @Nullable QuorumPolicy policy,
     @Nullable ClusterSettings settings,
-    QuorumMarks marks) {
+    QuorumMarks marks,
+    @Nullable String zone) {
 
   /** Describes a node that replied {@link Verdict#FULL}, worded to follow its name. */
   public static final String NO_CAPACITY = "has a full disk or store";
@@ -141,7 +144,8 @@ public record Reply(
         null,
         null,
         null,
-        QuorumMarks.NONE);
+        QuorumMarks.NONE,
+        null);
   }
 
   /** A copy that marks the node as a leader. */
@@ -198,6 +202,29 @@ public record Reply(
         marks);
   }
 
+  /** A copy that includes the process's zone. */
+  public Reply inZone(String own) {
+    return new Reply(
+        verdict,
+        process,
+        leadership,
+        votedFor,
+        appliedVersion,
+        lastVersion,
+        intact,
+        leading,
+        candidate,
+        removed,
+        leaseLeftNanos,
+        install,
+        acknowledged,
+        members,
+        policy,
+        settings,
+        marks,
+        own);
+  }
+
   private Reply with(
       boolean isLeader,
       boolean isCandidate,
@@ -224,7 +251,8 @@ public record Reply(
         newer,
         stored,
         storedSettings,
-        reached);
+        reached,
+        zone);
   }
 
   /** Whether the node holds nothing. */

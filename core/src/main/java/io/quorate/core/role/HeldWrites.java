@@ -4,10 +4,9 @@ import io.quorate.core.data.Refusal;
 import io.quorate.core.leader.WriteRequest;
 import io.quorate.core.state.LeaderLimits;
 import java.util.ArrayDeque;
+import java.util.HashSet;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
 /**
@@ -16,12 +15,15 @@ import java.util.function.Predicate;
  */
 public final class HeldWrites {
 
+  /** What a write waits for. */
+  record Quorum(int followers, int zones) {}
+
   private final LeaderLimits limits;
   private final ArrayDeque<WriteRequest> oldestFirst = new ArrayDeque<>();
   private long sizeBytes;
 
   /** The distinct quorums of the held writes. */
-  private final Set<Integer> quorums = new TreeSet<>();
+  private final Set<Quorum> quorums = new HashSet<>();
 
   public HeldWrites(LeaderLimits limits) {
     this.limits = limits;
@@ -54,7 +56,7 @@ public final class HeldWrites {
 
   private void add(WriteRequest write) {
     oldestFirst.add(write);
-    quorums.add(write.writeQuorum());
+    quorums.add(new Quorum(write.writeQuorum(), write.zones()));
     sizeBytes += write.sizeBytes();
   }
 
@@ -71,8 +73,8 @@ public final class HeldWrites {
    * Whether the condition holds for the quorum of every held write. Does not depend on the number
    * of writes.
    */
-  boolean allQuorumsMatch(IntPredicate condition) {
-    return quorums.stream().allMatch(condition::test);
+  boolean allQuorumsMatch(Predicate<Quorum> condition) {
+    return quorums.stream().allMatch(condition);
   }
 
   /**

@@ -18,6 +18,9 @@ public interface NodeListener {
   /** This node is about to give up a leadership. */
   default void onStepDown(Leadership ending, String reason) {}
 
+  /** This leader begins a switchover to a node in the preferred zone. */
+  default void onMoveToZone(String zone) {}
+
   /** A step has thrown, and the core runs no more steps. Called at most once. */
   default void onFailure(Throwable bug) {}
 }

@@ -52,6 +52,7 @@ public final class RoleFactory {
         Leader.inMemory(
             state,
             settings.process(),
+            settings.zone(),
             members.others().stream().map(Membership::name).toList(),
             settings.ids().getAsLong(),
             settings.startQuorum(),
@@ -112,6 +113,7 @@ public final class RoleFactory {
         Leader.elected(
             state,
             members,
+            settings.zone(),
             won.leaderSettings(),
             settings.limits(),
             clock,

@@ -490,7 +490,7 @@ public final class RoleManager {
    * Whether this node is a new leader that does not serve yet, or whose followers for a write with
    * this quorum may still be connecting.
    */
-  boolean isBecomingLeader(int writeQuorum, long nowNanos) {
+  boolean isBecomingLeader(int writeQuorum, int zones, long nowNanos) {
     if (stopped || !(role instanceof LeaderRole leading) || !leading.leader().hasEpoch()) {
       return false;
     }
@@ -500,8 +500,10 @@ public final class RoleManager {
             && nowNanos - leading.sinceNanos() < settings.limits().linkTimeoutNanos();
     return !leader.isServing()
         || (isNew
-            && leader.followers().connected(nowNanos)
-                < Math.min(writeQuorum, leader.followers().size()));
+            && (leader.followers().connected(nowNanos)
+                    < Math.min(writeQuorum, leader.followers().size())
+                || leader.followers().connectedZones(nowNanos)
+                    < Math.min(zones, leader.zones().possible())));
   }
 
   /**

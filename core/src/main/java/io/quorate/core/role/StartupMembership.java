@@ -27,7 +27,11 @@ record StartupMembership(
     if (stored.config().epoch() > 0) {
       return new StartupMembership(stored, stored, null);
     }
-    Membership listed = configured.with(stored.settings()).with(stored.policy());
+    Membership listed =
+        configured
+            .with(stored.settings())
+            .with(stored.policy())
+            .with(stored.zoning().restrictedTo(configured.urls()));
     if (stored.hasOthers(configured.others())) {
       return new StartupMembership(listed, stored, null);
     }

@@ -35,7 +35,7 @@ public final class WriteGate {
 
   public void propose(WriteRequest request, long nowNanos) {
     release(nowNanos);
-    if (releasing || mustWait(request.writeQuorum(), nowNanos)) {
+    if (releasing || mustWait(request.writeQuorum(), request.zones(), nowNanos)) {
       held.hold(request);
     } else {
       dispatch(request, nowNanos);
@@ -57,8 +57,10 @@ public final class WriteGate {
     }
   }
 
-  private boolean mustWait(int writeQuorum, long nowNanos) {
-    return slot.isOccupied() || roles.isBecomingLeader(writeQuorum, nowNanos) || awaitsElection();
+  private boolean mustWait(int writeQuorum, int zones, long nowNanos) {
+    return slot.isOccupied()
+        || roles.isBecomingLeader(writeQuorum, zones, nowNanos)
+        || awaitsElection();
   }
 
   /** Whether this node does not lead, knows of no leader, and the nodes are electing one. */
@@ -79,13 +81,14 @@ public final class WriteGate {
     if (releasing
         || slot.isOccupied()
         || held.isEmpty()
-        || held.allQuorumsMatch(quorum -> mustWait(quorum, nowNanos))) {
+        || held.allQuorumsMatch(quorum -> mustWait(quorum.followers(), quorum.zones(), nowNanos))) {
       return;
     }
     releasing = true;
     try {
       held.release(
-          write -> mustWait(write.writeQuorum(), nowNanos), write -> dispatch(write, nowNanos));
+          write -> mustWait(write.writeQuorum(), write.zones(), nowNanos),
+          write -> dispatch(write, nowNanos));
     } finally {
       releasing = false;
     }

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  *     at least {@code leaseNanos}
  * @param wall the machine's wall clock
  * @param ids a source of random numbers
+ * @param zone this node's zone; empty if it has none
  */
 public record NodeSettings(
     ProcessIdentity process,
@@ -35,4 +36,5 @@ public record NodeSettings(
     AvailabilitySettings availability,
     LeaderLimits limits,
     WallClock wall,
-    LongSupplier ids) {}
+    LongSupplier ids,
+    String zone) {}

@@ -10,6 +10,7 @@ import io.quorate.core.data.Revision;
 import io.quorate.core.data.SnapshotHead;
 import io.quorate.core.data.VersionRanges;
 import io.quorate.core.data.VersionSet;
+import io.quorate.core.data.ZoneSettings;
 import io.quorate.core.identity.StoredIdentity;
 import io.quorate.core.message.Reply;
 import io.quorate.core.store.HeapRegions;
@@ -345,6 +346,10 @@ public final class NodeState {
   void recordTombstoneFloor(long floor) {
     tombstoneFloor = Math.max(tombstoneFloor, floor);
     disk.tombstonesCollected(floor);
+  }
+
+  public ZoneSettings zoneSettings() {
+    return membership == null ? ZoneSettings.NONE : membership.zoning().settings();
   }
 
   public void storeMembership(Membership members) {

@@ -10,9 +10,22 @@ import io.quorate.core.state.ElectionQuorum;
  *     included
  * @param defaultQuorum the default write quorum
  */
-public record FaultTolerance(int nodes, int available, int defaultQuorum, QuorumStatus quorums) {
+public record FaultTolerance(
+    int nodes, int available, int defaultQuorum, QuorumStatus quorums, ZoneStatus zones) {
   public int failures() {
-    return Math.max(0, available - Math.max(neededToElect(), neededToWrite()));
+    return Math.max(0, Math.min(spareNodes(), zones.failures()));
+  }
+
+  private int spareNodes() {
+    return available - Math.max(neededToElect(), neededToWrite());
+  }
+
+  /**
+   * Whether default writes could go on without this zone, under a new leader if this one is there.
+   */
+  public boolean isWritableWithout(ZoneStatus.Zone zone) {
+    int needed = Math.max(neededToWrite(), zone.hasLeader() ? neededToElect() : 0);
+    return available - zone.available() >= needed && zones.sufficeWithout(zone);
   }
 
   private int neededToElect() {
@@ -26,6 +39,13 @@ public record FaultTolerance(int nodes, int available, int defaultQuorum, Quorum
 
   /** Why no more nodes may fail. */
   public String reason() {
+    if (zones.failures() < spareNodes()) {
+      return zones.available()
+          + " of "
+          + zones.all().size()
+          + " zones are available; a write needs "
+          + zones.settings().writeZones();
+    }
     String text =
         available
             + " of "

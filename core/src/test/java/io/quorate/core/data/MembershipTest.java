@@ -207,7 +207,8 @@ final class MembershipTest {
                 11,
                 13,
                 new JointConfig(0, 7, 7, 3, -1),
-                QuorumPolicy.NONE));
+                QuorumPolicy.NONE,
+                Zoning.NONE));
   }
 
   @Test

@@ -88,6 +88,7 @@ final class LeaderTest {
         Leader.elected(
             state,
             new Membership(List.of("http://l", "http://f0", "http://f1", "http://f2"), 0, 1, 0, 0),
+            "",
             new LeaderSettings(
                 new ProcessIdentity(8, 8),
                 base,

@@ -22,7 +22,8 @@ final class QuorumCompletionCountsTest {
           new TestLimits().linkTimeoutNanos(1).heartbeatNanos(1, 1).make(),
           IntStream.range(0, FOLLOWERS)
               .mapToObj(follower -> new FollowerProgress(follower, "f" + follower, 1))
-              .toList());
+              .toList(),
+          "");
   private final Writes.RecordingWaiter waiter = new Writes.RecordingWaiter();
 
   private long append(int required) {

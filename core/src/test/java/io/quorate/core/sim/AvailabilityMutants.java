@@ -158,7 +158,7 @@ final class AvailabilityMutants {
             "a stuck write holds back watches for good",
             Invariant.AVAILABLE,
             "Leader.java",
-            "writes.releaseStuck(followers.streaming(), minimum.enforced());",
+            "writes.releaseStuck(followers.streamingMask(), minimum.enforced());",
             ""),
         Mutant.of(
             "a stuck write is visible on too few followers",

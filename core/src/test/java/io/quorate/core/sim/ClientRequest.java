@@ -69,7 +69,7 @@ final class ClientRequest implements Waiter {
   }
 
   WriteRequest toWriteRequest() {
-    return new WriteRequest(changes, idempotency, required, skipsLog, deadlineNanos, this);
+    return new WriteRequest(changes, idempotency, required, skipsLog, deadlineNanos, this, 1);
   }
 
   boolean isDone() {

@@ -92,8 +92,8 @@ final class ReplicationMutants {
             "one acknowledgement too few confirms",
             Invariant.CONFIRMED_IS_A_PREFIX,
             "Write.java",
-            "return acknowledgements() >= writeQuorum;",
-            "return acknowledgements() + 1 >= writeQuorum;"),
+            "return acknowledgements() >= writeQuorum",
+            "return acknowledgements() + 1 >= writeQuorum"),
         Mutant.of(
             "a key whose first write is a delete is never listed",
             Invariant.LISTED,

@@ -233,7 +233,8 @@ final class SimNode implements Outbox {
             world.plan.availability(),
             world.plan.limits(),
             wall,
-            random::nextLong);
+            random::nextLong,
+            "");
     Node started = new Node(settings, state, this, () -> {}, nowNanos());
     node = started;
     world.trace(() -> this + " starts as process " + started.process());

@@ -84,7 +84,8 @@ final class ClusterClockTest {
             AvailabilitySettings.FIXED,
             LIMITS,
             machine,
-            () -> 7);
+            () -> 7,
+            "");
     Node node = Cores.start(settings, new NoOpOutbox());
     node.tick(0);
     return node;

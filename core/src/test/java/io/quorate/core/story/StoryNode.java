@@ -67,7 +67,8 @@ final class StoryNode implements Waiter {
             story.availability,
             limits,
             nowNanos -> Cores.WALL.millis(nowNanos) + wallOffsetMillis,
-            story::nextId);
+            story::nextId,
+            "");
     StoryLinks links = new StoryLinks(this, story);
     NodeState state =
         durable ? disk.load(limits.backlogBytes()) : new NodeState(limits.backlogBytes());

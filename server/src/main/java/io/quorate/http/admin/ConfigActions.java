@@ -89,6 +89,11 @@ public final class ConfigActions {
                       "the settings apply while this node leads, but too few followers have stored them, so the next leader may not; repeat the request when more nodes are up")
                   .outcome(Problem.Outcome.UNKNOWN)
                   .toResponse());
+      case ZONES_UNSUPPORTED ->
+          exchange.refuse(
+              Problem.of(
+                  HttpResponseStatus.CONFLICT,
+                  "a follower is of an earlier release, which ignores zones: upgrade all nodes first"));
       // A concurrent patch won, so apply this one again on top of it.
       case CONFLICT -> changeSettings(exchange, patch, ifDeposed);
       case NOT_LEADING ->
@@ -118,6 +123,7 @@ public final class ConfigActions {
     JsonText.millis(json, "min_delay_ms", settings.minDelayNanos());
     JsonText.millis(json, "max_delay_ms", settings.maxDelayNanos());
     JsonText.millis(json, "write_timeout_ms", settings.writeTimeoutNanos());
+    ZonesJson.write(json, settings.zones());
     if (!settings.delayOverrides().isEmpty()) {
       json.writeObjectFieldStart("followers");
       for (int follower = 0; follower < followerIds.size(); follower++) {

@@ -4,6 +4,7 @@ import io.prometheus.metrics.model.snapshots.Labels;
 import io.quorate.core.view.ArrivalCounts;
 import io.quorate.core.view.FaultTolerance;
 import io.quorate.core.view.LeaderLoad;
+import io.quorate.core.view.ZoneStatus;
 import io.quorate.http.admin.MetricFamilies.Sample;
 import io.quorate.http.admin.MetricFamilies.Timed;
 import io.quorate.log.LogCounts;
@@ -85,6 +86,7 @@ final class NodeMetrics {
           "quorate_failures_tolerated",
           "How many more nodes may fail before writes with the default quorum stop.",
           tolerance.failures());
+      zones(tolerance);
     }
     Long leaseLeft = state.leaseLeftNanos();
     if (leaseLeft != null) {
@@ -93,6 +95,27 @@ final class NodeMetrics {
           "How long this leader may still serve confirmed reads if no follower replies.",
           MetricFamilies.seconds(leaseLeft));
     }
+  }
+
+  private void zones(FaultTolerance tolerance) {
+    List<ZoneStatus.Zone> zones = tolerance.zones().all();
+    if (zones.isEmpty()) {
+      return;
+    }
+    families.gauge(
+        "quorate_write_zones",
+        "In how many zones a write must be persisted by default.",
+        tolerance.zones().settings().writeZones());
+    families.gauge(
+        "quorate_zone_available_nodes",
+        "Voters of the zone that are available, the leader included.",
+        zones.stream().map(zone -> Sample.of(zone.available(), "zone", zone.name())).toList());
+    families.gauge(
+        "quorate_zone_loss_tolerated",
+        "1 if writes with the default quorum could go on without the zone.",
+        zones.stream()
+            .map(zone -> Sample.of(tolerance.isWritableWithout(zone) ? 1 : 0, "zone", zone.name()))
+            .toList());
   }
 
   private void versions() {

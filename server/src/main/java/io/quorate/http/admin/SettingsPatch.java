@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import io.quorate.core.data.Membership;
+import io.quorate.core.data.ZoneSettings;
 import io.quorate.core.leader.MinimumQuorum;
 import io.quorate.core.membership.QuorumChange;
 import io.quorate.http.text.JsonText;
@@ -25,9 +26,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Parses a settings patch: a JSON object with any of {@code write_quorum}, {@code
- * min_write_quorum}, {@code min_delay_ms}, {@code max_delay_ms}, {@code write_timeout_ms} and
- * {@code followers}, which maps follower ids to delay overrides. The entire patch is rejected if
- * any field is invalid, unknown or duplicated.
+ * min_write_quorum}, {@code min_delay_ms}, {@code max_delay_ms}, {@code write_timeout_ms}, {@code
+ * write_zones}, {@code leader_zone} and {@code followers}, which maps follower ids to delay
+ * overrides. The entire patch is rejected if any field is invalid, unknown or duplicated.
  */
 final class SettingsPatch {
 
@@ -41,8 +42,8 @@ final class SettingsPatch {
    * A valid patch.
    *
    * @param quorums to apply first, because a fixed minimum limits the default quorum
-   * @param inherited whether the patch names a quorum or the common delay, which later leaders
-   *     inherit
+   * @param inherited whether the patch names a quorum, a zone setting or the common delay, which
+   *     later leaders inherit
    */
   record Parsed(Settings settings, QuorumChange quorums, boolean inherited) {}
 
@@ -57,6 +58,9 @@ final class SettingsPatch {
   private String sentQuorumHint = "";
   private @Nullable Boolean automaticQuorum;
   private @Nullable Integer minimum;
+  private final int maxZones;
+  private ZoneSettings zones;
+  private boolean namesZones;
   private boolean namesDelay;
   private long minDelayNanos;
   private long maxDelayNanos;
@@ -66,10 +70,11 @@ final class SettingsPatch {
   /** The per-follower delays in the patch. A null value removes the follower's override. */
   private final Map<Integer, Settings.@Nullable Delay> patched = new HashMap<>();
 
-  private SettingsPatch(
-      Settings current, int followers, List<String> followerIds, ValidationErrors errors) {
-    this.followers = followers;
-    this.followerIds = followerIds;
+  private SettingsPatch(Settings current, LeaderReplica leader, ValidationErrors errors) {
+    this.followers = leader.followers();
+    this.followerIds = leader.followerIds();
+    this.maxZones = leader.possibleZones();
+    this.zones = current.zones();
     this.ownDelays = new HashMap<>(current.delayOverrides());
     this.errors = errors;
     this.writeQuorum = current.writeQuorum();
@@ -81,8 +86,7 @@ final class SettingsPatch {
   /** Parses the patch, and applies it to the leader's {@code current} settings. */
   static Parsed apply(
       byte[] patch, Settings current, LeaderReplica leader, ValidationErrors errors) {
-    SettingsPatch settings =
-        new SettingsPatch(current, leader.followers(), leader.followerIds(), errors);
+    SettingsPatch settings = new SettingsPatch(current, leader, errors);
     try (JsonParser parser = JsonText.FACTORY.createParser(patch)) {
       settings.read(parser);
     } catch (JsonProcessingException malformed) {
@@ -105,9 +109,13 @@ final class SettingsPatch {
             settings.minDelayNanos,
             settings.maxDelayNanos,
             settings.writeTimeoutNanos,
-            settings.ownDelays),
+            settings.ownDelays,
+            settings.zones),
         new QuorumChange(settings.minimum, automatic),
-        settings.namesDelay || settings.automaticQuorum != null || settings.minimum != null);
+        settings.namesDelay
+            || settings.namesZones
+            || settings.automaticQuorum != null
+            || settings.minimum != null);
   }
 
   /** Checks the default quorum against the minimum, both as they would be after the patch. */
@@ -180,12 +188,20 @@ final class SettingsPatch {
         ownDelays.clear();
       }
       case "write_timeout_ms" -> writeTimeoutNanos = timeoutNanos(parser, name, token);
+      case "write_zones" -> {
+        zones = new ZoneSettings(writeZones(parser, token), zones.leaderZone());
+        namesZones = true;
+      }
+      case "leader_zone" -> {
+        zones = new ZoneSettings(zones.writeZones(), leaderZone(parser, token));
+        namesZones = true;
+      }
       case "followers" -> followers(parser, token);
       default ->
           errors.badRequest(
               PercentEncoding.excerpt(name)
                   + " is not a setting; the settings are write_quorum, min_write_quorum, min_delay_ms,"
-                  + " max_delay_ms, write_timeout_ms and followers");
+                  + " max_delay_ms, write_timeout_ms, write_zones, leader_zone and followers");
     }
   }
 
@@ -271,7 +287,25 @@ final class SettingsPatch {
     return number;
   }
 
-  /** A number of followers; -1 for any other token. */
+  private int writeZones(JsonParser parser, JsonToken token) throws IOException {
+    int number = count(parser.getText(), token);
+    if (number < 1 || number > maxZones) {
+      invalid(parser, "write_zones", Parameters.describeZones(maxZones));
+    }
+    return number;
+  }
+
+  private String leaderZone(JsonParser parser, JsonToken token) throws IOException {
+    if (token == JsonToken.VALUE_NULL) {
+      return "";
+    }
+    if (token != JsonToken.VALUE_STRING || !ZoneSettings.isName(parser.getText())) {
+      errors.invalid("leader_zone", parser.getText(), "null, or a string of " + ZoneSettings.NAMES);
+    }
+    return parser.getText();
+  }
+
+  /** A number of followers or zones; -1 for any other token. */
   private static int count(String text, JsonToken token) {
     return token == JsonToken.VALUE_NUMBER_INT
         ? (int) Math.min(Parameters.number(text), Integer.MAX_VALUE)

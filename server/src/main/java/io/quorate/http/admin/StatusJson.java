@@ -41,6 +41,7 @@ public final class StatusJson {
     ArrivalsAction.write(json, status.arrivals());
     json.writeEndObject();
     leadership(json, status.election());
+    ZonesJson.write(json, status);
     durability(json, status.durability());
     access(json, access);
     List<QuorumCompletions> completions = status.completions();
@@ -160,6 +161,7 @@ public final class StatusJson {
   private static void follower(JsonGenerator json, FollowerStatus follower) throws IOException {
     json.writeStringField("id", follower.id());
     json.writeStringField("url", follower.url());
+    ZonesJson.label(json, follower.zone());
     json.writeStringField("state", follower.state());
     json.writeBooleanField("learner", follower.learner());
     json.writeNumberField("acknowledged_version", follower.acknowledgedVersion());

@@ -17,12 +17,13 @@ public final class IgnoredParameters {
 
   /** The parameters of a write of one key. */
   public static final List<String> WRITE =
-      List.of("w", "timeout", "ttl", "if_match", "if_none_match", "cas");
+      List.of("w", "zones", "timeout", "ttl", "if_match", "if_none_match", "cas");
 
   /** The parameters of a batch. */
-  public static final List<String> BATCH = List.of("w", "timeout");
+  public static final List<String> BATCH = List.of("w", "zones", "timeout");
 
-  private static final List<String> PREFIX_DELETE = List.of("w", "timeout", "prefix", "after");
+  private static final List<String> PREFIX_DELETE =
+      List.of("w", "zones", "timeout", "prefix", "after");
   private static final List<String> READ =
       List.of("consistency", "min_version", "timeout", "if_match", "if_none_match");
   private static final List<String> LIST =

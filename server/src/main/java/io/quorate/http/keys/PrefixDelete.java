@@ -113,7 +113,8 @@ public final class PrefixDelete implements Action {
             options.required(),
             options.skipsLog(),
             now + options.timeoutNanos(),
-            responder));
+            responder,
+            options.zones()));
   }
 
   private static Key encodeEmptyPage(Key prefix, @Nullable Key next) {

@@ -20,14 +20,16 @@ import org.jspecify.annotations.Nullable;
  * The options of a write, apart from the changes themselves.
  *
  * @param required the write quorum
- * @param skipsLog whether the request itself says {@code w=0}
+ * @param zones in how many zones the write must be persisted
+ * @param skipsLog whether the request itself says {@code w=0}, and nothing about zones
  * @param timeoutNanos how long the client waits for the quorum
  * @param idempotencyKey empty if there is none
- * @param badQuorum why {@code w} is invalid, if the request has an idempotency key. The quorum may
- *     have been valid for the original request, before a node was removed
+ * @param badQuorum why {@code w} or {@code zones} is invalid, if the request has an idempotency
+ *     key. The quorum may have been valid for the original request, before a node was removed
  */
 record WriteOptions(
     int required,
+    int zones,
     boolean skipsLog,
     long timeoutNanos,
     Optional<String> idempotencyKey,
@@ -43,12 +45,22 @@ record WriteOptions(
     Optional<String> key = IdempotencyKey.of(exchange, errors);
     ValidationErrors quorumErrors = key.isPresent() ? new ValidationErrors() : errors;
     int required = Parameters.quorum(query, range, settings.writeQuorum(), quorumErrors);
+    boolean namesZones = query.has("zones");
     boolean skipsLog =
-        required == 0 && Parameters.number(query.parameter("w", new ValidationErrors())) == 0;
+        required == 0
+            && !namesZones
+            && Parameters.number(query.parameter("w", new ValidationErrors())) == 0;
+    int defaultZones = skipsLog ? 1 : settings.zones().writeZones();
+    int zones =
+        namesZones ? Parameters.zones(query, leader.possibleZones(), quorumErrors) : defaultZones;
+    if (zones > 1 && required == 0) {
+      // Another zone takes a follower, and elections preserve only writes with a quorum.
+      required = Math.min(Math.max(1, leader.fixedMinimum()), leader.followers());
+    }
     long timeoutNanos = Parameters.timeoutNanos(query, settings.writeTimeoutNanos(), errors);
     return key.isPresent() && quorumErrors.any()
-        ? new WriteOptions(IMPOSSIBLE, false, timeoutNanos, key, quorumErrors.detail())
-        : new WriteOptions(required, skipsLog, timeoutNanos, key, null);
+        ? new WriteOptions(IMPOSSIBLE, zones, false, timeoutNanos, key, quorumErrors.detail())
+        : new WriteOptions(required, zones, skipsLog, timeoutNanos, key, null);
   }
 
   /** Wraps a response format so that the rejection of a {@link #badQuorum} is a 400. */
@@ -70,6 +82,7 @@ record WriteOptions(
         required,
         skipsLog,
         startNanos + timeoutNanos,
-        waiter);
+        waiter,
+        zones);
   }
 }

@@ -156,8 +156,13 @@ final class WriteResponses {
                     + write.acknowledgements()
                     + " of "
                     + write.writeQuorum()
-                    + " acknowledgements; the write "
+                    + " acknowledgements"
+                    + (write.requiredZones() > 1
+                        ? ", in " + write.reachedZones() + " of " + write.requiredZones() + " zones"
+                        : "")
+                    + "; the write "
                     + (write.acknowledgements() < write.writeQuorum()
+                            || write.reachedZones() < write.requiredZones()
                         ? "is still being replicated"
                         : "still waits for the leader's disk or the minimum write quorum,")
                     + " and may yet be confirmed"),
@@ -177,6 +182,9 @@ final class WriteResponses {
   }
 
   private static Problem withDetails(Write write, Problem problem, Problem.Outcome outcome) {
+    if (write.requiredZones() > 1) {
+      problem.number("zones", write.reachedZones()).number("required_zones", write.requiredZones());
+    }
     return problem
         .outcome(outcome)
         .number("acked", write.acknowledgements())

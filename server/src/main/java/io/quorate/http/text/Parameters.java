@@ -3,6 +3,7 @@ package io.quorate.http.text;
 import io.quorate.command.Durations;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
+import io.quorate.core.data.ZoneSettings;
 import io.quorate.core.leader.Change;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -16,6 +17,12 @@ public final class Parameters {
 
   private static final int MAX_DIGITS = 12;
 
+  /**
+   * May precede the value of {@code w}, so that a release that would ignore {@code zones} refuses
+   * the write.
+   */
+  private static final String ZONED = "zoned:";
+
   private Parameters() {}
 
   /** Which of a key's values a read wants. */
@@ -28,12 +35,14 @@ public final class Parameters {
   public static int quorum(
       Query query, QuorumRange range, int defaultQuorum, ValidationErrors errors) {
     String text = query.parameter("w", errors);
+    boolean marked = text.startsWith(ZONED) && query.has("zones");
+    String quorum = marked ? text.substring(ZONED.length()) : text;
     long number =
-        switch (text) {
+        switch (quorum) {
           case "" -> defaultQuorum;
           case "majority" -> range.majority();
           case "all" -> range.followers();
-          default -> number(text);
+          default -> number(quorum);
         };
     if (range.contains(number)) {
       return (int) number;
@@ -44,6 +53,26 @@ public final class Parameters {
             : "w=" + PercentEncoding.excerpt(text);
     return errors.badRequest(
         sent + ": w takes " + range.describe() + ", majority or all", defaultQuorum);
+  }
+
+  /**
+   * The parameter {@code zones}. A number above {@code possible} is an error, but is returned,
+   * because the write may be a retry.
+   */
+  public static int zones(Query query, int possible, ValidationErrors errors) {
+    String text = query.parameter("zones", errors);
+    long number = number(text);
+    if (number < 1 || number > possible) {
+      errors.invalid("zones", text, describeZones(possible));
+    }
+    return (int) Math.max(1, Math.min(number, ZoneSettings.MAX_ZONES));
+  }
+
+  /** Describes the numbers of zones that a write may request. */
+  public static String describeZones(int possible) {
+    return possible == 1
+        ? "only 1, until the nodes have different values of ZONE"
+        : "1 to " + possible + ", the number of zones";
   }
 
   /** A parameter that is {@code true} or {@code false}; false if omitted. */

@@ -8,6 +8,8 @@ import io.quorate.core.data.Membership;
 import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.data.SnapshotHead;
 import io.quorate.core.data.VersionRanges;
+import io.quorate.core.data.ZoneSettings;
+import io.quorate.core.data.Zoning;
 import io.quorate.core.state.StateHead;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -23,11 +25,12 @@ import org.jspecify.annotations.Nullable;
  *  epoch state leadership | base i64 | own flag | unclean flag | ancestors i32 | ancestor ...
  *  ancestor    leadership | through i64
  *  membership  self i32 | write quorum i32 | min delay i64 | max delay i64 |
- *              urls i32 | url ... | config, only after a membership change or with a policy |
- *              policy, if there is one
+ *              urls i32 | url ... | config, only after a membership change or before a policy |
+ *              policy, if there is one or zones follow | zones, if any are used
+ *  zones       write zones i32 | leader zone | the zone of each url ...
  *  config      epoch i64 | incoming i64 | outgoing i64 | learner i32 | replaced i32
  *  policy      epoch i64 | sequence i64 | minimum i32 | mode i32 | automatic default flag
- *  url         bytes i32 | UTF-8
+ *  url, zone   bytes i32 | UTF-8
  *  snapshot    leadership | attempt i64 | version i64 | since i64 | tombstone floor i64 |
  *  head        epoch state
  *  state head  epoch state | voted-for leadership | last version i64 | applied version i64 |
@@ -77,23 +80,45 @@ public final class RecordCodec {
     out.i32(membership.self()).i32(membership.writeQuorum());
     out.i64(membership.minDelayNanos()).i64(membership.maxDelayNanos());
     out.i32(membership.urls().size());
-    for (String url : membership.urls()) {
-      byte[] text = url.getBytes(StandardCharsets.UTF_8);
-      out.i32(text.length).array(text);
-    }
+    membership.urls().forEach(url -> write(out, url));
     JointConfig config = membership.config();
     QuorumPolicy policy = membership.policy();
-    if (config.epoch() > 0 || policy.isSet()) {
+    Zoning zoning = membership.zoning();
+    boolean zoned = !zoning.equals(Zoning.NONE);
+    if (config.epoch() > 0 || policy.isSet() || zoned) {
       out.i64(config.epoch()).i64(config.incoming()).i64(config.outgoing());
       out.i32(config.learner()).i32(config.replaced());
     }
-    if (policy.isSet()) {
+    if (policy.isSet() || zoned) {
       out.i64(policy.epoch())
           .i64(policy.sequence())
           .i32(policy.minimum())
           .i32(policy.mode().code())
           .flag(policy.automaticDefault());
     }
+    if (zoned) {
+      write(out.i32(zoning.settings().writeZones()), zoning.settings().leaderZone());
+      zoning.zonesOf(membership.urls()).forEach(zone -> write(out, zone));
+    }
+  }
+
+  private static void write(GrowableBuffer out, String text) {
+    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+    out.i32(bytes.length).array(bytes);
+  }
+
+  private static String text(ByteBuffer in) {
+    byte[] bytes = new byte[Math.min(in.getInt(), in.remaining())];
+    in.get(bytes);
+    return new String(bytes, StandardCharsets.UTF_8);
+  }
+
+  private static List<String> texts(ByteBuffer in, int count) {
+    List<String> texts = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      texts.add(text(in));
+    }
+    return texts;
   }
 
   /** Reads a membership, which is always the last field of the enclosing structure. */
@@ -102,13 +127,7 @@ public final class RecordCodec {
     int writeQuorum = in.getInt();
     long minDelayNanos = in.getLong();
     long maxDelayNanos = in.getLong();
-    int count = in.getInt();
-    List<String> urls = new ArrayList<>();
-    for (int i = 0; i < count; i++) {
-      byte[] text = new byte[Math.min(in.getInt(), in.remaining())];
-      in.get(text);
-      urls.add(new String(text, StandardCharsets.UTF_8));
-    }
+    List<String> urls = texts(in, in.getInt());
     Membership initial = new Membership(urls, self, writeQuorum, minDelayNanos, maxDelayNanos);
     if (!in.hasRemaining()) {
       return initial;
@@ -116,7 +135,12 @@ public final class RecordCodec {
     Membership configured =
         initial.with(
             new JointConfig(in.getLong(), in.getLong(), in.getLong(), in.getInt(), in.getInt()));
-    return in.hasRemaining() ? configured.with(policy(in)) : configured;
+    Membership withPolicy = in.hasRemaining() ? configured.with(policy(in)) : configured;
+    if (!in.hasRemaining()) {
+      return withPolicy;
+    }
+    ZoneSettings zones = new ZoneSettings(in.getInt(), text(in));
+    return withPolicy.with(Zoning.of(zones, urls, texts(in, urls.size())));
   }
 
   private static QuorumPolicy policy(ByteBuffer in) {

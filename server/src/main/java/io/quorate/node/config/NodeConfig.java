@@ -2,6 +2,7 @@ package io.quorate.node.config;
 
 import io.quorate.access.Credentials;
 import io.quorate.core.data.Membership;
+import io.quorate.core.data.ZoneSettings;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.state.AvailabilitySettings;
 import io.quorate.core.state.LeaderLimits;
@@ -25,6 +26,7 @@ import java.util.concurrent.TimeUnit;
  * The configuration of a node.
  *
  * @param nodeId empty: host and port
+ * @param zone empty: none
  * @param nodeUrl where other nodes reach this node; empty: derived from the node's id
  * @param advertiseUrl where clients reach this node; not used for replication; empty: the node's
  *     URL
@@ -48,6 +50,7 @@ public record NodeConfig(
     String bindAddress,
     int port,
     Optional<String> nodeId,
+    String zone,
     Optional<HttpUrl> nodeUrl,
     Optional<HttpUrl> advertiseUrl,
     List<HttpUrl> clusterUrls,
@@ -134,6 +137,7 @@ public record NodeConfig(
         bindAddress(environment),
         (int) environment.number(Variable.PORT, 0, 0xffff),
         nodeId(environment),
+        zone(environment, Variable.ZONE),
         environment.nodeUrl(Variable.NODE_URL),
         environment.clientUrl(Variable.ADVERTISE_URL),
         cluster,
@@ -248,11 +252,26 @@ public record NodeConfig(
       throw new InvalidVariableException(invalid, environment.text(invalid));
     }
     long timeoutMillis = environment.number(Variable.WRITE_TIMEOUT_MS, 1, 3_600_000);
+    int maxZones = role == Role.LEADER ? followers + 1 : ZoneSettings.MAX_ZONES;
+    ZoneSettings zones =
+        new ZoneSettings(
+            (int) environment.number(Variable.WRITE_ZONES, 1, maxZones),
+            zone(environment, Variable.LEADER_ZONE));
     return new Settings(
-        writeQuorum(environment, role, followers),
-        minDelay,
-        maxDelay,
-        TimeUnit.MILLISECONDS.toNanos(timeoutMillis));
+            writeQuorum(environment, role, followers),
+            minDelay,
+            maxDelay,
+            TimeUnit.MILLISECONDS.toNanos(timeoutMillis))
+        .with(zones);
+  }
+
+  private static String zone(Environment environment, Variable variable)
+      throws InvalidVariableException {
+    String name = environment.get(variable).orElse("");
+    if (!name.isEmpty() && !ZoneSettings.isName(name)) {
+      throw new InvalidVariableException(variable, name);
+    }
+    return name;
   }
 
   /** A follower does not know how many followers there are, and accepts any number. */

@@ -1,5 +1,7 @@
 package io.quorate.node.config;
 
+import io.quorate.core.data.ZoneSettings;
+
 /**
  * The environment variables that a node reads.
  *
@@ -46,6 +48,18 @@ public enum Variable {
       "auto, or 1 to the number of followers, at most 63",
       "lowest w above 0 that a write may request in a new cluster; must be the same on all nodes and"
           + " at every start; auto accepts every w, and with DATA_DIR lets any minority of the nodes fail"),
+  ZONE(
+      "none",
+      ZoneSettings.NAMES,
+      "the failure domain of this node, such as a building or an availability zone"),
+  WRITE_ZONES(
+      "1",
+      "1 to the number of nodes",
+      "zones, the leader's included, in which a write is persisted if it does not specify zones"),
+  LEADER_ZONE(
+      "none",
+      ZoneSettings.NAMES,
+      "zone to which the leadership moves once a node there has kept up for a while"),
   MIN_DELAY_MS(
       "0", "milliseconds from 0 to MAX_DELAY_MS", "lower bound of the delay injected on each link"),
   MAX_DELAY_MS(

@@ -2,9 +2,11 @@ package io.quorate.node.control;
 
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.SettingsOverride;
+import io.quorate.core.data.ZoneSettings;
 import io.quorate.log.VariablesFile;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,6 +17,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ConfiguredSettings {
   private static final Logger LOG = LoggerFactory.getLogger(ConfiguredSettings.class);
+  private static final String WRITE_ZONES = "write_zones ";
 
   private final Membership configured;
   private final boolean hasQuorum;
@@ -43,21 +46,31 @@ public final class ConfiguredSettings {
         new SettingsOverride(
             configured,
             hasQuorum && !applied.contains(quorumLine()),
-            !applied.contains(delaysLine()));
+            !applied.contains(delaysLine()),
+            hasChanged(ConfiguredSettings::writeZonesLine),
+            hasChanged(ConfiguredSettings::leaderZoneLine));
     if (stored == null || override.applyTo(stored).equals(stored)) {
       return null;
     }
-    if (applied.isEmpty()) {
+    if (applied.isEmpty()
+        && !new SettingsOverride(configured, hasQuorum, true, false, false)
+            .applyTo(stored)
+            .equals(stored)) {
       LOG.warn(
           "WRITE_QUORUM or the delays differ from the cluster's settings, which stay, because DATA_DIR does not say whether the variables have changed; to change the settings, use PATCH /v1/config");
-      return null;
+      return override.writeZones() || override.leaderZone()
+          ? new SettingsOverride(
+              configured, false, false, override.writeZones(), override.leaderZone())
+          : null;
     }
     return override;
   }
 
   /** Records that later starts must not apply the same values again. Blocks. */
   public void markApplied() {
-    List<String> lines = List.of(quorumLine(), delaysLine());
+    ZoneSettings zones = configured.zoning().settings();
+    List<String> lines =
+        List.of(quorumLine(), delaysLine(), writeZonesLine(zones), leaderZoneLine(zones));
     try {
       if (!lines.equals(applied)) {
         file.write(lines);
@@ -75,5 +88,20 @@ public final class ConfiguredSettings {
 
   private String delaysLine() {
     return "delay_ns " + configured.minDelayNanos() + " " + configured.maxDelayNanos();
+  }
+
+  /** A release without zones has recorded none, which stands for their defaults. */
+  private boolean hasChanged(Function<ZoneSettings, String> line) {
+    String current = line.apply(configured.zoning().settings());
+    boolean recorded = applied.stream().anyMatch(each -> each.startsWith(WRITE_ZONES));
+    return recorded ? !applied.contains(current) : !current.equals(line.apply(ZoneSettings.NONE));
+  }
+
+  private static String writeZonesLine(ZoneSettings zones) {
+    return WRITE_ZONES + zones.writeZones();
+  }
+
+  private static String leaderZoneLine(ZoneSettings zones) {
+    return ("leader_zone " + zones.leaderZone()).strip();
   }
 }

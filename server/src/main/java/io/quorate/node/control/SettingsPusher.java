@@ -5,6 +5,7 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.SettingsOverride;
+import io.quorate.core.data.ZoneSettings;
 import io.quorate.core.follower.LeaderAddress;
 import io.quorate.http.exchange.Paths;
 import io.quorate.http.forward.InternalRequest;
@@ -21,9 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Pushes the write quorum and delays whose variables were changed on the configured leader to the
- * current leader. Restarting the configured leader with new values thus changes them even if
- * another node has been elected. Confined to one event loop.
+ * Pushes the settings whose variables were changed on the configured leader to the current leader.
+ * Restarting the configured leader with new values thus changes them even if another node has been
+ * elected. Confined to one event loop.
  */
 public final class SettingsPusher {
 
@@ -70,6 +71,14 @@ public final class SettingsPusher {
                     json.writeStringField("write_quorum", "majority");
                   } else if (override.quorum()) {
                     json.writeNumberField("write_quorum", settings.writeQuorum());
+                  }
+                  ZoneSettings zones = settings.zoning().settings();
+                  if (override.writeZones()) {
+                    json.writeNumberField("write_zones", zones.writeZones());
+                  }
+                  if (override.leaderZone()) {
+                    json.writeStringField(
+                        "leader_zone", zones.leaderZone().isEmpty() ? null : zones.leaderZone());
                   }
                   if (override.delays()) {
                     JsonText.millis(json, "min_delay_ms", settings.minDelayNanos());

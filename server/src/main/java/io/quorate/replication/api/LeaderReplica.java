@@ -22,6 +22,8 @@ public interface LeaderReplica extends Replica {
     UNCOMMITTED,
     /** Nothing was changed: the settings to be replaced are no longer current. */
     CONFLICT,
+    /** Nothing was changed: a follower's release would ignore the zone settings as a leader. */
+    ZONES_UNSUPPORTED,
     /** Nothing was changed: this leadership has ended, and its settings with it. */
     NOT_LEADING
   }
@@ -98,6 +100,9 @@ public interface LeaderReplica extends Replica {
    * accepts every {@code w}.
    */
   int fixedMinimum();
+
+  /** The most zones that a write may request, including those that are down; at least 1. */
+  int possibleZones();
 
   /** Whether the default write quorum follows the number of nodes. */
   boolean hasAutomaticQuorum();

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A node's state at one moment, as {@code /v1/status} reports it.
  *
+ * @param zone empty if the node has none
  * @param leaderId null when no leader is known
  * @param leaderUrl the URL that the leader advertises to clients; null when no leader is known
  * @param incarnation hexadecimal
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record NodeStatus(
     String id,
+    String zone,
     Role role,
     long epoch,
     @Nullable String leaderId,
@@ -125,6 +127,7 @@ public record NodeStatus(
   /**
    * One follower, as its leader knows it.
    *
+   * @param zone empty if the follower has none, as far as the leader knows
    * @param state {@code probing}, {@code catching_up} or {@code streaming}
    * @param lastContactMillis how long ago the follower last responded; null before its first
    *     response
@@ -142,6 +145,7 @@ public record NodeStatus(
   public record FollowerStatus(
       String id,
       String url,
+      String zone,
       String state,
       long acknowledgedVersion,
       long lag,

@@ -1,5 +1,6 @@
 package io.quorate.replication.api;
 
+import io.quorate.core.data.ZoneSettings;
 import java.util.Map;
 
 /**
@@ -16,7 +17,8 @@ public record Settings(
     long minDelayNanos,
     long maxDelayNanos,
     long writeTimeoutNanos,
-    Map<Integer, Delay> delayOverrides) {
+    Map<Integer, Delay> delayOverrides,
+    ZoneSettings zones) {
 
   /** The bounds of an injected delay. */
   public record Delay(long minNanos, long maxNanos) {}
@@ -27,11 +29,17 @@ public record Settings(
 
   /** The same delay for all followers. */
   public Settings(int writeQuorum, long minDelayNanos, long maxDelayNanos, long writeTimeoutNanos) {
-    this(writeQuorum, minDelayNanos, maxDelayNanos, writeTimeoutNanos, Map.of());
+    this(writeQuorum, minDelayNanos, maxDelayNanos, writeTimeoutNanos, Map.of(), ZoneSettings.NONE);
   }
 
   public Settings withWriteQuorum(int quorum) {
-    return new Settings(quorum, minDelayNanos, maxDelayNanos, writeTimeoutNanos, delayOverrides);
+    return new Settings(
+        quorum, minDelayNanos, maxDelayNanos, writeTimeoutNanos, delayOverrides, zones);
+  }
+
+  public Settings with(ZoneSettings newZones) {
+    return new Settings(
+        writeQuorum, minDelayNanos, maxDelayNanos, writeTimeoutNanos, delayOverrides, newZones);
   }
 
   /** The bounds of the delay that is injected for a follower. */

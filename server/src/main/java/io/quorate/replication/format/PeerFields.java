@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  *  health    u8 8 | u16 9  | i64 requested lease ns | u8 flags (1 stalled, 2 short of its quorum)
  *  settings  u8 9 | u16 20 | settings, as documented in {@link MembersFormat}; only in replies
  *  marks     u8 10 | u16   | leadership | (i64 epoch | i64 version) for w = 1, 2, ...
+ *  zones     tags 11 to 13, as documented in {@link ZoneFields}
  * </pre>
  *
  * @param sentMillis 0 if the sender omits the field
@@ -57,7 +58,8 @@ record PeerFields(
     @Nullable QuorumPolicy policy,
     LeaderHealth health,
     @Nullable ClusterSettings settings,
-    QuorumMarks marks) {
+    QuorumMarks marks,
+    ZoneFields zones) {
 
   private static final int TIME = 1;
   private static final int FAILOVER = 2;
@@ -82,7 +84,7 @@ record PeerFields(
           LeaderHealth.UNREPORTED,
           QuorumMarks.NONE);
 
-  /** Fields without settings, which a heartbeat has in its body. */
+  /** Fields without settings and zones. */
   PeerFields(
       long sentMillis,
       @Nullable Boolean automaticFailover,
@@ -103,7 +105,8 @@ record PeerFields(
         policy,
         health,
         null,
-        marks);
+        marks,
+        ZoneFields.NONE);
   }
 
   /** Writes the fields that are set, if the format has fields. */
@@ -142,6 +145,7 @@ record PeerFields(
     if (!marks.isEmpty()) {
       Fields.write(out, MARKS, this::writeMarks);
     }
+    zones.write(out);
   }
 
   private void writeMarks(ByteBuf out) {
@@ -177,7 +181,8 @@ record PeerFields(
         collector.policy,
         collector.health,
         collector.settings,
-        collector.marks);
+        collector.marks,
+        collector.zones);
   }
 
   private static LeaderHealth readHealth(ByteBuf in) {
@@ -198,6 +203,7 @@ record PeerFields(
     private @Nullable ClusterSettings settings;
     private LeaderHealth health = LeaderHealth.UNREPORTED;
     private QuorumMarks marks = QuorumMarks.NONE;
+    private ZoneFields zones = ZoneFields.NONE;
 
     @Override
     public void read(int tag, ByteBuf value) {
@@ -212,6 +218,9 @@ record PeerFields(
         case SETTINGS -> settings = MembersFormat.readSettings(value);
         case HEALTH -> health = readHealth(value);
         case MARKS -> marks = readMarks(value);
+        case ZoneFields.ZONE -> zones = zones.readZone(value);
+        case ZoneFields.SETTINGS -> zones = zones.readSettings(value);
+        case ZoneFields.LABELS -> zones = zones.readLabels(value);
         default -> {
           return; // a field of a later release
         }

@@ -112,7 +112,9 @@ public final class ReplicationFormat {
             null,
             members.policy().isSet() ? members.policy() : null,
             heartbeat.health(),
-            heartbeat.marks())
+            null,
+            heartbeat.marks(),
+            ZoneFields.of(members))
         .write(out, format);
   }
 
@@ -152,7 +154,7 @@ public final class ReplicationFormat {
         new LeaderInfo(
             id,
             url,
-            policy == null ? configured : configured.with(policy),
+            fields.zones().applyTo(policy == null ? configured : configured.with(policy)),
             fields.automaticFailover(),
             fields.leader(),
             fields.encrypted()),

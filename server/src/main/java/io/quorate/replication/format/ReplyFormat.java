@@ -5,6 +5,7 @@ import static io.quorate.replication.format.Bytes.need;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.CorruptedFrameException;
+import io.quorate.core.data.ClusterSettings;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.VersionRanges;
@@ -92,7 +93,8 @@ public final class ReplyFormat {
             reply.policy(),
             LeaderHealth.UNREPORTED,
             reply.settings(),
-            reply.marks())
+            reply.marks(),
+            ZoneFields.of(reply))
         .write(out, format);
   }
 
@@ -118,6 +120,7 @@ public final class ReplyFormat {
     VersionRanges acknowledged = readRanges(in);
     String nodeId = Bytes.readText(in, last.nodeId());
     PeerFields fields = PeerFields.read(in, format);
+    ClusterSettings settings = fields.settings();
     return new SentReply(
         new Reply(
             verdict,
@@ -135,8 +138,9 @@ public final class ReplyFormat {
             acknowledged,
             fields.members(),
             fields.policy(),
-            fields.settings(),
-            fields.marks()),
+            settings == null ? null : settings.with(fields.zones().settings()),
+            fields.marks(),
+            fields.zones().zone()),
         nodeId,
         fields.sentMillis(),
         fields.automaticFailover());

@@ -1,0 +1,131 @@
+package io.quorate.core.membership;
+
+import io.quorate.core.data.JointConfig;
+import io.quorate.core.data.Leadership;
+import io.quorate.core.leader.Followers;
+import io.quorate.core.leader.Leader;
+import io.quorate.core.role.NodeListener;
+import io.quorate.core.role.RoleManager;
+import io.quorate.core.role.RoleState.LeaderRole;
+import io.quorate.core.state.LeaderLimits;
+import io.quorate.core.state.NodeState;
+import java.util.Arrays;
+
+/**
+ * Switches over to a voter in the preferred zone, once that voter has kept up for a while. Each
+ * attempt, successful or not, doubles the wait for this node's next one, so a zone that keeps
+ * failing interrupts writes ever more rarely. Owned by {@code Node}.
+ */
+public final class PreferredZone {
+
+  /** For how many link timeouts a voter must keep up before the first attempt. */
+  private static final int WAIT_TIMEOUTS = 5;
+
+  private static final int MAX_DOUBLINGS = 6;
+
+  /** Earlier attempts are forgotten this many link timeouts after the last. */
+  private static final int FORGET_TIMEOUTS = 2 * (WAIT_TIMEOUTS << MAX_DOUBLINGS);
+
+  private static final int SWITCHOVER_TIMEOUTS = 2;
+
+  private final RoleManager roles;
+  private final NodeState state;
+  private final Switchover switchover;
+  private final NodeListener listener;
+  private final long linkTimeoutNanos;
+
+  private String zone = "";
+  private int doublings;
+  private long attemptNanos;
+
+  /** The leadership to which the following fields belong. */
+  private Leadership observed = Leadership.NONE;
+
+  /** For each follower: since when it has been eligible without interruption. */
+  private final long[] eligibleSinceNanos = new long[Leader.MAX_FOLLOWERS];
+
+  /** The leader's last version, sampled once in a link timeout. */
+  private long sampledVersion;
+
+  private long sampledNanos;
+
+  /** The sample before that. A follower that lacks this version does not keep up. */
+  private long dueVersion;
+
+  public PreferredZone(
+      RoleManager roles,
+      NodeState state,
+      Switchover switchover,
+      NodeListener listener,
+      LeaderLimits limits) {
+    this.roles = roles;
+    this.state = state;
+    this.switchover = switchover;
+    this.listener = listener;
+    this.linkTimeoutNanos = limits.linkTimeoutNanos();
+  }
+
+  /**
+   * Runs the timers.
+   *
+   * @param busy whether a switchover, or a change of the membership or the quorums, is under way
+   */
+  public void tick(boolean busy, long nowNanos) {
+    String preferred = state.zoneSettings().leaderZone();
+    if (!preferred.equals(zone) || nowNanos - attemptNanos > FORGET_TIMEOUTS * linkTimeoutNanos) {
+      zone = preferred;
+      doublings = 0;
+    }
+    if (zone.isEmpty()
+        || busy
+        || !(roles.current() instanceof LeaderRole leading)
+        || !leading.isServing()
+        || leading.leader().zones().own().equals(zone)) {
+      observed = Leadership.NONE;
+      return;
+    }
+    Leader leader = leading.leader();
+    sample(leader, nowNanos);
+    int target = steadyFollower(leader, nowNanos);
+    if (target != JointConfig.NO_NODE && leader.followers().failuresTolerated(nowNanos) >= 0) {
+      observed = Leadership.NONE;
+      doublings = Math.min(doublings + 1, MAX_DOUBLINGS);
+      attemptNanos = nowNanos;
+      listener.onMoveToZone(zone);
+      switchover.begin(
+          target, nowNanos + SWITCHOVER_TIMEOUTS * linkTimeoutNanos, outcome -> {}, nowNanos);
+    }
+  }
+
+  private void sample(Leader leader, long nowNanos) {
+    boolean first = !observed.equals(leader.leadership());
+    if (first) {
+      observed = leader.leadership();
+      Arrays.fill(eligibleSinceNanos, nowNanos);
+    }
+    if (first || nowNanos - sampledNanos >= linkTimeoutNanos) {
+      dueVersion = first ? 0 : sampledVersion;
+      sampledVersion = leader.lastVersion();
+      sampledNanos = nowNanos;
+    }
+  }
+
+  /** A follower that has been eligible for long enough; {@link JointConfig#NO_NODE} if none has. */
+  private int steadyFollower(Leader leader, long nowNanos) {
+    long waitNanos = (WAIT_TIMEOUTS * linkTimeoutNanos) << doublings;
+    Followers followers = leader.followers();
+    int steady = JointConfig.NO_NODE;
+    for (int follower = followers.sizeWithLearner() - 1; follower >= 0; follower--) {
+      boolean eligible =
+          leader.zones().of(follower).equals(zone)
+              && followers.isStreaming(follower, nowNanos)
+              && followers.hasAcknowledged(follower, dueVersion);
+      if (!eligible) {
+        eligibleSinceNanos[follower] = nowNanos;
+      } else if (nowNanos - eligibleSinceNanos[follower] >= waitNanos) {
+        steady = follower;
+      }
+    }
+    return steady;
+  }
+}
