@@ -106,7 +106,8 @@ final class BenchCommand extends LoadCommand {
     createDirectory(directory);
     try (Scratch scratch = Scratch.create();
         HttpClient client = new HttpClient()) {
-      Bench bench = new Bench(plan, client, context(), scratch.directory(), directory);
+      Bench bench =
+          new Bench(plan, client, context(), scratch.directory(), directory).withHeap(Bench.HEAP);
       return scaling
           ? curves(bench, directory, date, typed)
           : table(bench, requested, directory, date, typed);

@@ -25,6 +25,7 @@ import io.quorate.bench.rows.OpenLoopRow;
 import io.quorate.bench.rows.PostgresRow;
 import io.quorate.bench.rows.ReadRows;
 import io.quorate.bench.rows.RestartRows;
+import io.quorate.bench.rows.RoundTripRows;
 import io.quorate.bench.rows.SystemCallRow;
 import io.quorate.bench.rows.ValkeyRows;
 import io.quorate.bench.rows.WriteRows;
@@ -67,6 +68,7 @@ public final class Table {
         new LeaseRow(),
         new FailoverRows(),
         new FailoverRatioRows(),
+        new RoundTripRows(),
         new ValkeyRows(),
         new FsyncRows(),
         new EtcdRows(),

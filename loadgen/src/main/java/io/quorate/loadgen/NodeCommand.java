@@ -53,12 +53,8 @@ public final class NodeCommand {
     return command;
   }
 
-  /** The Java options of each node when several share a machine. */
-  public static List<String> options() {
-    return options(SMALL_HEAP);
-  }
-
-  private static List<String> options(List<String> heap) {
+  /** The Java options of every node, followed by those for its heap. */
+  public static List<String> options(List<String> heap) {
     Stream<String> lines = Resources.text(NodeCommand.class, OPTIONS).lines().map(String::strip);
     Stream<String> common = lines.filter(line -> !line.isEmpty() && !line.startsWith("#"));
     return Stream.concat(common, heap.stream()).toList();

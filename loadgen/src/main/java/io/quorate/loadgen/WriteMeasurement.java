@@ -64,6 +64,10 @@ public record WriteMeasurement(
               + Math.round(recording.count() / result.seconds())
               + "/s completed");
     }
+    return outcome(recording, result);
+  }
+
+  private static Outcome outcome(PassRecording recording, RunResult result) {
     Histogram nanos = recording.writes().histogram();
     return new Outcome(
         recording.count() / result.seconds(),
@@ -87,6 +91,11 @@ public record WriteMeasurement(
    * @throws CommandException when a write failed, or the user requested a stop
    */
   public double capacity(int connections, Duration length) throws CommandException {
+    return closedLoop(connections, length).perSecond();
+  }
+
+  /** As {@link #capacity}, with the latencies. */
+  public Outcome closedLoop(int connections, Duration length) throws CommandException {
     PassRecording recording = new PassRecording();
     RunResult result =
         write(
@@ -94,7 +103,7 @@ public record WriteMeasurement(
             "closed loop, w=" + quorum,
             traffic -> traffic.closedLoop(Quota.lasting(length), recording),
             recording);
-    return recording.count() / result.seconds();
+    return outcome(recording, result);
   }
 
   private String label(double ratePerSecond) {

@@ -2,7 +2,6 @@ package io.quorate.bench.peers;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.bench.tools.Bench;
-import io.quorate.bench.tools.Ports;
 import io.quorate.bench.tools.Tool;
 import io.quorate.bench.tools.Wrk;
 import io.quorate.client.http.NodeUrl;
@@ -10,7 +9,6 @@ import io.quorate.client.http.Request;
 import io.quorate.command.CommandException;
 import io.quorate.loadgen.client.LoadRequest;
 import io.quorate.loadgen.client.Response;
-import io.quorate.loadgen.cluster.LocalCluster;
 import io.quorate.loadgen.cluster.NodeProcess;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -19,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.HdrHistogram.Histogram;
 
 /** An etcd cluster with its default settings: a majority fsyncs every write. */
 public final class EtcdCluster implements KillableCluster {
@@ -29,18 +28,14 @@ public final class EtcdCluster implements KillableCluster {
   private final Path data;
   private final List<NodeProcess> servers = new ArrayList<>();
   private final List<NodeUrl> members;
-  private final List<NodeUrl> peers;
+  private final List<Network.Endpoint> peers;
 
-  private EtcdCluster(Bench bench, Path data, List<Integer> ports) {
+  private EtcdCluster(Bench bench, Path data, List<Network.Endpoint> endpoints) {
     this.bench = bench;
     this.data = data;
-    int count = ports.size() / 2;
-    members = urls(ports.subList(0, count));
-    peers = urls(ports.subList(count, ports.size()));
-  }
-
-  private static List<NodeUrl> urls(List<Integer> ports) {
-    return ports.stream().map(port -> new NodeUrl(LocalCluster.HOST, port)).toList();
+    int count = endpoints.size() / 2;
+    members = endpoints.stream().limit(count).map(Network.Endpoint::bound).toList();
+    peers = endpoints.subList(count, endpoints.size());
   }
 
   /**
@@ -49,7 +44,13 @@ public final class EtcdCluster implements KillableCluster {
    * @param data where each member creates its own directory
    */
   public static EtcdCluster start(Bench bench, int count, Path data) throws CommandException {
-    EtcdCluster started = new EtcdCluster(bench, data, Ports.free(2 * count));
+    return start(bench, count, data, Network.LOOPBACK);
+  }
+
+  /** Starts members that reach each other through this network. */
+  public static EtcdCluster start(Bench bench, int count, Path data, Network network)
+      throws CommandException {
+    EtcdCluster started = new EtcdCluster(bench, data, network.endpoints(2 * count));
     try {
       for (int at = 0; at < count; at++) {
         started.servers.add(started.run(at));
@@ -67,11 +68,11 @@ public final class EtcdCluster implements KillableCluster {
   }
 
   private List<String> command(int at) {
-    String peer = peers.get(at).toString();
+    Network.Endpoint peer = peers.get(at);
     String member = members.get(at).toString();
     String all =
         IntStream.range(0, peers.size())
-            .mapToObj(each -> "member-" + each + "=" + peers.get(each))
+            .mapToObj(each -> "member-" + each + "=" + peers.get(each).advertised())
             .collect(Collectors.joining(","));
     return List.of(
         Tool.ETCD.path(),
@@ -79,8 +80,8 @@ public final class EtcdCluster implements KillableCluster {
         "--data-dir=" + data.resolve("etcd-" + at),
         "--listen-client-urls=" + member,
         "--advertise-client-urls=" + member,
-        "--listen-peer-urls=" + peer,
-        "--initial-advertise-peer-urls=" + peer,
+        "--listen-peer-urls=" + peer.bound(),
+        "--initial-advertise-peer-urls=" + peer.advertised(),
         "--initial-cluster=" + all,
         "--log-level=error");
   }
@@ -111,6 +112,12 @@ public final class EtcdCluster implements KillableCluster {
   @Override
   public LoadRequest put(int key) {
     return post("/v3/kv/put", HttpWrites.gatewayPut("key-" + key));
+  }
+
+  @Override
+  public Histogram timePuts(int clients, Duration maxPause, Duration length)
+      throws CommandException {
+    return EtcdGrpcClient.time(bench, awaitLeader(bench).port(), clients, maxPause, length);
   }
 
   private static LoadRequest post(String path, String json) {

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.HdrHistogram.Histogram;
 
 /**
  * A closed loop of etcd's own protocol, gRPC: each connection calls {@code Put} when its last call
@@ -38,6 +39,8 @@ final class EtcdGrpcClient {
   private static final String SUCCESS = "0";
 
   private final long lengthNanos;
+  private final long maxPauseNanos;
+  private final Histogram latencies = new Histogram(3);
   private final Http2Headers headers;
   private final List<ByteBuf> messages =
       Requests.keys().map(key -> message(key, "x".repeat(64))).toList();
@@ -49,9 +52,9 @@ final class EtcdGrpcClient {
   private long startNanos;
   private double seconds;
   private int inFlight;
-  private long responses;
 
-  private EtcdGrpcClient(int port, Duration length) {
+  private EtcdGrpcClient(int port, Duration maxPause, Duration length) {
+    maxPauseNanos = maxPause.toNanos();
     lengthNanos = length.toNanos();
     headers =
         new DefaultHttp2Headers()
@@ -87,9 +90,22 @@ final class EtcdGrpcClient {
    */
   static ClosedLoopClient.Load run(Bench bench, int port, int connections, Duration length)
       throws CommandException {
+    EtcdGrpcClient calls = complete(bench, port, connections, Duration.ZERO, length);
+    return new ClosedLoopClient.Load(calls.latencies.getTotalCount(), calls.seconds);
+  }
+
+  /** As {@link #run}, with a random pause before each call. Returns latencies in nanoseconds. */
+  static Histogram time(Bench bench, int port, int connections, Duration maxPause, Duration length)
+      throws CommandException {
+    return complete(bench, port, connections, maxPause, length).latencies;
+  }
+
+  private static EtcdGrpcClient complete(
+      Bench bench, int port, int connections, Duration maxPause, Duration length)
+      throws CommandException {
     EventLoopGroup group = SingleEventLoop.start("etcd-calls");
     try {
-      EtcdGrpcClient calls = new EtcdGrpcClient(port, length);
+      EtcdGrpcClient calls = new EtcdGrpcClient(port, maxPause, length);
       Bootstrap bootstrap = SingleEventLoop.client(group, calls.new WorkerInitializer());
       for (int each = 0; each < connections; each++) {
         ChannelFuture connected = bootstrap.connect(LocalCluster.HOST, port).awaitUninterruptibly();
@@ -100,7 +116,8 @@ final class EtcdGrpcClient {
       group.execute(calls::start);
       String late = "etcd left calls without a response for " + RESPONSE_TIMEOUT.toSeconds() + " s";
       bench.await(calls.done::isDone, length.plus(RESPONSE_TIMEOUT), POLL, late);
-      return calls.result();
+      calls.requireSuccess();
+      return calls;
     } finally {
       group
           .shutdownGracefully(0, RESPONSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
@@ -108,12 +125,11 @@ final class EtcdGrpcClient {
     }
   }
 
-  private ClosedLoopClient.Load result() throws CommandException {
+  private void requireSuccess() throws CommandException {
     Optional<String> problem = done.join();
     if (problem.isPresent()) {
       throw CommandException.failed("etcd " + problem.get());
     }
-    return new ClosedLoopClient.Load(responses, seconds);
   }
 
   private void start() {
@@ -123,8 +139,9 @@ final class EtcdGrpcClient {
   }
 
   private void onSuccess(Worker worker) {
-    responses++;
+
     long nowNanos = System.nanoTime();
+    latencies.recordValue(nowNanos - worker.sentNanos);
     if (nowNanos - startNanos < lengthNanos) {
       worker.next();
       return;
@@ -162,6 +179,7 @@ final class EtcdGrpcClient {
             .validateHeaders(false)
             .frameListener(this)
             .build();
+    private long sentNanos;
 
     private Worker(Channel channel, int seed) {
       this.channel = channel;
@@ -169,6 +187,17 @@ final class EtcdGrpcClient {
     }
 
     private void next() {
+      if (maxPauseNanos == 0) {
+        send();
+      } else {
+        channel
+            .eventLoop()
+            .schedule(this::send, random.nextLong(maxPauseNanos), TimeUnit.NANOSECONDS);
+      }
+    }
+
+    private void send() {
+      sentNanos = System.nanoTime();
       ChannelHandlerContext context = channel.pipeline().context(http2);
       Http2ConnectionEncoder encoder = http2.encoder();
       int call = http2.connection().local().incrementAndGetNextStreamId();

@@ -1,9 +1,13 @@
 package io.quorate.bench.peers;
 
+import io.quorate.bench.tools.Bench;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
 import io.quorate.loadgen.client.LoadRequest;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.HdrHistogram.Histogram;
 
 /** A cluster of which any server can be killed or frozen. */
 public interface KillableCluster extends AutoCloseable {
@@ -19,6 +23,26 @@ public interface KillableCluster extends AutoCloseable {
 
   /** Whether all servers run and have caught up. */
   boolean isFullyRecovered() throws CommandException;
+
+  /** Waits until all servers have caught up, and returns the leader. */
+  default NodeUrl awaitLeader(Bench bench) throws CommandException {
+    AtomicInteger leader = new AtomicInteger();
+    bench.await(
+        () -> {
+          leader.set(isFullyRecovered() ? leader() : -1);
+          return leader.get() >= 0;
+        },
+        Duration.ofMinutes(1),
+        Duration.ofMillis(20),
+        "after a minute, the cluster has not fully recovered");
+    return urls().get(leader.get());
+  }
+
+  /**
+   * Sends the leader writes that a majority must persist, and returns their latencies in
+   * nanoseconds. Before each write, a client pauses for a random time up to {@code maxPause}.
+   */
+  Histogram timePuts(int clients, Duration maxPause, Duration length) throws CommandException;
 
   /** The processes that a signal for this server must reach. */
   List<ProcessHandle> processes(int server);

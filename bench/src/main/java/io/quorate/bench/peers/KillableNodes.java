@@ -2,12 +2,10 @@ package io.quorate.bench.peers;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.bench.tools.Bench;
-import io.quorate.bench.tools.Ports;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Request;
 import io.quorate.command.CommandException;
 import io.quorate.loadgen.client.LoadRequest;
-import io.quorate.loadgen.cluster.LocalCluster;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,6 +14,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.HdrHistogram.Histogram;
 
 /**
  * A leader and its followers with disks and the default quorums, which elect another leader by
@@ -41,22 +41,28 @@ public final class KillableNodes implements KillableCluster {
   public static KillableNodes start(
       Bench bench, int followers, Path data, Map<String, String> variables)
       throws CommandException {
-    List<Integer> ports = Ports.free(followers + 1);
+    return start(bench, followers, data, variables, Network.LOOPBACK);
+  }
+
+  /** Starts nodes that reach each other through this network. */
+  public static KillableNodes start(
+      Bench bench, int followers, Path data, Map<String, String> variables, Network network)
+      throws CommandException {
+    List<Network.Endpoint> endpoints = network.endpoints(followers + 1);
     String urls =
-        ports.stream()
-            .skip(1)
-            .map(port -> new NodeUrl(LocalCluster.HOST, port).toString())
+        endpoints.stream()
+            .map(endpoint -> endpoint.advertised().toString())
             .collect(Collectors.joining(","));
     KillableNodes started = new KillableNodes(bench);
     try {
       for (int at = 0; at <= followers; at++) {
         Map<String, String> all = new HashMap<>(variables);
-        all.put("ROLE", at == 0 ? "leader" : "follower");
-        if (at == 0) {
-          all.put("FOLLOWER_URLS", urls);
-        }
+        NodeUrl bound = endpoints.get(at).bound();
+        all.put("CLUSTER_URLS", urls);
+        all.put("NODE_URL", endpoints.get(at).advertised().toString());
+        all.put("ADVERTISE_URL", bound.toString());
         String name = "killable-" + at;
-        started.nodes.add(new RestartableNode(bench, name, ports.get(at), data.resolve(name), all));
+        started.nodes.add(new RestartableNode(bench, name, bound.port(), data.resolve(name), all));
         started.restart(at);
       }
       for (RestartableNode node : started.nodes) {
@@ -79,6 +85,17 @@ public final class KillableNodes implements KillableCluster {
   public LoadRequest put(int key) {
     String head = "PUT /v1/kv/key-" + key + " HTTP/1.1\r\ncontent-length: 64\r\n";
     return new LoadRequest(head, VALUE);
+  }
+
+  @Override
+  public Histogram timePuts(int clients, Duration maxPause, Duration length)
+      throws CommandException {
+    int port = awaitLeader(bench).port();
+    List<Protocol> protocols =
+        Stream.<Protocol>generate(() -> HttpWrites.puts(port, nodes.size() / 2, VALUE.length))
+            .limit(clients)
+            .toList();
+    return ThreadedClient.run(bench, "the leader", port, protocols, maxPause, length);
   }
 
   @Override

@@ -41,22 +41,26 @@ final class SingleEventLoop {
         .handler(handler);
   }
 
+  /** Listens on loopback, with this handler for each connection. */
+  static Channel listen(EventLoopGroup loop, int port, ChannelHandler handler) {
+    return new ServerBootstrap()
+        .group(loop)
+        .channel(EPOLL ? EpollServerSocketChannel.class : NioServerSocketChannel.class)
+        .option(ChannelOption.SO_BACKLOG, 1_024)
+        .childOption(ChannelOption.TCP_NODELAY, true)
+        .childHandler(handler)
+        .bind(LocalCluster.HOST, port)
+        .syncUninterruptibly()
+        .channel();
+  }
+
   /**
    * Listens on a free port, and prints where. Exits when its standard input closes.
    *
    * @param handler of each connection
    */
   static void serve(EventLoopGroup loop, ChannelHandler handler) throws IOException {
-    Channel listening =
-        new ServerBootstrap()
-            .group(loop)
-            .channel(EPOLL ? EpollServerSocketChannel.class : NioServerSocketChannel.class)
-            .option(ChannelOption.SO_BACKLOG, 1_024)
-            .childOption(ChannelOption.TCP_NODELAY, true)
-            .childHandler(handler)
-            .bind(LocalCluster.HOST, 0)
-            .syncUninterruptibly()
-            .channel();
+    Channel listening = listen(loop, 0, handler);
     int port = ((InetSocketAddress) listening.localAddress()).getPort();
     System.out.println("listening on http://" + LocalCluster.HOST + ":" + port);
     while (System.in.read() >= 0) {

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.locks.LockSupport;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
@@ -47,12 +48,30 @@ public final class ThreadedClient implements AutoCloseable {
   static Histogram run(
       Bench bench, String server, int port, List<Protocol> protocols, Duration length)
       throws CommandException {
+    return run(bench, server, port, protocols, Duration.ZERO, length);
+  }
+
+  /** The same, with a random pause of up to {@code maxPause} before each request. */
+  static Histogram run(
+      Bench bench,
+      String server,
+      int port,
+      List<Protocol> protocols,
+      Duration maxPause,
+      Duration length)
+      throws CommandException {
     try (ThreadedClient client = new ThreadedClient(bench, server, port)) {
       for (int seed = 0; seed < protocols.size(); seed++) {
         List<ByteBuffer> requests = protocols.get(seed).requests();
         SplittableRandom random = new SplittableRandom(seed);
         client.start(
-            protocols.get(seed), () -> requests.get(random.nextInt(requests.size())).clear());
+            protocols.get(seed),
+            () -> {
+              if (!maxPause.isZero()) {
+                LockSupport.parkNanos(random.nextLong(maxPause.toNanos()));
+              }
+              return requests.get(random.nextInt(requests.size())).clear();
+            });
       }
       bench.pause(length);
       return client.stop();

@@ -30,6 +30,19 @@ public enum Row {
   LARGE_WAIT(
       "longest wait of a write beside batches that fill a large store", "s", atMost(0.25, 0.05)),
   LARGE_MEMORY("resident memory of that store's leader / Valkey", "", atMost(2.5, 1.5), VALKEY),
+  RTT_PUT_20("median write / round trip of 20 ms, worst of 1, 4 and 64 clients", "", null),
+  RTT_PUT_200(
+      "median write / round trip of 200 ms, worst of 1, 4 and 64 clients", "", atMost(1.15, 1.05)),
+  RTT_ETCD_20(
+      "median write / etcd at 20 ms, worst of 1, 4 and 64 clients", "", atMost(1, 0.95), ETCD),
+  RTT_ETCD_200(
+      "median write / etcd at 200 ms, worst of 1, 4 and 64 clients", "", atMost(1, 0.99), ETCD),
+  RTT_SWEEP_20(
+      "a sweep's median, real against injected 20 ms: largest difference", "%", atMost(5, 2)),
+  RTT_SWEEP_200(
+      "a sweep's median, real against injected 200 ms: largest difference", "%", atMost(5, 2)),
+  RTT_FAILOVER(
+      "failover / etcd at 200 ms, three nodes, the leader is killed", "", atMost(1.1, 0.9), ETCD),
   GET("GET / bare Netty", "", atLeast(0.93, 1.0), WRK),
   GET_PIPELINED("GET / bare Netty, pipelined 16 deep", "", atLeast(0.90, 1.2), WRK),
   GET_NGINX("GET / nginx `return 200`", "", atLeast(1.0, 1.15), WRK, NGINX),

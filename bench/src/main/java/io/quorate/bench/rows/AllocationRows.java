@@ -78,7 +78,7 @@ public final class AllocationRows implements Experiment {
         new ArrayList<>(
             List.of("env", "-uJAVA_TOOL_OPTIONS", "-uJDK_JAVA_OPTIONS", "-u_JAVA_OPTIONS"));
     command.addAll(List.of(java, "-jar", jar.toString(), which));
-    command.addAll(List.of("-jvmArgs", String.join(" ", NodeCommand.options())));
+    command.addAll(List.of("-jvmArgs", String.join(" ", NodeCommand.options(Bench.HEAP))));
     command.addAll(List.of("-f", "1", "-wi", "5", "-w", "1s", "-i", "5", "-r", "1s"));
     command.addAll(List.of("-foe", "true", "-prof", "gc", "-rf", "json", "-rff", file.toString()));
     return command;

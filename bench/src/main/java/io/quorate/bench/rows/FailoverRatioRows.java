@@ -1,8 +1,10 @@
 package io.quorate.bench.rows;
 
+import io.quorate.bench.peers.DelayRelay;
 import io.quorate.bench.peers.EtcdCluster;
 import io.quorate.bench.peers.Fault;
 import io.quorate.bench.peers.KillableNodes;
+import io.quorate.bench.peers.Network;
 import io.quorate.bench.results.Result;
 import io.quorate.bench.results.Results;
 import io.quorate.bench.results.Row;
@@ -11,6 +13,7 @@ import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Plan;
 import io.quorate.bench.tools.Scratch;
 import io.quorate.command.CommandException;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -22,27 +25,35 @@ import java.util.Set;
 public final class FailoverRatioRows implements Experiment {
   @Override
   public Set<Row> rows() {
-    return Set.of(Row.FAILOVER_THREE, Row.FAILOVER_FIVE, Row.FAILOVER_FROZEN);
+    return Set.of(Row.FAILOVER_THREE, Row.FAILOVER_FIVE, Row.FAILOVER_FROZEN, Row.RTT_FAILOVER);
   }
 
   @Override
   public void measure(Bench bench, Set<Row> wanted, Results results) throws CommandException {
     if (wanted.contains(Row.FAILOVER_THREE)) {
-      results.add(compare(Row.FAILOVER_THREE, bench, 3, Fault.KILL_LEADER));
+      results.add(compare(Row.FAILOVER_THREE, bench, 3, Fault.KILL_LEADER, Network.LOOPBACK));
     }
     if (wanted.contains(Row.FAILOVER_FIVE)) {
-      results.add(compare(Row.FAILOVER_FIVE, bench, 5, Fault.KILL_LEADER_AND_FOLLOWER));
+      results.add(
+          compare(Row.FAILOVER_FIVE, bench, 5, Fault.KILL_LEADER_AND_FOLLOWER, Network.LOOPBACK));
     }
     if (wanted.contains(Row.FAILOVER_FROZEN)) {
-      results.add(compare(Row.FAILOVER_FROZEN, bench, 3, Fault.FREEZE_LEADER));
+      results.add(compare(Row.FAILOVER_FROZEN, bench, 3, Fault.FREEZE_LEADER, Network.LOOPBACK));
+    }
+    if (wanted.contains(Row.RTT_FAILOVER)) {
+      try (DelayRelay relay = new DelayRelay()) {
+        relay.setRoundTrip(Duration.ofMillis(200));
+        results.add(compare(Row.RTT_FAILOVER, bench, 3, Fault.KILL_LEADER, relay));
+      }
     }
   }
 
-  private static Result compare(Row row, Bench bench, int size, Fault fault)
+  private static Result compare(Row row, Bench bench, int size, Fault fault, Network network)
       throws CommandException {
     try (Scratch files = Scratch.below(bench.disk());
-        KillableNodes nodes = KillableNodes.start(bench, size - 1, files.directory(), Map.of());
-        EtcdCluster members = EtcdCluster.start(bench, size, files.directory())) {
+        KillableNodes nodes =
+            KillableNodes.start(bench, size - 1, files.directory(), Map.of(), network);
+        EtcdCluster members = EtcdCluster.start(bench, size, files.directory(), network)) {
       FailoverTrials ours = new FailoverTrials(bench, nodes, fault);
       FailoverTrials etcd = new FailoverTrials(bench, members, fault);
       int rounds = rounds(bench.plan());

@@ -11,8 +11,7 @@ import java.util.List;
 
 /** Repeats a fault on one cluster, which has clients only during a trial. */
 final class FailoverTrials {
-  private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(60);
-  private static final Duration POLL = Duration.ofMillis(20);
+
   private static final Duration MIN_LOAD = Duration.ofSeconds(1);
 
   /**
@@ -87,17 +86,6 @@ final class FailoverTrials {
 
   /** Waits until all servers have caught up, and returns the leader. */
   private int awaitRecovery() throws CommandException {
-    long deadlineNanos = System.nanoTime() + RECOVERY_TIMEOUT.toNanos();
-    while (true) {
-      int leader = servers.isFullyRecovered() ? servers.leader() : -1;
-      if (leader >= 0) {
-        return leader;
-      }
-      if (System.nanoTime() > deadlineNanos) {
-        throw CommandException.failed(
-            "after " + RECOVERY_TIMEOUT.toSeconds() + " s, the cluster has not fully recovered");
-      }
-      bench.pause(POLL);
-    }
+    return servers.urls().indexOf(servers.awaitLeader(bench));
   }
 }

@@ -36,6 +36,9 @@ public record Bench(Plan plan, HttpClient client, CommandContext context, Path s
   public static final DelayRange NO_DELAY = new DelayRange(0, 0);
   public static final DelayRange DELAY = new DelayRange(0.1, 1);
 
+  /** Large enough that {@code quorate node} would keep its default collector, as nodes here do. */
+  public static final List<String> HEAP = List.of("-Xmx1g");
+
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration READY_POLL = Duration.ofMillis(5);
@@ -93,7 +96,7 @@ public record Bench(Plan plan, HttpClient client, CommandContext context, Path s
   /** Starts a Java program of ours like a node; it prints where it listens. */
   public NodeProcess program(String name, Class<?> main, List<String> arguments)
       throws CommandException {
-    List<String> command = new ArrayList<>(NodeCommand.of(main.getName()));
+    List<String> command = new ArrayList<>(NodeCommand.withHeap(main.getName(), HEAP));
     command.addAll(arguments);
     return NodeProcess.start(name, command, NodeProcess.inheritedVariables(), log(name));
   }

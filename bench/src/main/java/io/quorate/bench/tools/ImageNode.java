@@ -46,7 +46,7 @@ public final class ImageNode {
    */
   public static CommandContext context(Bench bench, Path home, Path train) throws CommandException {
     List<String> java = new ArrayList<>(List.of(home.resolve("bin/java").toString()));
-    java.addAll(NodeCommand.options());
+    java.addAll(NodeCommand.options(Bench.HEAP));
     List<String> node =
         List.of("-cp", System.getProperty("java.class.path"), NodeCommand.NODE_MAIN);
     List<String> training = new ArrayList<>(List.of("env", "-i"));

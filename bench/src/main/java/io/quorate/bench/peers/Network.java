@@ -1,0 +1,25 @@
+package io.quorate.bench.peers;
+
+import io.quorate.bench.tools.Ports;
+import io.quorate.client.http.NodeUrl;
+import io.quorate.command.CommandException;
+import io.quorate.loadgen.cluster.LocalCluster;
+import java.util.List;
+
+/** How the servers of a cluster reach each other. Clients always connect directly. */
+public interface Network {
+  Network LOOPBACK =
+      count -> Ports.free(count).stream().map(port -> Endpoint.of(port, port)).toList();
+
+  /** Where a server listens, and where its peers connect to reach it. */
+  record Endpoint(NodeUrl bound, NodeUrl advertised) {
+    static Endpoint of(int boundPort, int advertisedPort) {
+      return new Endpoint(
+          new NodeUrl(LocalCluster.HOST, boundPort),
+          new NodeUrl(LocalCluster.HOST, advertisedPort));
+    }
+  }
+
+  /** Distinct endpoints whose bound ports are free. */
+  List<Endpoint> endpoints(int count) throws CommandException;
+}
