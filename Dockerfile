@@ -7,6 +7,7 @@ WORKDIR /build
 COPY .mvn .mvn/
 COPY pom.xml ./
 COPY it/pom.xml it/
+COPY testkit/pom.xml testkit/
 COPY core/pom.xml core/
 COPY client/pom.xml client/
 COPY command/pom.xml command/

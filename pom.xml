@@ -14,6 +14,7 @@
     <module>server</module>
     <module>client</module>
     <module>command</module>
+    <module>testkit</module>
     <module>charts</module>
     <module>loadgen</module>
     <module>cli</module>

@@ -45,6 +45,14 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- Only for the build order: the example project uses its jar. -->
+      <groupId>io.quorate</groupId>
+      <artifactId>testkit</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <!-- Issues the certificates of secured clusters. -->
       <groupId>io.netty</groupId>
       <artifactId>netty-pkitesting</artifactId>

@@ -111,6 +111,9 @@ public final class Credentials {
   /** Incremented whenever the tokens change. */
   private final AtomicInteger generation = new AtomicInteger();
 
+  /** Null if there is nothing to reload. */
+  private @Nullable ScheduledExecutorService poller;
+
   private Credentials(Settings settings, @Nullable OwnName name) throws UnusableFileException {
     this.settings = settings;
     this.tls = tls(settings, name);
@@ -157,7 +160,15 @@ public final class Credentials {
         Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("credentials", true));
     poller.scheduleWithFixedDelay(
         credentials::pollSafely, POLL_INTERVAL_MILLIS, POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+    credentials.poller = poller;
     return credentials;
+  }
+
+  /** Stops polling the files. */
+  public void close() {
+    if (poller != null) {
+      poller.shutdown();
+    }
   }
 
   private static @Nullable WatchedFiles<TlsContexts> tls(Settings settings, @Nullable OwnName name)

@@ -15,6 +15,7 @@ import picocli.CommandLine.Command;
 final class NodeCommand implements Subcommand {
   @Override
   public int run(Terminal terminal) {
+    Fatal.ownProcess();
     try {
       return NodeLauncher.runUntilStopped();
     } catch (Throwable bug) {

@@ -36,6 +36,7 @@ import io.quorate.replication.api.Failover;
 import io.quorate.replication.api.Fatal;
 import io.quorate.replication.api.HttpUrl;
 import io.quorate.replication.api.Identity;
+import io.quorate.replication.api.NodeScope;
 import io.quorate.replication.api.Role;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -126,6 +127,8 @@ final class NodeRuntime {
     Addresses configured = Addresses.of(config, config.port());
     Credentials credentials = credentials(config, configured);
     EventLoopGroup loops = transport.newGroup(config.eventLoops());
+    NodeScope.onClose(credentials::close);
+    NodeScope.onClose(() -> close(loops));
     LeaderConnections toLeader =
         new LeaderConnections(
             transport.clientChannel(),
@@ -264,7 +267,9 @@ final class NodeRuntime {
     if (disk != null) {
       disk.start(driver::persisted);
     }
-    new NodeLogContext(identity.id(), driver::epoch).install();
+    if (Fatal.ownsProcess()) {
+      new NodeLogContext(identity.id(), driver::epoch).install();
+    }
 
     CloneCheck cloneCheck =
         new CloneCheck(identity, driver::unreachedUrl, toLeader, owner, Fatal::unusableData);
@@ -434,6 +439,12 @@ final class NodeRuntime {
         .shutdownGracefully(QUIET_MILLIS, CLOSE_MILLIS, TimeUnit.MILLISECONDS)
         .awaitUninterruptibly(2 * CLOSE_MILLIS);
     LOG.info("stopped");
+  }
+
+  /** Closes the port, all connections and the log, without notice to clients or other nodes. */
+  void abort() {
+    stopping.set(true);
+    stop();
   }
 
   private void closeDisk() {

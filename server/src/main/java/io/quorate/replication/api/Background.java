@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 public final class Background {
 
   private static final int QUEUE_CAPACITY = 16;
+  private static final long CLOSE_SECONDS = 2;
 
   private final ThreadPoolExecutor executor;
 
@@ -29,6 +30,19 @@ public final class Background {
             new LinkedBlockingQueue<>(QUEUE_CAPACITY),
             new DefaultThreadFactory(name, true));
     executor.allowCoreThreadTimeOut(true);
+    NodeScope.onClose(this::close);
+  }
+
+  /** Waits for the queued tasks, which may write to the data directory. */
+  private void close() {
+    executor.shutdown();
+    try {
+      if (!executor.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS)) {
+        executor.shutdownNow();
+      }
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   /**

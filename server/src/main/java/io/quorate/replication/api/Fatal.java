@@ -10,6 +10,8 @@ import org.slf4j.LoggerFactory;
  * Halts the process after an unrecoverable failure. A node that lost a thread, or ran out of heap
  * in the middle of a change, may look alive and serve nothing. Halting lets the supervisor restart
  * the node.
+ *
+ * <p>In a JVM that is not the node's own, these methods report to its {@link NodeScope} and return.
  */
 public final class Fatal {
 
@@ -19,7 +21,18 @@ public final class Fatal {
   private static final int EXIT_BROKEN = 3;
   private static final int EXIT_DISK_FAILED = 4;
 
+  private static volatile boolean ownsProcess;
+
   private Fatal() {}
+
+  /** Declares that this process exists only to run one node, and so may be halted. */
+  public static void ownProcess() {
+    ownsProcess = true;
+  }
+
+  public static boolean ownsProcess() {
+    return ownsProcess;
+  }
 
   /**
    * Halts the process if the JVM itself failed. Netty's refusal to allocate a buffer is no such
@@ -56,6 +69,11 @@ public final class Fatal {
   }
 
   private static void halt(String reason, @Nullable Throwable cause, int status) {
+    if (!ownsProcess) {
+      NodeScope.fail(new IllegalStateException(reason, cause));
+      LOG.error("this node has failed: {}", reason, cause);
+      return;
+    }
     try {
       StandardError.INSTANCE.keepAll();
       LOG.error("halting this node: {}", reason, cause);

@@ -1,8 +1,12 @@
-package io.quorate.it.client;
+package io.quorate.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import io.netty.pkitesting.CertificateBuilder;
+import io.netty.pkitesting.X509Bundle;
+import io.quorate.access.Secrets;
 import io.quorate.client.ClusterStatus;
 import io.quorate.client.ConditionFailedException;
 import io.quorate.client.Event;
@@ -14,14 +18,14 @@ import io.quorate.client.Page;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.Quorum;
 import io.quorate.client.RejectedException;
-import io.quorate.it.Nodes;
-import io.quorate.it.support.cluster.Cluster;
-import io.quorate.it.support.cluster.ClusterPlan;
-import io.quorate.it.support.util.Eventually;
+import io.quorate.client.http.Credentials;
 import java.io.ByteArrayOutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -29,21 +33,57 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Every call of the Java client. */
-@Tag("tls")
-final class ClientIT {
+@Timeout(120)
+final class ClientCallsTest {
   private static final String ODD_KEY = "../a b+%/?#\u00e9\n";
 
-  @RegisterExtension private final Nodes nodes = new Nodes();
+  @Test
+  void everyCallWorksThroughAFollowersAddress() throws Exception {
+    makeEveryCall(QuorateCluster.builder(3));
+  }
 
   @Test
-  @Timeout(120)
-  @Tag("smoke")
-  void everyCallWorksThroughAFollowersAddress() throws Exception {
-    Cluster cluster = nodes.processes(ClusterPlan.of(2).everywhere("MAX_IDEMPOTENCY_KEYS", "20"));
-    try (QuorateClient client = Clients.of(cluster.follower(1))) {
+  @Tag("slow")
+  void everyCallWorksWithTlsAndAToken(@TempDir Path directory) throws Exception {
+    X509Bundle ca =
+        new CertificateBuilder()
+            .ecp256()
+            .subject("CN=CA")
+            .setIsCertificateAuthority(true)
+            .buildSelfSigned();
+    X509Bundle node =
+        new CertificateBuilder()
+            .ecp256()
+            .subject("CN=node")
+            .addSanIpAddress("127.0.0.1")
+            .buildIssuedBy(ca);
+    String token = Secrets.newToken();
+    Map<String, String> files =
+        Map.of(
+            "TLS_CA", ca.getCertificatePEM(),
+            "TLS_CERT", node.getCertificatePEM(),
+            "TLS_KEY", node.getPrivateKeyPEM(),
+            "AUTH_FILE", "test " + Secrets.hashed(token) + " admin\n");
+    ClusterBuilder secured = QuorateCluster.builder(3);
+    for (var file : files.entrySet()) {
+      Path written = Files.writeString(directory.resolve(file.getKey()), file.getValue());
+      secured = secured.variable(file.getKey(), written.toString());
+    }
+    assertThatThrownBy(secured::start).hasMessageContaining("ClusterBuilder.credentials");
+    makeEveryCall(
+        secured.credentials(Credentials.NONE.withCa(directory.resolve("TLS_CA")).withToken(token)));
+  }
+
+  private static void makeEveryCall(ClusterBuilder settings) throws Exception {
+    try (QuorateCluster cluster = settings.variable("MAX_IDEMPOTENCY_KEYS", "20").start();
+        QuorateClient client =
+            QuorateClient.builder(cluster.followers().get(0).url())
+                .credentials(settings.credentials)
+                .timeout(Duration.ofMinutes(1))
+                .build()) {
       values(client);
       listingsAndWatches(client);
       locks(client);
@@ -94,10 +134,13 @@ final class ClientIT {
     client.watchKey("k/1", one::add);
     assertThat(client.listKeys("k/")).hasSize(2100);
     assertThat(client.deletePrefix("k/")).isEqualTo(2100);
-    Eventually.asserted(
-        () ->
-            assertThat(all).extracting(List::size).containsExactly(700, 700, 700, 1000, 1000, 100));
-    Eventually.asserted(() -> assertThat(one).extracting(List::size).containsExactly(1));
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(all)
+                    .extracting(List::size)
+                    .containsExactly(700, 700, 700, 1000, 1000, 100));
+    await().untilAsserted(() -> assertThat(one).extracting(List::size).containsExactly(1));
   }
 
   private static void locks(QuorateClient client) throws InterruptedException {
