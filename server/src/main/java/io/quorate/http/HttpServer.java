@@ -15,6 +15,7 @@ import io.quorate.core.identity.ClusterHeader;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpOptions;
 import io.quorate.http.exchange.Routes;
+import io.quorate.http.forward.ForwardQueues;
 import io.quorate.http.forward.Forwarding;
 import io.quorate.http.forward.LeaderConnections;
 import io.quorate.http.request.CurrentRoutes;
@@ -72,7 +73,10 @@ public final class HttpServer {
         toLeader == null
             ? null
             : new Forwarding(
-                alwaysForward, toLeader, Budgets.bodies(options), this::dispatchToCurrentRole);
+                alwaysForward,
+                new ForwardQueues(toLeader),
+                Budgets.bodies(options),
+                this::dispatchToCurrentRole);
     this.budgets = Budgets.of(options);
     this.pipeline =
         new HttpChannelInitializer(

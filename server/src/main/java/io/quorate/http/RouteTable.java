@@ -18,6 +18,7 @@ import io.quorate.http.exchange.HttpOptions;
 import io.quorate.http.exchange.Paths;
 import io.quorate.http.exchange.Permission;
 import io.quorate.http.exchange.Routes;
+import io.quorate.http.forward.AfterForwarded;
 import io.quorate.http.forward.ForwardOrRedirect;
 import io.quorate.http.forward.ForwardToLeader;
 import io.quorate.http.forward.Forwarding;
@@ -61,9 +62,12 @@ final class RouteTable {
         forwarding == null || !forwarding.always() ? null : forwarding.currentRole();
     ConfigActions config = new ConfigActions(leader);
     MembersActions members = new MembersActions(leader);
-    LeaderWrite write = new LeaderWrite(leader, budgets.counts(), currentRole);
-    BatchWrite batch =
-        new BatchWrite(leader, budgets.counts(), options.maxValueBytes(), currentRole);
+    UnaryOperator<Action> inOrder =
+        action -> forwarding == null ? action : new AfterForwarded(action, forwarding);
+    Action write = inOrder.apply(new LeaderWrite(leader, budgets.counts(), currentRole));
+    Action batch =
+        inOrder.apply(
+            new BatchWrite(leader, budgets.counts(), options.maxValueBytes(), currentRole));
     BodyBudget bodies = budgets.clientBodies();
     return commonRoutes(leader, options, credentials, budgets, null)
         .get(Paths.KEYS, Permission.READ_KEY, new LeaderRead(leader))
@@ -81,7 +85,8 @@ final class RouteTable {
             HttpMethod.DELETE,
             Paths.KEY_LIST,
             Permission.WRITE_KEYS,
-            new PrefixDelete(leader, budgets.counts(), options.maxValueBytes(), currentRole))
+            inOrder.apply(
+                new PrefixDelete(leader, budgets.counts(), options.maxValueBytes(), currentRole)))
         .withBody(
             HttpMethod.POST,
             Paths.BATCH,
@@ -135,9 +140,9 @@ final class RouteTable {
     boolean reconfiguring = follower.isReconfiguring();
     if (forwarding != null) {
       ForwardToLeader forward =
-          new ForwardToLeader(follower, forwarding.connections(), forwarding.bodies());
+          new ForwardToLeader(follower, forwarding.queues(), forwarding.bodies());
       ForwardToLeader forwardConfig =
-          new ForwardToLeader(follower, forwarding.connections(), budgets.replicationBodies());
+          new ForwardToLeader(follower, forwarding.queues(), budgets.replicationBodies());
       boolean always = forwarding.always() || reconfiguring;
       toLeader = always ? forward : new ForwardOrRedirect(redirect, forward);
       changeConfig = always ? forwardConfig : new ForwardOrRedirect(redirect, forwardConfig);

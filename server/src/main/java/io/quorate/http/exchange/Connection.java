@@ -14,6 +14,9 @@ public interface Connection {
   /** Closes the connection without responding to pending requests. Call on its event loop. */
   void hangUp();
 
+  /** Whether an earlier write of keys has no response yet. Call on the event loop. */
+  boolean hasPendingWriteBefore(Exchange exchange);
+
   EventLoop loop();
 
   ConnectionActivity traffic();

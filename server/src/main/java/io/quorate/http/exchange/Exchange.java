@@ -255,6 +255,11 @@ public final class Exchange {
     return body;
   }
 
+  /** Whether an earlier write of keys on this connection has no response yet. */
+  public boolean followsPendingWrite() {
+    return connection.hasPendingWriteBefore(this);
+  }
+
   /** Returns the connection's event loop. */
   public EventLoop loop() {
     return connection.loop();

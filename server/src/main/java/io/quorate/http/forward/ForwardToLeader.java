@@ -6,8 +6,6 @@ import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Response;
 import io.quorate.http.keys.RedirectToLeader;
 import io.quorate.http.request.BodyLimitHandler;
-import io.quorate.http.text.Parameters;
-import io.quorate.http.text.ValidationErrors;
 import io.quorate.replication.api.FollowerReplica;
 import org.jspecify.annotations.Nullable;
 
@@ -19,17 +17,16 @@ public final class ForwardToLeader implements Action {
 
   private final FollowerReplica follower;
   private final RedirectToLeader redirect;
-  private final LeaderConnections connections;
+  private final ForwardQueues queues;
   private final BodyBudget bodies;
 
   /**
    * @param bodies memory budget for the bodies of forwarded requests
    */
-  public ForwardToLeader(
-      FollowerReplica follower, LeaderConnections connections, BodyBudget bodies) {
+  public ForwardToLeader(FollowerReplica follower, ForwardQueues queues, BodyBudget bodies) {
     this.follower = follower;
     this.redirect = new RedirectToLeader(follower);
-    this.connections = connections;
+    this.queues = queues;
     this.bodies = bodies;
   }
 
@@ -43,15 +40,7 @@ public final class ForwardToLeader implements Action {
       exchange.respond(BodyLimitHandler.overBudget(exchange));
       return;
     }
-    // The leader rejects an invalid timeout, so errors are ignored here.
-    long timeoutNanos =
-        Parameters.timeoutNanos(
-            exchange.query(), follower.defaultTimeoutNanos(), new ValidationErrors());
-    long now = System.nanoTime();
-    long startNanos = exchange.startNanos(now);
-    new ForwardedRequest(
-            exchange, startNanos + timeoutNanos, startNanos != now, follower, connections, bodies)
-        .sendToLeader();
+    queues.queueFor(exchange, follower).add(exchange, bodies, null);
   }
 
   @Override

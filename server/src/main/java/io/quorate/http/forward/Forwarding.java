@@ -8,9 +8,9 @@ import io.quorate.http.exchange.BodyBudget;
  *
  * @param always whether to forward every leader-only request. If false, clients are redirected
  *     unless they opt in
- * @param connections connections to the leader
+ * @param queues the requests that are being forwarded
  * @param bodies memory budget for the bodies of forwarded requests
  * @param currentRole dispatches a request again if this node has lost leadership since it arrived
  */
 public record Forwarding(
-    boolean always, LeaderConnections connections, BodyBudget bodies, Action currentRole) {}
+    boolean always, ForwardQueues queues, BodyBudget bodies, Action currentRole) {}

@@ -20,14 +20,20 @@ import io.quorate.http.exchange.EmptyBodyParts;
 import io.quorate.http.exchange.Response;
 import io.quorate.replication.api.BodyParts;
 import io.quorate.replication.api.ConnectionFailure;
+import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** One connection to the leader, with at most one request in flight. Owned by its event loop. */
+/**
+ * One connection to the leader, on which requests may be pipelined. The connection returns to its
+ * pool when none is in flight. Owned by its event loop.
+ */
 final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObject> {
 
   /** Receives the result of a request. Exactly one of the two callbacks is called, once. */
@@ -45,6 +51,8 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
     }
   }
 
+  private record Pending(HttpMethod method, Receiver receiver) {}
+
   private static final String EVENTS = Response.EVENTS.toString();
 
   private static final Pattern KEEP_ALIVE_TIMEOUT = Pattern.compile("(?i)\\btimeout=([0-9]{1,6})");
@@ -54,12 +62,14 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
   /** Returns the connection to its pool. */
   private final Consumer<Channel> release;
 
+  private final BooleanSupplier poolHasWaiters;
+
   private @Nullable Channel channel;
 
-  /** Null while the connection is idle or a body is streaming. */
-  private @Nullable Receiver receiver;
+  /** The requests whose receivers have not been called, oldest first. */
+  private final ArrayDeque<Pending> pending = new ArrayDeque<>();
 
-  private HttpMethod method = HttpMethod.GET;
+  private long lastReadNanos = System.nanoTime();
 
   /** Null until the response head arrives. */
   private @Nullable HttpResponse head;
@@ -76,9 +86,10 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
   /**
    * @param host the value of the Host header
    */
-  LeaderConnectionHandler(String host, Consumer<Channel> release) {
+  LeaderConnectionHandler(String host, Consumer<Channel> release, BooleanSupplier poolHasWaiters) {
     this.host = host;
     this.release = release;
+    this.poolHasWaiters = poolHasWaiters;
   }
 
   String host() {
@@ -90,15 +101,26 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
     return keepAliveUntilNanos == Long.MAX_VALUE || nowNanos - keepAliveUntilNanos < 0;
   }
 
-  /** Sends a request. The connection must be idle and acquired from its pool. */
-  void send(FullHttpRequest request, Receiver newReceiver) {
-    Channel open = channel;
-    if (open == null || receiver != null || streaming != null) {
-      throw new IllegalStateException("the connection is closed or busy");
+  /**
+   * Whether a further request may be pipelined. If others wait for a connection, they come first.
+   */
+  boolean acceptsMore() {
+    return channel().isActive() && !poolHasWaiters.getAsBoolean();
+  }
+
+  /** How long the leader has sent nothing although this node was reading. */
+  long silenceNanos(long nowNanos) {
+    if (!channel().config().isAutoRead()) {
+      lastReadNanos = nowNanos;
     }
-    receiver = newReceiver;
-    method = request.method();
-    open.writeAndFlush(request)
+    return nowNanos - lastReadNanos;
+  }
+
+  /** Sends a request. The caller has just acquired the connection, or has a request in flight. */
+  void send(FullHttpRequest request, Receiver receiver) {
+    pending.add(new Pending(request.method(), receiver));
+    channel()
+        .writeAndFlush(request)
         .addListener(
             (ChannelFutureListener)
                 written -> {
@@ -113,30 +135,33 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
     release.accept(reset());
   }
 
-  /** Fails the request in flight, if any, and closes the connection. */
+  /** Fails the requests in flight, if any, and closes the connection. */
   void fail(String reason) {
-    Receiver waiting = receiver;
     StreamedBody aborted = streaming;
-    if (waiting == null && aborted == null) {
+    if (pending.isEmpty() && aborted == null) {
       return;
     }
+    List<Pending> failed = List.copyOf(pending);
+    pending.clear();
     Channel open = reset();
     open.close();
     release.accept(open);
     if (aborted != null) {
       aborted.abort(reason);
-    } else if (waiting != null) {
-      waiting.onFailure(reason);
     }
+    failed.forEach(request -> request.receiver().onFailure(reason));
   }
 
-  /** Clears the state of the current request. */
+  /** Clears the state of the current response. */
   private Channel reset() {
-    receiver = null;
     streaming = null;
     head = null;
     buffered.release();
     buffered = Unpooled.EMPTY_BUFFER;
+    return channel();
+  }
+
+  private Channel channel() {
     return Objects.requireNonNull(channel, "a request without a connection");
   }
 
@@ -146,7 +171,16 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
   }
 
   @Override
+  public void channelReadComplete(ChannelHandlerContext ctx) {
+    lastReadNanos = System.nanoTime();
+  }
+
+  @Override
   protected void channelRead0(ChannelHandlerContext ctx, HttpObject message) {
+    if (pending.isEmpty() && streaming == null) {
+      ctx.close(); // the response belongs to no request
+      return;
+    }
     if (message.decoderResult().isFailure()) {
       fail("its response is not valid HTTP");
       return;
@@ -171,13 +205,16 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
     } else {
       buffered.writeBytes(content.content());
       boolean events = responseHead.headers().get(HttpHeaderNames.CONTENT_TYPE, "").equals(EVENTS);
-      int maxBytes = receiver == null ? 0 : receiver.maxBufferedBytes();
+      int maxBytes = pending.element().receiver().maxBufferedBytes();
       if (!last && (events || buffered.readableBytes() > maxBytes)) {
         body = new StreamedBody(ctx.channel(), length(responseHead), events, this::fail);
         body.add(buffered);
         buffered = Unpooled.EMPTY_BUFFER;
         streaming = body;
-        deliver(ForwardedHeaders.response(responseHead, Unpooled.EMPTY_BUFFER, body));
+        pending
+            .remove()
+            .receiver()
+            .onResponse(ForwardedHeaders.response(responseHead, Unpooled.EMPTY_BUFFER, body));
       }
     }
     if (last) {
@@ -186,11 +223,12 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
   }
 
   private void finish(HttpResponse responseHead, @Nullable StreamedBody body) {
+    Pending request = body == null ? pending.remove() : null;
     Response complete =
-        body == null
-            ? ForwardedHeaders.response(responseHead, buffered.retain(), headBody(responseHead))
-            : null;
-    Receiver waiting = receiver;
+        request == null
+            ? null
+            : ForwardedHeaders.response(
+                responseHead, buffered.retain(), headBody(request.method(), responseHead));
     Channel open = reset();
     open.config().setAutoRead(true); // backpressure may have turned it off
     if (HttpUtil.isKeepAlive(responseHead)) {
@@ -198,29 +236,23 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
     } else {
       open.close();
     }
-    release.accept(open);
+    if (pending.isEmpty()) {
+      release.accept(open);
+    }
     if (body != null) {
       body.end();
-    } else if (waiting != null && complete != null) {
-      waiting.onResponse(complete);
+    } else if (request != null && complete != null) {
+      request.receiver().onResponse(complete);
     }
   }
 
   /** A HEAD response declares a length but has no body. */
-  private @Nullable BodyParts headBody(HttpResponse responseHead) {
+  private static @Nullable BodyParts headBody(HttpMethod method, HttpResponse responseHead) {
     return method.equals(HttpMethod.HEAD) ? new EmptyBodyParts(length(responseHead)) : null;
   }
 
   private static long length(HttpResponse responseHead) {
     return HttpUtil.getContentLength(responseHead, BodyParts.UNKNOWN_LENGTH);
-  }
-
-  private void deliver(Response responseHead) {
-    Receiver waiting = receiver;
-    receiver = null;
-    if (waiting != null) {
-      waiting.onResponse(responseHead);
-    }
   }
 
   private void recordKeepAlive(HttpResponse responseHead) {

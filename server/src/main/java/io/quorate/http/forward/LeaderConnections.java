@@ -4,19 +4,18 @@ import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
-import io.netty.channel.pool.AbstractChannelPoolHandler;
-import io.netty.channel.pool.AbstractChannelPoolMap;
-import io.netty.channel.pool.ChannelPool;
-import io.netty.channel.pool.FixedChannelPool;
 import io.netty.handler.codec.http.HttpClientCodec;
 import io.netty.handler.codec.http.HttpDecoderConfig;
+import io.netty.handler.flush.FlushConsolidationHandler;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.FutureListener;
+import io.netty.util.concurrent.Promise;
 import io.quorate.access.Credentials;
 import io.quorate.access.TlsFailure;
 import io.quorate.replication.api.HttpUrl;
-import java.net.InetSocketAddress;
+import io.quorate.replication.link.Connector;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -52,20 +51,14 @@ public final class LeaderConnections {
 
   private final Class<? extends Channel> channelType;
   private final Credentials credentials;
-  private final PlatformResolverGroup resolver;
+
   private final long timeoutNanos;
   private final int poolSize;
 
   /** When to retry TLS with each plaintext peer, by URL. */
   private final Map<String, Long> plainUntilNanos = new ConcurrentHashMap<>();
 
-  private final AbstractChannelPoolMap<PoolKey, ChannelPool> pools =
-      new AbstractChannelPoolMap<>() {
-        @Override
-        protected ChannelPool newPool(PoolKey key) {
-          return pool(key);
-        }
-      };
+  private final Map<PoolKey, ConnectionPool> pools = new ConcurrentHashMap<>();
 
   /**
    * @param credentials presented to the leader
@@ -80,7 +73,6 @@ public final class LeaderConnections {
     this.poolSize = poolSize;
     this.channelType = channelType;
     this.credentials = credentials;
-    this.resolver = new PlatformResolverGroup(timeoutNanos);
     this.timeoutNanos = timeoutNanos;
   }
 
@@ -107,18 +99,21 @@ public final class LeaderConnections {
 
   private void acquire(
       PoolKey key, BiConsumer<@Nullable LeaderConnectionHandler, @Nullable Throwable> callback) {
-    pools
-        .get(key)
-        .acquire()
-        .addListener(
-            (FutureListener<Channel>)
-                opened -> {
-                  if (opened.isSuccess()) {
-                    awaitTls(key, opened.getNow(), callback);
-                  } else {
-                    callback.accept(null, opened.cause());
-                  }
-                });
+    Promise<Channel> acquired = key.loop().newPromise();
+    acquired.addListener(
+        (FutureListener<Channel>)
+            opened -> {
+              if (opened.isSuccess()) {
+                awaitTls(key, opened.getNow(), callback);
+              } else {
+                callback.accept(null, opened.cause());
+              }
+            });
+    if (key.loop().inEventLoop()) {
+      pool(key).acquire(acquired);
+    } else {
+      key.loop().execute(() -> pool(key).acquire(acquired));
+    }
   }
 
   /** Passes the connection to the callback after its TLS handshake, if it has one. */
@@ -157,7 +152,18 @@ public final class LeaderConnections {
     return channel.pipeline().get(LeaderConnectionHandler.class);
   }
 
-  private ChannelPool pool(PoolKey key) {
+  private static boolean isUsable(Channel channel) {
+    return channel.isActive() && handlerOf(channel).isUsable(System.nanoTime());
+  }
+
+  private ConnectionPool pool(PoolKey key) {
+    int capacity = key.lane() == Lane.CONTROL ? MAX_CONTROL_POOL_SIZE : poolSize;
+    return pools.computeIfAbsent(
+        key,
+        absent -> new ConnectionPool(capacity, () -> connect(key), LeaderConnections::isUsable));
+  }
+
+  private Future<Channel> connect(PoolKey key) {
     HttpUrl url =
         HttpUrl.parse(key.url())
             .orElseThrow(() -> new IllegalStateException("not a node URL: " + key.url()));
@@ -165,41 +171,36 @@ public final class LeaderConnections {
         new Bootstrap()
             .group(key.loop())
             .channel(channelType)
-            .resolver(resolver)
             .option(ChannelOption.TCP_NODELAY, true)
             .option(
                 ChannelOption.CONNECT_TIMEOUT_MILLIS,
-                (int) TimeUnit.NANOSECONDS.toMillis(timeoutNanos))
-            .remoteAddress(InetSocketAddress.createUnresolved(url.host(), url.effectivePort()));
-    return new FixedChannelPool(
-        bootstrap,
-        new AbstractChannelPoolHandler() {
-          @Override
-          public void channelCreated(Channel channel) {
-            if (key.encrypted()) {
-              channel
-                  .pipeline()
-                  .addLast(
-                      credentials.client(
-                          channel.alloc(), url.host(), url.effectivePort(), timeoutNanos));
-            }
-            channel
-                .pipeline()
-                .addLast(
-                    new HttpClientCodec(
-                        new HttpDecoderConfig().setMaxChunkSize(MAX_CHUNK_BYTES), false, true))
-                .addLast(new LeaderConnectionHandler(url.hostHeader(), pools.get(key)::release));
+                (int) TimeUnit.NANOSECONDS.toMillis(timeoutNanos));
+    Future<Channel> opening =
+        Connector.connect(bootstrap, url.host(), url.effectivePort(), timeoutNanos);
+    return opening.addListener(
+        done -> {
+          if (opening.isSuccess()) {
+            addHandlers(opening.getNow(), key, url);
           }
-        },
-        channel -> {
-          boolean usable = channel.isActive() && handlerOf(channel).isUsable(System.nanoTime());
-          return channel.eventLoop().newSucceededFuture(usable);
-        },
-        null, // each request has its own timeout
-        -1,
-        key.lane() == Lane.CONTROL ? MAX_CONTROL_POOL_SIZE : poolSize,
-        Integer.MAX_VALUE, // MAX_REQUESTS limits them
-        false,
-        true);
+        });
+  }
+
+  private void addHandlers(Channel channel, PoolKey key, HttpUrl url) {
+    if (key.encrypted()) {
+      channel
+          .pipeline()
+          .addLast(
+              credentials.client(channel.alloc(), url.host(), url.effectivePort(), timeoutNanos));
+    }
+    ConnectionPool pool = pool(key);
+    channel
+        .pipeline()
+        .addLast(
+            new FlushConsolidationHandler(
+                FlushConsolidationHandler.DEFAULT_EXPLICIT_FLUSH_AFTER_FLUSHES, true))
+        .addLast(
+            new HttpClientCodec(
+                new HttpDecoderConfig().setMaxChunkSize(MAX_CHUNK_BYTES), false, true))
+        .addLast(new LeaderConnectionHandler(url.hostHeader(), pool::release, pool::hasWaiters));
   }
 }

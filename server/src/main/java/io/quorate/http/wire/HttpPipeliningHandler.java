@@ -239,6 +239,11 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
   }
 
   @Override
+  public boolean hasPendingWriteBefore(Exchange exchange) {
+    return pending.hasWriteBefore(exchange);
+  }
+
+  @Override
   public EventLoop loop() {
     return context().channel().eventLoop();
   }

@@ -61,6 +61,13 @@ final class PendingRequests {
     heldBytes += response.retainedBytes();
   }
 
+  /** Whether a write of keys that precedes this request has no response yet. */
+  boolean hasWriteBefore(Exchange exchange) {
+    return queue.stream()
+        .takeWhile(each -> !each.equals(exchange))
+        .anyMatch(each -> each.response() == null && each.isWrite() && each.isKeyValueRequest());
+  }
+
   /** Returns the oldest request, or null. */
   @Nullable Exchange first() {
     return queue.peek();

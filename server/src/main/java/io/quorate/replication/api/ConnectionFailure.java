@@ -9,6 +9,7 @@ import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeoutException;
 
 /** Explains why a connection to another node has failed. */
 public final class ConnectionFailure {
@@ -26,6 +27,8 @@ public final class ConnectionFailure {
       return describe(cause);
     } else if (failure instanceof UnknownHostException) {
       return "its host name is unknown";
+    } else if (failure instanceof TimeoutException) {
+      return "its host name was not resolved in time";
     } else if (failure instanceof NoRouteToHostException) {
       return "there is no route to its host";
     } else if (failure instanceof ConnectTimeoutException

@@ -4,6 +4,7 @@ import io.netty.util.NetUtil;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -17,11 +18,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Resolves the names of other nodes as the platform does, again each time. Each name has at most
  * one lookup in progress, on a thread of its own, so a slow lookup delays neither an event loop nor
- * another name. While a lookup is slow or fails, the last known address is used. Thread-safe.
+ * another name. While a lookup is slow or fails, the last known addresses are used. Thread-safe.
  */
 public final class NameResolver {
   /** The resolver of this process, so that replication and forwarding share what it knows. */
-  public static final NameResolver PLATFORM = new NameResolver(InetAddress::getByName);
+  public static final NameResolver PLATFORM =
+      new NameResolver(host -> List.of(InetAddress.getAllByName(host)));
 
   /** How long to wait for a lookup if there is a last known address. */
   private static final long MAX_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -37,22 +39,24 @@ public final class NameResolver {
 
   /** Looks a name up, and may block. */
   interface Lookup {
-    InetAddress addressOf(String host) throws UnknownHostException;
+    List<InetAddress> addressesOf(String host) throws UnknownHostException;
   }
 
   /**
    * The latest lookup of a name.
    *
-   * @param earlier the address that the last successful lookup before it found; null if there was
+   * @param earlier the addresses that the last successful lookup before it found; null if there was
    *     none
    */
   private record Attempt(
-      CompletableFuture<InetAddress> result, long startedNanos, @Nullable InetAddress earlier) {
+      CompletableFuture<List<InetAddress>> result,
+      long startedNanos,
+      @Nullable List<InetAddress> earlier) {
     boolean hasSucceeded() {
       return result.isDone() && !result.isCompletedExceptionally();
     }
 
-    @Nullable InetAddress lastKnown() {
+    @Nullable List<InetAddress> lastKnown() {
       return hasSucceeded() ? result.join() : earlier;
     }
   }
@@ -70,12 +74,12 @@ public final class NameResolver {
    * Fails if no address of the name is known, and none is found in time. IP addresses need no
    * lookup.
    */
-  public CompletionStage<InetAddress> resolve(String host, long timeoutNanos) {
+  public CompletionStage<List<InetAddress>> resolve(String host, long timeoutNanos) {
     if (isAddress(host)) {
       return CompletableFuture.supplyAsync(() -> lookUp(host), Runnable::run);
     }
     Attempt attempt = start(host);
-    InetAddress known = attempt.earlier();
+    List<InetAddress> known = attempt.earlier();
     if (known == null) {
       return attempt.result().copy().orTimeout(timeoutNanos, TimeUnit.NANOSECONDS);
     }
@@ -118,9 +122,9 @@ public final class NameResolver {
     return NetUtil.isValidIpV4Address(host) || NetUtil.isValidIpV6Address(host);
   }
 
-  private InetAddress lookUp(String host) {
+  private List<InetAddress> lookUp(String host) {
     try {
-      return lookup.addressOf(host);
+      return lookup.addressesOf(host);
     } catch (UnknownHostException unknown) {
       throw new CompletionException(unknown);
     }

@@ -30,7 +30,7 @@ final class LeaderConnectionHandlerTest {
   private final List<Channel> free = new ArrayList<>();
   private final List<Response> responses = new ArrayList<>();
   private final LeaderConnectionHandler connection =
-      new LeaderConnectionHandler("leader:80", free::add);
+      new LeaderConnectionHandler("leader:80", free::add, () -> false);
   private final EmbeddedChannel channel = new EmbeddedChannel(new HttpClientCodec(), connection);
 
   @BeforeEach

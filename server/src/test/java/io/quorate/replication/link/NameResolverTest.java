@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -28,7 +29,7 @@ final class NameResolverTest {
   private final AtomicInteger lookups = new AtomicInteger();
   private final NameResolver resolver = new NameResolver(this::lookUp);
 
-  private InetAddress lookUp(String host) throws UnknownHostException {
+  private List<InetAddress> lookUp(String host) throws UnknownHostException {
     boolean blocks = slow.contains(host);
     lookups.incrementAndGet();
     if (blocks) {
@@ -38,11 +39,16 @@ final class NameResolverTest {
     if (octet == null) {
       throw new UnknownHostException(host);
     }
-    return InetAddress.getByAddress(new byte[] {127, 0, 0, octet});
+    return List.of(InetAddress.getByAddress(new byte[] {127, 0, 0, octet}));
   }
 
   private String resolve(String host, long timeoutNanos) {
-    return resolver.resolve(host, timeoutNanos).toCompletableFuture().join().getHostAddress();
+    return resolver
+        .resolve(host, timeoutNanos)
+        .toCompletableFuture()
+        .join()
+        .get(0)
+        .getHostAddress();
   }
 
   @AfterEach

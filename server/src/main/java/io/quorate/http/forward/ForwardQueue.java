@@ -1,0 +1,378 @@
+package io.quorate.http.forward;
+
+import io.netty.channel.EventLoop;
+import io.quorate.access.TlsFailure;
+import io.quorate.core.follower.LeaderAddress;
+import io.quorate.http.exchange.Action;
+import io.quorate.http.exchange.BodyBudget;
+import io.quorate.http.exchange.Exchange;
+import io.quorate.http.exchange.Response;
+import io.quorate.http.keys.RedirectToLeader;
+import io.quorate.replication.api.FollowerReplica;
+import io.quorate.replication.api.LeaderSearch;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Forwards requests of one client connection in their order, pipelined on one connection to the
+ * leader. Requests wait while there is no leader. A queue ends when it is empty. Owned by the
+ * client connection's event loop.
+ */
+final class ForwardQueue implements LeaderConnectionHandler.Receiver {
+  /** Backoff before the first retry. Doubles on each retry, up to {@link #MAX_BACKOFF_MILLIS}. */
+  private static final long INITIAL_BACKOFF_MILLIS = 20;
+
+  private static final long MAX_BACKOFF_MILLIS = 200;
+
+  /**
+   * How often to wait for a leader's peer URL before the client is redirected. The first heartbeat
+   * may lack that URL, and release 0.1 may never send it.
+   */
+  private static final int MAX_WAITS_FOR_URL = 8;
+
+  /** Interval between checks for a new leader. */
+  private static final long POLL_MILLIS = 250;
+
+  private final FollowerReplica follower;
+  private final LeaderSearch search;
+  private final LeaderConnections connections;
+  private final LeaderConnections.Lane lane;
+  private final EventLoop loop;
+  private final Runnable onEnd;
+  private final Future<?> polling;
+
+  /** Requests to resend once none is in flight. They are older than those in {@link #sent}. */
+  private final ArrayDeque<ForwardedRequest> returned = new ArrayDeque<>();
+
+  /** Requests in flight. They are older than those in {@link #unsent}. */
+  private final ArrayDeque<ForwardedRequest> sent = new ArrayDeque<>();
+
+  private final ArrayDeque<ForwardedRequest> unsent = new ArrayDeque<>();
+
+  /** Invariant: null if {@link #sent} is empty. */
+  private @Nullable LeaderConnectionHandler connection;
+
+  private enum State {
+    READY,
+    /** Waits for a leader, or for the end of a backoff. */
+    WAITING,
+    CONNECTING,
+    ENDED
+  }
+
+  private State state = State.READY;
+
+  /** Identifies the current attempt to connect. Results of earlier attempts are ignored. */
+  private int attempt;
+
+  private int waitsForUrl;
+  private long backoffMillis = INITIAL_BACKOFF_MILLIS;
+
+  /** The URL of the last attempt. */
+  private String leaderUrl = "";
+
+  /** Why the latest request in {@link #returned} must be resent. */
+  private String retryReason = "";
+
+  /** Waiting for a second poll gives a former leader time to respond. */
+  private boolean replacedAtLastPoll;
+
+  ForwardQueue(
+      FollowerReplica follower,
+      LeaderConnections connections,
+      LeaderConnections.Lane lane,
+      EventLoop loop,
+      Runnable onEnd) {
+    this.follower = follower;
+    this.search = follower.node().leaderSearch();
+    this.connections = connections;
+    this.lane = lane;
+    this.loop = loop;
+    this.onEnd = onEnd;
+    this.polling =
+        loop.scheduleWithFixedDelay(this::poll, POLL_MILLIS, POLL_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  /**
+   * Adds a request whose body is reserved in the budget.
+   *
+   * @param local executes the request in its turn; null to forward it
+   */
+  void add(Exchange exchange, BodyBudget bodies, @Nullable Action local) {
+    exchange.whenDropped(this::drop);
+    ForwardedRequest request =
+        new ForwardedRequest(exchange, follower.defaultTimeoutNanos(), bodies, local);
+    // A write that this node held while it was the leader gets here after later ones.
+    ArrayDeque<ForwardedRequest> later = new ArrayDeque<>(0);
+    while (!unsent.isEmpty() && unsent.getLast().arrivedAfter(request)) {
+      later.push(unsent.removeLast());
+    }
+    unsent.add(request);
+    unsent.addAll(later);
+    advance();
+  }
+
+  private void advance() {
+    if (state != State.READY) {
+      return;
+    }
+    LeaderConnectionHandler open = connection;
+    if (open != null) {
+      if (returned.isEmpty() && open.acceptsMore() && leaderUrl.equals(currentUrl())) {
+        sendAll(open);
+      }
+    } else if (!returned.isEmpty()) {
+      while (!returned.isEmpty()) {
+        unsent.push(returned.removeLast());
+      }
+      retryLater(retryReason);
+    } else {
+      executeLocalRequests();
+      if (unsent.isEmpty()) {
+        end();
+      } else {
+        findLeader(unsent.element());
+      }
+    }
+  }
+
+  private void executeLocalRequests() {
+    state = State.WAITING; // a refused write may be added again at once
+    while (!unsent.isEmpty() && unsent.element().isLocal()) {
+      unsent.remove().executeLocally();
+    }
+    state = state == State.WAITING ? State.READY : state;
+  }
+
+  private @Nullable String currentUrl() {
+    return search.found().map(LeaderAddress::peerUrl).orElse(null);
+  }
+
+  private void findLeader(ForwardedRequest first) {
+    Optional<LeaderAddress> found = search.found();
+    String url = found.map(LeaderAddress::peerUrl).orElse(null);
+    if (url != null
+        && lane == LeaderConnections.Lane.DATA
+        && first.exchange().followsPendingWrite()) {
+      retryLater("has not completed an earlier write of this connection");
+    } else if (url != null) {
+      connect(url);
+    } else if (found.isPresent() && waitsForUrl++ < MAX_WAITS_FOR_URL) {
+      retryLater("has not sent its URL yet");
+    } else if (found.isPresent()) {
+      Action redirect = new RedirectToLeader(follower);
+      take(unsent, any -> true)
+          .forEach(each -> each.decline(redirect, leaderUrl, "has been replaced"));
+      end();
+    } else {
+      awaitLeader();
+    }
+  }
+
+  private void awaitLeader() {
+    Action refusal = exchange -> exchange.respond(RedirectToLeader.noLeader(exchange, follower));
+    take(unsent, each -> !search.expectsLeader() || each.remainingNanos() <= 0)
+        .forEach(each -> each.decline(refusal, leaderUrl, "no leader is known"));
+    if (unsent.isEmpty()) {
+      end();
+      return;
+    }
+    state = State.WAITING;
+    search
+        .await(unsent.element().remainingNanos())
+        .whenCompleteAsync(
+            (leader, rejected) -> {
+              if (rejected != null) {
+                giveUp(unsent, any -> true, "too many requests are waiting for a leader");
+              }
+              resume();
+            },
+            loop);
+  }
+
+  /** Retries after a backoff, except the requests whose deadline has passed. */
+  private void retryLater(String reason) {
+    giveUp(unsent, each -> each.remainingNanos() <= 0, reason);
+    if (unsent.isEmpty()) {
+      end();
+      return;
+    }
+    state = State.WAITING;
+    loop.schedule(this::resume, backoffMillis, TimeUnit.MILLISECONDS);
+    backoffMillis = Math.min(2 * backoffMillis, MAX_BACKOFF_MILLIS);
+  }
+
+  private void resume() {
+    if (state == State.WAITING) {
+      unsent.forEach(ForwardedRequest::markWaited);
+      state = State.READY;
+      advance();
+    }
+  }
+
+  private void connect(String url) {
+    leaderUrl = url;
+    replacedAtLastPoll = false;
+    state = State.CONNECTING;
+    int thisAttempt = ++attempt;
+    connections.acquire(
+        loop,
+        url,
+        lane,
+        (acquired, failure) -> {
+          if (state != State.CONNECTING || attempt != thisAttempt) {
+            if (acquired != null) {
+              acquired.returnToPool();
+            }
+          } else if (acquired == null) {
+            retryLater(TlsFailure.describe(failure).orElse("cannot be reached"));
+          } else {
+            onConnected(acquired);
+          }
+        });
+  }
+
+  private void onConnected(LeaderConnectionHandler acquired) {
+    state = State.READY;
+    if (canSend()) {
+      connection = acquired;
+      sendAll(acquired);
+    } else {
+      acquired.returnToPool();
+      advance();
+    }
+  }
+
+  private boolean canSend() {
+    return !unsent.isEmpty() && !unsent.element().isLocal();
+  }
+
+  private void sendAll(LeaderConnectionHandler open) {
+    while (open.equals(connection) && canSend()) { // a send may fail at once
+      ForwardedRequest request = unsent.remove();
+      sent.add(request);
+      open.send(request.beginAttempt(open.host()), this);
+    }
+  }
+
+  /** Aborts an attempt that has stalled or that went to a former leader. */
+  private void poll() {
+    String current = currentUrl();
+    boolean replaced = current != null && !current.equals(leaderUrl);
+    boolean abandon = replaced && replacedAtLastPoll;
+    replacedAtLastPoll = replaced;
+    Predicate<ForwardedRequest> overdue = each -> each.remainingNanos() + each.graceNanos() < 0;
+    giveUp(returned, overdue, retryReason);
+    giveUp(unsent, overdue, "did not respond in time");
+    unsent.forEach(ForwardedRequest::markWaited);
+    LeaderConnectionHandler open = connection;
+    long now = System.nanoTime();
+    if (open == null) {
+      if (unsent.isEmpty()) {
+        end();
+      } else if (state == State.CONNECTING && abandon) {
+        retryLater("no longer leads");
+      }
+    } else if (sent.element().hasStalled(open.silenceNanos(now), leaderUrl.equals(current), now)) {
+      open.fail("did not respond in time");
+    } else if (abandon && sent.stream().allMatch(ForwardedRequest::mayResend)) {
+      // Only the former leader knows the outcome of a request that cannot be resent.
+      open.fail("no longer leads");
+    }
+  }
+
+  @Override
+  public void onResponse(Response response) {
+    if (state == State.ENDED) {
+      response.release();
+      return;
+    }
+    ForwardedRequest request = takeSent();
+    String reason = request.retryReason(response);
+    if (reason == null) {
+      backoffMillis = INITIAL_BACKOFF_MILLIS;
+      giveUpOvertakenBy(request);
+      request.complete(leaderUrl, response);
+    } else {
+      response.release();
+      retryReason = reason;
+      returned.add(request);
+    }
+    advance();
+  }
+
+  @Override
+  public void onFailure(String reason) {
+    if (state == State.ENDED) {
+      return;
+    }
+    ForwardedRequest request = takeSent();
+    request.onResponseLost();
+    if (request.mayResend()) {
+      retryReason = reason;
+      returned.add(request);
+    } else {
+      giveUpOvertakenBy(request);
+      request.giveUp(leaderUrl, reason);
+    }
+    advance();
+  }
+
+  private ForwardedRequest takeSent() {
+    if (sent.size() == 1) {
+      connection = null;
+    }
+    return sent.remove();
+  }
+
+  /** A write that is resent after a later one has completed could overwrite it. */
+  private void giveUpOvertakenBy(ForwardedRequest completed) {
+    if (!returned.isEmpty() && completed.exchange().isWrite()) {
+      giveUp(returned, each -> each.exchange().isWrite(), retryReason);
+    }
+  }
+
+  private void giveUp(
+      ArrayDeque<ForwardedRequest> from, Predicate<ForwardedRequest> filter, String reason) {
+    take(from, filter).forEach(each -> each.giveUp(leaderUrl, reason));
+  }
+
+  /** Removes requests before they get responses, which may close the client's connection. */
+  private static List<ForwardedRequest> take(
+      ArrayDeque<ForwardedRequest> from, Predicate<ForwardedRequest> filter) {
+    List<ForwardedRequest> taken = new ArrayList<>();
+    for (int left = from.size(); left > 0; left--) {
+      ForwardedRequest request = from.remove();
+      (filter.test(request) ? taken : from).add(request);
+    }
+    return taken;
+  }
+
+  /** Handles a client disconnect. The leader still executes whatever it has received. */
+  private void drop() {
+    end();
+    for (ArrayDeque<ForwardedRequest> requests : List.of(returned, sent, unsent)) {
+      requests.forEach(ForwardedRequest::release);
+      requests.clear();
+    }
+    LeaderConnectionHandler open = connection;
+    connection = null;
+    if (open != null) {
+      open.fail("the client disconnected");
+    }
+  }
+
+  private void end() {
+    if (state != State.ENDED) {
+      state = State.ENDED;
+      polling.cancel(false);
+      onEnd.run();
+    }
+  }
+}
