@@ -111,12 +111,23 @@ public record Query(String text) {
     return equals < 0 ? endOfPair : Math.min(equals, endOfPair);
   }
 
+  private boolean hasEscape(int start, int end) {
+    for (int i = start; i < end; i++) {
+      if (text.charAt(i) == '%') {
+        return true;
+      }
+    }
+    return false;
+  }
+
   private boolean nameEquals(String name, int start, int end) {
     int length = end - start;
-    if (length == name.length() && text.regionMatches(true, start, name, 0, length)) {
+    if (length == name.length()
+        && (text.startsWith(name, start) || text.regionMatches(true, start, name, 0, length))) {
       return true;
     }
-    String sent = length > name.length() ? text.substring(start, end) : "";
-    return sent.indexOf('%') >= 0 && PercentEncoding.text(sent).equalsIgnoreCase(name);
+    return length > name.length()
+        && hasEscape(start, end)
+        && PercentEncoding.text(text.substring(start, end)).equalsIgnoreCase(name);
   }
 }
