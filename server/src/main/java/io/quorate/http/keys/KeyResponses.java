@@ -67,7 +67,9 @@ public final class KeyResponses {
       // The Java client recognizes an absent key by the words "no such key".
       return Problem.notFound("this node has no such key").toResponse().with(VARY);
     }
-    boolean json = AcceptHeader.prefersJson(exchange.headers().getAll(HttpHeaderNames.ACCEPT));
+    boolean json =
+        AcceptHeader.prefersJson(
+            exchange.headers().getAll(HttpHeaderNames.ACCEPT), entry.expiresAtMillis() != 0);
     if (json && value.length > MAX_UNSTREAMED_BYTES) {
       return Response.ofParts(
               Response.JSON, new IteratorBody(largeJson(key, entry, value, store), 0))

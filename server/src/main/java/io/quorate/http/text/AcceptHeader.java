@@ -1,5 +1,6 @@
 package io.quorate.http.text;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
@@ -9,11 +10,26 @@ import java.util.Locale;
  */
 public final class AcceptHeader {
 
+  public static final String JSON = "application/json";
+
+  private static final String IF_EXPIRING = "if=expiring";
+
+  /** Requests JSON only where it says more than the raw bytes and the ETag do. */
+  public static final String JSON_IF_EXPIRING = JSON + ";" + IF_EXPIRING;
+
   private AcceptHeader() {}
 
-  /** Whether the client prefers a value as JSON to its raw bytes. */
-  public static boolean prefersJson(List<String> lines) {
-    return prefers(lines, "application/json", "application/octet-stream");
+  /**
+   * Whether the client prefers a value as JSON to its raw bytes.
+   *
+   * @param expiring whether the value has a time to live
+   */
+  public static boolean prefersJson(List<String> lines, boolean expiring) {
+    return switch (lines.size() == 1 ? lines.get(0) : "") {
+      case JSON -> true;
+      case JSON_IF_EXPIRING -> expiring;
+      default -> prefers(lines, JSON, "application/octet-stream", expiring);
+    };
   }
 
   /**
@@ -24,6 +40,10 @@ public final class AcceptHeader {
    * @param lines the values of the field, one for each of its lines
    */
   public static boolean prefers(List<String> lines, String one, String other) {
+    return prefers(lines, one, other, true);
+  }
+
+  private static boolean prefers(List<String> lines, String one, String other, boolean expiring) {
     if (lines.isEmpty()) {
       return false;
     }
@@ -35,13 +55,17 @@ public final class AcceptHeader {
     double otherWeight = 0;
     for (String range : accept.toLowerCase(Locale.ROOT).split(",", -1)) {
       String[] parts = range.split(";", -1);
-      if (parts[0].trim().equals(one)) {
+      if (parts[0].trim().equals(one) && (expiring || !isOnlyIfExpiring(parts))) {
         oneWeight = Math.max(oneWeight, weight(parts));
       } else if (parts[0].trim().equals(other)) {
         otherWeight = Math.max(otherWeight, weight(parts));
       }
     }
     return oneWeight > 0 && oneWeight >= otherWeight;
+  }
+
+  private static boolean isOnlyIfExpiring(String[] parts) {
+    return Arrays.stream(parts).map(String::trim).anyMatch(IF_EXPIRING::equals);
   }
 
   private static double weight(String[] parts) {

@@ -50,6 +50,16 @@ final class TimeToLiveTest {
   }
 
   @Test
+  void clientCanRequestJsonOnlyForValuesThatExpire() {
+    for (String accept : List.of(JSON + ";if=expiring", JSON + "; q=0.9; IF=expiring, */*")) {
+      wire.put(KEY, "v");
+      assertThat(wire.call("GET", KEY, accept).text()).isEqualTo("v");
+      wire.put(KEY + "?ttl=30s", "v");
+      assertThat(wire.call("GET", KEY, accept).text()).contains("\"expires_at_ms\":30000");
+    }
+  }
+
+  @Test
   void responsesOmitTheExpiryOfAPermanentValue() {
     assertThat(wire.put(KEY, "v").text()).doesNotContain("expires");
     assertThat(wire.call("GET", KEY, JSON).text()).doesNotContain("expires");
