@@ -1,6 +1,7 @@
 package io.quorate.charts;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.annotation.JsonValue;
@@ -12,6 +13,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param complete false when the sweep was stopped before its end
  * @param command the command line's arguments, without shell quoting
  * @param results one for each (load, delay, quorum, operation), all rounds together
+ * @param zoneResults the same with {@code zones=}{@value #ZONES}. A list of their own, because
+ *     released readers allow one result for each quorum
  * @param completions one for each write quorum for which the leader reported who completed it
  * @param links one for each follower whose round trips the leader reported
  * @param staleness one for each write quorum at which it was measured
@@ -35,6 +39,7 @@ public record Sweep(
     Settings settings,
     Machine machine,
     List<Result> results,
+    @MayBeAbsent @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Result> zoneResults,
     List<Completions> completions,
     List<Link> links,
     @MayBeAbsent List<Staleness> staleness,
@@ -47,6 +52,9 @@ public record Sweep(
   /** A percentile with fewer samples beyond it is shown, but marked as unreliable. */
   public static final int MIN_SAMPLES_BEYOND = 10;
 
+  /** How many zones the writes of {@link #zoneResults} wait for. */
+  public static final int ZONES = 2;
+
   private static final String RATE = "a number of requests per second, 0 or more";
 
   /** Refuses two results of the same load, delay, quorum and operation. */
@@ -56,9 +64,15 @@ public record Sweep(
     completions = List.copyOf(completions);
     links = List.copyOf(links);
     staleness = List.copyOf(staleness);
+    zoneResults = List.copyOf(zoneResults);
+    requireDistinct("/results/", results);
+    requireDistinct("/zone_results/", zoneResults);
+  }
+
+  private static void requireDistinct(String list, List<Result> results) {
     Set<String> names = new HashSet<>();
     for (Result result : results) {
-      String pointer = "/results/" + names.size();
+      String pointer = list + names.size();
       Expect.that(names.add(result.name()), pointer, "one result only of " + result.name());
     }
   }
@@ -118,7 +132,7 @@ public record Sweep(
   /**
    * The settings of a sweep.
    *
-   * @param topology the injected delays, as the leader reports them
+   * @param topology the delays and zones, as the leader reports them
    * @param fsync when the leader fsyncs: {@code none} without a disk; null if unknown
    * @param connections of the loaded closed loop, or of the open loop
    * @param rate requested rate per second; null exactly when closed
@@ -180,6 +194,7 @@ public record Sweep(
    *
    * @param targetRate target requests per second, of all operations together; null exactly when
    *     closed
+   * @param zones how many zones each write waited for; null for one
    * @param count successful requests of this operation, in the measured part
    * @param errors requests of this operation that failed or got no response
    * @param seconds length of the measured part, all rounds together
@@ -201,6 +216,7 @@ public record Sweep(
       @Unit("requests per second") @JsonProperty("rate_asked") @Nullable Double targetRate,
       @JsonProperty("lag") Delay delay,
       int quorum,
+      @MayBeAbsent @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer zones,
       Operation operation,
       long count,
       long errors,
@@ -247,7 +263,18 @@ public record Sweep(
     /** A name for messages that no other result of the sweep has. */
     public String name() {
       String baseline = delay == Delay.NONE ? " without delay" : "";
-      return EnumNames.of(load) + " w=" + quorum + " " + EnumNames.of(operation) + baseline;
+      return EnumNames.of(load)
+          + " w="
+          + quorum
+          + zonesSuffix()
+          + " "
+          + EnumNames.of(operation)
+          + baseline;
+    }
+
+    /** Such as " zones=2"; empty for one zone. */
+    public String zonesSuffix() {
+      return zones == null ? "" : " zones=" + zones;
     }
   }
 
@@ -356,9 +383,31 @@ public record Sweep(
     }
   }
 
+  /** This sweep with its zone results in place of the others, for code that presents either. */
+  public Sweep acrossZones() {
+    return new Sweep(
+        startedAt,
+        complete,
+        command,
+        settings,
+        machine,
+        zoneResults,
+        List.of(),
+        List.of(),
+        links,
+        List.of(),
+        null,
+        proof);
+  }
+
+  /** The results, then the zone results. */
+  public List<Result> allResults() {
+    return Stream.concat(results.stream(), zoneResults.stream()).toList();
+  }
+
   /** The name of each result. */
   public List<String> resultNames() {
-    return results.stream().map(Result::name).toList();
+    return allResults().stream().map(Result::name).toList();
   }
 
   /** The results of one load, delay and operation, in the order of their quorums. */

@@ -66,6 +66,7 @@ public final class ResultBuilder {
         targetRate,
         delay,
         quorum,
+        null,
         operation,
         count,
         errors,

@@ -5,6 +5,7 @@ import io.quorate.charts.json.Json;
 import io.quorate.charts.model.Prediction;
 import io.quorate.charts.model.StalenessPrediction;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -127,6 +128,7 @@ public final class Sweeps {
         settings,
         new Sweep.Machine("Linux 6.1.0 amd64", "17.0.15", 2, "Quorate 1.0.0, epoll", "1.0.0"),
         results,
+        List.of(),
         completions(),
         links(),
         List.of(),
@@ -202,6 +204,7 @@ public final class Sweeps {
         open ? 4000.0 : null,
         delay,
         quorum,
+        null,
         Sweep.Operation.WRITE,
         count,
         0,
@@ -346,5 +349,12 @@ public final class Sweeps {
         new Reordering(List.of(new Reordering.AtQuorum(1, 50_000, 36_000, 1_700, 8.5)), 7);
     Sweep.Settings settings = settings(Sweep.Mode.CLOSED, topology, "always");
     return with(sweep, Map.of("settings", settings, "reordering", reordering));
+  }
+
+  /** The complete sweep, as if the leader had measured this round trip on every link. */
+  public static Sweep withRoundTrip(double ms) {
+    Topology topology =
+        Topology.uniform(FOLLOWERS, 0.1, 1).withRoundTrips(Collections.nCopies(FOLLOWERS, ms));
+    return with(complete(), Map.of("settings", settings(Sweep.Mode.CLOSED, topology, null)));
   }
 }

@@ -112,7 +112,8 @@ final class ClusterCommand extends LoadCommand {
     Path data = data(leaderPort);
     Map<String, String> variables = fsync == null ? Map.of() : Map.of("FSYNC", fsync);
     Path logs = ScratchDirectory.temporary("quorate-cluster-", "output");
-    return new LocalCluster.Config(count, writeQuorum, delays, leaderPort, logs, variables, data);
+    return new LocalCluster.Config(
+        count, writeQuorum, delays, leaderPort, logs, variables, data, topology.zones());
   }
 
   private @Nullable Path data(int leaderPort) throws CommandException {
@@ -182,6 +183,12 @@ final class ClusterCommand extends LoadCommand {
       out.printf(Locale.ROOT, "follower-%d  %s%n", follower + 1, cluster.followers().get(follower));
     }
     out.println("delay       " + topology.describe());
+    if (!topology.zones().isEmpty()) {
+      out.println(
+          leaderFirst(cluster)
+              .map(node -> cluster.variables(node).get("ZONE"))
+              .collect(Collectors.joining(" ", "zones       ", "")));
+    }
     Path data = config.data();
     out.println("data in     " + (data == null ? "memory only" : data + "/node-0 and so on"));
     out.println(
@@ -190,14 +197,21 @@ final class ClusterCommand extends LoadCommand {
                 ? "automatic: if the leader fails, the others elect a new one"
                 : "manual: if the leader fails, you promote another node"));
     out.println(
-        cluster.nodes().stream()
-            .sorted(Comparator.comparing(node -> !cluster.leader().equals(node.url())))
+        leaderFirst(cluster)
             .map(node -> Long.toString(node.pid()))
             .collect(Collectors.joining(" ", "processes   ", "")));
     out.println("output in   " + config.logs());
     out.println("try         curl -X PUT -d hello '" + cluster.leader() + "/v1/kv/greeting?w=all'");
     out.println("            curl " + cluster.followers().get(0) + "/v1/kv/greeting");
     out.println("Ctrl-C stops the cluster");
+  }
+
+  /** The nodes in the order of the summary's URLs. */
+  private static Stream<NodeProcess> leaderFirst(LocalCluster cluster) {
+    return cluster.nodes().stream()
+        .sorted(
+            Comparator.comparingInt(
+                node -> cluster.followers().indexOf(Objects.requireNonNull(node.url()))));
   }
 
   /**

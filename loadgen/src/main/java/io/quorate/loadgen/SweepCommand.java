@@ -20,6 +20,7 @@ import io.quorate.loadgen.cluster.ScratchDirectory;
 import io.quorate.loadgen.cluster.TopologyKeeper;
 import io.quorate.loadgen.load.FreeKeys;
 import io.quorate.loadgen.load.Workload;
+import io.quorate.loadgen.sweep.RoundTripTracker;
 import io.quorate.loadgen.sweep.SweepDirectory;
 import io.quorate.loadgen.sweep.SweepPlan;
 import io.quorate.loadgen.sweep.SweepRun;
@@ -44,7 +45,8 @@ import picocli.CommandLine.Mixin;
       "Each quorum has two passes, both closed loops, in which a connection sends its next request"
           + " when the last one completes: 'light', one connection (the quorum's latency), and"
           + " 'loaded', many (the cluster's throughput). With --rate it has one, an open loop."
-          + " The light or open ones are repeated without injected delay, as a baseline.",
+          + " The light or open ones are repeated without injected delay, as a baseline."
+          + " If the nodes are in several zones, each quorum is also measured with zones=2.",
       "Exit status: 0 if every pass was completed, every write was confirmed and every"
           + " follower converged, 1 if not,"
           + " 2 for bad input.",
@@ -106,7 +108,13 @@ final class SweepCommand extends LoadCommand {
     // A follower that is down acknowledges nothing, so the prediction must not count on it.
     boolean leavesOut =
         streaming.size() < followers && Math.max(1, Collections.max(quorums)) <= streaming.size();
-    Topology topology = delays.topology(leavesOut ? streaming : status.followers());
+    List<NodeStatus.Follower> counted = leavesOut ? streaming : status.followers();
+    RoundTripTracker roundTrips = new RoundTripTracker(counted);
+    Topology topology =
+        delays
+            .topology(counted)
+            .withRoundTrips(roundTrips.roundTripsMs())
+            .withZones(status.zonesWith(counted));
     SweepPlan plan = new SweepPlan(settings, topology, quorums, "always".equals(status.fsync()));
     List<NodeUrl> unreachable = unreachable(streaming, settings, client);
     directory.create();
@@ -124,7 +132,7 @@ final class SweepCommand extends LoadCommand {
     Workload workload = FreeKeys.choose(settings.workload(), client, leader.url(), context());
     return new SweepRun(
             client,
-            new SweepTarget(leader, delays, null, unreachable),
+            new SweepTarget(leader, delays, null, unreachable, roundTrips),
             plan,
             workload,
             directory,
@@ -184,14 +192,20 @@ final class SweepCommand extends LoadCommand {
               LocalCluster.ANY_PORT,
               directory.nodeLogs(),
               Map.of(),
-              data == null ? null : data.path());
+              data == null ? null : data.path(),
+              topology.zones());
       try (LocalCluster cluster = LocalCluster.start(config, client, context())) {
         TopologyKeeper.apply(cluster, topology, client, context().stop());
         LeaderSearch.Found leader =
             new LeaderSearch.Found(
                 cluster.leader(), new StatusReader(client).leaderStatus(cluster.leader()));
         SweepTarget target =
-            new SweepTarget(leader, LinkDelays.read(client, leader), cluster, List.of());
+            new SweepTarget(
+                leader,
+                LinkDelays.read(client, leader),
+                cluster,
+                List.of(),
+                new RoundTripTracker(List.of()));
         return new SweepRun(
                 client,
                 target,

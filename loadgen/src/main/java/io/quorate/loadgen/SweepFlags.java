@@ -88,8 +88,13 @@ final class SweepFlags {
       names = "--staleness",
       description =
           "also measure how long a confirmed write is missing on a random follower, compared with"
-              + " what the injected delay predicts")
+              + " what the links' delays predict")
   private boolean staleness;
+
+  @Option(
+      names = "--no-zones",
+      description = "do not repeat each quorum with zones=2 on a cluster that has zones")
+  private boolean noZones;
 
   @Mixin private final LoadFlags load = new LoadFlags();
 
@@ -113,7 +118,9 @@ final class SweepFlags {
         writes
             * (quick ? QUICK_TOPOLOGY_SECONDS : TOPOLOGY_SECONDS)
             / ownPlan(settings).measuredSeconds();
-    long rounded = Math.max(MIN_TOPOLOGY_WRITES, WRITES_STEP * Math.round(fitting / WRITES_STEP));
+    // With zones, each quorum has twice as many passes.
+    long fewest = MIN_TOPOLOGY_WRITES / (ownPlan(settings).crossesZones() ? 2 : 1);
+    long rounded = Math.max(fewest, WRITES_STEP * Math.round(fitting / WRITES_STEP));
     return settings(nodes, Quota.ofWrites(Math.min(writes, rounded)));
   }
 
@@ -150,6 +157,7 @@ final class SweepFlags {
         (baseline || noBaseline) ? (Boolean) baseline : null,
         quick,
         staleness,
+        !noZones,
         outDirectory(),
         load.timeout());
   }

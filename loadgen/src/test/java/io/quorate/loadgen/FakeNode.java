@@ -12,6 +12,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -67,6 +68,12 @@ public final class FakeNode implements AutoCloseable {
   public volatile CountDownLatch convergenceGate = new CountDownLatch(0);
 
   public volatile String lastWriteTarget = "";
+
+  /** The query of each write. */
+  final Set<String> writeQueries = ConcurrentHashMap.newKeySet();
+
+  /** More members for this node in its own status and its leader's, with a trailing comma. */
+  volatile String members = "";
 
   /** The leader to which this follower forwards requests, if they request it. */
   volatile FakeNode forwardsTo = this;
@@ -165,6 +172,7 @@ public final class FakeNode implements AutoCloseable {
 
   private void put(HttpExchange exchange, String key) throws IOException {
     byte[] value = exchange.getRequestBody().readAllBytes();
+    writeQueries.add(String.valueOf(exchange.getRequestURI().getQuery()));
     long number = writes.incrementAndGet();
     lastWriteTarget = exchange.getRequestURI().toString();
     int statusCode = (int) writeStatus.applyAsLong(number);
@@ -195,6 +203,7 @@ public final class FakeNode implements AutoCloseable {
       listed
           .append(listed.isEmpty() ? "" : ",")
           .append("{\"id\":\"f\",\"url\":\"" + follower.url() + "\",\"state\":\"streaming\",")
+          .append(follower.members)
           .append("\"acknowledged_version\":0,")
           .append("\"injected_delay_error_us\":{\"count\":7,\"p50\":1.5,\"p99\":2,\"max\":3}}");
     }
@@ -208,6 +217,7 @@ public final class FakeNode implements AutoCloseable {
             + "\",\"leader\":\"http://127.0.0.1:1\",\"transport\":\"nio\",\"min_delay_ms\":0.1,"
             + "\"max_delay_ms\":1,\"last_version\":0,\"min_write_quorum\":1,"
             + completions.get()
+            + members
             + "\"followers\":["
             + listed
             + "]}");

@@ -2,6 +2,7 @@ package io.quorate.loadgen;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.charts.file.SweepFile;
 import io.quorate.charts.json.Json;
 import io.quorate.client.Revision;
@@ -41,6 +42,7 @@ final class SweepCommandTest {
             "light            1 write",
             "loaded           2 write",
             "proof: converged; 3 nodes, 20 keys")
+        .contains("predictions ignore the network")
         .doesNotContain("\u001b");
     assertThat(commands.errors()).isEmpty();
     assertThat(leader.writes.get()).isEqualTo(4 * 30);
@@ -389,6 +391,42 @@ final class SweepCommandTest {
         .isZero();
     assertThat(run(List.of("choose", "--from=" + released))).isZero();
     assertThat(printed()).contains("B/A", "choose w=1");
+  }
+
+  @Test
+  void zonesAndRoundTripsOfARunningClusterArePredictedAndReported() throws IOException {
+    leader.config = "{\"min_delay_ms\":1,\"max_delay_ms\":1}";
+    leader.members = "\"zone\":\"a\",";
+    commands.first.members = "\"zone\":\"a\",\"network_round_trip_us\":200,";
+    commands.second.members = "\"zone\":\"b\",\"network_round_trip_us\":20200,";
+    Path out = directory.resolve("out");
+
+    assertThat(sweep("--writes=5", "--w=1", NO_WARMUP)).isZero();
+    assertThat(leader.writeQueries)
+        .containsOnly("w=1&zones=1&timeout=5000ms", "w=1&zones=2&timeout=5000ms");
+    for (String text : List.of(printed(), Files.readString(out.resolve("report.html")))) {
+      assertThat(text)
+          .contains(
+              "0.2, 20.2 ms",
+              "measured round trips plus the injected delay",
+              "+20.000",
+              "From w=2 on, every quorum spans two zones");
+    }
+    JsonNode json = Json.parse(Files.readAllBytes(out.resolve("sweep.json")));
+    assertThat(json.path("results").findValues("zones")).as("as released").isEmpty();
+    assertThat(json.at("/settings/max_delay_ms").asDouble()).as("only injected").isOne();
+    assertThat(json.at("/residuals/1/predicted_us").asDouble()).isEqualTo(1_200);
+    assertThat(json.at("/zone_residuals/1/predicted_us").asDouble()).isEqualTo(21_200);
+    assertThat(out.resolve("summary.csv")).content().doesNotContain("zones");
+    assertThat(out.resolve("summary-zones.csv")).content().contains(",21200,", "light-w1-zones2");
+    assertThat(out.resolve("zones.svg")).exists();
+
+    assertThat(run(List.of("choose", "--from=" + out))).isZero();
+    assertThat(
+            run(List.of("compare", "--json", out.toString(), out.toString(), "--out=" + directory)))
+        .isZero();
+    assertThat(printed())
+        .contains("survive the loss of a zone", "link of 21.2 ms", "\"light w=1 zones=2 write\"");
   }
 
   private int sweep(String... flags) {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /** Two sweeps side by side, result by result: A is the earlier one, B the later one. */
 public final class Comparison {
@@ -66,6 +67,14 @@ public final class Comparison {
 
   /** Matches the results of both by load, delay, quorum and operation. */
   public static Comparison of(Sweep a, Sweep b) {
+    return new Comparison(
+        a,
+        b,
+        Stream.concat(pairs(a, b).stream(), pairs(a.acrossZones(), b.acrossZones()).stream())
+            .toList());
+  }
+
+  private static List<Pair> pairs(Sweep a, Sweep b) {
     Map<String, Sweep.Result> after = new HashMap<>();
     b.results().forEach(result -> after.put(result.name(), result));
     List<Pair> pairs = new ArrayList<>();
@@ -81,7 +90,7 @@ public final class Comparison {
         }
       }
     }
-    return new Comparison(a, b, List.copyOf(pairs));
+    return pairs;
   }
 
   /** Whether no result of A is in B, so that there is nothing to compare and nothing to judge. */
@@ -142,7 +151,7 @@ public final class Comparison {
       }
     }
     List<String> inB = b.resultNames();
-    for (Sweep.Result before : a.results()) {
+    for (Sweep.Result before : a.allResults()) {
       if (!inB.contains(before.name())) {
         regressions.add(before.name() + ": missing in B");
       }
@@ -213,7 +222,7 @@ public final class Comparison {
    */
   public List<String> write(Path directory) throws IOException {
     List<String> names = new ArrayList<>();
-    for (Picture picture : ComparisonPictures.of(a, b, pairs)) {
+    for (Picture picture : ComparisonPictures.of(a, b, pairs(a, b))) {
       picture.write(directory);
       names.add(picture.name() + ".svg");
       names.add(picture.name() + ".png");

@@ -28,7 +28,7 @@ final class ComparisonTable {
       lines.add(
           name(EnumNames.of(a.load()), quorum, operation, EnumNames.of(a.delay()), "A")
               + figures(a));
-      lines.add(name("", "", "", "", "B") + figures(pair.b()));
+      lines.add(name("", "", "", a.zonesSuffix().strip(), "B") + figures(pair.b()));
       lines.add(name("", "", "", "", "B/A") + ratios(pair));
       few |= isAnyFew(a) || isAnyFew(pair.b());
     }

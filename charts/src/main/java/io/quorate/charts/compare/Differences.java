@@ -1,9 +1,11 @@
 package io.quorate.charts.compare;
 
 import io.quorate.charts.Sweep;
+import io.quorate.charts.Topology;
 import io.quorate.charts.plot.Caption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** The differences between two sweeps other than their figures, as text. */
 final class Differences {
@@ -25,6 +27,10 @@ final class Differences {
     differ("mode", Caption.mode(a), Caption.mode(b));
     differ("followers", String.valueOf(a.followers()), String.valueOf(b.followers()));
     differ("injected delay", a.topology().describe(), b.topology().describe());
+    if (!haveSimilarRoundTrips(a.topology(), b.topology())) {
+      differ("round trips", a.topology().describeRoundTrips(), b.topology().describeRoundTrips());
+    }
+    differ("zones", a.topology().describeZones(), b.topology().describeZones());
     if (a.fsync() != null && b.fsync() != null) {
       differ("storage", Caption.storage(a), Caption.storage(b));
     }
@@ -34,6 +40,14 @@ final class Differences {
     differ("length", Caption.length(a), Caption.length(b));
     differ("warm-up", a.warmup(), b.warmup());
     differ("timeout", a.timeoutMs() + " ms", b.timeoutMs() + " ms");
+  }
+
+  private static boolean haveSimilarRoundTrips(Topology a, Topology b) {
+    List<Double> inA = a.roundTripsMs().stream().sorted().toList();
+    List<Double> inB = b.roundTripsMs().stream().sorted().toList();
+    return inA.size() == inB.size()
+        && IntStream.range(0, inA.size())
+            .allMatch(at -> Topology.areSimilar(inA.get(at), inB.get(at)));
   }
 
   private void machines(Sweep.Machine a, Sweep.Machine b) {
@@ -56,8 +70,8 @@ final class Differences {
     inB.stream()
         .filter(name -> !inA.contains(name))
         .forEach(name -> lines.add("only in B: " + name));
-    for (Sweep.Result before : a.results()) {
-      for (Sweep.Result after : b.results()) {
+    for (Sweep.Result before : a.allResults()) {
+      for (Sweep.Result after : b.allResults()) {
         if (before.name().equals(after.name())) {
           differ(before.name(), Caption.load(before), Caption.load(after));
         }

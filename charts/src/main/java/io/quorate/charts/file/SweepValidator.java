@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -28,9 +29,19 @@ final class SweepValidator {
     }
     int followers = sweep.settings().followers();
     for (Item<Sweep.Result> result : items("/results", sweep.results())) {
-      Expect.inRange(result.at + "/quorum", result.value.quorum(), 0, followers);
-      latency(result.at, result.value.latency());
-      spectrum(result.at, result.value.spectrum());
+      Expect.that(result.value.zones() == null, result.at + "/zones", "none outside zone_results");
+      result(result, followers);
+    }
+    for (Item<Sweep.Result> result : items("/zone_results", sweep.zoneResults())) {
+      Expect.that(
+          sweep.settings().topology().zoneCount() >= Sweep.ZONES,
+          "/settings/zones",
+          "two zones or more, for there are zone_results");
+      Expect.that(
+          Objects.equals(result.value.zones(), Sweep.ZONES),
+          result.at + "/zones",
+          String.valueOf(Sweep.ZONES));
+      result(result, followers);
     }
     Set<Integer> quorums = new HashSet<>();
     for (Item<Sweep.Completions> quorum : items("/completions", sweep.completions())) {
@@ -51,6 +62,12 @@ final class SweepValidator {
         Expect.inRange(quorum.at + "/quorum", quorum.value.quorum(), 1, followers);
       }
     }
+  }
+
+  private static void result(Item<Sweep.Result> result, int followers) {
+    Expect.inRange(result.at + "/quorum", result.value.quorum(), 0, followers);
+    latency(result.at, result.value.latency());
+    spectrum(result.at, result.value.spectrum());
   }
 
   private static void latency(String parent, Sweep.@Nullable Latency latency) {

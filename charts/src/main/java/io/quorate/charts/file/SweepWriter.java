@@ -18,12 +18,8 @@ final class SweepWriter {
     ObjectNode json = Json.MAPPER.createObjectNode().put("schema", Sweep.SCHEMA);
     json.setAll(Json.MAPPER.<ObjectNode>valueToTree(sweep));
     requireValidNumbers(json);
-    for (int at = 0; at < sweep.results().size(); at++) {
-      ObjectNode result = json.withObject("/results/" + at);
-      result.put("per_second", sweep.results().get(at).perSecond());
-      moveToEnd(result, "per_second_interval", "rate_reached", "late_us", "latency", "spectrum");
-      moveToEnd(result, "rounds", "blocks", "complete", "histogram_file", "hlog_tag");
-    }
+    addRates(json.path("results"), sweep.results());
+    addRates(json.path("zone_results"), sweep.zoneResults());
     for (int at = 0; at < sweep.completions().size(); at++) {
       long writes = Math.max(1, sweep.completions().get(at).writes());
       for (JsonNode follower : json.at("/completions/" + at + "/followers")) {
@@ -35,7 +31,24 @@ final class SweepWriter {
       double predicted = StalenessPrediction.of(sweep.settings(), quorum).staleShare();
       moveToEnd(((ObjectNode) staleness).put("predicted_stale", predicted), "latency", "spectrum");
     }
-    ArrayNode residuals = json.putArray("residuals");
+    addResiduals(json.putArray("residuals"), sweep);
+    if (!sweep.zoneResults().isEmpty()) {
+      addResiduals(json.putArray("zone_residuals"), sweep.acrossZones());
+    }
+    moveToEnd(json, "reordering", "proof");
+    return Json.pretty(json);
+  }
+
+  private static void addRates(JsonNode json, List<Sweep.Result> results) {
+    for (int at = 0; at < results.size(); at++) {
+      ObjectNode result = (ObjectNode) json.get(at);
+      result.put("per_second", results.get(at).perSecond());
+      moveToEnd(result, "per_second_interval", "rate_reached", "late_us", "latency", "spectrum");
+      moveToEnd(result, "rounds", "blocks", "complete", "histogram_file", "hlog_tag");
+    }
+  }
+
+  private static void addResiduals(ArrayNode residuals, Sweep sweep) {
     for (Residual residual : Residual.of(sweep)) {
       residuals
           .addObject()
@@ -47,8 +60,6 @@ final class SweepWriter {
           .put("residual_us", residual.raw())
           .put("beyond_baseline_us", residual.beyondBaseline());
     }
-    moveToEnd(json, "reordering", "proof");
-    return Json.pretty(json);
   }
 
   private static void moveToEnd(ObjectNode object, String... fields) {

@@ -3,42 +3,84 @@ package io.quorate.charts.model;
 import io.quorate.charts.Numbers;
 import io.quorate.charts.Statistic;
 import io.quorate.charts.Topology;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.DoubleUnaryOperator;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
 
 /**
- * How long a write would wait for its quorum if nothing but the injected delay took time: the w-th
+ * How long a write would wait for its quorum if nothing but the links' delays took time: the w-th
  * smallest of N independent draws, each uniform between the bounds of its link. With equal links,
  * scaled to [0, 1], it is distributed as Beta(w, N + 1 - w).
  *
  * @param quorum w, 1 to the number of links
+ * @param zones how many zones must also have the write, the leader's included
  */
-public record Prediction(int quorum, List<Topology.Link> links) {
+public record Prediction(int quorum, int zones, Topology topology) {
 
   private static final int BISECTIONS = 60;
   private static final int STEPS_PER_PIECE = 32;
 
-  /** Checks the quorum. */
+  /** Checks the quorum, and adds the network's round trips to the links. */
   public Prediction {
-    links = List.copyOf(links);
-    if (quorum < 1 || quorum > links.size()) {
-      throw new IllegalArgumentException(quorum + " of " + links.size());
+    topology = topology.untilAcknowledged();
+    if (quorum < 1 || quorum > topology.followers()) {
+      throw new IllegalArgumentException(quorum + " of " + topology.followers());
     }
+    if (zones < 1 || zones > Math.max(1, topology.zoneCount())) {
+      throw new IllegalArgumentException(zones + " of " + topology.zoneCount() + " zones");
+    }
+  }
+
+  /** Of a write that may stay within one zone. */
+  public Prediction(int quorum, List<Topology.Link> links) {
+    this(quorum, 1, new Topology(null, links));
   }
 
   /** The shortest possible wait, microseconds. */
   public double minUs() {
-    return atQuorum(links.stream().mapToDouble(Topology.Link::minMs));
+    return atQuorum(Topology.Link::minMs);
   }
 
   /** The longest possible wait, microseconds. */
   public double maxUs() {
-    return atQuorum(links.stream().mapToDouble(Topology.Link::maxMs));
+    return atQuorum(Topology.Link::maxMs);
   }
 
-  private double atQuorum(DoubleStream boundsMs) {
-    return Numbers.US_PER_MS * boundsMs.sorted().skip(quorum - 1L).findFirst().orElseThrow();
+  private double atQuorum(ToDoubleFunction<Topology.Link> boundMs) {
+    DoubleStream firstOfEachZone =
+        linksByAddedZone().entrySet().stream()
+            .filter(zone -> !zone.getKey().isEmpty())
+            .mapToDouble(zone -> zone.getValue().stream().mapToDouble(boundMs).min().orElseThrow());
+    return Numbers.US_PER_MS
+        * Math.max(
+            smallest(quorum, topology.links().stream().mapToDouble(boundMs)),
+            smallest(missingZones(), firstOfEachZone));
+  }
+
+  private static double smallest(int rank, DoubleStream values) {
+    return values.sorted().limit(rank).max().orElse(0);
+  }
+
+  /** How many zones the followers must add to the leader's. */
+  private int missingZones() {
+    return zones > 1 && topology.zone(0).isEmpty() ? zones : zones - 1;
+  }
+
+  /** The links by the zone that their acknowledgement adds, with "" for none that is needed. */
+  private Map<String, List<Topology.Link>> linksByAddedZone() {
+    if (zones == 1) {
+      return Map.of("", topology.links());
+    }
+    Map<String, List<Topology.Link>> byZone = new TreeMap<>();
+    for (int node = 1; node <= topology.followers(); node++) {
+      String added = topology.zone(node).equals(topology.zone(0)) ? "" : topology.zone(node);
+      byZone.computeIfAbsent(added, first -> new ArrayList<>()).add(topology.links().get(node - 1));
+    }
+    return byZone;
   }
 
   /**
@@ -47,7 +89,7 @@ public record Prediction(int quorum, List<Topology.Link> links) {
    */
   double mean() {
     double[] bounds =
-        links.stream()
+        topology.links().stream()
             .flatMapToDouble(link -> DoubleStream.of(link.minMs(), link.maxMs()))
             .map(ms -> ms * Numbers.US_PER_MS)
             .distinct()
@@ -79,10 +121,32 @@ public record Prediction(int quorum, List<Topology.Link> links) {
 
   /**
    * Share of the writes, 0 to 1, that wait this many microseconds or less: the chance that at least
-   * w draws do not exceed it.
+   * w draws, from enough zones, do not exceed it.
    */
   public double cumulative(double us) {
-    // chance[k]: exactly k of the links so far have arrived. The last element stands for w or more.
+    int missing = missingZones();
+    // chance[z][k]: k links so far have arrived, and added z zones. The last indexes include more.
+    double[][] chance = new double[missing + 1][quorum + 1];
+    chance[0][0] = 1;
+    for (Map.Entry<String, List<Topology.Link>> zone : linksByAddedZone().entrySet()) {
+      double[] arrivals = arrivals(zone.getValue(), us);
+      double[][] next = new double[missing + 1][quorum + 1];
+      for (int added = 0; added <= missing; added++) {
+        for (int count = 0; count <= quorum; count++) {
+          for (int more = 0; more <= quorum && chance[added][count] > 0; more++) {
+            int nowAdded = more == 0 || zone.getKey().isEmpty() ? added : added + 1;
+            next[Math.min(missing, nowAdded)][Math.min(quorum, count + more)] +=
+                chance[added][count] * arrivals[more];
+          }
+        }
+      }
+      chance = next;
+    }
+    return Math.min(1, chance[missing][quorum]);
+  }
+
+  /** Element k is the chance that exactly k of the links have arrived; the last, w or more. */
+  private double[] arrivals(List<Topology.Link> links, double us) {
     double[] chance = new double[quorum + 1];
     chance[0] = 1;
     for (Topology.Link link : links) {
@@ -92,7 +156,7 @@ public record Prediction(int quorum, List<Topology.Link> links) {
         chance[count] *= 1 - arrived;
       }
     }
-    return Math.min(1, chance[quorum]);
+    return chance;
   }
 
   private static double arrivedBy(Topology.Link link, double us) {

@@ -2,10 +2,12 @@ package io.quorate.charts.model;
 
 import io.quorate.charts.Statistic;
 import io.quorate.charts.Sweep;
+import io.quorate.charts.Topology;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,8 +18,9 @@ import org.jspecify.annotations.Nullable;
  * @param unreliable whether the measured figure has too few samples beyond it to be reliable
  * @param spreadUnreliable whether the rounds' own figures have too few, see {@code
  *     Sweep.Result#isSpreadUnreliable}
- * @param baseline the same figure of the same load without delay; null if that was not measured,
- *     was cut short or missed its rate
+ * @param baseline the same figure of the same load without injected delay, less the network's
+ *     share, which is part of the prediction; null if that was not measured, was cut short or
+ *     missed its rate
  */
 public record Residual(
     Sweep.Load load,
@@ -33,12 +36,12 @@ public record Residual(
     return figure.us();
   }
 
-  /** What the injected delay does not explain. */
+  /** What the links' delays do not explain. */
   public double raw() {
     return measured() - predicted;
   }
 
-  /** What neither the injected delay nor the baseline explains; null without a baseline. */
+  /** What neither those delays nor the baseline explains; null without a baseline. */
   public @Nullable Double beyondBaseline() {
     return baseline == null ? null : raw() - baseline;
   }
@@ -62,6 +65,7 @@ public record Residual(
         Sweep.Latency latency = result.latency();
         if (prediction != null && latency != null) {
           Sweep.Latency baseline = baselines.get(result.quorum());
+          Prediction network = predict(result, sweep.settings().topology().withoutInjectedDelay());
           for (Statistic statistic : Statistic.PREDICTED) {
             residuals.add(
                 new Residual(
@@ -72,7 +76,7 @@ public record Residual(
                     latency.of(statistic),
                     latency.isUnreliable(statistic),
                     result.isSpreadUnreliable(statistic),
-                    baseline == null ? null : baseline.of(statistic).us()));
+                    baseline == null ? null : baseline.of(statistic).us() - network.at(statistic)));
           }
         }
       }
@@ -83,7 +87,7 @@ public record Residual(
   /** The prediction to compare the result with, or null if there is none. */
   public static @Nullable Prediction prediction(Sweep sweep, Sweep.Result result) {
     return isOfPredictedKind(result) && sustainedLoad(result)
-        ? new Prediction(result.quorum(), sweep.settings().topology().links())
+        ? predict(result, sweep.settings().topology())
         : null;
   }
 
@@ -93,8 +97,12 @@ public record Residual(
             && result.delay() == Sweep.Delay.INJECTED
             && result.quorum() > 0
             && result.complete()
-        ? new Prediction(result.quorum(), sweep.settings().topology().links())
+        ? predict(result, sweep.settings().topology())
         : prediction(sweep, result);
+  }
+
+  private static Prediction predict(Sweep.Result result, Topology topology) {
+    return new Prediction(result.quorum(), Objects.requireNonNullElse(result.zones(), 1), topology);
   }
 
   /** Whether the result lacks a prediction only because it was cut short or missed its rate. */

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How stale a random follower would be if only the injected delay took time. A write is
- * acknowledged when the w-th of N followers has it. A follower lacks the write t later if w of the
- * other followers had it more than t earlier.
+ * How stale a random follower would be if only the links' delays took time. A write is acknowledged
+ * when the w-th of N followers has replied. A follower lacks the write t later if w of the other
+ * followers had replied more than t earlier.
  *
  * @param quorum w, 1 to the number of followers
  */
@@ -34,23 +34,27 @@ public record StalenessPrediction(int quorum, Topology topology) {
     return new StalenessPrediction(quorum, settings.topology());
   }
 
-  /** Chance that a random follower lacks the write when it is acknowledged, whatever the links. */
+  /** Chance that a random follower lacks the write when it is acknowledged. */
   public double staleShare() {
-    return 1 - (double) quorum / topology.followers();
+    return 1 - cumulative(0);
   }
 
-  /** The same chance for the follower behind one link of the topology. */
+  /** The same chance for the follower behind a link of {@link Topology#untilAcknowledged}. */
   public double staleShare(Topology.Link link) {
-    return staleAfter(link, 0);
+    return staleAfter(topology.untilAcknowledged().links().indexOf(link), 0);
   }
 
   /** The longest time until every follower has the write, microseconds. */
   public double maxUs() {
-    return topology.maxMs() * Numbers.US_PER_MS - waitFor(quorum).minUs();
+    return Math.max(
+        0, topology.untilReceived().maxMs() * Numbers.US_PER_MS - waitFor(quorum).minUs());
   }
 
   /** Mean time until a follower has the write, microseconds; 0 for those that have it. */
   public double mean() {
+    if (topology.hasRealDelay()) {
+      return maxUs() * Prediction.average(us -> 1 - cumulative(us), 0, maxUs());
+    }
     double acknowledged = waitFor(quorum).mean();
     double sum = 0;
     for (int later = quorum + 1; later <= topology.followers(); later++) {
@@ -61,25 +65,27 @@ public record StalenessPrediction(int quorum, Topology topology) {
 
   /** Chance that a follower has the write this many microseconds after the acknowledgement. */
   public double cumulative(double us) {
-    if (us <= 0) {
+    // If replies take no time, exactly w followers have the write at first, whatever the links.
+    if (us < 0 || (us == 0 && !topology.hasRealDelay())) {
       return us < 0 ? 0 : (double) quorum / topology.followers();
     }
     double stale = 0;
-    for (Map.Entry<Topology.Link, Integer> group : topology.groups().entrySet()) {
-      stale += group.getValue() * staleAfter(group.getKey(), us);
+    Topology whole = topology.untilAcknowledged();
+    for (Map.Entry<Topology.Link, Integer> group : whole.groups().entrySet()) {
+      stale += group.getValue() * staleAfter(whole.links().indexOf(group.getKey()), us);
     }
     return 1 - stale / topology.followers();
   }
 
-  private double staleAfter(Topology.Link link, double us) {
+  private double staleAfter(int follower, double us) {
     if (quorum == topology.followers()) {
       return 0;
     }
-    List<Topology.Link> others = new ArrayList<>(topology.links());
-    others.remove(link);
+    List<Topology.Link> others = new ArrayList<>(topology.untilAcknowledged().links());
+    others.remove(follower);
     Prediction acknowledged =
         new Prediction(quorum, others.stream().map(StalenessPrediction::widened).toList());
-    Topology.Link own = widened(link);
+    Topology.Link own = widened(topology.untilReceived().links().get(follower));
     return Prediction.average(
         arrival -> acknowledged.cumulative(arrival - us),
         own.minMs() * Numbers.US_PER_MS,
@@ -100,6 +106,6 @@ public record StalenessPrediction(int quorum, Topology topology) {
   }
 
   private Prediction waitFor(int acknowledgements) {
-    return new Prediction(acknowledgements, topology.links());
+    return new Prediction(acknowledgements, 1, topology);
   }
 }

@@ -2,6 +2,7 @@ package io.quorate.charts.plot;
 
 import io.quorate.charts.Numbers;
 import io.quorate.charts.Sweep;
+import io.quorate.charts.Topology;
 import io.quorate.charts.draw.Curve;
 import io.quorate.charts.model.Residual;
 import java.util.ArrayList;
@@ -50,13 +51,22 @@ public final class Caption {
         "%s; followers: %d; injected delay: %s; %s%s; keys: %s; values: %s; %s; seed: %d.",
         mode(settings),
         settings.followers(),
-        settings.topology().describe(),
+        network(settings.topology()),
         settings.fsync() == null ? "" : storage(settings) + "; ",
         mix(settings),
         keys(settings),
         values(settings),
         length(settings),
         settings.seed());
+  }
+
+  /** The injected delay, followed by the real delays and the zones if there are any. */
+  public static String network(Topology topology) {
+    return topology.describe()
+        + (topology.hasRealDelay()
+            ? "; measured round trips: " + topology.describeRoundTrips()
+            : "")
+        + (topology.zones().isEmpty() ? "" : "; zones: " + topology.describeZones());
   }
 
   /** Open or closed loop, with its rate or connections. */
@@ -177,7 +187,7 @@ public final class Caption {
     add(lines, sweep, "Cut short: ", result -> !result.complete());
     add(lines, sweep, "Nothing confirmed: ", result -> result.latency() == null);
     String errors =
-        sweep.results().stream()
+        sweep.allResults().stream()
             .filter(result -> result.errors() > 0)
             .map(result -> Numbers.grouped((double) result.errors()) + " at " + result.name())
             .collect(Collectors.joining(", "));
@@ -215,7 +225,7 @@ public final class Caption {
   private static void add(
       List<String> lines, Sweep sweep, String prefix, Predicate<Sweep.Result> affected) {
     String names =
-        sweep.results().stream()
+        sweep.allResults().stream()
             .filter(affected)
             .map(Sweep.Result::name)
             .collect(Collectors.joining(", "));

@@ -4,6 +4,7 @@ import io.quorate.charts.Sweep;
 import io.quorate.charts.draw.Picture;
 import io.quorate.charts.draw.Style;
 import io.quorate.charts.model.Residual;
+import io.quorate.charts.model.ZoneCost;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -30,6 +31,10 @@ public final class Pictures {
         Sweep.Result first = writes.isEmpty() ? reads.get(0) : writes.get(0);
         pictures.add(ThroughputPictures.throughput(sweep, first));
       }
+    }
+    List<ZoneCost> costs = ZoneCost.underLightestLoad(sweep);
+    if (!costs.isEmpty()) {
+      pictures.add(ZonePicture.of(sweep, costs));
     }
     if (sweep.completions().stream().anyMatch(completions -> completions.writes() > 0)) {
       pictures.add(CompletionPicture.of(sweep));

@@ -49,7 +49,9 @@ public final class QuorumPictures {
     String description =
         predicted
             ? "Solid: measured %s latency. Dashed with crosses: what order statistics predict "
-                + "from the injected delay alone; the gap between the two is the residual."
+                + "from "
+                + sweep.settings().topology().predictionBasis()
+                + " alone; the gap between the two is the residual."
             : "Measured %s latency. Nothing is predicted for it: queueing is part of it.";
     String leftOut = Caption.leftOut(results);
     return new Picture(

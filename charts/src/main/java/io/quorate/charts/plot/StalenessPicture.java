@@ -45,7 +45,9 @@ final class StalenessPicture {
         "light load: one write after the other",
         Caption.of(
             "Share of the followers at which a write is visible, from the moment it is acknowledged."
-                + " Predicted from the injected delay alone: w of N have it at once.",
+                + " Predicted from "
+                + sweep.settings().topology().predictionBasis()
+                + " alone: at least w of N have it at once.",
             List.of(),
             sweep),
         panels,

@@ -63,7 +63,9 @@ final class Overview {
     html.open("div", "class", "questions");
     figure(
         headline.get(0),
-        "Half of the writes take less. The prediction knows only the injected delay.",
+        "Half of the writes take less. The prediction knows only "
+            + sweep.settings().topology().predictionBasis()
+            + ".",
         Overlaps.sentence(writes, Statistic.P50));
     figure(
         headline.get(1),
@@ -89,7 +91,7 @@ final class Overview {
     boolean intervals =
         latency(sweep, Statistic.P50).stream().anyMatch(column -> column.interval() != null);
     return "Injected delay: "
-        + sweep.settings().topology().describe()
+        + Caption.network(sweep.settings().topology())
         + "."
         + (writes.isEmpty() ? "" : " " + Caption.capitalize(Caption.load(writes.get(0))) + ".")
         + (intervals ? " Bars and ± show 95 % confidence intervals." : "");

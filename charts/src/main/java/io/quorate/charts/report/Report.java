@@ -18,6 +18,9 @@ public final class Report {
   /** One line for each result, in the directory of a run. */
   public static final String SUMMARY = "summary.csv";
 
+  /** The same for the zone results, if there are any. */
+  private static final String ZONE_SUMMARY = "summary-zones.csv";
+
   /** The median of each quorum, measured and predicted, in the directory of a run. */
   public static final String COST = "cost.svg";
 
@@ -34,6 +37,9 @@ public final class Report {
   public static void write(Sweep sweep, Path directory) throws IOException {
     SweepFile.write(sweep, directory.resolve(SweepFile.NAME));
     text(directory.resolve(SUMMARY), SummaryCsv.of(sweep));
+    if (!sweep.zoneResults().isEmpty()) {
+      text(directory.resolve(ZONE_SUMMARY), SummaryCsv.of(sweep.acrossZones()));
+    }
     List<Picture> pictures = Pictures.of(sweep);
     text(directory.resolve(PAGE), ReportPage.of(sweep, pictures));
     String cost = Overview.standaloneSvg(sweep);

@@ -8,7 +8,9 @@ import io.quorate.charts.draw.Picture;
 import io.quorate.charts.draw.Style;
 import io.quorate.charts.plot.Caption;
 import io.quorate.charts.plot.CompletionPicture;
+import io.quorate.charts.plot.ZonePicture;
 import io.quorate.charts.summary.ReorderingTable;
+import io.quorate.charts.summary.ZoneTable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -47,10 +49,17 @@ final class ReportPage {
       html.element("p", warning, "class", "warning", "role", "alert");
     }
     new Overview(html, sweep).write();
+    zones(pictures);
     proof();
     reordering();
     collapsed("All figures", () -> new ReportTables(html, sweep).write());
-    collapsed("More charts", () -> pictures(pictures));
+    collapsed(
+        "More charts",
+        () ->
+            pictures(
+                pictures.stream()
+                    .filter(picture -> !ZonePicture.NAME.equals(picture.name()))
+                    .toList()));
     if (!sweep.completions().isEmpty() || !sweep.links().isEmpty()) {
       collapsed("Followers and links", this::counts);
     }
@@ -64,6 +73,24 @@ final class ReportPage {
     html.open("details").element("summary", title);
     content.run();
     html.close("details");
+  }
+
+  private void zones(List<Picture> pictures) {
+    List<List<String>> rows = ZoneTable.rows(sweep, figure -> figure + ReportTables.FEW_MARK);
+    if (rows.isEmpty()) {
+      return;
+    }
+    html.element("h2", "What a second zone costs");
+    html.open("p").element("strong", ZoneTable.conclusion(sweep)).close("p");
+    html.open("div", "class", "wide").open("table").row("th", ZoneTable.HEADER);
+    rows.forEach(row -> html.row("td", row));
+    html.close("table").close("div");
+    html.element(
+        "p",
+        "Write latency in ms; " + ReportTables.FEW_MARK + " fewer than 10 samples beyond.",
+        "class",
+        "lead");
+    pictures(pictures.stream().filter(picture -> ZonePicture.NAME.equals(picture.name())).toList());
   }
 
   private void proof() {
@@ -117,6 +144,14 @@ final class ReportPage {
     pair("Followers", Numbers.grouped(settings.followers()));
     pair(
         "Injected delay", settings.topology().describe() + "; uniform, drawn anew for every write");
+    if (settings.topology().hasRealDelay()) {
+      pair(
+          "Round trips",
+          settings.topology().describeRoundTrips() + "; the shortest that the leader measured");
+    }
+    if (!settings.topology().zones().isEmpty()) {
+      pair("Zones", settings.topology().describeZones());
+    }
     pair("Storage", Caption.storage(settings));
     pair("Mix", Caption.mix(settings));
     pair("Keys", Caption.keys(settings));

@@ -39,6 +39,17 @@ final class ReportTables {
     if (sweep.results().isEmpty()) {
       html.element("p", "There are no results.");
     }
+    loads();
+    new ReportTables(html, sweep.acrossZones()).loads();
+    if (!residuals.isEmpty()) {
+      residuals();
+    }
+    if (!sweep.staleness().isEmpty()) {
+      staleness();
+    }
+  }
+
+  private void loads() {
     for (Sweep.Load load : Sweep.Load.values()) {
       for (Sweep.Operation operation : Sweep.Operation.values()) {
         for (Sweep.Delay delay : Sweep.Delay.values()) {
@@ -49,12 +60,6 @@ final class ReportTables {
         }
       }
     }
-    if (!residuals.isEmpty()) {
-      residuals();
-    }
-    if (!sweep.staleness().isEmpty()) {
-      staleness();
-    }
   }
 
   private void staleness() {
@@ -62,8 +67,9 @@ final class ReportTables {
     html.element(
         "p",
         "Reads at a random follower right after a write is acknowledged: the share that miss"
-            + " the write, and the time until it is visible; ms. Predicted from the"
-            + " injected delay alone.");
+            + " the write, and the time until it is visible; ms. Predicted from "
+            + sweep.settings().topology().predictionBasis()
+            + " alone.");
     html.open("div", "class", "wide").open("table");
     List<String> header =
         new ArrayList<>(List.of("w", "reads", "stale at once", "predicted", "residual"));
@@ -101,6 +107,7 @@ final class ReportTables {
         Caption.capitalize(EnumNames.of(first.operation()))
             + "s, "
             + Caption.load(first)
+            + (first.zones() == null ? "" : ", with" + first.zonesSuffix())
             + (first.delay() == Sweep.Delay.NONE ? ", without delay (the baseline)" : ""));
     html.element(
         "p",
@@ -223,7 +230,9 @@ final class ReportTables {
     html.element("h2", "Predicted, measured, and the residual between them");
     html.element(
         "p",
-        "Predicted: the w-th smallest of the followers' injected delays, and nothing else. Beyond: "
+        "Predicted: the w-th smallest of the followers' delays, from "
+            + sweep.settings().topology().predictionBasis()
+            + " alone. Beyond: "
             + "measured, minus the prediction, minus the same figure of the same load without delay. "
             + "Write latency in ms; "
             + FEW_MARK

@@ -44,6 +44,9 @@ public record Headline(String sentence, @Nullable String warning) {
     boolean loaded =
         Pictures.lightestWrites(sweep).stream()
             .anyMatch(result -> result.load() == Sweep.Load.LOADED);
+    if (sweep.settings().topology().hasRealDelay()) {
+      return ofRealNetwork(medians, sweep.settings().topology());
+    }
     Headline average = of(medians, loaded);
     String step = average.warning() == null ? step(medians, sweep.settings().topology()) : null;
     if (step != null) {
@@ -53,6 +56,14 @@ public record Headline(String sentence, @Nullable String warning) {
     return sweep.settings().topology().isUniform() || average.warning() != null
         ? average
         : new Headline(span(medians), null);
+  }
+
+  /** Real links may be equally long, so quorums that cost the same are no sign of noise. */
+  private static Headline ofRealNetwork(List<Median> medians, Topology topology) {
+    String noise = noise(medians, false);
+    String step = noise == null ? step(medians, topology) : null;
+    return new Headline(
+        step == null ? span(medians) : step, noise == null ? null : "NOISE: " + noise);
   }
 
   /** Names the medians of the smallest and the largest quorum. */
@@ -78,7 +89,7 @@ public record Headline(String sentence, @Nullable String warning) {
    * null if there is none.
    */
   static @Nullable String step(List<Median> medians, Topology topology) {
-    List<Topology.Link> links = topology.fastestFirst();
+    List<Topology.Link> links = topology.untilAcknowledged().fastestFirst();
     String sentence = null;
     double largestUs = 0;
     for (int at = 1; at < medians.size(); at++) {
@@ -87,7 +98,10 @@ public record Headline(String sentence, @Nullable String warning) {
       double stepUs = medians.get(at).measured() - medians.get(at - 1).measured();
       boolean slower =
           links.subList(0, quorum - 1).stream().allMatch(faster -> faster.maxMs() < link.minMs());
-      if (slower && medians.get(at - 1).quorum() == quorum - 1 && stepUs > largestUs) {
+      boolean similar =
+          topology.hasRealDelay()
+              && Topology.areSimilar(links.get(quorum - 2).maxMs(), link.minMs());
+      if (slower && !similar && medians.get(at - 1).quorum() == quorum - 1 && stepUs > largestUs) {
         largestUs = stepUs;
         String crossing =
             link.crossing() == null ? "wait for a link of " + link.range() : link.crossing();

@@ -5,6 +5,7 @@ import io.quorate.charts.Staleness;
 import io.quorate.charts.Sweep;
 import io.quorate.charts.Topology;
 import io.quorate.charts.model.StalenessPrediction;
+import io.quorate.charts.model.ZoneCost;
 import io.quorate.charts.plot.Pictures;
 import java.util.ArrayList;
 import java.util.List;
@@ -95,7 +96,17 @@ public final class QuorumAdvisor {
             + (local ? "local reads at any node" : "reads with consistency=confirmed"));
     lines.addAll(reasons(chosen, local));
     lines.addAll(byLink(chosen.quorum()));
+    ZoneCost.underLightestLoad(sweep).stream()
+        .filter(cost -> cost.plain().equals(chosen))
+        .forEach(cost -> lines.add(acrossZones(cost.zoned())));
     return lines;
+  }
+
+  private String acrossZones(Sweep.Result zoned) {
+    return "  with zones=2, confirmed writes also survive the loss of a zone: p99 "
+        + Numbers.ms(p99(zoned))
+        + " ms"
+        + (isFast(zoned) ? "" : ", more than allowed");
   }
 
   /** Every write must reach as many followers as nodes may be lost. */
@@ -203,7 +214,7 @@ public final class QuorumAdvisor {
 
   /** With unequal links, how stale a local read is depends on the follower that serves it. */
   private List<String> byLink(int quorum) {
-    Topology topology = sweep.settings().topology();
+    Topology topology = sweep.settings().topology().untilAcknowledged();
     List<String> lines = new ArrayList<>();
     if (topology.isUniform()) {
       return lines;

@@ -207,4 +207,15 @@ class ComparisonTest {
           .isInstanceOf(IllegalArgumentException.class);
     }
   }
+
+  @Test
+  void roundTripsDifferOnlyBeyondTheirNoise() {
+    Sweep a = Sweeps.withRoundTrip(20);
+
+    assertThat(Comparison.of(a, Sweeps.withRoundTrip(20.5)).differences()).isEmpty();
+    assertThat(Comparison.of(a, Sweeps.withRoundTrip(30)).differences())
+        .singleElement()
+        .asString()
+        .startsWith("DIFFERENT round trips");
+  }
 }

@@ -7,12 +7,17 @@ import static org.assertj.core.api.Assertions.within;
 import io.quorate.charts.Sweeps;
 import io.quorate.charts.Topology;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PredictionTest {
   private static final int DRAWS = 200_000;
@@ -153,5 +158,35 @@ class PredictionTest {
 
     assertThat(prediction.mean()).isCloseTo(5_000, within(1e-6));
     assertThat(prediction.quantile(0.5)).isEqualTo(5_000);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a,a,b,b,c", ",a,a,,b", "a,a,a,,b", "a,b,c,d,e"})
+  void predictionWithZonesAndRoundTripsAgreesWithMonteCarlo(String names) {
+    long seed = System.nanoTime();
+    Random random = new Random(seed);
+    List<Double> roundTripsMs = List.of(0.0, 0.2, 0.3, 0.6);
+    Topology topology =
+        Topology.uniform(4, 0, 1)
+            .withRoundTrips(roundTripsMs)
+            .withZones(List.of(names.split(",", -1)));
+    for (int quorum = 1; quorum <= 2; quorum++) {
+      double[] waits = new double[DRAWS];
+      for (int draw = 0; draw < DRAWS; draw++) {
+        TreeMap<Double, String> replies = new TreeMap<>();
+        for (int link = 0; link < 4; link++) {
+          replies.put(
+              1000 * (random.nextDouble() + roundTripsMs.get(link)), topology.zone(link + 1));
+        }
+        Set<String> reached = new HashSet<>(List.of(topology.zone(0)));
+        for (int count = 0; count < quorum || reached.size() < 2; count++) {
+          Map.Entry<Double, String> reply = replies.pollFirstEntry();
+          waits[draw] = reply.getKey();
+          reached.add(reply.getValue());
+          reached.remove("");
+        }
+      }
+      assertAgrees(new Prediction(quorum, 2, topology), waits, seed);
+    }
   }
 }

@@ -79,4 +79,13 @@ class ResidualTest {
       assertThat(residual.beyondBaseline() == null).isEqualTo(residual.quorum() == 2);
     }
   }
+
+  @Test
+  void roundTripIsSubtractedOnceAlthoughTheBaselineContainsIt() {
+    Residual without = Residual.of(Sweeps.complete()).get(0);
+    Residual with = Residual.of(Sweeps.withRoundTrip(0.05)).get(0);
+
+    assertThat(with.predicted()).isCloseTo(without.predicted() + 50, within(1e-6));
+    assertThat(with.beyondBaseline()).isCloseTo(without.beyondBaseline(), within(1e-6));
+  }
 }

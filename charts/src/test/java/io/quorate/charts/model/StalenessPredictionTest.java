@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.within;
 import io.quorate.charts.Sweeps;
 import io.quorate.charts.Topology;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -99,5 +100,18 @@ final class StalenessPredictionTest {
 
     assertThat(new StalenessPrediction(1, topology).staleShare(topology.links().get(0)))
         .isCloseTo(0.75, within(1e-3));
+  }
+
+  @Test
+  void followerOnARealLinkHasTheWriteAfterHalfOfItsRoundTrip() {
+    // Confirmed after 20 ms. The followers have the write after 10, 15 and 50 ms.
+    StalenessPrediction prediction =
+        new StalenessPrediction(
+            1, Topology.uniform(3, 0, 0).withRoundTrips(List.of(20.0, 30.0, 100.0)));
+
+    assertThat(prediction.staleShare()).isCloseTo(1.0 / 3, within(1e-6));
+    assertThat(prediction.staleShare(new Topology.Link(30, 30))).isZero();
+    assertThat(prediction.mean()).isCloseTo(10_000, within(1.0));
+    assertThat(prediction.quantile(0.99)).isCloseTo(30_000, within(1.0));
   }
 }

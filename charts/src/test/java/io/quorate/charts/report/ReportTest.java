@@ -199,6 +199,7 @@ class ReportTest {
             sweep.settings(),
             new Sweep.Machine(bad, bad, 2, bad, bad),
             sweep.results(),
+            List.of(),
             List.of(new Sweep.Completions(1, List.of(new Sweep.Completion(bad, 3)))),
             List.of(new Sweep.Link(bad, 1, 1, 1, 1, 1)),
             List.of(),

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param incarnation identifies one run of the node's process
  * @param leader the leader that the node reports, or null
+ * @param zone empty if the node has none
  * @param durability null if the node does not report it
  * @param minimumMode who chose the minimum write quorum: {@code fixed}, {@code automatic} or {@code
  *     lowered}
@@ -29,6 +31,7 @@ public record NodeStatus(
     String incarnation,
     String role,
     @MayBeAbsent @Nullable String leader,
+    @MayBeAbsent String zone,
     String transport,
     double minDelayMs,
     double maxDelayMs,
@@ -55,6 +58,8 @@ public record NodeStatus(
    *
    * @param delayError null where the leader does not report it
    * @param roundTrip null where the leader does not report it
+   * @param networkRoundTripUs without injected delay, fsync or queueing; null if not measured
+   * @param zone empty if the follower has none
    */
   public record Follower(
       String id,
@@ -62,7 +67,9 @@ public record NodeStatus(
       String state,
       long acknowledgedVersion,
       @MayBeAbsent @JsonProperty("injected_delay_error_us") @Nullable DelayError delayError,
-      @MayBeAbsent @Nullable RoundTrip roundTrip) {
+      @MayBeAbsent @Nullable RoundTrip roundTrip,
+      @MayBeAbsent @Nullable Double networkRoundTripUs,
+      @MayBeAbsent String zone) {
     boolean isStreaming() {
       return state.equals("streaming");
     }
@@ -109,6 +116,11 @@ public record NodeStatus(
 
   public List<Follower> streamingFollowers() {
     return followers.stream().filter(Follower::isStreaming).toList();
+  }
+
+  /** This node's zone, then that of each of these followers. */
+  public List<String> zonesWith(List<Follower> others) {
+    return Stream.concat(Stream.of(zone), others.stream().map(Follower::zone)).toList();
   }
 
   /** Whether every streaming follower has acknowledged all writes through this version. */

@@ -41,6 +41,7 @@ public final class LocalCluster implements AutoCloseable {
    * @param variables additional environment variables of every node
    * @param data where the nodes keep their data, a directory each; null for memory only. With
    *     existing data, the most recent leader resumes
+   * @param zones the first leader's, then each follower's; empty for none
    */
   public record Config(
       int followers,
@@ -49,7 +50,20 @@ public final class LocalCluster implements AutoCloseable {
       int leaderPort,
       Path logs,
       Map<String, String> variables,
-      @Nullable Path data) {
+      @Nullable Path data,
+      List<String> zones) {
+
+    /** A cluster without zones. */
+    public Config(
+        int followers,
+        @Nullable String writeQuorum,
+        DelayRange delays,
+        int leaderPort,
+        Path logs,
+        Map<String, String> variables,
+        @Nullable Path data) {
+      this(followers, writeQuorum, delays, leaderPort, logs, variables, data, List.of());
+    }
 
     /** Nodes that keep their data can change roles, so they are not named by role. */
     private String name(int node) {
@@ -143,6 +157,9 @@ public final class LocalCluster implements AutoCloseable {
     environment.put("EVENT_LOOPS", "1"); // the nodes share this machine's CPUs
     environment.putAll(config.variables());
     environment.putAll(role);
+    if (!config.zones().isEmpty()) {
+      environment.put("ZONE", config.zones().get(number));
+    }
     if (config.data() != null) {
       environment.put("DATA_DIR", config.data().resolve(name).toString());
     }

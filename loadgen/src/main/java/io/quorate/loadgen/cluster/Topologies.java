@@ -10,7 +10,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** Parses {@code --topology}: the name of an example, or a delay range for each follower. */
+/**
+ * Parses {@code --topology}: the name of an example, or a delay range and an optional zone for each
+ * follower.
+ */
 public final class Topologies {
 
   public static final String FLAG = "--topology";
@@ -22,6 +25,11 @@ public final class Topologies {
   private static final Pattern RANGE =
       Pattern.compile("(?:([1-9]\\d?)x)?" + NUMBER + "(?:-" + NUMBER + ")?(?:ms)?");
 
+  private static final Pattern ZONE = Pattern.compile("[A-Za-z0-9._-]{1,63}");
+
+  /** The zone of the leader and of the followers that name none, if any follower names one. */
+  private static final String LEADER_ZONE = "local";
+
   /** A comma that can only separate followers: beside a space, or after the unit. */
   private static final Pattern SEPARATOR = Pattern.compile("\\s,|,\\s|(?<=ms),");
 
@@ -30,24 +38,30 @@ public final class Topologies {
 
   private Topologies() {}
 
-  /** Parses a name, or ranges in milliseconds such as {@code 2x0.5-1.5,80}. */
+  /** Parses a name, or ranges in milliseconds such as {@code 2x0.5-1.5,80@west}. */
   public static Topology parse(String text, int maxFollowers) throws CommandException {
     return switch (text) {
       case "three-zones" ->
           example(
-              text,
-              1,
-              new Topology.Link(0.1, 0.3),
-              new Topology.Link(1, 2, "leave the leader's zone"));
+                  text,
+                  1,
+                  new Topology.Link(0.1, 0.3),
+                  new Topology.Link(1, 2, "leave the leader's zone"))
+              .withZones(List.of("a", "a", "b", "b", "c", "c"));
       case "two-continents" ->
           example(
-              text, 2, new Topology.Link(0.5, 1.5), new Topology.Link(76, 84, "cross the ocean"));
+                  text,
+                  2,
+                  new Topology.Link(0.5, 1.5),
+                  new Topology.Link(76, 84, "cross the ocean"))
+              .withZones(List.of("europe", "europe", "europe", "america", "america", "america"));
       case "one-slow-follower" ->
           example(
-              text,
-              4,
-              new Topology.Link(0.5, 1.5),
-              new Topology.Link(20, 40, "wait for the slow follower"));
+                  text,
+                  4,
+                  new Topology.Link(0.5, 1.5),
+                  new Topology.Link(20, 40, "wait for the slow follower"))
+              .withZones(List.of("a", "a", "a", "b", "b", "c"));
       default -> ranges(text, maxFollowers);
     };
   }
@@ -71,15 +85,24 @@ public final class Topologies {
   }
 
   private static Topology ranges(String text, int maxFollowers) throws CommandException {
-    if (hasCommaInNumber(text)) {
+    if (hasCommaInNumber(text.replaceAll("@[^,\\s]*", "@"))) {
       throw CommandException.flag(
           FLAG,
           text,
           "decimal points, and commas only between followers, all spaced alike, such as 0.5,80");
     }
     List<Topology.Link> links = new ArrayList<>();
+    List<String> zones = new ArrayList<>(List.of(LEADER_ZONE));
     for (String part : text.split(",", -1)) {
-      Matcher range = RANGE.matcher(part.strip());
+      String[] delayAndZone = part.strip().split("@", 2);
+      String zone = delayAndZone.length == 1 ? LEADER_ZONE : delayAndZone[1];
+      if (!ZONE.matcher(zone).matches()) {
+        throw CommandException.flag(
+            FLAG,
+            text,
+            "a zone of 1 to 63 letters, digits and ._- after each @, such as 1,2x80@west");
+      }
+      Matcher range = RANGE.matcher(delayAndZone[0]);
       if (!range.matches()) {
         throw CommandException.flag(
             FLAG,
@@ -97,14 +120,13 @@ public final class Topologies {
                 + (long) DelayRange.MAX_MS
                 + " ms, with decimal points, such as 0.5-1.5");
       }
-      links.addAll(
-          Collections.nCopies(
-              range.group(1) == null ? 1 : Integer.parseInt(range.group(1)),
-              new Topology.Link(minMs, maxMs)));
+      int count = range.group(1) == null ? 1 : Integer.parseInt(range.group(1));
+      links.addAll(Collections.nCopies(count, new Topology.Link(minMs, maxMs)));
+      zones.addAll(Collections.nCopies(count, zone));
     }
     if (links.size() > maxFollowers) {
       throw CommandException.flag(FLAG, text, "delays for at most " + maxFollowers + " followers");
     }
-    return new Topology(null, links);
+    return new Topology(null, links).withZones(text.contains("@") ? zones : List.of());
   }
 }

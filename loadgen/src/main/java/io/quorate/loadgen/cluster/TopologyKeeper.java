@@ -11,9 +11,11 @@ import io.quorate.loadgen.client.StatusReader;
 import io.quorate.loadgen.client.StopSignal;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 
 /**
@@ -40,8 +42,9 @@ public final class TopologyKeeper {
     this.client = client;
     this.topology = topology;
     this.stop = stop;
-    nodes.add(cluster.leader());
-    nodes.addAll(cluster.followers());
+    // Zones go by the order of the start, whichever node leads after a restart with data.
+    cluster.nodes().forEach(node -> nodes.add(Objects.requireNonNull(node.url())));
+    Collections.rotate(nodes, 1);
   }
 
   /**
@@ -63,13 +66,31 @@ public final class TopologyKeeper {
     Map<String, DelayRange> byFollower = new HashMap<>();
     for (NodeStatus.Follower follower : leader.status().followers()) {
       int node = nodes.indexOf(follower.url());
-      int place = node == 0 ? nodes.indexOf(leader.url()) : node;
-      if (place > 0) {
-        byFollower.put(follower.id(), DelayRange.of(topology.links().get(place - 1)));
+      int leading = nodes.indexOf(leader.url());
+      if (node > 0 || (node == 0 && leading > 0)) {
+        byFollower.put(follower.id(), DelayRange.of(link(topology, Math.max(0, leading), node)));
       }
     }
     new LinkDelays(DelayRange.of(topology), byFollower).applyOrFail(client, leader.url());
     configured = leader.status().incarnation();
+  }
+
+  /**
+   * The link between two nodes, where 0 is the first leader. If a node of another zone leads, the
+   * two zones trade places, so that neighbours stay close.
+   */
+  static Topology.Link link(Topology topology, int leader, int follower) {
+    String home = topology.zone(0);
+    int place = follower == 0 ? leader : follower;
+    if (!topology.zone(leader).equals(home)) {
+      int neighbour = topology.zones().lastIndexOf(home);
+      if (topology.zone(follower).equals(home)) {
+        place = leader;
+      } else if (topology.zone(follower).equals(topology.zone(leader)) && neighbour > 0) {
+        place = neighbour;
+      }
+    }
+    return topology.links().get(place - 1);
   }
 
   /**

@@ -75,8 +75,13 @@ final class LoadRequests {
             .toArray(byte[][]::new);
   }
 
-  void setQuorum(int quorum) {
-    afterPutKey = ascii("?w=" + quorum + "&" + afterQuorum);
+  void setQuorum(int quorum, @Nullable Integer zones) {
+    afterPutKey = ascii(quorumQuery(quorum, zones) + afterQuorum);
+  }
+
+  /** The start of a write's query, up to its next parameter. */
+  static String quorumQuery(int quorum, @Nullable Integer zones) {
+    return "?w=" + quorum + (zones == null ? "" : "&zones=" + zones) + "&";
   }
 
   private static byte[] ascii(String text) {

@@ -13,21 +13,30 @@ import java.util.Random;
  * One pass of a sweep: a load on one quorum.
  *
  * @param delay {@code NONE}: without injected delay, as a baseline
+ * @param zones how many zones each write waits for
  * @param round from 1
  */
-public record Pass(Sweep.Load load, Sweep.Delay delay, int quorum, int round) {
+public record Pass(Sweep.Load load, Sweep.Delay delay, int quorum, int zones, int round) {
   /**
    * The passes of one load and round, by quorum, each followed by its baseline.
    *
    * @param baseline whether loads that have a prediction are also measured without delay
+   * @param acrossZones whether each quorum is also measured with a second zone
    */
   public static List<Pass> of(
-      Sweep.Load load, Collection<Integer> quorums, int round, boolean baseline) {
+      Sweep.Load load,
+      Collection<Integer> quorums,
+      int round,
+      boolean baseline,
+      boolean acrossZones) {
     List<Pass> passes = new ArrayList<>();
     for (int quorum : quorums) {
-      passes.add(new Pass(load, Sweep.Delay.INJECTED, quorum, round));
+      passes.add(new Pass(load, Sweep.Delay.INJECTED, quorum, 1, round));
+      if (acrossZones) {
+        passes.add(new Pass(load, Sweep.Delay.INJECTED, quorum, Sweep.ZONES, round));
+      }
       if (baseline && isPredicted(load)) {
-        passes.add(new Pass(load, Sweep.Delay.NONE, quorum, round));
+        passes.add(new Pass(load, Sweep.Delay.NONE, quorum, 1, round));
       }
     }
     return passes;
@@ -64,11 +73,16 @@ public record Pass(Sweep.Load load, Sweep.Delay delay, int quorum, int round) {
         + quorum
         + " "
         + EnumNames.of(load)
-        + (delay == Sweep.Delay.NONE ? " no delay" : "");
+        + (delay == Sweep.Delay.NONE ? " no delay" : "")
+        + (zones > 1 ? " zones=" + zones : "");
   }
 
   /** The name of the pass in files and tags, without the round. */
   public String name() {
-    return EnumNames.of(load) + (delay == Sweep.Delay.NONE ? "-nolag" : "") + "-w" + quorum;
+    return EnumNames.of(load)
+        + (delay == Sweep.Delay.NONE ? "-nolag" : "")
+        + "-w"
+        + quorum
+        + (zones > 1 ? "-zones" + zones : "");
   }
 }

@@ -45,6 +45,7 @@ public final class StalenessLoad implements AutoCloseable {
 
   /**
    * @param quorum the {@code w} of every write
+   * @param zones null for the cluster's default
    * @param timeout how long the leader may take to confirm a write, and a follower to apply it
    */
   public StalenessLoad(
@@ -52,6 +53,7 @@ public final class StalenessLoad implements AutoCloseable {
       NodeUrl leader,
       List<NodeUrl> followers,
       int quorum,
+      @Nullable Integer zones,
       Duration timeout,
       WriteLog log,
       Quota quota,
@@ -61,7 +63,10 @@ public final class StalenessLoad implements AutoCloseable {
     this.leader = client.connection(leader, limit);
     this.followers = followers.stream().map(node -> client.connection(node, limit)).toList();
     this.timeoutParameter = "timeout=" + timeout.toMillis() + "ms";
-    this.putSuffix = "?w=" + quorum + "&" + timeoutParameter + " HTTP/1.1\r\ncontent-length: ";
+    this.putSuffix =
+        LoadRequests.quorumQuery(quorum, zones)
+            + timeoutParameter
+            + " HTTP/1.1\r\ncontent-length: ";
     this.log = log;
     this.quota = quota;
     this.recording = recording;

@@ -84,9 +84,13 @@ public final class Traffic implements AutoCloseable {
             .toList();
   }
 
-  /** Changes the {@code w} of the writes of the following runs. Thread-safe. */
-  public void setQuorum(int quorum) {
-    client.loop().execute(() -> requests.setQuorum(quorum));
+  /**
+   * Changes the {@code w} of the writes of the following runs. Thread-safe.
+   *
+   * @param zones null for the cluster's default
+   */
+  public void setQuorum(int quorum, @Nullable Integer zones) {
+    client.loop().execute(() -> requests.setQuorum(quorum, zones));
   }
 
   /** Each worker sends its next request when the previous one has completed. */

@@ -42,7 +42,8 @@ public final class Play {
             firstOfFree(topology.followers() + 1),
             scratch.resolve("output"),
             Map.of("FOLLOWER_WRITES", "forward", "TEST_DOOR", "true"),
-            scratch.resolve("data"));
+            scratch.resolve("data"),
+            topology.zones());
     try (HttpClient client = new HttpClient();
         LocalCluster cluster = LocalCluster.start(config, client, context)) {
       context.out().println("warming up the nodes");

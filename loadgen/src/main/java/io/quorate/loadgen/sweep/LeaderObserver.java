@@ -24,13 +24,14 @@ final class LeaderObserver {
   private static final Duration MIN_POLL = Duration.ofMillis(2);
   private static final int POLLS_PER_DELAY = 10;
 
-  /** How much longer than the longest injected delay a follower is waited for. */
+  /** How much longer than the longest delay a follower is waited for. */
   private static final Duration CATCH_UP_SLACK = Duration.ofSeconds(1);
 
   private final HttpClient client;
   private final NodeUrl leader;
   private final StopSignal stop;
   private final Duration longestDelay;
+  private final RoundTripTracker roundTrips;
   private final CompletionTracker completions = new CompletionTracker();
   private final ArrivalTracker arrivals = new ArrivalTracker();
 
@@ -39,16 +40,20 @@ final class LeaderObserver {
 
   private ArrivalTracker.@Nullable Report report;
 
-  LeaderObserver(HttpClient client, NodeUrl leader, Topology topology, StopSignal stop) {
+  LeaderObserver(HttpClient client, SweepTarget target, Topology topology, StopSignal stop) {
     this.client = client;
-    this.leader = leader;
+    this.leader = target.leader().url();
+    this.roundTrips = target.roundTrips();
     this.stop = stop;
-    this.longestDelay = Duration.ofNanos(Math.round(topology.maxMs() * 1e6));
+    this.longestDelay = Duration.ofNanos(Math.round(topology.untilAcknowledged().maxMs() * 1e6));
   }
 
   /** Call this before the first block of a load, and after writes that are not measured. */
   void begin(Sweep.Load load) {
     status = awaitCaughtUp();
+    if (status != null) {
+      roundTrips.add(status.followers());
+    }
     report = null;
     if (status != null && load != Sweep.Load.LIGHT) {
       Response response = client.execute(leader, Request.get("/v1/arrivals"), RESPONSE_TIMEOUT);
@@ -75,7 +80,8 @@ final class LeaderObserver {
     ArrivalTracker.Report reportBefore = report;
     begin(pass.load());
     // Without injected delay, writes arrive in order, and chance decides who completes a quorum.
-    if (pass.delay() == Sweep.Delay.NONE) {
+    // With zones, the w-th acknowledgement need not be the one that completes it.
+    if (pass.delay() == Sweep.Delay.NONE || pass.zones() > 1) {
       return;
     }
     if (statusBefore != null && status != null) {

@@ -6,6 +6,7 @@ import io.quorate.loadgen.client.CommandContext;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.LeaderChangeDetector;
 import io.quorate.loadgen.client.LeaderSearch;
+import io.quorate.loadgen.client.NodeStatus;
 import io.quorate.loadgen.cluster.LinkDelays;
 import io.quorate.loadgen.cluster.LocalCluster;
 import io.quorate.loadgen.load.ArrivalSchedule;
@@ -40,6 +41,7 @@ final class LoadRunner {
   private final NodeUrl leader;
   private final List<NodeUrl> followers;
   private final SweepSettings settings;
+  private final boolean hasZones;
   private final WriteLog log;
   private final @Nullable LocalCluster ownCluster;
   private final ProgressLine progress;
@@ -58,6 +60,8 @@ final class LoadRunner {
     this.leader = target.leader().url();
     this.followers = target.followers();
     this.settings = settings;
+    NodeStatus status = target.leader().status();
+    this.hasZones = !status.zonesWith(status.followers()).stream().allMatch(String::isEmpty);
     this.log = log;
     LocalCluster own = target.ownCluster();
     this.ownCluster = own;
@@ -83,7 +87,15 @@ final class LoadRunner {
 
   StalenessLoad stalenessLoad(int quorum, PassRecording into) {
     return new StalenessLoad(
-        client, leader, followers, quorum, settings.timeout(), log, settings.quota(), into);
+        client,
+        leader,
+        followers,
+        quorum,
+        hasZones ? 1 : null,
+        settings.timeout(),
+        log,
+        settings.quota(),
+        into);
   }
 
   /**
@@ -100,6 +112,11 @@ final class LoadRunner {
             new ArrivalSchedule(arrivals, rate, arrivalSeeds.nextLong()), allowance);
   }
 
+  /** Even one zone is requested explicitly, because the cluster's default may be higher. */
+  void setQuorum(Traffic traffic, int quorum, int zones) {
+    traffic.setQuorum(quorum, hasZones ? zones : null);
+  }
+
   /** Starts a run with the pass's quorum: an open loop on the schedule, or else a closed loop. */
   CompletableFuture<RunResult> start(
       Traffic traffic,
@@ -107,7 +124,7 @@ final class LoadRunner {
       @Nullable ResumableSchedule schedule,
       Quota quota,
       PassRecording into) {
-    traffic.setQuorum(pass.quorum());
+    setQuorum(traffic, pass.quorum(), pass.zones());
     return schedule == null
         ? traffic.closedLoop(quota, into)
         : traffic.openLoop(schedule, quota, into);

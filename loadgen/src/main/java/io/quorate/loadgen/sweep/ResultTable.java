@@ -54,11 +54,11 @@ public final class ResultTable {
             "max ms",
             "per sec",
             "errors"));
-    for (Sweep.Result result : sweep.results()) {
+    for (Sweep.Result result : sweep.allResults()) {
       lines.add(row(result));
       lines.addAll(spread(result));
     }
-    lines.addAll(footnotes(sweep.results(), lines));
+    lines.addAll(footnotes(sweep.allResults(), lines));
     return lines;
   }
 
@@ -100,7 +100,7 @@ public final class ResultTable {
   private static String row(Sweep.Result result) {
     String delay = result.delay() == Sweep.Delay.NONE ? " no delay" : "";
     return format(
-        EnumNames.of(result.load()) + delay + (result.complete() ? "" : "*"),
+        EnumNames.of(result.load()) + delay + result.zonesSuffix() + (result.complete() ? "" : "*"),
         Integer.toString(result.quorum()),
         EnumNames.of(result.operation()),
         result.latency(),

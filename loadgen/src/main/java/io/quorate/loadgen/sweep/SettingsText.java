@@ -2,7 +2,6 @@ package io.quorate.loadgen.sweep;
 
 import io.quorate.charts.EnumNames;
 import io.quorate.charts.Sweep;
-import io.quorate.client.http.NodeUrl;
 import io.quorate.loadgen.client.NodeStatus;
 import io.quorate.loadgen.load.Quota;
 import io.quorate.loadgen.load.Workload;
@@ -15,15 +14,15 @@ import org.jspecify.annotations.Nullable;
 final class SettingsText {
   private SettingsText() {}
 
-  static Sweep.Settings of(SweepPlan plan, NodeUrl leader, NodeStatus status) {
+  static Sweep.Settings of(SweepPlan plan, SweepTarget target) {
     SweepSettings requested = plan.settings();
     Quota quota = requested.quota();
     Workload workload = requested.workload();
     boolean counted = quota.isCounted();
     return new Sweep.Settings(
-        leader.toString(),
-        plan.topology(),
-        status.fsync(),
+        target.leader().url().toString(),
+        plan.topology().withRoundTrips(target.roundTrips().roundTripsMs()),
+        target.leader().status().fsync(),
         requested.mode(),
         requested.connections(),
         requested.rate(),

@@ -50,14 +50,25 @@ public record SweepPlan(
     return settings.hasBaseline(topology.maxMs() > 0);
   }
 
+  /** Whether there are passes with {@code zones=2}. */
+  public boolean crossesZones() {
+    return settings.zones() && topology.zoneCount() >= Sweep.ZONES;
+  }
+
   List<Pass> passes(Sweep.Load load, int round) {
-    return Pass.of(load, quorums, round, hasBaseline());
+    return Pass.of(load, quorums, round, hasBaseline(), crossesZones());
   }
 
   /** Into how many blocks each pass of this load is divided. */
   int blocks(Sweep.Load load) {
     Quota quota = settings.quota();
-    Pass slowest = new Pass(load, Sweep.Delay.INJECTED, Collections.max(quorums), 1);
+    Pass slowest =
+        new Pass(
+            load,
+            Sweep.Delay.INJECTED,
+            Collections.max(quorums),
+            crossesZones() ? Sweep.ZONES : 1,
+            1);
     double possible;
     if (load == Sweep.Load.OPEN) {
       double gapSeconds = 1 / Objects.requireNonNull(settings.rate());
@@ -73,13 +84,16 @@ public record SweepPlan(
     return possible < MIN_BLOCKS ? 1 : (int) Math.min((double) max, possible);
   }
 
-  /** The longest that the injected delay can hold up a write of this pass. */
+  /** The longest that the links' delays can hold up a write of this pass. */
   Duration longestWait(Pass pass) {
-    double[] longest =
-        topology.links().stream().mapToDouble(Topology.Link::maxMs).sorted().toArray();
-    return pass.delay() == Sweep.Delay.NONE || pass.quorum() == 0
-        ? Duration.ZERO
-        : Duration.ofNanos(Math.round(longest[pass.quorum() - 1] * 1e6));
+    return Duration.ofNanos(Math.round(prediction(pass).maxUs() * 1e3));
+  }
+
+  private Prediction prediction(Pass pass) {
+    return new Prediction(
+        pass.quorum(),
+        pass.zones(),
+        pass.delay() == Sweep.Delay.NONE ? topology.withoutInjectedDelay() : topology);
   }
 
   /** The expected duration of the whole sweep. */
@@ -125,25 +139,25 @@ public record SweepPlan(
   private double stalenessSeconds(int quorum) {
     Quota quota = settings.quota();
     double each =
-        latencySeconds(new Pass(Sweep.Load.LIGHT, Sweep.Delay.INJECTED, quorum, 1))
+        latencySeconds(new Pass(Sweep.Load.LIGHT, Sweep.Delay.INJECTED, quorum, 1, 1))
             + OVERHEAD_SECONDS
             + new StalenessPrediction(quorum, topology).mean() / 1e6;
     return quota.isCounted() ? quota.writes() * each : quota.nanos() / 1e9;
   }
 
   private double latencySeconds(Pass pass) {
-    return (pass.delay() == Sweep.Delay.NONE ? 0 : waitSeconds(pass.quorum()))
+    return prediction(pass).at(Statistic.MEAN) / 1e6
         + OVERHEAD_SECONDS
         + (durable ? FSYNC_SECONDS : 0);
   }
 
   /** From the end of a block until the slowest follower has its last write. */
   private double catchUpSeconds(int quorum) {
-    return topology.maxMs() / 1e3 - waitSeconds(quorum);
+    return topology.untilAcknowledged().maxMs() / 1e3 - waitSeconds(quorum);
   }
 
   private double waitSeconds(int quorum) {
-    return new Prediction(quorum, topology.links()).at(Statistic.MEAN) / 1e6;
+    return new Prediction(quorum, 1, topology).at(Statistic.MEAN) / 1e6;
   }
 
   /** The line that tells the user how long to wait. */

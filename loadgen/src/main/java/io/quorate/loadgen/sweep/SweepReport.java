@@ -2,12 +2,14 @@ package io.quorate.loadgen.sweep;
 
 import io.quorate.charts.Staleness;
 import io.quorate.charts.Sweep;
+import io.quorate.charts.Topology;
 import io.quorate.charts.plot.Caption;
 import io.quorate.charts.summary.Headline;
 import io.quorate.charts.summary.Overlaps;
 import io.quorate.charts.summary.ReorderingTable;
 import io.quorate.charts.summary.ResidualTable;
 import io.quorate.charts.summary.StalenessTable;
+import io.quorate.charts.summary.ZoneTable;
 import io.quorate.command.CommandException;
 import java.io.PrintStream;
 import java.time.Instant;
@@ -25,7 +27,7 @@ final class SweepReport {
   private final PrintStream out;
   private final SweepDirectory directory;
   private final List<String> command;
-  private final Sweep.Settings settings;
+  private final SweepTarget target;
   private final Sweep.Machine machine;
   private final SweepResults results;
   private final String startedAt = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
@@ -46,7 +48,7 @@ final class SweepReport {
     this.directory = directory;
     this.command = command;
     this.plan = plan;
-    this.settings = SettingsText.of(plan, target.leader().url(), target.leader().status());
+    this.target = target;
     this.machine = SettingsText.machine(target.leader().status(), target.ownCluster() != null);
     this.results = new SweepResults(plan.settings());
     this.observer = observer;
@@ -54,6 +56,7 @@ final class SweepReport {
 
   /** Prints what is about to be measured. */
   void printHeader() {
+    Sweep.Settings settings = SettingsText.of(plan, target);
     out.println(
         "leader "
             + settings.leader()
@@ -62,6 +65,9 @@ final class SweepReport {
             + " followers"
             + (settings.fsync() == null ? "" : ", " + Caption.storage(settings)));
     out.println("injected delay " + settings.topology().describe());
+    if (!settings.topology().zones().isEmpty()) {
+      out.println("zones: " + settings.topology().describeZones());
+    }
     SettingsText.load(settings, plan.settings().quick()).forEach(out::println);
     out.printf(
         Locale.ROOT,
@@ -110,7 +116,9 @@ final class SweepReport {
     for (List<String> table :
         List.of(
             ResultTable.lines(sweep),
+            predictionBasis(sweep.settings().topology()),
             ResidualTable.lines(sweep),
+            ZoneTable.lines(sweep),
             StalenessTable.lines(sweep),
             ReorderingTable.lines(sweep))) {
       table.forEach(out::println);
@@ -132,6 +140,18 @@ final class SweepReport {
     Headline.of(sweep).lines().forEach(out::println);
   }
 
+  private List<String> predictionBasis(Topology topology) {
+    if (!target.roundTrips().isComplete()) {
+      return List.of(
+          "predictions ignore the network: the leader does not report every link's round trip");
+    }
+    return topology.hasRealDelay()
+        ? List.of(
+            "network round trips " + topology.describeRoundTrips(),
+            "predicted from " + topology.predictionBasis())
+        : List.of();
+  }
+
   private void print(Sweep.Proof proof) {
     out.printf(
         Locale.ROOT,
@@ -144,13 +164,15 @@ final class SweepReport {
   }
 
   private Sweep sweep(boolean complete, List<Staleness> staleness, Sweep.@Nullable Proof proof) {
+    List<Sweep.Result> all = results.results();
     return new Sweep(
         startedAt,
         complete,
         command,
-        settings,
+        SettingsText.of(plan, target),
         machine,
-        results.results(),
+        all.stream().filter(result -> result.zones() == null).toList(),
+        all.stream().filter(result -> result.zones() != null).toList(),
         observer.completions().completions(),
         observer.completions().links(),
         staleness,

@@ -86,6 +86,7 @@ final class SweepResults {
         open ? settings.rate() : null,
         pass.delay(),
         pass.quorum(),
+        pass.zones() > 1 ? pass.zones() : null,
         operation,
         total.getTotalCount(),
         rounds.stream().mapToLong(round -> round.of(operation).errors()).sum(),

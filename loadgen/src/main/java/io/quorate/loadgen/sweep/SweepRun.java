@@ -55,7 +55,7 @@ public final class SweepRun {
     this.context = context;
     log = new WriteLog(workload);
     runner = new LoadRunner(client, target, settings, log, context);
-    observer = new LeaderObserver(client, target.leader().url(), plan.topology(), context.stop());
+    observer = new LeaderObserver(client, target, plan.topology(), context.stop());
     report = new SweepReport(context.out(), directory, command, plan, target, observer);
   }
 

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param baseline whether there are passes without injected delay; null: only on our own cluster
  * @param quick whether to leave out the light passes
  * @param staleness whether to measure how stale followers are
+ * @param zones whether to measure the cost of a second zone, if there is one
  * @param timeout how long the leader may take to confirm a write
  */
 public record SweepSettings(
@@ -46,6 +47,7 @@ public record SweepSettings(
     @Nullable Boolean baseline,
     boolean quick,
     boolean staleness,
+    boolean zones,
     Path out,
     Duration timeout) {
 

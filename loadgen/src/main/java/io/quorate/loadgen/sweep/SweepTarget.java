@@ -15,12 +15,14 @@ import org.jspecify.annotations.Nullable;
  * @param delays the leader's own, which the sweep restores
  * @param ownCluster null unless the sweep started the cluster
  * @param unreachable the streaming followers that the sweep cannot read from
+ * @param roundTrips tracks no link of the sweep's own cluster
  */
 public record SweepTarget(
     LeaderSearch.Found leader,
     LinkDelays delays,
     @Nullable LocalCluster ownCluster,
-    List<NodeUrl> unreachable) {
+    List<NodeUrl> unreachable,
+    RoundTripTracker roundTrips) {
 
   List<NodeUrl> followers() {
     return leader.status().followers().stream().map(NodeStatus.Follower::url).toList();

@@ -44,7 +44,7 @@ final class WarmUp {
     String label = "first writes";
     PassRecording recording = new PassRecording();
     try (Traffic traffic = runner.connect(SweepSettings.OPENING_WORKERS, Mix.WRITES)) {
-      traffic.setQuorum(Collections.max(plan.quorums()));
+      runner.setQuorum(traffic, Collections.max(plan.quorums()), 1);
       return runner.await(
           traffic.closedLoop(Quota.ofWrites(keys), recording),
           recording,
@@ -67,7 +67,7 @@ final class WarmUp {
         settings.nodes() == null && plan.topology().maxMs() > DelayRange.DEFAULT.maxMs();
     List<Pass> passes =
         plan.passes(settings.loads().get(0), 1).stream()
-            .map(pass -> new Pass(load, pass.delay(), pass.quorum(), 1))
+            .map(pass -> new Pass(load, pass.delay(), pass.quorum(), pass.zones(), 1))
             .toList();
     try (Traffic traffic =
         runner.connect(

@@ -41,7 +41,9 @@ final class NodeStatusTest {
                 "probing",
                 0,
                 new NodeStatus.DelayError(12, 3.5, 70, 81),
-                new NodeStatus.RoundTrip(5, 90, 95.5, 99, 120)));
+                new NodeStatus.RoundTrip(5, 90, 95.5, 99, 120),
+                null,
+                ""));
     assertThat(status.completions(2)).containsExactly(Map.entry("b:2", 9L));
     assertThat(status.completions(1)).isEmpty();
   }

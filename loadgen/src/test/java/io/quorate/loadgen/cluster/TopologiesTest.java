@@ -22,6 +22,7 @@ final class TopologiesTest {
   void everyListedExampleExistsAndIsMarkedAsIllustrative() throws CommandException {
     for (String name : Topologies.NAMES.split(", ", -1)) {
       assertThat(Topologies.parse(name, 5).describe()).endsWith("(" + name + ", illustrative)");
+      assertThat(Topologies.parse(name, 5).zoneCount()).isGreaterThan(1);
     }
   }
 
@@ -38,10 +39,44 @@ final class TopologiesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "two-oceans", "1,,2", "5-1", "-1", "0x1", "6x1", "10001", "1e3"})
+  @ValueSource(
+      strings = {
+        "",
+        "two-oceans",
+        "1,,2",
+        "5-1",
+        "-1",
+        "0x1",
+        "6x1",
+        "10001",
+        "1e3",
+        "1@",
+        "@a",
+        "1@a b",
+        "1@a@b"
+      })
   void invalidTopologyIsRefusedInOneLine(String text) {
     assertThatThrownBy(() -> Topologies.parse(text, 5))
         .isInstanceOf(CommandException.class)
         .hasMessageStartingWith("--topology: got '" + text + "', takes ");
+  }
+
+  @Test
+  void followersWithoutAZoneShareTheLeaders() throws CommandException {
+    assertThat(Topologies.parse("2x80@ams,1,2", 5).zones())
+        .containsExactly("local", "ams", "ams", "local", "local");
+    assertThat(Topologies.parse("2x80,1,2", 5).zones()).isEmpty();
+  }
+
+  @Test
+  void onlyLinksBetweenContinentsAreLongWhicheverNodeLeads() throws CommandException {
+    Topology topology = Topologies.parse("two-continents", 5);
+    for (int leader = 0; leader <= 5; leader++) {
+      for (int step = 1; step <= 5; step++) {
+        int follower = (leader + step) % 6;
+        assertThat(TopologyKeeper.link(topology, leader, follower).minMs())
+            .isEqualTo(topology.zone(leader).equals(topology.zone(follower)) ? 0.5 : 76);
+      }
+    }
   }
 }

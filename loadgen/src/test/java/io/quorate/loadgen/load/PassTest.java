@@ -13,14 +13,15 @@ import org.junit.jupiter.api.Test;
 
 final class PassTest {
 
-  private static final List<Pass> LIGHT = Pass.of(Sweep.Load.LIGHT, List.of(1, 2, 3), 1, true);
+  private static final List<Pass> LIGHT =
+      Pass.of(Sweep.Load.LIGHT, List.of(1, 2, 3), 1, true, false);
 
   @Test
   void onlyLoadsWithAPredictionHaveABaseline() {
     assertThat(LIGHT.stream().map(Pass::label))
         .startsWith("w=1 light", "w=1 light no delay", "w=2 light")
         .hasSize(6);
-    assertThat(Pass.of(Sweep.Load.LOADED, List.of(1, 2), 1, true).stream().map(Pass::label))
+    assertThat(Pass.of(Sweep.Load.LOADED, List.of(1, 2), 1, true, false).stream().map(Pass::label))
         .containsExactly("w=1 loaded", "w=2 loaded");
   }
 

@@ -22,6 +22,7 @@ final class StalenessLoadTest {
         leader.url(),
         List.of(follower.url()),
         1,
+        null,
         Duration.ofSeconds(5),
         log,
         Quota.ofWrites(writes),
