@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 
 @Command(
     description =
-        "Prints the nodes, their roles and their lag in writes, and how many may fail. The status is 1 without a leader.")
+        "Prints the nodes, their roles, zones and lag in writes, and how many may fail. The status is 1 without a leader.")
 final class StatusCommand extends ClientCommand {
   @Option(
       names = "--check",
@@ -54,13 +54,17 @@ final class StatusCommand extends ClientCommand {
   }
 
   private static void printTable(ClusterStatus status, Terminal terminal) throws IOException {
+    boolean zoned = status.nodes().stream().anyMatch(node -> !node.zone().isEmpty());
     List<List<String>> rows =
-        new ArrayList<>(List.of(List.of("NODE", "ROLE", "STATE", "LAG", "URL", "PROBLEM")));
+        new ArrayList<>(
+            List.of(
+                List.of("NODE", zoned ? "ZONE" : "", "ROLE", "STATE", "LAG", "URL", "PROBLEM")));
     for (ClusterStatus.Node node : status.nodes()) {
       NodeHealth health = new NodeHealth(node);
       rows.add(
           Stream.of(
                   node.id(),
+                  zoned && node.zone().isEmpty() ? "-" : node.zone(),
                   node.role(),
                   health.state(),
                   health.lag(),
@@ -75,8 +79,10 @@ final class StatusCommand extends ClientCommand {
     for (List<String> row : rows) {
       StringBuilder line = new StringBuilder();
       for (int column = 0; column < widths.length; column++) {
-        line.append(row.get(column))
-            .append(" ".repeat(widths[column] - row.get(column).length() + 2));
+        if (widths[column] > 0) {
+          line.append(row.get(column))
+              .append(" ".repeat(widths[column] - row.get(column).length() + 2));
+        }
       }
       terminal.println(line.toString().stripTrailing());
     }
@@ -89,6 +95,13 @@ final class StatusCommand extends ClientCommand {
               + tolerated
               + (tolerated == 1 ? " more node may fail: " : " more nodes may fail: ")
               + Formats.escaped(status.reason()));
+    }
+    for (ClusterStatus.Zone zone : status.zones()) {
+      terminal.println(
+          "without zone "
+              + Formats.escaped(zone.name())
+              + (zone.available() == 0 ? ", which is down" : "")
+              + (zone.writableWithout() ? ": writable" : ": not writable"));
     }
   }
 
@@ -103,6 +116,9 @@ final class StatusCommand extends ClientCommand {
       out.writeStartObject();
       out.writeStringField("id", node.id());
       out.writeStringField("url", node.url());
+      if (!node.zone().isEmpty()) {
+        out.writeStringField("zone", node.zone());
+      }
       out.writeStringField("role", node.role());
       out.writeStringField("state", node.state());
       if (node.lag().isPresent()) {
@@ -115,9 +131,25 @@ final class StatusCommand extends ClientCommand {
       out.writeEndObject();
     }
     out.writeEndArray();
+    if (!status.zones().isEmpty()) {
+      writeZones(out, status.zones());
+    }
     out.writeArrayFieldStart("degraded");
     for (String reason : degraded(status)) {
       out.writeString(reason);
+    }
+    out.writeEndArray();
+  }
+
+  private static void writeZones(JsonGenerator out, List<ClusterStatus.Zone> zones)
+      throws IOException {
+    out.writeArrayFieldStart("zones");
+    for (ClusterStatus.Zone zone : zones) {
+      out.writeStartObject();
+      out.writeStringField("name", zone.name());
+      out.writeNumberField("available", zone.available());
+      out.writeBooleanField("writable_without", zone.writableWithout());
+      out.writeEndObject();
     }
     out.writeEndArray();
   }

@@ -3,14 +3,13 @@ package io.quorate.cli;
 import io.quorate.client.WriteResult;
 import io.quorate.command.ClientCommand;
 import io.quorate.command.ExitStatus;
-import io.quorate.command.QuorumOption;
 import io.quorate.command.Terminal;
 import java.io.IOException;
 import picocli.CommandLine.Mixin;
 
 /** A command that writes. */
 abstract class WriteCommand extends ClientCommand {
-  @Mixin QuorumOption quorum = new QuorumOption();
+  @Mixin WriteQuorumOptions quorum = new WriteQuorumOptions();
 
   /** A write is applied before its result is printed. */
   @Override

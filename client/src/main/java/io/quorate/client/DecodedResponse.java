@@ -38,6 +38,9 @@ record DecodedResponse(Response raw, JsonObject json, boolean fromNode) {
   }
 
   String describe() {
+    if (Quorum.refusesZones(raw)) {
+      return Quorum.ZONES_UNSUPPORTED;
+    }
     return fromNode ? raw.describe() : "not a node's response to this request: " + raw.describe();
   }
 }

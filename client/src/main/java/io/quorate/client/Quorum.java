@@ -1,8 +1,12 @@
 package io.quorate.client;
 
 import io.quorate.client.http.Request;
+import io.quorate.client.http.Response;
 
-/** How many followers must acknowledge a write. The leader is not counted. */
+/**
+ * How many followers must acknowledge a write, the leader not counted, and optionally in how many
+ * zones the write must be.
+ */
 public final class Quorum {
   /** The cluster's write quorum. */
   public static final Quorum DEFAULT = new Quorum("");
@@ -10,10 +14,24 @@ public final class Quorum {
   public static final Quorum MAJORITY = new Quorum("majority");
   public static final Quorum ALL = new Quorum("all");
 
+  /** Precedes the value of {@code w}, which nodes that would ignore zones then refuse. */
+  private static final String ZONED = "zoned:";
+
+  static final String ZONES_UNSUPPORTED =
+      "the leader is of release 1.0 or earlier, which has no zones: upgrade all nodes";
+
   private final String parameter;
 
+  /** 0 for the cluster's default. */
+  private final int zones;
+
   private Quorum(String parameter) {
+    this(parameter, 0);
+  }
+
+  private Quorum(String parameter, int zones) {
     this.parameter = parameter;
+    this.zones = zones;
   }
 
   public static Quorum of(int followers) {
@@ -29,12 +47,39 @@ public final class Quorum {
     return new Quorum(text);
   }
 
+  /**
+   * This quorum, with which a write also waits until it is persisted in this many zones, the
+   * leader's included. If the cluster has fewer, or the leader's release has no zones, the write
+   * fails with a {@link RejectedException}.
+   */
+  public Quorum inZones(int count) {
+    if (count < 1) {
+      throw new IllegalArgumentException("the number of zones is 1 or more, not " + count);
+    }
+    return new Quorum(parameter, count);
+  }
+
+  /** Whether a release without zones has refused a write because it requested some. */
+  static boolean refusesZones(Response response) {
+    return response.status() == 400 && response.describe().startsWith("w=" + ZONED);
+  }
+
+  /** Whether a release without zones has confirmed a retry, whose {@code w} it does not check. */
+  static boolean ignoresZones(Response response) {
+    return response.header("ignored-parameters").contains("zones");
+  }
+
   Request applyTo(Request request) {
+    if (zones > 0) {
+      return request
+          .withParameter("w", ZONED + parameter)
+          .withParameter("zones", Integer.toString(zones));
+    }
     return parameter.isEmpty() ? request : request.withParameter("w", parameter);
   }
 
   @Override
   public String toString() {
-    return parameter.isEmpty() ? "default" : parameter;
+    return (parameter.isEmpty() ? "default" : parameter) + (zones > 0 ? ", zones=" + zones : "");
   }
 }

@@ -47,6 +47,9 @@ final class WriteCall {
     }
     JsonObject json = response.json();
     if (response.status() == 200) {
+      if (Quorum.ignoresZones(response.raw())) {
+        throw unknown(Quorum.ZONES_UNSUPPORTED);
+      }
       return json;
     }
     int index = (int) json.getLong("item", 1) - 1;

@@ -38,6 +38,7 @@ final class FakeNode implements AutoCloseable {
   volatile String status = "'role':'leader','id':'a','cluster_id':'c'";
   volatile int statusCode = 200;
   volatile String location = "";
+  volatile String ignoredParameters = "";
 
   private final Queue<Reply> script = new ConcurrentLinkedQueue<>();
   private final HttpServer server;
@@ -90,6 +91,7 @@ final class FakeNode implements AutoCloseable {
         byte[] body = reply.body().replace('\'', '"').getBytes(StandardCharsets.UTF_8);
         exchange.getResponseHeaders().set("Content-Type", reply.type());
         exchange.getResponseHeaders().set("Location", location);
+        exchange.getResponseHeaders().set("Ignored-Parameters", ignoredParameters);
         exchange.sendResponseHeaders(reply.status(), body.length);
         exchange.getResponseBody().write(body);
       }

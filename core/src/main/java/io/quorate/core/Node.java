@@ -269,13 +269,18 @@ public final class Node {
   /**
    * Why the node that sent this reply to a pre-vote request cannot join, worded to follow its name;
    * null if it can.
+   *
+   * @param replaced the URL of the node that it would replace; null for none
    */
-  public @Nullable String joinRejection(Reply reply, long nowNanos) {
+  public @Nullable String joinRejection(Reply reply, @Nullable String replaced, long nowNanos) {
     boolean isMember =
         reply.process().sharesDataWith(settings.process())
             || (roles.current() instanceof LeaderRole leading
                 && leading.leader().followers().includesDataOf(reply.process(), nowNanos));
-    return JoinRules.rejection(reply, state, isMember);
+    String rejection = JoinRules.rejection(reply, state, isMember);
+    return rejection == null && replaced != null
+        ? change.replacementRejection(replaced, reply.zone())
+        : rejection;
   }
 
   /** On a leader, deletes this key's value ahead of the others if it has expired. */

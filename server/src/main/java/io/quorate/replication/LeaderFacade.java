@@ -197,7 +197,10 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
     long version = leader.lastVersion();
     if (version > before) {
       samples.onAppended(
-          new Revision(leader.leadership().epoch(), version), request.writeQuorum(), nowNanos);
+          new Revision(leader.leadership().epoch(), version),
+          request.writeQuorum(),
+          request.zones(),
+          nowNanos);
     }
   }
 

@@ -63,7 +63,7 @@ final class MembershipRequests {
     } else {
       // The change briefly pauses all writes, so first check that the new node is reachable.
       driver
-          .probeJoiningNode(add, now + Math.min(timeoutNanos, JOIN_PROBE_NANOS))
+          .probeJoiningNode(add, removedUrl, now + Math.min(timeoutNanos, JOIN_PROBE_NANOS))
           .thenAccept(
               problem -> {
                 if (problem.isEmpty()) {

@@ -400,9 +400,10 @@ public final class NodeDriver {
    * Polls a joining node. Completes empty once the node has responded, or with the reason why it
    * cannot join. Runs on the loop.
    */
-  CompletionStage<Optional<String>> probeJoiningNode(HttpUrl joiningUrl, long deadlineNanos) {
+  CompletionStage<Optional<String>> probeJoiningNode(
+      HttpUrl joiningUrl, @Nullable String replacedUrl, long deadlineNanos) {
     Heartbeat probe = Heartbeat.probe(nodeSettings.initialMinimum(), nodeSettings.leaseNanos());
-    return links.probeJoiningNode(joiningUrl, probe, deadlineNanos);
+    return links.probeJoiningNode(joiningUrl, replacedUrl, probe, deadlineNanos);
   }
 
   Store store() {

@@ -30,7 +30,8 @@ final class WriteSamples {
   private static final int MAX_SAMPLES = 1_000;
 
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  private record PendingSample(Revision revision, int required, long sinceNanos, long[] ackNanos) {}
+  private record PendingSample(
+      Revision revision, int required, int zones, long sinceNanos, long[] ackNanos) {}
 
   private final Leader leader;
   private final int followers;
@@ -55,10 +56,10 @@ final class WriteSamples {
   }
 
   /** Starts the sample of a write that was just assigned its version. */
-  void onAppended(Revision revision, int required, long nowNanos) {
+  void onAppended(Revision revision, int required, int zones, long nowNanos) {
     long[] ackNanos = new long[followers];
     Arrays.fill(ackNanos, SampledWrite.NOT_YET);
-    pending.add(new PendingSample(revision, required, nowNanos, ackNanos));
+    pending.add(new PendingSample(revision, required, zones, nowNanos, ackNanos));
     lastNanos = nowNanos;
   }
 
@@ -82,7 +83,7 @@ final class WriteSamples {
       if (isDone(write, nowNanos)) {
         writes.remove();
         List<Long> ackNanos = LongStream.of(write.ackNanos).boxed().toList();
-        done.add(new SampledWrite(write.revision, write.required, ackNanos));
+        done.add(new SampledWrite(write.revision, write.required, write.zones, ackNanos));
         through++;
       }
     }

@@ -10,8 +10,11 @@ import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Receipt;
 import io.quorate.core.data.SnapshotHead;
+import io.quorate.core.data.ZoneSettings;
+import io.quorate.core.data.Zoning;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.function.Consumer;
 
@@ -97,7 +100,11 @@ final class JournalCalls {
 
   private Consumer<Journal> membership() {
     var first = new Membership(List.of("http://a:1", "http://b:2"), random.nextInt(2), 1, 5, 9);
-    var membership = random.nextBoolean() ? first : first.with(changedConfig());
+    var zoned =
+        first.self() == 0
+            ? first
+            : first.with(new Zoning(new ZoneSettings(1, "b"), Map.of("http://b:2", "b")));
+    var membership = random.nextBoolean() ? zoned : zoned.with(changedConfig());
     return journal -> journal.membership(membership);
   }
 

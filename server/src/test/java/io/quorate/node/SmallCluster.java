@@ -32,6 +32,7 @@ final class SmallCluster implements AutoCloseable {
   private NodeRuntime start(String... variables) throws Exception {
     return nodes
         .set("DATA_DIR", disks.resolve("node-" + started++).toString())
+        .set("ZONE", "zone-" + started)
         .set("EVENT_LOOPS", "3")
         .set("LEASE_MS", "10000") // no election on a busy machine
         .set("MAX_VALUE_BYTES", "1000")

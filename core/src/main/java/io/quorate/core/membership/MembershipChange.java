@@ -122,6 +122,23 @@ public final class MembershipChange {
         : rules.rejection(request, members, leading.leader(), nowNanos);
   }
 
+  /** Why a node of this zone cannot replace that member, worded to follow its name; else null. */
+  public @Nullable String replacementRejection(String replacedUrl, @Nullable String zone) {
+    Membership members = state.membership();
+    if (members == null || !(roles.current() instanceof LeaderRole leading)) {
+      return null;
+    }
+    int node = members.find(replacedUrl);
+    String reason =
+        node == JointConfig.NO_NODE || node == members.self()
+            ? null
+            : leading
+                .leader()
+                .zones()
+                .removalRejection(members.followerOf(node), zone == null ? "" : zone);
+    return reason == null ? null : "is in the wrong zone: " + reason;
+  }
+
   public void begin(
       MembershipChangeRequest request,
       long deadlineNanos,

@@ -23,6 +23,9 @@ final class ClientRequest implements Waiter {
 
   final int required;
 
+  /** In how many zones the write must be. A retry may request other zones than the original. */
+  int zones = 1;
+
   /**
    * Whether the client says w=0. Otherwise a quorum of 0 is the default, or all of no followers.
    */
@@ -69,7 +72,7 @@ final class ClientRequest implements Waiter {
   }
 
   WriteRequest toWriteRequest() {
-    return new WriteRequest(changes, idempotency, required, skipsLog, deadlineNanos, this, 1);
+    return new WriteRequest(changes, idempotency, required, skipsLog, deadlineNanos, this, zones);
   }
 
   boolean isDone() {

@@ -129,6 +129,7 @@ final class Clients {
   }
 
   private void send(SimNode node, ClientRequest request) {
+    request.zones = stopped ? 1 : world.zones.drawRequired(request, random);
     node.pendingRequests.add(request);
     outstanding.add(request);
     boolean leads = node.node().role().isLeader();

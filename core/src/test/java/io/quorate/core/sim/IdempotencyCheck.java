@@ -110,7 +110,8 @@ final class IdempotencyCheck {
             && ledger != appended.last().ledger
             && outcome == Waiter.Outcome.UNCONFIRMED) {
           world.events.record(SimEvent.RETRY_LACKED_QUORUM);
-          if (acks >= appended.last().required || appended.confirmedBy().contains(ledger)) {
+          if (request.zones == 1
+              && (acks >= appended.last().required || appended.confirmedBy().contains(ledger))) {
             throw new InvariantViolation(
                 Invariant.IDEMPOTENCY, request + " did not get the result of " + appended.last());
           }

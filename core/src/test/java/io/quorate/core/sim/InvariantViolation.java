@@ -9,6 +9,10 @@ final class InvariantViolation extends AssertionError {
   enum Invariant {
     /** A write confirmed with quorum w is on w followers, and stays there. */
     CONFIRMED_IS_HELD,
+    /** A write confirmed with zones=N is on voters in N zones. */
+    ZONES_REACHED,
+    /** Such a write outlives any one zone, even if that takes a forced promotion. */
+    ZONE_LOSS_SURVIVED,
     /** The follower's store has all versions through the applied one, or newer entries. */
     APPLIED_IS_A_PREFIX,
     /** An older write never overwrites a newer one; nothing held vanishes. */

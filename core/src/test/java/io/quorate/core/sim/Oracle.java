@@ -52,6 +52,7 @@ final class Oracle {
   final MinimumCheck minimum;
   final SettingsCheck settings;
   final LeaseCheck leases;
+  final ZoneCheck zones;
   private final AppendedCheck appended;
   final ReadYourWritesCheck readYourWrites;
 
@@ -64,6 +65,7 @@ final class Oracle {
     this.readYourWrites = new ReadYourWritesCheck(world);
     this.minimum = new MinimumCheck(world);
     this.settings = new SettingsCheck(world);
+    this.zones = new ZoneCheck(world);
     this.leases = new LeaseCheck(world);
     this.expiries = new ExpiryCheck(world, this);
     this.idempotency = new IdempotencyCheck(world, this);
@@ -343,6 +345,7 @@ final class Oracle {
   }
 
   private void onConfirmed(ClientRequest request, ClientWrite write) {
+    zones.onConfirmed(request, write);
     Ledger ledger = ledgerOf(request.node);
     if (ledger != null && ledger != write.ledger) {
       if (write.isPromised() && !ledger.unclean) {

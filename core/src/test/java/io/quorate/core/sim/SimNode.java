@@ -57,6 +57,7 @@ final class SimNode implements Outbox {
   private int incarnations;
   private int boots;
   private int ticks;
+  private boolean destroyed;
 
   /** When this machine was suspended, in simulated time; null while it is awake. */
   private @Nullable Long suspendedNanos;
@@ -199,7 +200,7 @@ final class SimNode implements Outbox {
 
   /** Starts a process with the data on the disk, if there is one. */
   void start() {
-    if (node != null) {
+    if (node != null || destroyed) {
       return;
     }
     boots++;
@@ -223,7 +224,7 @@ final class SimNode implements Outbox {
     NodeSettings settings =
         new NodeSettings(
             new ProcessIdentity(incarnation, random.nextLong()),
-            index == 0 ? initialMembers(world.plan, 0) : null,
+            index == 0 ? initialMembers(world.plan, 0).with(world.zones.settings()) : null,
             world.plan.startQuorum(),
             world.plan.durable(),
             world.plan::automatic,
@@ -234,7 +235,7 @@ final class SimNode implements Outbox {
             world.plan.limits(),
             wall,
             random::nextLong,
-            "");
+            zone());
     Node started = new Node(settings, state, this, () -> {}, nowNanos());
     node = started;
     world.trace(() -> this + " starts as process " + started.process());
@@ -299,6 +300,21 @@ final class SimNode implements Outbox {
     disk = null;
     monitor = null;
     wall.forget();
+  }
+
+  /** Loses the machine with its disk. Nothing runs at this address until {@link #replace}. */
+  void destroy() {
+    wipe();
+    destroyed = true;
+  }
+
+  void replace() {
+    destroyed = false;
+    start();
+  }
+
+  String zone() {
+    return world.zones.labels().get(index);
   }
 
   /** Runs the task on the node's event loop, if the node runs. */

@@ -12,6 +12,7 @@ final class SimWorld {
 
   private final long seed;
   final Plan plan;
+  final ZonePlan zones;
   final Timeline timeline = new Timeline();
   final EventCounts events;
   final SimNetwork network;
@@ -25,12 +26,14 @@ final class SimWorld {
   SimWorld(long seed, EventCounts tally, boolean traced) {
     this.seed = seed;
     this.plan = Plan.draw(randomFor("plan"), randomFor("size"));
+    this.zones = ZonePlan.draw(plan, randomFor("zones"));
     this.events = tally;
     this.traced = traced;
     this.clusterHeaders = randomFor("cluster headers").nextBoolean();
     this.network = new SimNetwork(timeline, randomFor("network"), plan, tally);
     this.oracle = new Oracle(this);
     trace(plan::toString);
+    trace(zones::toString);
     for (int index = 0; index < plan.totalNodes(); index++) {
       nodes.add(new SimNode(this, index));
     }

@@ -14,9 +14,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs one seed: a storm of writes and faults, a calm phase until all nodes have caught up, and
- * sometimes an {@link Outage}. The invariants that an event affects are checked after that event,
- * and all of them at the end.
+ * Runs one seed: a storm of writes and faults, sometimes the loss of a zone, a calm phase until all
+ * nodes have caught up, and sometimes an {@link Outage}. The invariants that an event affects are
+ * checked after that event, and all of them at the end.
  */
 final class Simulation {
 
@@ -53,9 +53,11 @@ final class Simulation {
     clients.stop();
     world.trace(() -> "the storm is over");
     faults.stop();
+    world.oracle.zones.destroyZone(AFTERMATH_NANOS);
     long quietNanos = world.timeline.nowNanos() + AFTERMATH_NANOS;
     calm();
-    if (world.plan.durable() && world.randomFor("with outage").nextInt(3) == 0) {
+    boolean leaderStays = world.zones.settings().leaderZone().isEmpty();
+    if (leaderStays && world.plan.durable() && world.randomFor("with outage").nextInt(3) == 0) {
       world.timeline.runFor(quietNanos - world.timeline.nowNanos());
       calm();
       outage();

@@ -98,7 +98,8 @@ final class SimulationTest {
                 AvailabilityMutants.all(),
                 FeedMutants.all(),
                 ReadMutants.all(),
-                WriteMutants.all())
+                WriteMutants.all(),
+                ZoneMutants.all())
             .flatMap(List::stream)
             .toList();
     return new MutantSuite("core", new SeedRun(), all);

@@ -3,6 +3,7 @@ package io.quorate.core.story;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Receipt;
+import io.quorate.core.data.ZoneSettings;
 import io.quorate.core.leader.Change;
 import io.quorate.core.leader.Condition;
 import io.quorate.core.leader.MinimumQuorum;
@@ -13,6 +14,7 @@ import io.quorate.core.state.TestLimits;
 import io.quorate.core.store.EntityTags;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +33,7 @@ import java.util.function.Predicate;
  * use no disks                      a crash loses all data; the start quorum is one follower
  * choose automatic quorums          a lowered minimum rises after 3 s; leases are short
  * send no cluster IDs               as older releases do
+ * label n0=a n1=a n2=b              the zones of these nodes from their next start on
  * start n0 n1 n2                    the first is the leader
  * put a=1 w=2 at n0                 accepts several keys; id=x adds an idempotency key
  * put ttl=100 a=1 at n0             keys after the ttl expire in that many ms
@@ -45,6 +48,10 @@ import java.util.function.Predicate;
  * members at n0                     prints the configuration that the node has stored
  * minimum 2 at n0                   changes the minimum write quorum; also "minimum auto at n0"
  * default 2 at n0                   changes a fixed default write quorum
+ * put a=1 zones=2 at n0             also waits for two zones
+ * require 2 zones at n0             changes the default, which "put" does not use
+ * prefer b at n0                    changes the leader's preferred zone
+ * zones at n0                       prints the leader's zones
  * quorums at n0                     prints the leader's quorums, and how many nodes may fail
  * deliver                           all messages, including those that they trigger
  * deliver n0 to n1 n2               the messages in flight; without "to", all from n0
@@ -86,6 +93,8 @@ final class Story {
 
   /** The nodes that run a release without the cluster header. */
   Predicate<String> withoutHeaders = name -> false;
+
+  final Map<String, String> zones = new HashMap<>();
 
   AvailabilitySettings availability = AvailabilitySettings.FIXED;
 
@@ -146,6 +155,13 @@ final class Story {
                       ? MinimumQuorum.AUTOMATIC
                       : Integer.parseInt(rest.get(0)));
       case "default" -> node(last).changeDefault(Integer.parseInt(rest.get(0)));
+      case "label" ->
+          rest.stream()
+              .map(pair -> pair.split("=", 2))
+              .forEach(pair -> zones.put(pair[0], pair[1]));
+      case "require" -> node(last).changeZones(new ZoneSettings(Integer.parseInt(rest.get(0)), ""));
+      case "prefer" -> node(last).changeZones(new ZoneSettings(1, rest.get(0)));
+      case "zones" -> node(last).printZones();
       case "quorums" -> node(last).printQuorums();
       case "tick" -> tick(Long.parseLong(rest.get(0)));
       case "run" -> run(Long.parseLong(rest.get(0)));
@@ -193,6 +209,7 @@ final class Story {
   private void write(List<String> arguments) {
     List<Change> changes = new ArrayList<>();
     int required = 1;
+    int requiredZones = 1;
     long ttlMillis = 0;
     Condition condition = Condition.NONE;
     WriteRequest.Idempotency once = null;
@@ -202,6 +219,7 @@ final class Story {
       String value = argument.substring(equals + 1);
       switch (name) {
         case "w" -> required = Integer.parseInt(value);
+        case "zones" -> requiredZones = Integer.parseInt(value);
         case "if" -> condition = new Condition(null, EntityTags.ANY);
         case "ttl" -> ttlMillis = Long.parseLong(value);
         case "id" -> once = new WriteRequest.Idempotency(value, new Receipt.Fingerprint(0, 0));
@@ -213,7 +231,8 @@ final class Story {
     }
     StoryNode node = node(arguments.get(arguments.size() - 1));
     long deadlineNanos = nowNanos + limits.linkTimeoutNanos();
-    node.put(new WriteRequest(changes, once, required, deadlineNanos, node));
+    node.put(
+        new WriteRequest(changes, once, required, deadlineNanos, node).withZones(requiredZones));
   }
 
   /** Parses "n0 to n1 n2" into a filter of senders and receivers. No receivers means all. */

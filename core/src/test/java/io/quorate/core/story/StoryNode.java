@@ -7,6 +7,7 @@ import io.quorate.core.data.Key;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Refusal;
+import io.quorate.core.data.ZoneSettings;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.leader.Waiter;
 import io.quorate.core.leader.Write;
@@ -20,6 +21,7 @@ import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.store.Entry;
 import io.quorate.core.view.FaultTolerance;
+import io.quorate.core.view.ZoneStatus;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -68,7 +70,7 @@ final class StoryNode implements Waiter {
             limits,
             nowNanos -> Cores.WALL.millis(nowNanos) + wallOffsetMillis,
             story::nextId,
-            "");
+            story.zones.getOrDefault(name, ""));
     StoryLinks links = new StoryLinks(this, story);
     NodeState state =
         durable ? disk.load(limits.backlogBytes()) : new NodeState(limits.backlogBytes());
@@ -214,14 +216,37 @@ final class StoryNode implements Waiter {
   }
 
   void changeDefault(int quorum) {
+    changeSettings("default", new ClusterSettings(quorum, 0, 0));
+  }
+
+  void changeZones(ZoneSettings zones) {
+    changeSettings(
+        "zone settings",
+        Objects.requireNonNull(node().state().membership()).settings().with(zones));
+  }
+
+  void printZones() {
+    FaultTolerance tolerance = Cores.leaderOf(node()).faultTolerance(story.nowNanos());
+    for (ZoneStatus.Zone zone : tolerance.zones().all()) {
+      print(
+          "zone "
+              + zone.name()
+              + " has "
+              + zone.available()
+              + " available; without it, writes "
+              + (tolerance.isWritableWithout(zone) ? "go on" : "stop"));
+    }
+  }
+
+  private void changeSettings(String what, ClusterSettings settings) {
     long now = story.nowNanos();
     run(
         () ->
             node()
                 .changeSettings(
-                    new ClusterSettings(quorum, 0, 0),
+                    settings,
                     now + 10 * limits.linkTimeoutNanos(),
-                    committed -> print(committed ? "default committed" : "default not committed"),
+                    committed -> print(what + (committed ? " committed" : " not committed")),
                     now));
   }
 

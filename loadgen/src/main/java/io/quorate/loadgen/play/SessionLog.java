@@ -21,6 +21,7 @@ final class SessionLog {
           "dom.js",
           "replay.js",
           "prediction.js",
+          "zones.js",
           "journey.js",
           "menu.js",
           "cluster.js",

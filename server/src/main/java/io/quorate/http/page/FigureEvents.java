@@ -135,6 +135,9 @@ final class FigureEvents implements BodyParts {
   private static void write(JsonGenerator json, SampledWrite write) throws IOException {
     json.writeStringField("token", write.revision().toString());
     json.writeNumberField("w", write.required());
+    if (write.zones() > 1) {
+      json.writeNumberField("zones", write.zones());
+    }
     json.writeArrayFieldStart("ack_us");
     for (long nanos : write.ackNanos()) {
       if (nanos == SampledWrite.NOT_YET) {

@@ -48,9 +48,9 @@ public final class Parameters {
       return (int) number;
     }
     String sent =
-        text.isEmpty()
+        quorum.isEmpty()
             ? "w is not set, which means " + defaultQuorum
-            : "w=" + PercentEncoding.excerpt(text);
+            : "w=" + PercentEncoding.excerpt(quorum);
     return errors.badRequest(
         sent + ": w takes " + range.describe() + ", majority or all", defaultQuorum);
   }

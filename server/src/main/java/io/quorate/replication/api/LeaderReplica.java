@@ -32,10 +32,11 @@ public interface LeaderReplica extends Replica {
    * When the followers acknowledged a write.
    *
    * @param required its quorum
+   * @param zones in how many zones it must be
    * @param ackNanos for each follower, from the moment when the write got its version until the
    *     follower's acknowledgement came; or {@link #NOT_YET}
    */
-  record SampledWrite(Revision revision, int required, List<Long> ackNanos) {
+  record SampledWrite(Revision revision, int required, int zones, List<Long> ackNanos) {
 
     /** The follower did not acknowledge the write within three seconds. */
     public static final long NOT_YET = -1;

@@ -235,7 +235,7 @@ public final class Links implements Outbox {
    * @param heartbeat the pre-vote heartbeat to send
    */
   public CompletionStage<Optional<String>> probeJoiningNode(
-      HttpUrl joiningUrl, Heartbeat heartbeat, long deadlineNanos) {
+      HttpUrl joiningUrl, @Nullable String replacedUrl, Heartbeat heartbeat, long deadlineNanos) {
     HttpUrl url = withRequiredTls(joiningUrl);
     LinkPool pool =
         new LinkPool(
@@ -257,7 +257,7 @@ public final class Links implements Outbox {
               ReplicationFormat.writeHeartbeat(body, Formats.SUPPORTED.oldest(), probe);
               return body;
             },
-            reply -> core().joinRejection(reply, System.nanoTime()),
+            reply -> core().joinRejection(reply, replacedUrl, System.nanoTime()),
             deadlineNanos)
         .await();
   }

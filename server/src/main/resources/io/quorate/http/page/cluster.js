@@ -15,6 +15,13 @@ function stateOf(follower) {
   return follower.last_contact_ms > 1500 || follower.problem ? 'unreachable' : follower.state.replace('probing', 'connecting').replace('_', ' ');
 }
 
+/** The zone behind a node's name. A long one keeps its end, where zones usually differ. */
+function zoneTag({ name, zone }, width) {
+  const fits = Math.floor((width - 46 - 9 * name.length) / 7.5);
+  if (!zone || fits < Math.min(2, zone.length)) return null;
+  return shape('tspan', { class: 'quiet', dx: 6 }, zone.length > fits ? `…${zone.slice(1 - fits)}` : zone);
+}
+
 /** A group of shapes that works like a button. */
 function control(attributes, activate, ...shapes) {
   const onkeydown = event => {
@@ -34,6 +41,7 @@ export class ClusterPicture {
     this.leader = null;
     /** The nodes that the last leader reported, itself included. */
     this.reported = new Map();
+    this.zones = new Map();
     this.faults = null;
     this.svg = container.appendChild(shape('svg', {}));
     this.menu = new NodeMenu(container, id => this.focus(id));
@@ -47,6 +55,7 @@ export class ClusterPicture {
   show({ status, writes }) {
     const followers = status.followers ?? [];
     this.leader = { id: status.id, epoch: status.epoch };
+    this.zones = new Map([status, ...followers].map(node => [node.id, node.zone]));
     this.reported = new Map([[status.id, 'leads'], ...followers.map(follower => [follower.id, stateOf(follower)])]);
     this.update();
     this.journey.queue(writes.findLast(write => write.ack_us.length === followers.length), followers.map(follower => follower.id));
@@ -76,7 +85,7 @@ export class ClusterPicture {
       const leads = id === this.leader?.id;
       const reported = leads ? `leads, epoch ${this.leader.epoch}` : this.leader ? this.reported.get(id) ?? 'unreachable' : 'has no leader';
       const state = process === 'runs' ? reported : process;
-      return { id, name: names[index], leads, state, gone: process !== 'runs' || state === 'unreachable', cutFrom };
+      return { id, name: names[index], zone: this.zones.get(id), leads, state, gone: process !== 'runs' || state === 'unreachable', cutFrom };
     });
   }
 
@@ -129,18 +138,19 @@ export class ClusterPicture {
       const lane = lanes.get(node.id);
       if (leader && this.faults?.nodes.has(node.id)) svg.append(this.scissors(leader, node, lane));
       Object.assign(lane, this.box(node, { x: width - box, y: lane.y2 - ROW / 2 + 4, width: box - 2, height: ROW - 8 }));
+      lane.zone = node.zone;
       lane.dot = shape('circle', { class: 'write', r: 7, visibility: 'hidden' });
       svg.append(lane.group, lane.dot);
     }
-    this.journey.setStage({ lanes, confirmed });
+    this.journey.setStage({ lanes, confirmed, leaderZone: leader?.zone });
     return svg;
   }
 
   box(node, frame) {
     const rect = shape('rect', { class: `box${node.leads ? ' leads' : ''}${node.gone ? ' gone' : ''}`, rx: 10, ...frame });
     const state = shape('text', { x: frame.x + 12, y: frame.y + (node.leads ? 46 : 39), class: node.gone ? 'quiet bad' : 'quiet' }, node.state);
-    const shapes = [rect, shape('text', { x: frame.x + 12, y: frame.y + (node.leads ? 26 : 21), class: node.leads && 'strong' }, node.name), state];
-    const label = `${node.id}, ${node.state}`;
+    const shapes = [rect, shape('text', { x: frame.x + 12, y: frame.y + (node.leads ? 26 : 21), class: node.leads && 'strong' }, node.name, zoneTag(node, frame.width)), state];
+    const label = `${node.id}, ${node.zone ? `zone ${node.zone}, ` : ''}${node.state}`;
     if (node.leads && !this.faults) return { group: shape('g', { role: 'img', 'aria-label': label }, ...shapes) };
     const open = () => this.menu.open(node.id, this.actions(node), frame, node.leads);
     const group = control({ 'data-node': node.id, 'aria-haspopup': 'menu', 'aria-label': label }, open,

@@ -9,6 +9,7 @@ import { Keys } from './keys.js';
 import { Leadership } from './leadership.js';
 import { QuorumChart } from './quorums.js';
 import { Settings } from './settings.js';
+import { ZoneTable } from './zones.js';
 
 /** Shows the outcome of an action below the cluster picture. */
 export function reportAction(text, kind = '') {
@@ -27,6 +28,7 @@ const parts = [
   picture,
   new ArrivalsTable(byId('arrivals')),
   new QuorumChart(byId('cost'), byId('cost-text')),
+  new ZoneTable(byId('zones')),
   new Settings(byId('settings')),
   new Leadership(byId('leadership')),
 ];

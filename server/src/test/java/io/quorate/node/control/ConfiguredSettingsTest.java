@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.data.ClusterSettings;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.SettingsOverride;
+import io.quorate.core.data.ZoneSettings;
 import io.quorate.log.DataDirectory;
 import io.quorate.log.VariablesFile;
 import java.nio.file.Files;
@@ -21,6 +22,7 @@ final class ConfiguredSettingsTest {
   private static final int AUTO = -1;
 
   private final Path path;
+  private ZoneSettings zones = ZoneSettings.NONE;
 
   ConfiguredSettingsTest(@TempDir Path path) {
     this.path = path;
@@ -32,7 +34,7 @@ final class ConfiguredSettingsTest {
     try (DataDirectory directory = DataDirectory.open(path, 1, 1)) {
       ConfiguredSettings variables =
           new ConfiguredSettings(
-              new Membership(URLS, 0, Math.abs(quorum), 0, maxDelayNanos),
+              new Membership(URLS, 0, Math.abs(quorum), 0, maxDelayNanos).with(zones),
               quorum != AUTO,
               new VariablesFile(directory));
       SettingsOverride override = variables.override(stored);
@@ -63,5 +65,14 @@ final class ConfiguredSettingsTest {
     Files.writeString(file, Files.readString(file).replace("quorum 1", "quorum 2"));
     assertThat(start(1, 0, PATCHED)).isEqualTo(PATCHED.settings());
     assertThat(start(2, 0, PATCHED).writeQuorum()).isEqualTo(2);
+  }
+
+  @Test
+  void zoneVariablesApplyOnceEvenAtTheFirstStartAfterAnUpgrade() throws Exception {
+    zones = new ZoneSettings(2, "b");
+    assertThat(start(1, 0, PATCHED)).isEqualTo(PATCHED.settings().with(zones));
+    assertThat(start(1, 0, PATCHED)).isEqualTo(PATCHED.settings());
+    zones = new ZoneSettings(2, "c");
+    assertThat(start(1, 0, PATCHED).zones()).isEqualTo(new ZoneSettings(1, "c"));
   }
 }

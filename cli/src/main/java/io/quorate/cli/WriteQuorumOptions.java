@@ -1,0 +1,37 @@
+package io.quorate.cli;
+
+import io.quorate.client.Quorum;
+import io.quorate.command.QuorumOption;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
+
+/** The options {@code --w} and {@code --zones}. */
+final class WriteQuorumOptions {
+
+  @Mixin private QuorumOption followers = new QuorumOption();
+
+  @Option(
+      names = "--zones",
+      paramLabel = "N",
+      converter = ZonesConverter.class,
+      description =
+          "in how many zones the write must be, the leader's included (default: the cluster's)")
+  private @Nullable Integer zones;
+
+  Quorum get() {
+    return zones == null ? followers.get() : followers.get().inZones(zones);
+  }
+
+  static final class ZonesConverter implements ITypeConverter<Integer> {
+    @Override
+    public Integer convert(String text) {
+      if (!text.matches("[1-9][0-9]{0,8}")) {
+        throw new TypeConversionException("'" + text + "' is not a number of zones, 1 or more");
+      }
+      return Integer.valueOf(text);
+    }
+  }
+}
