@@ -65,7 +65,10 @@ public record MembershipRules(boolean durable, int initialMinimum) {
           + " would be left, and the minimum write quorum (MIN_WRITE_QUORUM) is "
           + minimum;
     }
-    String lastOfZone = leader.zones().removalRejection(members.followerOf(leaving), "");
+    String lastOfZone =
+        leaving == JointConfig.NO_NODE
+            ? null
+            : leader.zones().removalRejection(members.followerOf(leaving), "");
     if (lastOfZone != null) {
       return lastOfZone;
     }

@@ -89,8 +89,7 @@ final class ZoneCheck {
   private static boolean isOnlyOnNodesBeingRefilled(ClientWrite write, List<SimNode> nodes) {
     List<NodeMonitor> holders =
         nodes.stream().map(SimNode::monitor).filter(node -> node.covers(write)).toList();
-    return  !holders.isEmpty()
-        && holders.stream().noneMatch(node -> node.durableState().isIntact());
+    return !holders.isEmpty() && holders.stream().noneMatch(node -> node.durableState().isIntact());
   }
 
   private SimNode awaitLeader(List<SimNode> nodes) {

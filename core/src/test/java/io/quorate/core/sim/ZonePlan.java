@@ -35,10 +35,17 @@ record ZonePlan(List<String> labels, int count, ZoneSettings settings, String de
         labels, count, settings, !destroys ? "" : random.nextInt(4) == 0 ? "z1" : "z0");
   }
 
-  /** How many zones a write requests. All plain deletes request the same number, because the oracle tells equal ones apart only by their order. */
+  /**
+   * How many zones a write requests. All plain deletes request the same number, because the oracle
+   * tells equal ones apart only by their order.
+   */
   int drawRequired(ClientRequest request, SplittableRandom random) {
-    if (count == 0 || request.required == 0) { return 1; }
-if (request.changes.stream().allMatch(change -> change.value() == null)) { return 2; }
-return random.nextInt(3) == 0 ? 1 : random.nextInt(2, count + 1);
+    if (count == 0 || request.required == 0) {
+      return 1;
+    }
+    if (request.changes.stream().allMatch(change -> change.value() == null)) {
+      return 2;
+    }
+    return random.nextInt(3) == 0 ? 1 : random.nextInt(2, count + 1);
   }
 }
