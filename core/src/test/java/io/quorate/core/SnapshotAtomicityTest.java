@@ -4,6 +4,7 @@ import static io.quorate.core.Writes.mutation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.data.Attributes;
+import io.quorate.core.data.ClientSlot;
 import io.quorate.core.data.Disk;
 import io.quorate.core.data.EpochState;
 import io.quorate.core.data.Key;
@@ -12,6 +13,7 @@ import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Receipt;
 import io.quorate.core.data.Revision;
+import io.quorate.core.data.Sequence;
 import io.quorate.core.data.SnapshotHead;
 import io.quorate.core.follower.Follower;
 import io.quorate.core.leader.FollowerProgress;
@@ -206,6 +208,23 @@ final class SnapshotAtomicityTest {
     List<Mutation> sent = remainingMutations(reader);
     assertThat(sent).extracting(Mutation::version).endsWith(3L, 3L);
     assertThat(sent.get(2).attributes().receipt()).isEqualTo(idempotent.attributes().receipt());
+  }
+
+  @Test
+  void readerSendsTheLastWriteOfASlotWithoutTrackingTheOthers() {
+    applyFirstWrite();
+    state.apply(mutation("b", "before", 1, 2));
+    var reader = new SnapshotReader(state, new SnapshotHead(FIRST, 1, 2, 0, 0, LED), 1);
+    Key alreadySent = reader.nextChunk(new ProcessIdentity(1, 1)).mutations().get(0).key();
+    var receipt =
+        new Receipt(new Sequence(new ClientSlot(1, 2, 3), 4), new Receipt.Fingerprint(1, 2), 1, 0);
+    var write =
+        List.of(
+            new Mutation(
+                alreadySent, new byte[0], 1, 3, new Attributes(1, 0, false, 0, receipt, false)));
+    state.append(write, 1);
+    assertThat(reader.onAppended(write)).isZero();
+    assertThat(remainingMutations(reader)).extracting(Mutation::version).endsWith(3L, 3L);
   }
 
   private static Mutation withReceipt(Key key, long version) {

@@ -141,8 +141,20 @@ final class RareMutantsTest {
               "a snapshot contains a receipt without its write",
               "SnapshotAtomicityTest#readerSendsAWriteTogetherWithItsReceipt",
               "SnapshotReader.java",
-              "write.size() == 1 && write.get(0).attributes().receipt() == null;",
+              "write.size() == 1 && !hasOpaqueKey(write.get(0));",
               "write.size() == 1;"),
+          Mutant.of(
+              "a snapshot contains a sequenced receipt without its write",
+              "SnapshotAtomicityTest#readerSendsTheLastWriteOfASlotWithoutTrackingTheOthers",
+              "SnapshotReader.java",
+              "copy(initialVersion)",
+              "copy(Long.MAX_VALUE)"),
+          Mutant.of(
+              "a late sequenced receipt is presumed covered",
+              "store.ClientSlotsTest#writeStaysCoveredIfItsSlotRestartsAtALowerNumber",
+              "ClientSlots.java",
+              "number > held.number() ||",
+              ""),
           Mutant.of(
               "a second snapshot hides the first one's entries beyond its version",
               "SnapshotBeyondItsVersionTest#historyHasAGapAfterPullingOlderWritesFromAVoter",

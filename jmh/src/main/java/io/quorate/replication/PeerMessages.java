@@ -43,7 +43,7 @@ public final class PeerMessages {
     ReplicationFormat.writeHeartbeat(
         body,
         Formats.SUPPORTED.newest(),
-        new ReplicationFormat.HeartbeatMessage(heartbeat, leaderInfo, 0));
+        new ReplicationFormat.HeartbeatMessage(heartbeat, leaderInfo, 0, true));
     return request(ReplicationFormat.HEARTBEAT, body);
   }
 

@@ -1,6 +1,7 @@
 package io.quorate.log;
 
 import io.quorate.core.data.Membership;
+import io.quorate.core.data.Mutation;
 import io.quorate.core.identity.ClusterIdentity;
 import io.quorate.log.legacy.LocalizedNames;
 import io.quorate.log.legacy.LogMerger;
@@ -38,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * machine's wall clock: it adds that offset, ms i64, before the checksum. Format 5 has the same
  * fields and is used after the first membership change, when the log defines the voters. Releases
  * without membership changes refuse to open it. Format 6 does the same once the log has a quorum
- * policy.
+ * policy, and format 7 once it has a sequenced write.
  */
 public final class DataDirectory implements AutoCloseable {
 
@@ -49,6 +50,7 @@ public final class DataDirectory implements AutoCloseable {
   private static final int FORMAT_WITH_TIME = 4;
   private static final int FORMAT_WITH_MEMBERSHIP = 5;
   private static final int FORMAT_WITH_POLICY = 6;
+  private static final int FORMAT_WITH_SEQUENCES = 7;
   private static final int FORMAT_OFFSET = 8;
   private static final int FORMAT_END = 12;
   private static final int CLOCK_AHEAD_OFFSET = 32;
@@ -134,6 +136,11 @@ public final class DataDirectory implements AutoCloseable {
    */
   public synchronized void storeLease(long leaseNanos) throws IOException {
     updateIdentity(leaseNanos, identity.clockOffsetMillis(), identity.logFormat());
+  }
+
+  /** The oldest format that can hold this mutation; 0 if every format can. */
+  static int formatFor(Mutation mutation) {
+    return mutation.attributes().sequence() == null ? 0 : FORMAT_WITH_SEQUENCES;
   }
 
   /** The oldest format that can hold this membership; 0 if every format can. */
@@ -285,7 +292,7 @@ public final class DataDirectory implements AutoCloseable {
     ByteBuffer bytes = storage.read(IDENTITY, MAX_IDENTITY_BYTES + 1);
     boolean hasMagic = bytes.remaining() >= FORMAT_END && bytes.getLong(0) == MAGIC;
     int format = hasMagic ? bytes.getInt(FORMAT_OFFSET) : FORMAT;
-    if ((format < FORMAT || format > FORMAT_WITH_POLICY) && !isOfKnownFormat(bytes)) {
+    if ((format < FORMAT || format > FORMAT_WITH_SEQUENCES) && !isOfKnownFormat(bytes)) {
       throw new RefusedException(
           String.format(
               Locale.ROOT,
@@ -293,8 +300,8 @@ public final class DataDirectory implements AutoCloseable {
               storage.name(),
               format,
               FORMAT,
-              FORMAT_WITH_POLICY,
-              format > FORMAT_WITH_POLICY
+              FORMAT_WITH_SEQUENCES,
+              format > FORMAT_WITH_SEQUENCES
                   ? ": a newer release wrote it; open it with that release or a later one"
                   : ""));
     }
@@ -317,7 +324,7 @@ public final class DataDirectory implements AutoCloseable {
   private static boolean isOfKnownFormat(ByteBuffer identity) {
     ByteBuffer copy = ByteBuffer.allocate(identity.limit()).put(0, identity, 0, identity.limit());
     int crcOffset = identity.limit() - Integer.BYTES;
-    for (int format = FORMAT; format <= FORMAT_WITH_POLICY; format++) {
+    for (int format = FORMAT; format <= FORMAT_WITH_SEQUENCES; format++) {
       if (identity.getInt(crcOffset)
           == Checksum.of(copy.putInt(FORMAT_OFFSET, format), 0, crcOffset)) {
         return true;

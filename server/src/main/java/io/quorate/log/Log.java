@@ -288,11 +288,13 @@ public final class Log implements Disk {
   /** Appends a mutation, which must fit in {@link #freeBytes}. */
   @Override
   public void stored(Mutation mutation) {
+    requireFormat(DataDirectory.formatFor(mutation));
     queue.append(records -> records.stored(mutation));
   }
 
   @Override
   public void storedBatch(List<Mutation> write) {
+    requireFormat(DataDirectory.formatFor(write.get(write.size() - 1)));
     queue.append(records -> records.storedBatch(write));
   }
 
@@ -319,6 +321,7 @@ public final class Log implements Disk {
 
   @Override
   public void snapshotMutation(Mutation mutation) {
+    requireFormat(DataDirectory.formatFor(mutation));
     queue.append(records -> records.snapshotMutation(mutation));
   }
 
@@ -347,10 +350,15 @@ public final class Log implements Disk {
   public void membership(Membership membership) {
     int format = DataDirectory.formatFor(membership);
     if (format > 0) {
-      int before = requiredFormat;
-      requiredFormat = Math.max(before, format);
+      requireFormat(format);
       commit.requireFsync(queue.position());
     }
     queue.append(records -> records.membership(membership));
+  }
+
+  private void requireFormat(int format) {
+    if (format > requiredFormat) {
+      requiredFormat = format;
+    }
   }
 }

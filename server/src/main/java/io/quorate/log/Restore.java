@@ -106,11 +106,14 @@ public final class Restore {
       }
       checkEmpty(storage); // another restore may just have finished
       begin(storage);
-      SnapshotFile.Summary summary = writeSnapshot(storage, name, snapshot, incarnation);
+      Written written = writeSnapshot(storage, name, snapshot, incarnation);
+      SnapshotFile.Summary summary = written.summary();
       writeLog(storage, incarnation);
       FailoverFile.write(storage, true); // the default for new clusters
       DataDirectory.writeIdentity(
-          storage, new DirectoryIdentity(incarnation, summary.head().minWriteQuorum()));
+          storage,
+          new DirectoryIdentity(
+              incarnation, summary.head().minWriteQuorum(), 0, 0, written.format()));
       storage.delete(ATTEMPT);
       return summary;
     } finally {
@@ -148,18 +151,22 @@ public final class Restore {
     }
   }
 
-  private static SnapshotFile.Summary writeSnapshot(
+  /** A snapshot, and the directory format that its entries need. */
+  private record Written(SnapshotFile.Summary summary, int format) {}
+
+  private static Written writeSnapshot(
       Storage storage, String name, ReadableByteChannel snapshot, long incarnation)
       throws RefusedException, CorruptionException, IOException {
     String file = Snapshots.name(POSITION);
     String unfinished = file + Storage.UNFINISHED;
-    SnapshotFile.Summary summary;
+    Written written;
     try (StorageFile out = storage.create(unfinished)) {
       Copy copy = new Copy(incarnation, out);
-      summary = SnapshotFile.read(name, snapshot, copy);
+      SnapshotFile.Summary summary = SnapshotFile.read(name, snapshot, copy);
       checkStandalone(name, summary);
       copy.end();
       out.fsync();
+      written = new Written(summary, copy.format);
     } catch (RefusedException | CorruptionException unusable) {
       storage.delete(unfinished);
       storage.delete(ATTEMPT);
@@ -167,7 +174,7 @@ public final class Restore {
     }
     Snapshots.read(storage, unfinished, incarnation, Snapshots.VERIFY_ONLY);
     storage.rename(unfinished, file);
-    return summary;
+    return written;
   }
 
   /** Writes the entries it receives to a new snapshot, which begins a log. */
@@ -177,6 +184,7 @@ public final class Restore {
     private final StorageFile out;
     private SnapshotFile.@Nullable Writer writer;
     private long offset;
+    private int format;
 
     /** The first write that failed; none is tried after it, and {@link #end} throws it. */
     private @Nullable IOException failure;
@@ -196,6 +204,7 @@ public final class Restore {
 
     @Override
     public void entry(Mutation mutation) {
+      format = Math.max(format, DataDirectory.formatFor(mutation));
       SnapshotFile.Writer started = requireWriter();
       if (started.add(mutation)) {
         append(started.bytes());

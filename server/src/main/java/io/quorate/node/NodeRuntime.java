@@ -192,12 +192,7 @@ final class NodeRuntime {
     Addresses addresses = Addresses.of(config, port);
     checkNotOwnFollower(config, addresses);
     SecureRandom random = new SecureRandom();
-    Supplier<NodeState> newState =
-        () ->
-            new NodeState(
-                config.limits().backlogBytes(),
-                HeapBudget.ofThisNode().followerStoreBytes(config.limits()),
-                HeapBudget.ofThisNode().regions());
+    Supplier<NodeState> newState = () -> emptyState(config);
     EventLoop owner = loops.next();
     ReadProgress progress = new ReadProgress();
     Future<?> startingResponses =
@@ -467,5 +462,16 @@ final class NodeRuntime {
       LOG.warn("stopping: {}", failed.toString());
       return true;
     }
+  }
+
+  private static NodeState emptyState(NodeConfig config) {
+    HeapBudget heap = HeapBudget.ofThisNode();
+    NodeState state =
+        new NodeState(
+            config.limits().backlogBytes(),
+            heap.followerStoreBytes(config.limits()),
+            heap.regions());
+    state.store().clientSlots().setLimit(config.clientSlots());
+    return state;
   }
 }

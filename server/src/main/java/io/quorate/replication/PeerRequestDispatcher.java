@@ -104,11 +104,13 @@ final class PeerRequestDispatcher {
       }
       Responder responder =
           new Responder(responseFormat(formats, body), ReplicationFormat.isElectionRequest(path));
+      int required = Formats.requiredBy(core.state());
       if (responder.isElectionRequest
-          && responder.format < Formats.FIRST_WITH_POLICY
-          && core.state().policy().isSet()) {
+          && Formats.SUPPORTED.oldest() < required
+          && responder.format < required) {
         return misdirected(
-            "has a quorum policy that earlier releases would ignore: upgrade all nodes", now);
+            "has a quorum policy or other state that earlier releases would ignore: upgrade all nodes",
+            now);
       }
       switch (path) {
         case ReplicationFormat.HEARTBEAT -> {
@@ -235,6 +237,7 @@ final class PeerRequestDispatcher {
     }
     boolean followed = !core.role().isLeader() && core.state().votedFor().equals(leadership);
     if (followed && leadership.epoch() > 0) {
+      core.state().setMembersSupportSequences(message.membersSupportSequences());
       recordLeader(leaderInfo);
     }
   }

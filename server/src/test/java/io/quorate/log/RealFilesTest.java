@@ -157,14 +157,14 @@ final class RealFilesTest {
     Files.write(identity, earlier);
     assertThatThrownBy(() -> DataDirectory.open(temporary, 1, 6))
         .isInstanceOf(RefusedException.class)
-        .hasMessage(temporary + " has format 1, and this program reads 3 to 6");
-    earlier[11] = 7;
+        .hasMessage(temporary + " has format 1, and this program reads 3 to 7");
+    earlier[11] = 8;
     Files.write(identity, earlier);
     assertThatThrownBy(() -> DataDirectory.open(temporary, 1, 6))
         .isInstanceOf(RefusedException.class)
         .hasMessage(
             temporary
-                + " has format 7, and this program reads 3 to 6: a newer release wrote it; open it with that"
+                + " has format 8, and this program reads 3 to 7: a newer release wrote it; open it with that"
                 + " release or a later one");
   }
 

@@ -136,7 +136,9 @@ final class OddPeerMessagesTest {
                   0);
           var info = new LeaderInfo("peer", node.url(), members(), null, (int) number(3), false);
           ReplicationFormat.writeHeartbeat(
-              out, FORMAT, new ReplicationFormat.HeartbeatMessage(heartbeat, info, number(2)));
+              out,
+              FORMAT,
+              new ReplicationFormat.HeartbeatMessage(heartbeat, info, number(2), true));
           return ReplicationFormat.HEARTBEAT;
         }
         case 3, 4, 5 -> {

@@ -15,16 +15,32 @@ import java.nio.charset.StandardCharsets;
  *  +-------+----------+----------+--------+----------------------------------------------+
  *  flags: 1 expiry, 2 with a receipt, 4 receipt only
  *  after: how many mutations of the same write follow
+ *  id:    visible ASCII, or for a {@link Sequence}: u8 0 | client 2 x i64 | slot u16 | number i64
  * </pre>
+ *
+ * Release 1.0 reads a sequence as a key that no client can send, so it can restore newer backups.
  */
 public final class AttributeCodec {
 
   /** The encoded size without a receipt. */
   static final int BYTES = 12;
 
-  private static final int RECEIPT_BYTES = 27;
+  // Offsets of the fields.
+  private static final int REQUIRED = 1;
+  private static final int EXPIRES = 2;
+  private static final int AFTER = 10;
+  private static final int PAYLOAD = 12;
+  private static final int WRITES = 28;
+  private static final int APPENDED = 30;
+  private static final int ID_LENGTH = 38;
+  private static final int ID = 39;
+  private static final int CLIENT = 40;
+  private static final int SLOT = 56;
+  private static final int NUMBER = 58;
 
-  static final int MAX_BYTES = BYTES + RECEIPT_BYTES + Receipt.MAX_ID_LENGTH;
+  private static final int SEQUENCE_BYTES = NUMBER + Long.BYTES - ID;
+
+  static final int MAX_BYTES = ID + Receipt.MAX_ID_LENGTH;
 
   private static final int EXPIRY = 1;
   private static final int RECEIPT = 2;
@@ -34,7 +50,11 @@ public final class AttributeCodec {
 
   static int sizeBytes(Attributes attributes) {
     Receipt receipt = attributes.receipt();
-    return BYTES + (receipt == null ? 0 : RECEIPT_BYTES + receipt.id().length());
+    return receipt == null ? BYTES : ID + idBytes(receipt.id());
+  }
+
+  private static int idBytes(RequestId id) {
+    return id instanceof RequestId.Text key ? key.text().length() : SEQUENCE_BYTES;
   }
 
   /** Encodes the attributes at index {@code at}, without moving the buffer's position. */
@@ -44,48 +64,77 @@ public final class AttributeCodec {
         (attributes.expiry() ? EXPIRY : 0)
             | (receipt != null ? RECEIPT : 0)
             | (attributes.receiptOnly() ? RECEIPT_ONLY : 0);
-    ByteBuffer to = out.duplicate().position(at);
-    to.put((byte) flags).put((byte) attributes.required());
-    to.putLong(attributes.expiresAtMillis()).putShort((short) attributes.mutationsAfter());
+    out.put(at, (byte) flags).put(at + REQUIRED, (byte) attributes.required());
+    out.putLong(at + EXPIRES, attributes.expiresAtMillis());
+    out.putShort(at + AFTER, (short) attributes.mutationsAfter());
     if (receipt != null) {
-      to.putLong(receipt.fingerprint().high()).putLong(receipt.fingerprint().low());
-      to.putShort((short) receipt.mutationCount()).putLong(receipt.appendedMillis());
-      byte[] id = receipt.id().getBytes(StandardCharsets.ISO_8859_1);
-      to.put((byte) id.length).put(id);
+      writeReceipt(out, at, receipt);
+    }
+  }
+
+  private static void writeReceipt(ByteBuffer out, int at, Receipt receipt) {
+    out.putLong(at + PAYLOAD, receipt.fingerprint().high());
+    out.putLong(at + PAYLOAD + Long.BYTES, receipt.fingerprint().low());
+    out.putShort(at + WRITES, (short) receipt.mutationCount());
+    out.putLong(at + APPENDED, receipt.appendedMillis());
+    out.put(at + ID_LENGTH, (byte) idBytes(receipt.id()));
+    if (receipt.id() instanceof Sequence sequence) {
+      ClientSlot slot = sequence.slot();
+      out.put(at + ID, (byte) 0);
+      out.putLong(at + CLIENT, slot.clientHigh())
+          .putLong(at + CLIENT + Long.BYTES, slot.clientLow());
+      out.putShort(at + SLOT, (short) slot.index()).putLong(at + NUMBER, sequence.number());
+    } else if (receipt.id() instanceof RequestId.Text key) {
+      out.put(at + ID, key.text().getBytes(StandardCharsets.ISO_8859_1));
     }
   }
 
   /**
    * Decodes the attributes at this index, which must occupy exactly {@code bytes} bytes.
    *
-   * @throws RuntimeException if the bytes are malformed
+   * @throws IllegalArgumentException if the bytes are malformed
    */
   public static Attributes read(ByteBuffer in, int at, int bytes) {
-    ByteBuffer from = in.duplicate().limit(at + bytes).position(at);
-    int flags = from.get();
-    int required = from.get();
-    long expiresAtMillis = from.getLong();
-    int mutationsAfter = Short.toUnsignedInt(from.getShort());
-    Receipt receipt = (flags & RECEIPT) == 0 ? null : receipt(from);
-    if (from.hasRemaining() || ((flags & RECEIPT_ONLY) != 0 && receipt == null)) {
+    if (bytes < BYTES || bytes > in.limit() - at) {
+      throw new IllegalArgumentException("attributes of " + bytes + " bytes");
+    }
+    int flags = in.get(at);
+    boolean hasReceipt = (flags & RECEIPT) != 0;
+    boolean wellFormed =
+        hasReceipt
+            ? bytes >= ID && bytes == ID + Byte.toUnsignedInt(in.get(at + ID_LENGTH))
+            : bytes == BYTES && (flags & RECEIPT_ONLY) == 0;
+    if (!wellFormed) {
       throw new IllegalArgumentException("attributes of " + bytes + " bytes, flags " + flags);
     }
     return new Attributes(
-        required,
-        expiresAtMillis,
+        in.get(at + REQUIRED),
+        in.getLong(at + EXPIRES),
         (flags & EXPIRY) != 0,
-        mutationsAfter,
-        receipt,
+        Short.toUnsignedInt(in.getShort(at + AFTER)),
+        hasReceipt ? readReceipt(in, at, bytes - ID) : null,
         (flags & RECEIPT_ONLY) != 0);
   }
 
-  private static Receipt receipt(ByteBuffer from) {
-    var fingerprint = new Receipt.Fingerprint(from.getLong(), from.getLong());
-    int writes = Short.toUnsignedInt(from.getShort());
-    long appendedMillis = from.getLong();
-    byte[] id = new byte[Byte.toUnsignedInt(from.get())];
-    from.get(id);
+  private static Receipt readReceipt(ByteBuffer in, int at, int idBytes) {
     return new Receipt(
-        new String(id, StandardCharsets.ISO_8859_1), fingerprint, writes, appendedMillis);
+        readId(in, at, idBytes),
+        new Receipt.Fingerprint(in.getLong(at + PAYLOAD), in.getLong(at + PAYLOAD + Long.BYTES)),
+        Short.toUnsignedInt(in.getShort(at + WRITES)),
+        in.getLong(at + APPENDED));
+  }
+
+  private static RequestId readId(ByteBuffer in, int at, int idBytes) {
+    if (idBytes == SEQUENCE_BYTES && in.get(at + ID) == 0) {
+      var slot =
+          new ClientSlot(
+              in.getLong(at + CLIENT),
+              in.getLong(at + CLIENT + Long.BYTES),
+              Short.toUnsignedInt(in.getShort(at + SLOT)));
+      return new Sequence(slot, in.getLong(at + NUMBER));
+    }
+    byte[] text = new byte[idBytes];
+    in.get(at + ID, text);
+    return new RequestId.Text(new String(text, StandardCharsets.ISO_8859_1));
   }
 }

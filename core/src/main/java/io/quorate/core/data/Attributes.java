@@ -43,6 +43,11 @@ public record Attributes(
     return new Attributes(required, expiresAtMillis, expiry, 0, receipt, receiptOnly);
   }
 
+  /** The ID in the receipt of a sequenced write; else null. */
+  public @Nullable Sequence sequence() {
+    return receipt != null && receipt.id() instanceof Sequence sequence ? sequence : null;
+  }
+
   public boolean isNone() {
     return expiresAtMillis == 0 && !expiry && mutationsAfter == 0 && receipt == null;
   }

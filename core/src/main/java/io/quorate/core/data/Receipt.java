@@ -7,12 +7,19 @@ package io.quorate.core.data;
  * @param fingerprint a digest of the request; a retry with a different one is refused
  * @param mutationCount the number of mutations in the write
  * @param appendedMillis when the write was appended, by its leader's clock; not comparable with
- *     another leader's clock
+ *     another leader's clock. For a {@link Sequence}, at least the time in the request, and in each
+ *     earlier request of its slot
  */
-public record Receipt(String id, Fingerprint fingerprint, int mutationCount, long appendedMillis) {
+public record Receipt(
+    RequestId id, Fingerprint fingerprint, int mutationCount, long appendedMillis) {
 
-  /** The maximum length of {@link #id}, in single-byte characters. */
+  /** The maximum length of a {@link RequestId.Text}, in single-byte characters. */
   public static final int MAX_ID_LENGTH = 255;
+
+  /** The receipt of a write with an opaque key. */
+  public Receipt(String key, Fingerprint fingerprint, int mutationCount, long appendedMillis) {
+    this(new RequestId.Text(key), fingerprint, mutationCount, appendedMillis);
+  }
 
   /** 128 bits of a digest of a request's content. */
   public record Fingerprint(long high, long low) {}

@@ -11,25 +11,32 @@ import org.jspecify.annotations.Nullable;
  * @param revision the key's revision if a condition failed and the key exists; the original write's
  *     if an idempotency key was reused; else null
  * @param changeNumber the number of the change whose condition failed, counted from 1; else 0
+ * @param timeMillis if the time of a sequenced write was refused, one that is accepted now; else 0
  */
 public record Refusal(
     Kind kind,
     String reason,
     @Nullable String location,
     @Nullable Revision revision,
-    int changeNumber) {
+    int changeNumber,
+    long timeMillis) {
 
   /** A refusal without a redirect. */
   public Refusal(Kind kind, String reason) {
-    this(kind, reason, null, null, 0);
+    this(kind, reason, null, null, 0, 0);
+  }
+
+  /** A refusal of the time in a sequenced write. */
+  public static Refusal ofTime(Kind kind, String reason, long acceptedMillis) {
+    return new Refusal(kind, reason, null, null, 0, acceptedMillis);
   }
 
   /** A redirect to the leader. */
   public static Refusal moved(String url) {
-    return new Refusal(Kind.MOVED, "the leader is at " + url, url, null, 0);
+    return new Refusal(Kind.MOVED, "the leader is at " + url, url, null, 0, 0);
   }
 
-  public static Refusal payloadMismatch(String id, Revision original) {
+  public static Refusal payloadMismatch(RequestId id, Revision original) {
     return new Refusal(
         Kind.OTHER_PAYLOAD,
         "the idempotency key \""
@@ -39,16 +46,17 @@ public record Refusal(
             + ", which had different content",
         null,
         original,
+        0,
         0);
   }
 
   public static Refusal conditionUnmet(String reason, @Nullable Revision current) {
-    return new Refusal(Kind.CONDITION_UNMET, reason, null, current, 0);
+    return new Refusal(Kind.CONDITION_UNMET, reason, null, current, 0, 0);
   }
 
   /** A copy that names the change whose condition failed, counted from 1. */
   public Refusal forChange(int number) {
-    return new Refusal(kind, reason, location, revision, number);
+    return new Refusal(kind, reason, location, revision, number, timeMillis);
   }
 
   /** The reasons for which a write is refused. */
@@ -75,6 +83,14 @@ public record Refusal(
     OTHER_PAYLOAD,
     /** Too many idempotency keys are kept. */
     TOO_MANY_RECEIPTS,
+    /** The slot of a sequenced write has a later write. */
+    SEQUENCE_SUPERSEDED,
+    /** The receipt of a sequenced write may have been dropped. */
+    SEQUENCE_EXPIRED,
+    /** The time of a sequenced write is too far in the future. */
+    SEQUENCE_AHEAD,
+    /** The cluster accepts no sequenced writes at present. */
+    SEQUENCE_UNSUPPORTED,
     /** Another node leads now. */
     MOVED
   }

@@ -4,6 +4,7 @@ import io.quorate.core.data.Disk;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.MutationCodec;
 import io.quorate.core.data.Refusal;
+import io.quorate.core.data.RequestId;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.store.Store;
 import org.jspecify.annotations.Nullable;
@@ -150,7 +151,10 @@ final class Admission {
 
   private @Nullable Refusal checkReceiptLimit(WriteRequest request) {
     int kept = writes.store().receipts().size();
-    return request.idempotency() != null && kept >= limits.receipts()
+    WriteRequest.Idempotency idempotency = request.idempotency();
+    return idempotency != null
+            && idempotency.id() instanceof RequestId.Text
+            && kept >= limits.receipts()
         ? new Refusal(
             Refusal.Kind.TOO_MANY_RECEIPTS, kept + " idempotency keys are kept, which is the limit")
         : null;

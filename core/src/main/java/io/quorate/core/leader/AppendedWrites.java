@@ -31,6 +31,7 @@ final class AppendedWrites {
   private final PendingWrites pending = new PendingWrites();
   private final UnderReplicatedWrites underReplicated = new UnderReplicatedWrites();
   private final UnmetConditions unmet;
+  private final Deduplicator deduplicator;
   private final DuplicateRequests duplicates = new DuplicateRequests();
   private Consumer<Mutation> confirmListener = mutation -> {};
   private final QuorumCompletionCounts completions;
@@ -66,6 +67,7 @@ final class AppendedWrites {
     this.backlog = state.history().backlog();
     this.startVersion = state.lastVersion();
     this.unmet = new UnmetConditions(store);
+    this.deduplicator = new Deduplicator(state);
     this.completions = new QuorumCompletionCounts(followers.size());
     this.voterMask =
         followers.stream()
@@ -119,7 +121,7 @@ final class AppendedWrites {
    */
   boolean handleDuplicate(WriteRequest request, Followers followers) {
     WriteRequest.Idempotency idempotency = request.idempotency();
-    Mutation original = idempotency == null ? null : store.receipts().find(idempotency.id());
+    Mutation original = idempotency == null ? null : deduplicator.original(idempotency.id());
     Receipt receipt = original == null ? null : original.attributes().receipt();
     if (idempotency == null || original == null || receipt == null) {
       return false;
@@ -165,7 +167,9 @@ final class AppendedWrites {
    *     waits for
    */
   Write append(WriteRequest request, int minimum, long timeMillis) {
-    List<Mutation> mutations = Mutations.of(request, epoch(), backlog.last() + 1, timeMillis);
+    Receipt receipt = deduplicator.receipt(request, timeMillis);
+    List<Mutation> mutations =
+        Mutations.of(request, receipt, epoch(), backlog.last() + 1, timeMillis);
     Write write =
         new Write(mutations, request.writeQuorum(), request.deadlineNanos(), request.waiter());
     if (write.writeQuorum() > 0 && write.writeQuorum() < minimum) {
@@ -375,6 +379,10 @@ final class AppendedWrites {
 
   Zones zones() {
     return zones;
+  }
+
+  Deduplicator deduplicator() {
+    return deduplicator;
   }
 
   Backlog backlog() {

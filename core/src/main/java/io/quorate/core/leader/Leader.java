@@ -206,7 +206,10 @@ public final class Leader {
     if (conditional && !holdsLease(nowNanos)) {
       resolved = refusals.guard(resolved);
     }
-    Refusal refusal = admission.refusal(resolved, nowNanos);
+    Refusal refusal = writes.deduplicator().refusal(resolved, timeMillis);
+    if (refusal == null) {
+      refusal = admission.refusal(resolved, nowNanos);
+    }
     if (refusal == null) {
       refusal = expirer.deleteBeforeConditions(resolved, nowNanos);
     }

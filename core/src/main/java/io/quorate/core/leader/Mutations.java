@@ -17,14 +17,15 @@ final class Mutations {
    *
    * @param timeMillis the current cluster time
    */
-  static List<Mutation> of(WriteRequest request, long epoch, long firstVersion, long timeMillis) {
+  static List<Mutation> of(
+      WriteRequest request,
+      @Nullable Receipt receipt,
+      long epoch,
+      long firstVersion,
+      long timeMillis) {
     List<Change> changes = request.changes();
     int last = changes.size() - 1;
-    WriteRequest.Idempotency idempotency = request.idempotency();
-    Receipt receipt =
-        idempotency == null
-            ? null
-            : new Receipt(idempotency.id(), idempotency.fingerprint(), changes.size(), timeMillis);
+
     if (last == 0) {
       return List.of(
           of(changes.get(0), epoch, firstVersion, request.writeQuorum(), 0, receipt, timeMillis));

@@ -2,6 +2,7 @@ package io.quorate.core.leader;
 
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Receipt;
+import io.quorate.core.data.RequestId;
 import io.quorate.core.store.Store;
 import java.util.List;
 import java.util.function.Predicate;
@@ -35,8 +36,15 @@ public record WriteRequest(
    *
    * @param id the idempotency key, the same for every retry
    * @param fingerprint a digest of the request's content
+   * @param timeMillis for a sequenced write, the client's time of its first attempt
    */
-  public record Idempotency(String id, Receipt.Fingerprint fingerprint) {}
+  public record Idempotency(RequestId id, Receipt.Fingerprint fingerprint, long timeMillis) {
+
+    /** For an opaque key. */
+    public Idempotency(String key, Receipt.Fingerprint fingerprint) {
+      this(new RequestId.Text(key), fingerprint, 0);
+    }
+  }
 
   /** A request that names its quorum as a number. */
   public WriteRequest(

@@ -142,6 +142,9 @@ public final class IncomingSnapshot {
     SnapshotInstall arriving = arriving();
     SnapshotHead head = arriving.head();
     state.store().setPartial(head.isFull() || arriving.isInPlace());
+    if (arriving.replacesAll()) {
+      state.store().clientSlots().clear();
+    }
     arriving.putStaged(state.store());
     arriving.dropUnseen(state.store());
     if (arriving.replacesAll()) {

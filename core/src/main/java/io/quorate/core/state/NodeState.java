@@ -64,6 +64,8 @@ public final class NodeState {
    */
   private boolean intact = true;
 
+  private boolean membersSupportSequences;
+
   private @Nullable Membership membership;
 
   /** An empty state without a limit on the store's size. */
@@ -210,7 +212,7 @@ public final class NodeState {
   /** Records a mutation's version and receipt, whether or not the mutation was stored. */
   private void recordSeen(Mutation mutation) {
     advanceLastVersion(mutation.version());
-    store.receipts().add(mutation);
+    store.addReceipt(mutation);
   }
 
   void advanceLastVersion(long version) {
@@ -403,6 +405,15 @@ public final class NodeState {
   /** The identity of the cluster that the data belongs to, which is stored beside the log. */
   public StoredIdentity clusterIdentity() {
     return clusterIdentity;
+  }
+
+  /** Whether all members are known to run a release with sequenced writes. Not persisted. */
+  public boolean membersSupportSequences() {
+    return membersSupportSequences;
+  }
+
+  public void setMembersSupportSequences(boolean supported) {
+    membersSupportSequences = supported;
   }
 
   public QuorumEvidence quorumEvidence() {

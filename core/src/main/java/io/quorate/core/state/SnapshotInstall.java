@@ -3,6 +3,7 @@ package io.quorate.core.state;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Receipt;
+import io.quorate.core.data.RequestId;
 import io.quorate.core.data.SnapshotHead;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.store.Entry;
@@ -64,7 +65,7 @@ public final class SnapshotInstall {
 
   private boolean hasEvicted;
 
-  private final Set<String> receivedReceiptIds = new HashSet<>();
+  private final Set<RequestId> receivedReceiptIds = new HashSet<>();
 
   /**
    * @param entering whether the stored data belongs to another leadership
@@ -169,7 +170,7 @@ public final class SnapshotInstall {
   /** Puts all staged mutations into the store at once. */
   void putStaged(Store store) {
     store.applyBatch(List.copyOf(staged.values()));
-    stagedReceipts.forEach(store.receipts()::add);
+    stagedReceipts.forEach(store::addReceipt);
     staged.clear();
     stagedReceipts.clear();
   }
@@ -185,7 +186,13 @@ public final class SnapshotInstall {
    */
   void put(Mutation mutation, Store store) {
     Receipt receipt = mutation.attributes().receipt();
-    if (receipt != null) {
+    if (mutation.attributes().sequence() != null) {
+      if (replacesAll()) {
+        stagedReceipts.add(mutation); // until the slots of the replaced state are cleared
+      } else {
+        store.clientSlots().add(mutation);
+      }
+    } else if (receipt != null) {
       receivedReceiptIds.add(receipt.id());
       if (replacesAll()) {
         store.receipts().put(mutation);
@@ -221,7 +228,7 @@ public final class SnapshotInstall {
   }
 
   /** The ids of the receipts in the snapshot. */
-  Set<String> receivedReceiptIds() {
+  Set<RequestId> receivedReceiptIds() {
     return receivedReceiptIds;
   }
 

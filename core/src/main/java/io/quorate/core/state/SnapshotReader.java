@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * the reader rereads all keys of such batches: in rounds while many keys remain, and finally all at
  * once. The snapshot thus contains each batch completely, or something newer. Keys of writes with a
  * receipt are reread, too, and all receipts are read at the end, so the snapshot never has a write
- * without its receipt or a receipt without its write.
+ * without its receipt or a receipt without its write. Of the sequenced writes, only each slot's
+ * last one has a receipt by then, so they need no rounds.
  */
 public final class SnapshotReader {
 
@@ -45,13 +46,16 @@ public final class SnapshotReader {
 
   private final Backlog writes;
 
-  /** The keys of batches and of writes with a receipt, appended since the round began. */
+  /** The keys of batches and of writes with an opaque key, appended since the round began. */
   private Set<Key> keysToReread = new LinkedHashSet<>();
 
   /** The final mutations of those keys, and the receipts, all read at once; null until then. */
   private @Nullable Iterator<Mutation> finalRound;
 
   private final SnapshotHead head;
+
+  /** The newest version when the reading began. */
+  private final long initialVersion;
 
   /** The next version to read, in a snapshot of every write. */
   private long nextVersion;
@@ -66,6 +70,7 @@ public final class SnapshotReader {
     this.keys = store.keyIterator();
     this.writes = state.history().backlog();
     this.head = head;
+    this.initialVersion = state.lastVersion();
     this.nextVersion = head.since() + 1;
     this.chunkBytes = chunkBytes;
   }
@@ -80,11 +85,15 @@ public final class SnapshotReader {
    * @return how many keys have to be reread
    */
   public int onAppended(List<Mutation> write) {
-    boolean single = write.size() == 1 && write.get(0).attributes().receipt() == null;
+    boolean single = write.size() == 1 && !hasOpaqueKey(write.get(0));
     if (!single && !head.everyWrite() && finalRound == null) {
       write.forEach(mutation -> keysToReread.add(mutation.key()));
     }
     return keysToReread.size();
+  }
+
+  private static boolean hasOpaqueKey(Mutation mutation) {
+    return mutation.attributes().receipt() != null && mutation.attributes().sequence() == null;
   }
 
   /** The snapshot's version. */
@@ -179,6 +188,7 @@ public final class SnapshotReader {
   private Iterator<Mutation> finalRound() {
     Iterator<Mutation> round = finalRound;
     if (round == null) {
+      store.clientSlots().copy(initialVersion).forEach(receipt -> keysToReread.add(receipt.key()));
       List<Mutation> read = new ArrayList<>(keysToReread.size());
       for (Key key : keysToReread) {
         Mutation newest = newest(key);
@@ -186,11 +196,12 @@ public final class SnapshotReader {
           read.add(newest);
         }
       }
-      for (Mutation receipt : store.copyOfReceipts()) {
+      for (Mutation receipt : store.receipts().all()) {
         if (receipt.version() > head.since()) {
           read.add(receipt);
         }
       }
+      read.addAll(store.clientSlots().copy(head.since()));
       round = read.iterator();
       finalRound = round;
       keysToReread = Set.of();

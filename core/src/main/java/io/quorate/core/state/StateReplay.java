@@ -44,7 +44,7 @@ final class StateReplay implements Replay {
   @Override
   public void checkpointEntry(Mutation mutation) {
     if (mutation.attributes().receiptOnly()) {
-      state.store().receipts().add(mutation);
+      state.store().addReceipt(mutation);
     } else {
       state.store().put(mutation);
       dropTombstones();

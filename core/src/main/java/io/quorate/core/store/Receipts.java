@@ -3,6 +3,7 @@ package io.quorate.core.store;
 import io.quorate.core.data.Attributes;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Receipt;
+import io.quorate.core.data.RequestId;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -12,9 +13,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The receipts of idempotent writes, as {@link Attributes#receiptOnly receipt-only} mutations. A
- * receipt is kept until it is explicitly removed, whatever happens to its key. Only the store's
- * owner uses this class.
+ * The receipts of writes with an opaque idempotency key, as {@link Attributes#receiptOnly
+ * receipt-only} mutations. A receipt is kept until it is explicitly removed, whatever happens to
+ * its key. Only the store's owner uses this class.
  */
 public final class Receipts {
 
@@ -35,11 +36,11 @@ public final class Receipts {
             .thenComparing(Position::id);
 
     Position(Mutation mutation, Receipt receipt) {
-      this(mutation.epoch(), mutation.version(), receipt.id());
+      this(mutation.epoch(), mutation.version(), receipt.id().toString());
     }
   }
 
-  private final Map<String, Mutation> byId = new HashMap<>();
+  private final Map<RequestId, Mutation> byId = new HashMap<>();
 
   /** Approximate memory of all receipts. Written by the owner. */
   private volatile long sizeBytes;
@@ -76,7 +77,7 @@ public final class Receipts {
   }
 
   /** The last mutation of the write with this id; null if none is known. */
-  public @Nullable Mutation find(String id) {
+  public @Nullable Mutation find(RequestId id) {
     return byId.get(id);
   }
 
@@ -106,7 +107,8 @@ public final class Receipts {
   @SuppressWarnings("NonAtomicVolatileUpdate") // one writer
   private void count(Receipt receipt, Mutation kept, int change) {
     sizeBytes +=
-        (long) change * (OVERHEAD_BYTES + receipt.id().length() + kept.key().bytes().length);
+        (long) change
+            * (OVERHEAD_BYTES + receipt.id().toString().length() + kept.key().bytes().length);
   }
 
   /** Approximate memory of all receipts. Any thread may read it. */
@@ -115,7 +117,7 @@ public final class Receipts {
   }
 
   /** Forgets all receipts except those with these ids. */
-  public void retain(Set<String> ids) {
+  public void retain(Set<RequestId> ids) {
     for (Mutation kept : all()) {
       Receipt receipt = kept.attributes().receipt();
       if (receipt != null && !ids.contains(receipt.id())) {
@@ -125,7 +127,7 @@ public final class Receipts {
   }
 
   /** A copy of all receipts, oldest first. */
-  List<Mutation> all() {
+  public List<Mutation> all() {
     return List.copyOf(oldestFirst.values());
   }
 

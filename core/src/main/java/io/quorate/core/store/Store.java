@@ -55,8 +55,10 @@ public final class Store {
   /** The tombstones in the order they were applied. Only the owner uses it. */
   private final Tombstones tombstoneList = new Tombstones();
 
-  /** The receipts of idempotent writes. Only the owner uses them. */
+  /** The receipts of opaque idempotency keys. Only the owner uses them. */
   private final Receipts receipts = new Receipts();
+
+  private final ClientSlots clientSlots = new ClientSlots();
 
   /**
    * Incremented to make all keys of a batch visible, or confirmed, at once. Written by the owner.
@@ -441,6 +443,7 @@ public final class Store {
       remove(held.getKey(), held.getValue().epoch(), held.getValue().version());
     }
     receipts.retain(Set.of());
+    clientSlots.clear();
   }
 
   /** Removes the key if the store holds exactly this version of it. */
@@ -544,14 +547,30 @@ public final class Store {
   }
 
   /**
-   * A copy of the receipts, see {@link Attributes#receiptOnly}, oldest first. Only the owner calls
-   * it.
+   * A copy of the receipts, see {@link Attributes#receiptOnly}: those of opaque keys, oldest first,
+   * and then those of sequenced writes. Only the owner calls it.
    */
   public List<Mutation> copyOfReceipts() {
-    return receipts.all();
+    List<Mutation> all = new ArrayList<>(receipts.all());
+    all.addAll(clientSlots.copy(0));
+    return all;
   }
 
-  /** The receipts of idempotent writes. Only the owner uses them. */
+  /** Keeps the mutation's receipt, if it has one. Only the owner calls it. */
+  public void addReceipt(Mutation mutation) {
+    if (mutation.attributes().sequence() == null) {
+      receipts.add(mutation);
+    } else {
+      clientSlots.add(mutation);
+    }
+  }
+
+  /** The receipts of sequenced writes, which {@link #sizeBytes()} does not count. */
+  public ClientSlots clientSlots() {
+    return clientSlots;
+  }
+
+  /** The receipts of opaque idempotency keys. Only the owner uses them. */
   public Receipts receipts() {
     return receipts;
   }

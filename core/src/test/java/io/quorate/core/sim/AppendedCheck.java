@@ -3,6 +3,7 @@ package io.quorate.core.sim;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Receipt;
 import io.quorate.core.data.Revision;
+import io.quorate.core.data.Sequence;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.sim.InvariantViolation.Invariant;
 import io.quorate.core.view.WriteView;
@@ -74,6 +75,9 @@ final class AppendedCheck {
     }
     writes.forEach(write -> write.skipsLog = request.skipsLog);
     expiries.appended(ledger, request, writes);
+    if (request.idempotency != null && request.idempotency.id() instanceof Sequence sequence) {
+      oracle.sequences.appended(ledger, last, sequence, request.idempotency.timeMillis());
+    }
     if (receipt != null) {
       oracle.idempotency.appended(ledger, last, receipt);
     } else {

@@ -66,7 +66,8 @@ final class ClientRequest implements Waiter {
     this.changes = changes;
     this.idempotency = once;
     this.required = required;
-    this.skipsLog = required == 0 && (once == null ? deadlineNanos : once.id().hashCode()) % 2 == 0;
+    this.skipsLog =
+        required == 0 && (once == null ? deadlineNanos : once.id().toString().hashCode()) % 2 == 0;
     this.deadlineNanos = deadlineNanos;
     this.sentNanos = world.timeline.nowNanos();
   }

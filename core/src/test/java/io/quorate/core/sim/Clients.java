@@ -115,7 +115,7 @@ final class Clients {
     WriteRequest.@Nullable Idempotency idempotency =
         random.nextInt(6) == 0
             ? new WriteRequest.Idempotency("r" + requests, new Receipt.Fingerprint(requests, 0))
-            : null;
+            : world.sequenceClients.draw(requests, node.node().clusterMillis(node.nowNanos()));
     ClientRequest request =
         new ClientRequest(world, node, changes, idempotency, drawQuorum(), drawDeadline(node));
     send(node, request);
@@ -176,7 +176,9 @@ final class Clients {
             same
                 ? idempotency
                 : new WriteRequest.Idempotency(
-                    idempotency.id(), new Receipt.Fingerprint(requests, 0)),
+                    idempotency.id(),
+                    new Receipt.Fingerprint(requests, 0),
+                    idempotency.timeMillis()),
             first.required,
             drawDeadline(node)));
   }

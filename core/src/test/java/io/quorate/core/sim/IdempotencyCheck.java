@@ -3,6 +3,7 @@ package io.quorate.core.sim;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Receipt;
 import io.quorate.core.data.Refusal;
+import io.quorate.core.data.RequestId;
 import io.quorate.core.data.Revision;
 import io.quorate.core.leader.Waiter;
 import io.quorate.core.leader.WriteRequest;
@@ -39,21 +40,22 @@ final class IdempotencyCheck {
   private final Oracle oracle;
 
   /** Writes by idempotency key, newest first. Without disks, two of them may share a revision. */
-  private final Map<String, List<Appended>> byId = new HashMap<>();
+  private final Map<RequestId, List<Appended>> byId = new HashMap<>();
 
   IdempotencyCheck(SimWorld world, Oracle oracle) {
     this.world = world;
     this.oracle = oracle;
   }
 
-  private List<Appended> of(String id) {
+  private List<Appended> of(RequestId id) {
     return byId.computeIfAbsent(id, first -> new ArrayList<>());
   }
 
   /** Whether every node must still have the receipt, regardless of wall clocks and drift. */
   private boolean isUnexpired(Appended appended) {
     double fastNanos = (world.timeline.nowNanos() - appended.atNanos()) * (1 + Plan.MAX_DRIFT);
-    return fastNanos + Plan.MILLI < world.plan.limits().receiptMillis() * Plan.MILLI;
+    return appended.receipt().id() instanceof RequestId.Text
+        && fastNanos + Plan.MILLI < world.plan.limits().receiptMillis() * Plan.MILLI;
   }
 
   /** Checks and records an appended write that has an idempotency key. */
@@ -67,11 +69,13 @@ final class IdempotencyCheck {
     if (!of(receipt.id()).isEmpty()) {
       world.events.record(SimEvent.RETRY_APPLIED_AGAIN);
     }
-    if (!ledger.isNow(receipt.appendedMillis()) || receipt.mutationCount() != last.batch.size()) {
+    boolean wrongTime =
+        receipt.id() instanceof RequestId.Text && !ledger.isNow(receipt.appendedMillis());
+    if (wrongTime || receipt.mutationCount() != last.batch.size()) {
       throw new InvariantViolation(
           Invariant.IDEMPOTENCY, last + " at " + ledger.millis() + ": " + receipt);
     }
-    int kept = receipts(ledger.leader.node().state()).size();
+    int kept = ledger.leader.node().store().receipts().size();
     if (kept > world.plan.limits().receipts()) {
       throw new InvariantViolation(Invariant.LIMITS, kept + " receipts kept with that of " + last);
     }
@@ -193,7 +197,7 @@ final class IdempotencyCheck {
           Invariant.IDEMPOTENCY, request + " has the original payload: " + refusal);
     }
     if (refusal.kind() == Refusal.Kind.TOO_MANY_RECEIPTS
-        && receipts(request.node.node().state()).size() < world.plan.limits().receipts()) {
+        && request.node.node().store().receipts().size() < world.plan.limits().receipts()) {
       throw new InvariantViolation(Invariant.IDEMPOTENCY, request + ": " + refusal);
     }
   }
@@ -209,6 +213,10 @@ final class IdempotencyCheck {
           CONDITION_UNMET,
           CONDITION_UNCERTAIN,
           OTHER_PAYLOAD,
+          SEQUENCE_SUPERSEDED,
+          SEQUENCE_EXPIRED,
+          SEQUENCE_AHEAD,
+          SEQUENCE_UNSUPPORTED,
           TOO_MANY_RECEIPTS ->
           false;
     };
@@ -216,7 +224,7 @@ final class IdempotencyCheck {
 
   /** Checks that a node has all unexpired receipts of the leadership that it has entered. */
   void checkReceipts(NodeState state, Ledger entered, String where) {
-    Map<String, Revision> found = receipts(state);
+    Map<RequestId, Revision> found = receipts(state);
     for (List<Appended> all : byId.values()) {
       for (Appended appended : all) {
         ClientWrite last = appended.last();
@@ -237,7 +245,7 @@ final class IdempotencyCheck {
 
   /** Checks that a new leadership has the receipt of each write that it inherited. */
   void inherited(Ledger begun) {
-    Map<String, Revision> found = receipts(begun.leader.node().state());
+    Map<RequestId, Revision> found = receipts(begun.leader.node().state());
     found.forEach(
         (id, revision) ->
             of(id).stream()
@@ -268,8 +276,8 @@ final class IdempotencyCheck {
     return inherited != null && inherited.revision().equals(write.revision);
   }
 
-  private static Map<String, Revision> receipts(NodeState state) {
-    Map<String, Revision> found = new HashMap<>();
+  private static Map<RequestId, Revision> receipts(NodeState state) {
+    Map<RequestId, Revision> found = new HashMap<>();
     for (Mutation kept : state.store().copyOfReceipts()) {
       Receipt receipt = kept.attributes().receipt();
       if (receipt != null) {
@@ -286,7 +294,7 @@ final class IdempotencyCheck {
   @Nullable String overdue(SimNode node, Ledger ledger) {
     long earliestMillis =
         ledger.millis() - Plan.CLEANUP_SLACK_MILLIS - world.plan.limits().receiptMillis();
-    for (Mutation kept : node.node().store().copyOfReceipts()) {
+    for (Mutation kept : node.node().store().receipts().all()) {
       Receipt receipt = kept.attributes().receipt();
       boolean own = kept.epoch() == ledger.leadership.epoch();
       if (receipt != null

@@ -33,6 +33,8 @@ final class InvariantViolation extends AssertionError {
     BATCH_ATOMICITY,
     /** A write with an idempotency key is applied once. */
     IDEMPOTENCY,
+    /** A sequenced write is applied at most once, even after its slot is dropped. */
+    SEQUENCES,
     /** A node that has waited for a write's revision returns that write or a newer one. */
     READ_YOUR_WRITES,
     /** A watch gets every confirmed write once, in order, and nothing else. */

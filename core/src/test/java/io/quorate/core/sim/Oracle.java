@@ -7,6 +7,7 @@ import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.data.Revision;
+import io.quorate.core.data.Sequence;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.leader.Waiter;
 import io.quorate.core.message.Reply;
@@ -48,6 +49,7 @@ final class Oracle {
   final ExpiryCheck expiries;
   final AtomicityCheck atomicity = new AtomicityCheck(this);
   final IdempotencyCheck idempotency;
+  final SequenceCheck sequences;
   final MembershipCheck members = new MembershipCheck();
   final MinimumCheck minimum;
   final SettingsCheck settings;
@@ -69,6 +71,7 @@ final class Oracle {
     this.leases = new LeaseCheck(world);
     this.expiries = new ExpiryCheck(world, this);
     this.idempotency = new IdempotencyCheck(world, this);
+    this.sequences = new SequenceCheck(world);
     this.appended = new AppendedCheck(world, this, conditions, expiries);
     for (int key = 0; key < world.plan.keys(); key++) {
       keys.add(Key.of("key" + key));
@@ -188,6 +191,7 @@ final class Oracle {
     Ledger entered = ledgers.get(state.epochState().leadership());
     if (entered != null && state.isIntact() && !state.incoming().isInProgress()) {
       idempotency.checkReceipts(state, entered, node.toString());
+      sequences.checkCovered(state, entered, node.toString());
     }
   }
 
@@ -331,10 +335,18 @@ final class Oracle {
           case CONDITION_UNCERTAIN -> SimEvent.CONDITION_UNCERTAIN;
           case OTHER_PAYLOAD -> SimEvent.REFUSED_OTHER_PAYLOAD;
           case TOO_MANY_RECEIPTS -> SimEvent.REFUSED_TOO_MANY_RECEIPTS;
+          case SEQUENCE_SUPERSEDED -> SimEvent.SEQUENCE_SUPERSEDED;
+          case SEQUENCE_EXPIRED -> SimEvent.SEQUENCE_EXPIRED;
+          case SEQUENCE_AHEAD -> SimEvent.SEQUENCE_AHEAD;
+          case SEQUENCE_UNSUPPORTED ->
+              throw new InvariantViolation(Invariant.SEQUENCES, request + ": " + refusal);
           case MOVED -> SimEvent.MOVED;
         });
     if (refusal.kind() == Refusal.Kind.CONDITION_UNMET) {
       conditions.unmet(ledgerOf(request.node), request);
+    }
+    if (request.idempotency != null && request.idempotency.id() instanceof Sequence sequence) {
+      sequences.refused(sequence, refusal);
     }
     if (request.idempotency != null || IDEMPOTENCY_REFUSALS.contains(refusal.kind())) {
       idempotency.refused(request, refusal);

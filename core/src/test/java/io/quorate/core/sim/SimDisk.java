@@ -122,7 +122,8 @@ final class SimDisk implements Disk {
 
   /** Replays all that is stored into the state of a new process. */
   NodeState load() {
-    NodeState state = new NodeState(world.plan.limits().backlogBytes());
+    NodeState state =
+        world.sequenceClients.configure(new NodeState(world.plan.limits().backlogBytes()));
     Replay replay = state.replay(world.plan.limits());
     Checkpoint base = checkpoint;
     if (base != null) {

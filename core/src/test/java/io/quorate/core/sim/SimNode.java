@@ -211,7 +211,9 @@ final class SimNode implements Outbox {
     }
     SimDisk present = disk;
     NodeState state =
-        present == null ? new NodeState(world.plan.limits().backlogBytes()) : present.load();
+        present == null
+            ? world.sequenceClients.configure(new NodeState(world.plan.limits().backlogBytes()))
+            : present.load();
     if (newIncarnation) {
       incarnation = random.nextLong();
       incarnations++;

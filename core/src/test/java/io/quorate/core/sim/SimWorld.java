@@ -17,6 +17,7 @@ final class SimWorld {
   final EventCounts events;
   final SimNetwork network;
   final Oracle oracle;
+  final SequenceClients sequenceClients;
   final List<SimNode> nodes = new ArrayList<>();
   private final boolean traced;
 
@@ -31,6 +32,7 @@ final class SimWorld {
     this.traced = traced;
     this.clusterHeaders = randomFor("cluster headers").nextBoolean();
     this.network = new SimNetwork(timeline, randomFor("network"), plan, tally);
+    this.sequenceClients = new SequenceClients(randomFor("sequences"));
     this.oracle = new Oracle(this);
     trace(plan::toString);
     trace(zones::toString);

@@ -98,6 +98,7 @@ final class SimulationTest {
                 AvailabilityMutants.all(),
                 FeedMutants.all(),
                 ReadMutants.all(),
+                SequenceMutants.all(),
                 WriteMutants.all(),
                 ZoneMutants.all())
             .flatMap(List::stream)

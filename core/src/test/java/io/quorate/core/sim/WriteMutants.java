@@ -152,7 +152,7 @@ final class WriteMutants {
             "recovery omits the receipts of a checkpoint",
             Invariant.IDEMPOTENCY,
             "StateReplay.java",
-            "      state.store().receipts().add(mutation);\n    } else {",
+            "      state.store().addReceipt(mutation);\n    } else {",
             "      state.isUninitialised();\n    } else {"),
         Mutant.of(
             "a retry is applied again under a later leadership",

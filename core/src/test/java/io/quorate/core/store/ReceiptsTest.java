@@ -7,6 +7,7 @@ import io.quorate.core.data.Attributes;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Receipt;
+import io.quorate.core.data.RequestId.Text;
 import io.quorate.core.data.Revision;
 import java.util.Objects;
 import java.util.Set;
@@ -21,11 +22,11 @@ final class ReceiptsTest {
   @Test
   void receiptIsKeptWithoutTheValueOfItsWrite() {
     receipts.add(appended("id", 1, 7, 100));
-    Mutation kept = Objects.requireNonNull(receipts.find("id"));
+    Mutation kept = Objects.requireNonNull(receipts.find(new Text("id")));
     assertThat(kept.revision()).isEqualTo(new Revision(1, 7));
     assertThat(kept.value()).isNull();
     assertThat(kept.isDelete()).isFalse();
-    assertThat(receipts.find("other")).isNull();
+    assertThat(receipts.find(new Text("other"))).isNull();
   }
 
   @Test
@@ -62,9 +63,9 @@ final class ReceiptsTest {
     receipts.forgetThrough(4);
     assertThat(receipts.size()).isEqualTo(3);
     receipts.forgetThrough(7);
-    assertThat(receipts.find("older")).isNull();
-    assertThat(receipts.find("between")).isNull();
-    assertThat(receipts.find("newer")).isNotNull();
+    assertThat(receipts.find(new Text("older"))).isNull();
+    assertThat(receipts.find(new Text("between"))).isNull();
+    assertThat(receipts.find(new Text("newer"))).isNotNull();
   }
 
   @Test
@@ -77,7 +78,7 @@ final class ReceiptsTest {
   void retainKeepsOnlyTheNamedReceipts() {
     receipts.add(appended("a", 1, 1, 100));
     receipts.add(appended("b", 1, 2, 100));
-    receipts.retain(Set.of("b"));
+    receipts.retain(Set.of(new Text("b")));
     assertThat(receipts.all()).extracting(Mutation::version).containsExactly(2L);
     receipts.forgetThrough(2);
     assertThat(receipts.size()).isZero();
@@ -87,9 +88,9 @@ final class ReceiptsTest {
   void receiptsWithTheSameRevisionAreRemovedIndependently() {
     receipts.add(appended("stale", 1, 1, 100));
     receipts.put(appended("current", 1, 1, 100));
-    receipts.retain(Set.of("current"));
-    assertThat(receipts.find("stale")).isNull();
-    assertThat(receipts.all()).containsExactly(receipts.find("current"));
+    receipts.retain(Set.of(new Text("current")));
+    assertThat(receipts.find(new Text("stale"))).isNull();
+    assertThat(receipts.all()).containsExactly(receipts.find(new Text("current")));
     receipts.forgetThrough(1);
     assertThat(receipts.sizeBytes()).isZero();
   }
@@ -102,8 +103,8 @@ final class ReceiptsTest {
     times.forget(1_609);
     assertThat(receipts.size()).isEqualTo(2);
     times.forget(1_610);
-    assertThat(receipts.find("early")).isNull();
-    assertThat(receipts.find("late")).isNotNull();
+    assertThat(receipts.find(new Text("early"))).isNull();
+    assertThat(receipts.find(new Text("late"))).isNotNull();
   }
 
   @Test
@@ -116,9 +117,9 @@ final class ReceiptsTest {
       times.forget(1_000 + RETENTION_MILLIS - 301);
       assertThat(receipts.size()).isEqualTo(2);
       times.forget(1_000 + RETENTION_MILLIS - 300);
-      assertThat(receipts.find("older")).isNull();
+      assertThat(receipts.find(new Text("older"))).isNull();
       times.forget(1_000 + RETENTION_MILLIS - 1);
-      assertThat(receipts.find("newest")).isNotNull();
+      assertThat(receipts.find(new Text("newest"))).isNotNull();
       times.forget(1_000 + RETENTION_MILLIS);
       assertThat(receipts.size()).isZero();
     }

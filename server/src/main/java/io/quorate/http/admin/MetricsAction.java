@@ -61,6 +61,7 @@ public final class MetricsAction implements Action {
     MetricFamilies families = new MetricFamilies();
     RequestMetrics.addTo(families, counts);
     NodeMetrics.addTo(families, measures, replica.notReadyReason().isEmpty());
+    NodeMetrics.addTo(families, replica.store().clientSlots());
     AccessMetrics.addTo(families, credentials.status(), counts);
     RuntimeMetrics.addTo(families);
     ExpositionFormats formats = ExpositionFormats.init();

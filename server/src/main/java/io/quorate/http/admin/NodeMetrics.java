@@ -1,6 +1,7 @@
 package io.quorate.http.admin;
 
 import io.prometheus.metrics.model.snapshots.Labels;
+import io.quorate.core.store.ClientSlots;
 import io.quorate.core.view.ArrivalCounts;
 import io.quorate.core.view.FaultTolerance;
 import io.quorate.core.view.LeaderLoad;
@@ -51,6 +52,17 @@ final class NodeMetrics {
     if (log != null) {
       metrics.log(log);
     }
+  }
+
+  static void addTo(MetricFamilies families, ClientSlots slots) {
+    families.gauge(
+        "quorate_client_slots",
+        "Slots of sequenced writes that this node remembers.",
+        slots.size());
+    families.counter(
+        "quorate_client_slot_evictions",
+        "Slots dropped early because of MAX_CLIENT_SLOTS.",
+        List.of(Sample.of(slots.evictions())));
   }
 
   private void leadership(boolean ready) {

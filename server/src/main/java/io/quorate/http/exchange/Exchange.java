@@ -14,6 +14,7 @@ import io.quorate.core.data.Key;
 import io.quorate.http.text.PercentEncoding;
 import io.quorate.http.text.Query;
 import io.quorate.http.text.RequestTarget;
+import io.quorate.http.text.SequenceHeader;
 import io.quorate.http.text.ValidationErrors;
 import io.quorate.replication.api.NodeServices;
 import java.nio.charset.StandardCharsets;
@@ -53,6 +54,7 @@ public final class Exchange {
   private final Login login;
   private final List<String> authorizations;
   private final @Nullable String fastPathCluster;
+  private final @Nullable SequenceHeader fastPathSequence;
 
   private @Nullable RequestTarget target;
   private Routes.@Nullable Match match;
@@ -83,6 +85,7 @@ public final class Exchange {
     this.fastPathKey = null;
     this.fastPathQuery = Query.NONE;
     this.fastPathCluster = null;
+    this.fastPathSequence = null;
     this.keepAlive = HttpUtil.isKeepAlive(head);
     this.declaredLength =
         head.decoderResult().isFailure() ? -1 : HttpUtil.getContentLength(head, -1L);
@@ -100,6 +103,7 @@ public final class Exchange {
     this.fastPathKey = request.key();
     this.fastPathQuery = request.query();
     this.fastPathCluster = request.cluster();
+    this.fastPathSequence = request.sequence();
     this.keepAlive = true;
     this.declaredLength = request.form().hasBody() ? request.body().length : -1;
     this.match = request.form().match();
@@ -125,8 +129,8 @@ public final class Exchange {
   }
 
   /**
-   * Returns the request headers. Empty for a fast-path request, which has none that affect the
-   * response.
+   * Returns the request headers. Empty for a fast-path request, whose few relevant headers have
+   * methods of their own.
    */
   public HttpHeaders headers() {
     return head == null ? EmptyHttpHeaders.INSTANCE : head.headers();
@@ -135,6 +139,15 @@ public final class Exchange {
   /** Returns the cluster ID header of a peer request, or null. */
   public @Nullable String cluster() {
     return head == null ? fastPathCluster : head.headers().get(NodeServices.CLUSTER);
+  }
+
+  /** Returns the idempotency key of a fast-path request, which {@link #headers} omits, or null. */
+  public @Nullable SequenceHeader fastPathSequence() {
+    return fastPathSequence;
+  }
+
+  public boolean hasIdempotencyKey() {
+    return fastPathSequence != null || headers().contains(SequenceHeader.NAME);
   }
 
   public RequestTarget target() {

@@ -6,6 +6,7 @@ import io.quorate.access.Login;
 import io.quorate.core.data.Key;
 import io.quorate.http.text.Query;
 import io.quorate.http.text.RequestTarget;
+import io.quorate.http.text.SequenceHeader;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param login the caller's identity
  * @param authorization the Authorization value; empty if there is none
  * @param cluster the cluster ID header of a peer request; null if there is none
+ * @param sequence null if the request has no idempotency key
  */
 @SuppressWarnings("ArrayRecordComponent") // handed over, never compared
 public record FastPathRequest(
@@ -27,7 +29,8 @@ public record FastPathRequest(
     byte[] body,
     Login login,
     byte[] authorization,
-    @Nullable String cluster) {
+    @Nullable String cluster,
+    @Nullable SequenceHeader sequence) {
 
   /**
    * A method and path that the fast path recognizes, with their route.

@@ -93,7 +93,11 @@ public final class Problem {
   }
 
   public Problem revision(String name, Revision revision) {
-    texts.put(name, revision.toString());
+    return text(name, revision.toString());
+  }
+
+  public Problem text(String name, String value) {
+    texts.put(name, value);
     return this;
   }
 

@@ -39,6 +39,10 @@ public enum RequestOutcome {
   CONFLICT,
   /** This node no longer has the writes that a watch would start from. */
   GONE,
+  SEQUENCE_SUPERSEDED,
+  SEQUENCE_EXPIRED,
+  SEQUENCE_AHEAD,
+  SEQUENCE_UNSUPPORTED,
   TOO_MANY_WAITING,
   TOO_FEW_CONNECTED,
   STORE_FULL,

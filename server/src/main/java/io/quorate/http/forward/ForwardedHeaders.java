@@ -13,6 +13,7 @@ import io.netty.util.AsciiString;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.RequestOutcome;
 import io.quorate.http.exchange.Response;
+import io.quorate.http.text.SequenceHeader;
 import io.quorate.replication.api.BodyParts;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
@@ -89,6 +90,10 @@ final class ForwardedHeaders {
         .add(HttpHeaderNames.VIA, VIA)
         .set(Exchange.FORWARDED, "true");
     headers.add(HttpHeaderNames.AUTHORIZATION, exchange.authorizations());
+    SequenceHeader sequence = exchange.fastPathSequence();
+    if (sequence != null) {
+      headers.add(SequenceHeader.NAME, sequence.toString());
+    }
     if (body.length > 0 || exchange.announcesBody()) {
       headers.set(HttpHeaderNames.CONTENT_LENGTH, body.length);
     }

@@ -26,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class ForwardedRequest {
   private static final byte[] NO_BODY = {};
-  private static final String IDEMPOTENCY_KEY = "idempotency-key";
 
   /** Statuses that reject a write but allow a retry. */
   private static final Set<Integer> RETRYABLE_STATUSES = Set.of(429, 503, 507);
@@ -191,8 +190,7 @@ final class ForwardedRequest {
 
   /** Only writes of keys honor an idempotency key. */
   boolean mayResend() {
-    return !exchange.isWrite()
-        || (exchange.isKeyValueRequest() && exchange.headers().contains(IDEMPOTENCY_KEY));
+    return !exchange.isWrite() || (exchange.isKeyValueRequest() && exchange.hasIdempotencyKey());
   }
 
   /** Responds as a follower that does not forward, unless the write may have been applied. */

@@ -1,43 +1,69 @@
 package io.quorate.http.keys;
 
-import io.netty.util.AsciiString;
 import io.quorate.access.Secrets;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Receipt;
+import io.quorate.core.data.RequestId;
 import io.quorate.core.data.Revision;
+import io.quorate.core.data.Sequence;
 import io.quorate.core.leader.Change;
 import io.quorate.core.leader.Condition;
 import io.quorate.core.leader.WriteRequest;
 import io.quorate.core.store.EntityTags;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.text.PercentEncoding;
+import io.quorate.http.text.SequenceHeader;
 import io.quorate.http.text.ValidationErrors;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.List;
 import java.util.Optional;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses {@code Idempotency-Key}. A digest of the changes, keys and conditions shows whether a
- * request that reuses the key is a true retry. The timeout and the quorum are not part of the
- * digest.
+ * An {@code Idempotency-Key}: opaque text, or a {@link SequenceHeader}. A digest of the changes,
+ * keys and conditions shows whether a request that reuses the key is a true retry. The timeout and
+ * the quorum are not part of the digest.
  */
 final class IdempotencyKey {
 
-  private static final AsciiString HEADER = AsciiString.cached("idempotency-key");
+  private static final long MULTIPLIER = 0x9e3779b97f4a7c15L;
 
-  private IdempotencyKey() {}
+  private final RequestId id;
+  private final long timeMillis;
+
+  private IdempotencyKey(RequestId id, long timeMillis) {
+    this.id = id;
+    this.timeMillis = timeMillis;
+  }
+
+  private static Optional<IdempotencyKey> of(SequenceHeader header) {
+    return Optional.of(new IdempotencyKey(header.sequence(), header.timeMillis()));
+  }
 
   /** Returns the idempotency key, if the request has one. */
-  static Optional<String> of(Exchange exchange, ValidationErrors errors) {
+  static Optional<IdempotencyKey> of(Exchange exchange, ValidationErrors errors) {
+    SequenceHeader parsed = exchange.fastPathSequence();
+    if (parsed != null) {
+      return of(parsed);
+    }
     List<String> fields =
-        exchange.headers().isEmpty() ? List.of() : exchange.headers().getAll(HEADER);
+        exchange.headers().isEmpty() ? List.of() : exchange.headers().getAll(SequenceHeader.NAME);
     if (fields.isEmpty()) {
       return Optional.empty();
     }
     String id = fields.get(0).strip();
+    if (fields.size() == 1 && id.startsWith("client=") && id.contains(" ")) {
+      SequenceHeader header = SequenceHeader.parse(id);
+      return header == null
+          ? errors.badRequest(
+              "the Idempotency-Key of a sequenced write takes client=<32 hexadecimal digits>"
+                  + " slot=<0 to 65535> seq=<1 or more> time=<milliseconds since 1970>",
+              Optional.empty())
+          : of(header);
+    }
     boolean isVisible = id.chars().allMatch(character -> character > ' ' && character < 0x7f);
     return fields.size() > 1 || id.isEmpty() || id.length() > Receipt.MAX_ID_LENGTH || !isVisible
         ? errors.badRequest(
@@ -47,27 +73,58 @@ final class IdempotencyKey {
                 + Receipt.MAX_ID_LENGTH
                 + " visible ASCII characters, once",
             Optional.empty())
-        : Optional.of(id);
+        : Optional.of(new IdempotencyKey(new RequestId.Text(id), 0));
   }
 
   /** Returns the key with the digest of these changes, or null if there is no key. */
-  static WriteRequest.@Nullable Idempotency withDigest(Optional<String> id, List<Change> changes) {
-    return id.isEmpty() ? null : new WriteRequest.Idempotency(id.get(), fingerprint(changes));
+  static WriteRequest.@Nullable Idempotency withDigest(
+      Optional<IdempotencyKey> key, List<Change> changes) {
+    if (key.isEmpty()) {
+      return null;
+    }
+    return key.get()
+        .with(key.get().id instanceof Sequence ? checksum(changes) : fingerprint(changes));
   }
 
   /**
    * Returns the key with the digest of a delete by prefix, whichever keys that finds; null if there
    * is no key.
    */
-  static WriteRequest.@Nullable Idempotency withDigest(Optional<String> id, Key prefix, Key after) {
-    if (id.isEmpty()) {
+  static WriteRequest.@Nullable Idempotency withDigest(
+      Optional<IdempotencyKey> key, Key prefix, Key after) {
+    if (key.isEmpty()) {
       return null;
     }
     MessageDigest digest = Secrets.sha256();
     add(digest, new byte[0]); // no change has an empty key
     add(digest, prefix.bytes());
     add(digest, after.bytes());
-    return new WriteRequest.Idempotency(id.get(), fingerprint(digest));
+    return key.get().with(fingerprint(digest));
+  }
+
+  private WriteRequest.Idempotency with(Receipt.Fingerprint fingerprint) {
+    return new WriteRequest.Idempotency(id, fingerprint, timeMillis);
+  }
+
+  /** Far cheaper than a digest, and enough to catch a client that reuses its own number. */
+  private static Receipt.Fingerprint checksum(List<Change> changes) {
+    var content = new CRC32C();
+    long shape = 0;
+    for (int i = 0; i < changes.size(); i++) {
+      Change change = changes.get(i);
+      byte[] value = change.value();
+      content.update(change.key().bytes());
+      if (value != null) {
+        content.update(value);
+      }
+      if (!change.condition().equals(Condition.NONE)) {
+        content.update(text(change.condition()).getBytes(StandardCharsets.UTF_8));
+      }
+      shape = shape * MULTIPLIER + change.key().bytes().length;
+      shape = shape * MULTIPLIER + (value == null ? -1 : value.length);
+      shape = shape * MULTIPLIER + change.ttlMillis();
+    }
+    return new Receipt.Fingerprint(content.getValue(), shape);
   }
 
   private static Receipt.Fingerprint fingerprint(List<Change> changes) {

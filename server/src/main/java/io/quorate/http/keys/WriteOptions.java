@@ -32,7 +32,7 @@ record WriteOptions(
     int zones,
     boolean skipsLog,
     long timeoutNanos,
-    Optional<String> idempotencyKey,
+    Optional<IdempotencyKey> idempotencyKey,
     @Nullable String badQuorum) {
 
   /** No cluster has this quorum, so the leader accepts the write only as a retry. */
@@ -42,7 +42,7 @@ record WriteOptions(
     Settings settings = leader.settings();
     Query query = exchange.query();
     QuorumRange range = QuorumRange.of(leader.followers(), leader.fixedMinimum());
-    Optional<String> key = IdempotencyKey.of(exchange, errors);
+    Optional<IdempotencyKey> key = IdempotencyKey.of(exchange, errors);
     ValidationErrors quorumErrors = key.isPresent() ? new ValidationErrors() : errors;
     int required = Parameters.quorum(query, range, settings.writeQuorum(), quorumErrors);
     boolean namesZones = query.has("zones");

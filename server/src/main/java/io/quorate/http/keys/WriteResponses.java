@@ -95,6 +95,8 @@ final class WriteResponses {
                   : HttpResponseStatus.TEMPORARY_REDIRECT;
           case CONDITION_UNMET -> HttpResponseStatus.PRECONDITION_FAILED;
           case OTHER_PAYLOAD -> HttpResponseStatus.UNPROCESSABLE_ENTITY;
+          case SEQUENCE_SUPERSEDED, SEQUENCE_EXPIRED, SEQUENCE_AHEAD, SEQUENCE_UNSUPPORTED ->
+              HttpResponseStatus.CONFLICT;
           // The quorum was valid when the request was parsed, but a node has since been removed.
           case IMPOSSIBLE_QUORUM -> HttpResponseStatus.SERVICE_UNAVAILABLE;
           case NOT_LEADING, TOO_FEW_CONNECTED, CONDITION_UNCERTAIN ->
@@ -106,8 +108,15 @@ final class WriteResponses {
     Problem problem =
         Problem.of(status, namesWeakTag ? refusal.reason() + WEAK_TAG : refusal.reason())
             .countedAs(outcomeOf(refusal));
-    if (refusal.kind() == Refusal.Kind.TOO_MANY_RECEIPTS) {
-      problem.flag("too_many_idempotency_keys");
+    switch (refusal.kind()) {
+      case TOO_MANY_RECEIPTS -> problem.flag("too_many_idempotency_keys");
+      case SEQUENCE_SUPERSEDED -> problem.text("sequence", "superseded");
+      case SEQUENCE_UNSUPPORTED -> problem.text("sequence", "unsupported");
+      case SEQUENCE_EXPIRED ->
+          problem.text("sequence", "expired").number("time_ms", refusal.timeMillis());
+      case SEQUENCE_AHEAD ->
+          problem.text("sequence", "ahead").number("time_ms", refusal.timeMillis());
+      default -> {}
     }
     String location = refusal.location();
     if (location != null) {
@@ -131,6 +140,10 @@ final class WriteResponses {
       case TOO_FEW_CONNECTED -> RequestOutcome.TOO_FEW_CONNECTED;
       case TOO_MANY_WAITING, TOO_MANY_RECEIPTS -> RequestOutcome.TOO_MANY_WAITING;
       case OTHER_PAYLOAD -> RequestOutcome.BAD_REQUEST;
+      case SEQUENCE_SUPERSEDED -> RequestOutcome.SEQUENCE_SUPERSEDED;
+      case SEQUENCE_EXPIRED -> RequestOutcome.SEQUENCE_EXPIRED;
+      case SEQUENCE_AHEAD -> RequestOutcome.SEQUENCE_AHEAD;
+      case SEQUENCE_UNSUPPORTED -> RequestOutcome.SEQUENCE_UNSUPPORTED;
       case STORE_FULL -> RequestOutcome.STORE_FULL;
       case DISK_FULL -> RequestOutcome.DISK_FULL;
       case CONDITION_UNMET -> RequestOutcome.CONDITION_UNMET;

@@ -73,7 +73,8 @@ public final class FastPathDecoder {
         body,
         login,
         head.hasLogin() ? caller.lastAuthorization() : EMPTY,
-        head.cluster());
+        head.cluster(),
+        head.sequence());
   }
 
   private static boolean acceptsBody(Routes.Match match, int bodyBytes) {

@@ -9,6 +9,7 @@ import io.quorate.http.exchange.Caller;
 import io.quorate.http.exchange.FastPathRequest.Form;
 import io.quorate.http.text.HostName;
 import io.quorate.http.text.Query;
+import io.quorate.http.text.SequenceHeader;
 import io.quorate.replication.api.NodeServices;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -33,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  *          / ( "User-Agent:" / "Accept-Encoding:" / "Content-Type:" ) *( SP / visible )
  *          / "Authorization:" *SP *( SP / visible )                     at most once
  *          / "Quorate-Cluster:" *SP 16hexdigit                          at most once
+ *          / "Idempotency-Key:" *SP a {@link SequenceHeader}            at most once
  * </pre>
  *
  * Field names and keep-alive may be in any letter case; SP is a space, visible is 0x21 to 0x7e.
@@ -64,6 +66,7 @@ public final class FastPathHeadParser {
   private static final AsciiString ENCODING_NAME = AsciiString.cached("accept-encoding:");
   private static final AsciiString TYPE_NAME = AsciiString.cached("content-type:");
   private static final AsciiString CLUSTER_NAME = AsciiString.cached(NodeServices.CLUSTER + ":");
+  private static final AsciiString SEQUENCE_NAME = AsciiString.cached(SequenceHeader.NAME + ":");
   private static final AsciiString KEEP_ALIVE = AsciiString.cached("keep-alive");
   private static final AsciiString ANYTHING = AsciiString.cached("*/*");
 
@@ -98,6 +101,8 @@ public final class FastPathHeadParser {
 
   /** The last parsed cluster ID, cached because all appends have the same one. */
   private String lastCluster = "";
+
+  private @Nullable SequenceHeader sequence;
 
   private FastPathHeadParser() {}
 
@@ -173,6 +178,10 @@ public final class FastPathHeadParser {
     return clusterSeen ? lastCluster : null;
   }
 
+  @Nullable SequenceHeader sequence() {
+    return sequence;
+  }
+
   Key key() {
     return new Key(Arrays.copyOfRange(bytes, keyStart, keyEnd));
   }
@@ -208,6 +217,7 @@ public final class FastPathHeadParser {
     queryEnd = at;
     hostSeen = false;
     clusterSeen = false;
+    sequence = null;
     contentLength = -1;
     loginEnd = 0;
     if ((form.hasKey() && !consumeKey()) || !consume(END_OF_LINE)) {
@@ -237,6 +247,7 @@ public final class FastPathHeadParser {
   private boolean consumeHeader() {
     return switch (bytes[at] | 0x20) {
       case 'h' -> consume(HOST_NAME) && host();
+      case 'i' -> consume(SEQUENCE_NAME) && sequenceOnce();
       case 'q' -> consume(CLUSTER_NAME) && clusterOnce();
       case 'u' -> consume(AGENT_NAME) && anyValue();
       case 'a' ->
@@ -282,6 +293,15 @@ public final class FastPathHeadParser {
       loginEnd--;
     }
     return !duplicate && endOfLine();
+  }
+
+  private boolean sequenceOnce() {
+    boolean duplicate = sequence != null;
+    skipSpaces();
+    int start = at;
+    skip(VALUE);
+    sequence = SequenceHeader.parse(bytes, start, at);
+    return !duplicate && sequence != null && endOfLine();
   }
 
   private boolean clusterOnce() {

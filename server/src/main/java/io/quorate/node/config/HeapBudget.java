@@ -2,6 +2,7 @@ package io.quorate.node.config;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import io.quorate.core.state.LeaderLimits;
+import io.quorate.core.store.ClientSlots;
 import io.quorate.core.store.HeapRegions;
 import io.quorate.replication.link.BatchLane;
 import java.lang.management.ManagementFactory;
@@ -83,6 +84,11 @@ public record HeapBudget(long maxHeapBytes, HeapRegions regions) {
   /** The default number of tombstones, which take at most a quarter of the heap. */
   int tombstones() {
     return (int) Math.min(MAX_TOMBSTONES, usableBytes() / 4 / TOMBSTONE_BYTES);
+  }
+
+  /** The default number of client slots, which take about a sixteenth of the heap at most. */
+  int clientSlots() {
+    return (int) Math.min(ClientSlots.DEFAULT_LIMIT, usableBytes() / 16 / ClientSlots.SLOT_BYTES);
   }
 
   /** The store limit of a follower, which exceeds the leader's if both have the same heap size. */

@@ -61,6 +61,7 @@ public record NodeConfig(
     int minWriteQuorum,
     Settings settings,
     LeaderLimits limits,
+    int clientSlots,
     long leaseNanos,
     AvailabilitySettings availability,
     Optional<Boolean> automaticFailover,
@@ -148,6 +149,7 @@ public record NodeConfig(
         minWriteQuorum(environment, role, followerUrls.size()),
         settings(environment, role, followerUrls.size()),
         limits(environment, followerUrls.size()),
+        clientSlots(environment),
         leaseNanos(environment),
         availability(environment),
         automaticFailover(environment),
@@ -381,5 +383,11 @@ public record NodeConfig(
         linkTimeout,
         heartbeatNanos(environment, linkTimeout),
         Math.min(linkTimeout, MAX_RETRY_NANOS));
+  }
+
+  private static int clientSlots(Environment environment) throws InvalidVariableException {
+    return environment.get(Variable.MAX_CLIENT_SLOTS).isEmpty()
+        ? HeapBudget.ofThisNode().clientSlots()
+        : (int) environment.number(Variable.MAX_CLIENT_SLOTS, 0, 1 << 24);
   }
 }

@@ -133,6 +133,10 @@ public enum Variable {
       "0 to 16777216",
       "idempotency keys remembered; beyond it, writes with a new key are refused"),
   IDEMPOTENCY_MS("600000", "1 to 604800000", "minimum time that an idempotency key is remembered"),
+  MAX_CLIENT_SLOTS(
+      "100000, at most a sixteenth of the heap",
+      "0 to 16777216",
+      "slots of sequenced writes remembered; beyond it, the oldest are dropped; 0 refuses such writes"),
   MAX_CONNECTIONS(
       "10000", "1 to 1000000", "client connections; fewer if the limit of open files requires it"),
   MAX_REQUESTS(

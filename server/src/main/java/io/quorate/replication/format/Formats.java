@@ -6,6 +6,7 @@ import static io.quorate.replication.format.Bytes.need;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.CorruptedFrameException;
+import io.quorate.core.state.NodeState;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -14,7 +15,7 @@ import java.util.regex.Pattern;
  * that both support, and agree on it without an extra message:
  *
  * <pre>
- *  sender    lists its formats in a header of every request but an append:  quorate-formats: 6-9
+ *  sender    lists its formats in a header of every request but an append:  quorate-formats: 6-10
  *  receiver  replies in the newest format that both support; to an append, in the append's
  *  sender    starts with its oldest format, and continues in the format of the reply
  * </pre>
@@ -30,7 +31,7 @@ import java.util.regex.Pattern;
 public record Formats(int oldest, int newest) {
 
   /** The formats that this release supports. */
-  public static final Formats SUPPORTED = new Formats(6, 9);
+  public static final Formats SUPPORTED = new Formats(6, 10);
 
   /** The first format that includes the voter configuration, which membership changes require. */
   public static final int FIRST_WITH_MEMBERSHIP_CHANGES = 8;
@@ -40,6 +41,12 @@ public record Formats(int oldest, int newest) {
    * with too few votes.
    */
   public static final int FIRST_WITH_POLICY = 9;
+
+  /**
+   * The first format whose nodes keep client slots. An older node would drop their receipts without
+   * a trace, so that a retry could be applied again.
+   */
+  public static final int FIRST_WITH_SEQUENCES = 10;
 
   /** The HTTP header of a request that lists the sender's formats. */
   public static final String HEADER = "quorate-formats";
@@ -87,6 +94,14 @@ public record Formats(int oldest, int newest) {
 
   boolean supports(int format) {
     return format >= oldest && format <= newest;
+  }
+
+  /** The oldest format that a peer must support to share this state. */
+  public static int requiredBy(NodeState state) {
+    if (state.store().clientSlots().isInUse()) {
+      return FIRST_WITH_SEQUENCES;
+    }
+    return state.policy().isSet() ? FIRST_WITH_POLICY : SUPPORTED.oldest;
   }
 
   /** Whether this format supports membership changes. */

@@ -25,11 +25,12 @@ import java.util.List;
  * {@link Bytes} and {@link ReplyFormat}. Each begins with one byte, its {@linkplain Formats
  * format}. A format that this release does not support is rejected, and so is anything too short or
  * too long. Format 7 is format 6 with {@link Fields} at the end of the heartbeat and the reply,
- * format 8 supports membership changes, and format 9 quorum policies. The path of a heartbeat is
- * {@code hello}, and that of a vote request is {@value #VOTE}.
+ * format 8 supports membership changes, format 9 quorum policies, and format 10 sequenced writes.
+ * The path of a heartbeat is {@code hello}, and that of a vote request is {@value #VOTE}.
  *
  * <pre>
- *  heartbeat u8 format | leadership | process | i64 base | u8 flags (1 elected, 2 unclean)
+ *  heartbeat u8 format | leadership | process | i64 base
+ *            | u8 flags (1 elected, 2 unclean, 4 all members support format 10)
  *            | i64 last version | i64 confirmed version | i64 tombstone floor | i64 receipt floor
  *            | i32 min quorum | i64 lease ns | text leader id | text leader url | i32 write quorum
  *            | i64 min delay ns | i64 max delay ns
@@ -83,7 +84,11 @@ public final class ReplicationFormat {
    * @param sentMillis the cluster's time when the heartbeat was sent; 0 if the leader omits the
    *     field
    */
-  public record HeartbeatMessage(Heartbeat heartbeat, LeaderInfo leaderInfo, long sentMillis) {}
+  public record HeartbeatMessage(
+      Heartbeat heartbeat,
+      LeaderInfo leaderInfo,
+      long sentMillis,
+      boolean membersSupportSequences) {}
 
   public static void writeHeartbeat(ByteBuf out, int format, HeartbeatMessage message) {
     Heartbeat heartbeat = message.heartbeat();
@@ -93,7 +98,9 @@ public final class ReplicationFormat {
     Bytes.writeLeadership(out, heartbeat.leadership());
     Bytes.writeProcess(out, heartbeat.process());
     out.writeLong(heartbeat.startVersion());
-    out.writeByte(flags(heartbeat.elected(), heartbeat.unclean()));
+    out.writeByte(
+        flags(heartbeat.elected(), heartbeat.unclean())
+            | (message.membersSupportSequences() ? 4 : 0));
     out.writeLong(heartbeat.lastVersion()).writeLong(heartbeat.confirmedVersion());
     out.writeLong(heartbeat.tombstoneFloor()).writeLong(heartbeat.receiptFloor());
     out.writeInt(heartbeat.initialMinimum());
@@ -158,7 +165,8 @@ public final class ReplicationFormat {
             fields.automaticFailover(),
             fields.leader(),
             fields.encrypted()),
-        fields.sentMillis());
+        fields.sentMillis(),
+        (flags & 4) != 0);
   }
 
   /**

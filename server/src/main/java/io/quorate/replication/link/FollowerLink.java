@@ -76,6 +76,11 @@ public final class FollowerLink {
   /** Whether {@link #loss} is a conflict of cluster or node identity, or of certificates. */
   private boolean foreign;
 
+  /** The format of the last reply on this link. */
+  private int repliedFormat = Formats.NONE;
+
+  private Runnable formatListener = () -> {};
+
   FollowerLink(
       int follower,
       HttpUrl url,
@@ -150,6 +155,16 @@ public final class FollowerLink {
     return Formats.supportsMembershipChanges(format());
   }
 
+  /** Whether the follower's release has sequenced writes; {@code presumed} until it has replied. */
+  boolean supportsSequences(boolean presumed) {
+    return repliedFormat == Formats.NONE ? presumed : repliedFormat >= Formats.FIRST_WITH_SEQUENCES;
+  }
+
+  /** Sets a listener for the first reply, and for each one in another format. */
+  void setFormatListener(Runnable listener) {
+    formatListener = listener;
+  }
+
   /** Bytes of requests on this link since its creation. */
   public long sentBytes() {
     return sentBytes;
@@ -199,7 +214,9 @@ public final class FollowerLink {
         body ->
             ReplicationFormat.writeHeartbeat(
                 body,
-                format.next(message.leaderInfo().members().config().epoch(), core.state().policy()),
+                format.next(
+                    message.leaderInfo().members().config().epoch(),
+                    Formats.requiredBy(core.state())),
                 message),
         (reply, now) -> core.onHeartbeatReply(follower, heartbeatNumber, reply, now));
   }
@@ -209,7 +226,9 @@ public final class FollowerLink {
         ReplicationFormat.VOTE,
         body ->
             ReplicationFormat.writeVoteRequest(
-                body, format.next(request.membersEpoch(), core.state().policy()), request),
+                body,
+                format.next(request.membersEpoch(), Formats.requiredBy(core.state())),
+                request),
         (reply, now) -> core.onVoteReply(follower, number, reply, now));
   }
 
@@ -303,6 +322,9 @@ public final class FollowerLink {
   }
 
   private @Nullable String conflict(@Nullable String header, Reply reply) {
+    if (core.state().store().clientSlots().isInUse() && format() < Formats.FIRST_WITH_SEQUENCES) {
+      return "is of an earlier release: upgrade it";
+    }
     if (header == null) {
       return core.guard().checkResponse(follower, null, reply);
     }
@@ -352,6 +374,7 @@ public final class FollowerLink {
         String reason =
             switch (status) {
               case 413 -> "its heap is too small for the next value";
+              case Formats.UNSUPPORTED_STATUS -> "it is of an earlier release: upgrade it";
               case 401 -> "it rejects this node's credentials: check TLS_CA and CLUSTER_TOKEN";
               case 426 -> "it accepts only TLS, and this node has no TLS_CERT";
               default -> "responded with " + status + " and no valid reply";
@@ -369,6 +392,10 @@ public final class FollowerLink {
       if (conflict != null) {
         onLost(requestSession, new ForeignNodeException(conflict));
         return;
+      }
+      if (checksCluster && repliedFormat != format.negotiated()) {
+        repliedFormat = format.negotiated();
+        formatListener.run();
       }
       nodeId = message.nodeId();
       if (loss != null) {

@@ -2,7 +2,6 @@ package io.quorate.replication.link;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.CorruptedFrameException;
-import io.quorate.core.data.QuorumPolicy;
 import io.quorate.replication.format.Formats;
 import io.quorate.replication.format.ReplyFormat;
 import io.quorate.replication.format.ReplyFormat.SentReply;
@@ -31,12 +30,11 @@ public final class FormatNegotiator {
    * the quorum policy, so the receiver would assume the initial ones.
    *
    * @param membersEpoch epoch of the voter configuration; 0 for the initial one
+   * @param required see {@link Formats#requiredBy}
    */
-  int next(long membersEpoch, QuorumPolicy policy) {
-    if (policy.isSet()) {
-      return Math.max(next, Formats.FIRST_WITH_POLICY);
-    }
-    return membersEpoch == 0 ? next : Math.max(next, Formats.FIRST_WITH_MEMBERSHIP_CHANGES);
+  int next(long membersEpoch, int required) {
+    int format = Math.max(next, required);
+    return membersEpoch == 0 ? format : Math.max(format, Formats.FIRST_WITH_MEMBERSHIP_CHANGES);
   }
 
   public int negotiated() {

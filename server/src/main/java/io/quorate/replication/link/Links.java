@@ -171,6 +171,21 @@ public final class Links implements Outbox {
               timeoutNanos));
       links.get(links.size() - 1).cut(cut.contains(url) || url.equals(INVALID_URL));
     }
+    links.forEach(link -> link.setFormatListener(this::updateSequenceSupport));
+    updateSequenceSupport();
+  }
+
+  /** For a node that has not replied, such as the failed leader, the earlier finding stands. */
+  private void updateSequenceSupport() {
+    boolean before = core().state().membersSupportSequences();
+    int members =
+        core().role() instanceof LeaderRole leading
+            ? leading.leader().followers().sizeWithLearner()
+            : links.size();
+    core()
+        .state()
+        .setMembersSupportSequences(
+            links.stream().limit(members).allMatch(link -> link.supportsSequences(before)));
   }
 
   /** Cuts or restores the current and future links to this URL. */
@@ -225,7 +240,11 @@ public final class Links implements Outbox {
         .get(follower)
         .heartbeat(
             heartbeatNumber,
-            new HeartbeatMessage(heartbeat, leaderInfo(known.get(follower)), sentMillis));
+            new HeartbeatMessage(
+                heartbeat,
+                leaderInfo(known.get(follower)),
+                sentMillis,
+                core().state().membersSupportSequences()));
   }
 
   /**
@@ -248,7 +267,7 @@ public final class Links implements Outbox {
     // Use this node's own index as the receiver's: release 0.1 rejects a heartbeat without
     // one, and no node keeps the leader info of a pre-vote.
     LeaderInfo own = leaderInfo(members().urls().get(members().self()));
-    HeartbeatMessage probe = new HeartbeatMessage(heartbeat, own, 0);
+    HeartbeatMessage probe = new HeartbeatMessage(heartbeat, own, 0, false);
     return new JoinProbe(
             loop,
             pool,

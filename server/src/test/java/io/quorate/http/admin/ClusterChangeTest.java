@@ -117,7 +117,7 @@ final class ClusterChangeTest {
 
   @Test
   void writeHeldDuringASwitchoverIsRedirectedToTheNewLeader() {
-    leader.refusal = new Refusal(Refusal.Kind.MOVED, "f1 leads now", "http://f1:8080", null, 0);
+    leader.refusal = new Refusal(Refusal.Kind.MOVED, "f1 leads now", "http://f1:8080", null, 0, 0);
     ReceivedResponse moved = toLeader.put("/v1/kv/a%20b?w=2", "v");
     moved.assertNotApplied(307);
     assertThat(moved.header("Location")).isEqualTo("http://f1:8080/v1/kv/a%20b?w=2");

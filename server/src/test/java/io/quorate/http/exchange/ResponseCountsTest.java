@@ -59,7 +59,7 @@ final class ResponseCountsTest {
 
   @Test
   void writeForAnotherLeaderCountsAsRedirected() {
-    leader.refusal = new Refusal(Refusal.Kind.MOVED, "gone", "http://n1:8080", null, 0);
+    leader.refusal = new Refusal(Refusal.Kind.MOVED, "gone", "http://n1:8080", null, 0, 0);
     wire.callWithBody("PUT", "/v1/kv/k", "v");
     assertThat(counted(RequestKind.WRITE)).isEqualTo(Map.of(RequestOutcome.REDIRECTED, 1L));
   }

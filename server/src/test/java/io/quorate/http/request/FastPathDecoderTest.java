@@ -66,6 +66,17 @@ final class FastPathDecoderTest {
   }
 
   @Test
+  void singleSequenceTakesTheFastPathAndBelongsToItsRequestOnly() {
+    String line = "DELETE /v1/kv/k HTTP/1.1\r\nHost: a\r\n";
+    String sequence = "client=" + "a".repeat(32) + " slot=1 seq=2 time=3";
+    String field = "Idempotency-Key: " + sequence + "\r\n";
+    assertThat(parse(ofLeader, buffer(line + field + "\r\n")).sequence()).hasToString(sequence);
+    assertThat(parse(ofLeader, buffer(line + "\r\n")).sequence()).isNull();
+    assertThat(ofLeader.read(buffer(line + field + field + "\r\n"), CALLER)).isNull();
+    assertThat(ofLeader.read(buffer(line + "Idempotency-Key: opaque\r\n\r\n"), CALLER)).isNull();
+  }
+
+  @Test
   void appendFromALeaderTakesTheFastPath() {
     FastPathDecoder ofFollower = of(HttpServer.routes(new TestFollower(), OPTIONS));
     ByteBuf in =

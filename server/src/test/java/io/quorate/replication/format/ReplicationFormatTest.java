@@ -77,7 +77,8 @@ public class ReplicationFormatTest {
               null,
               LeaderInfo.UNKNOWN_INDEX,
               false),
-          0);
+          0,
+          false);
   static final VoteRequest VOTE_REQUEST = new VoteRequest(LEADERSHIP, EARLIER, true, 2, 900, 3);
   static final Pull PULL = new Pull(LEADERSHIP, PROCESS, 5, 6, 38);
   private static final EpochState EPOCH_STATE =
@@ -102,7 +103,7 @@ public class ReplicationFormatTest {
         new Heartbeat(LEADERSHIP, ProcessIdentity.NONE, 39, false, true, 42, 40, 12, 0, 2, 7);
     LeaderInfo leaderInfo =
         new LeaderInfo("l", "http://l", HEARTBEAT.leaderInfo().members(), true, 0, true);
-    HeartbeatMessage message = new HeartbeatMessage(unclean, leaderInfo, 1_800_000_000_000L);
+    HeartbeatMessage message = new HeartbeatMessage(unclean, leaderInfo, 1_800_000_000_000L, true);
     assertThat(ReplicationFormat.readHeartbeat(heartbeat(message))).isEqualTo(message);
   }
 
@@ -124,14 +125,15 @@ public class ReplicationFormatTest {
             new HeartbeatMessage(
                 HEARTBEAT.heartbeat(),
                 new LeaderInfo("l", "http://l", beyond, false, 0, false),
-                0));
+                0,
+                false));
     assertThatThrownBy(() -> ReplicationFormat.readHeartbeat(body))
         .isInstanceOf(CorruptedFrameException.class);
   }
 
   private static HeartbeatMessage heartbeatTo(Membership members) {
     LeaderInfo leaderInfo = new LeaderInfo("l", "http://l", members, true, 0, true);
-    return new HeartbeatMessage(HEARTBEAT.heartbeat(), leaderInfo, 7);
+    return new HeartbeatMessage(HEARTBEAT.heartbeat(), leaderInfo, 7, false);
   }
 
   @Test

@@ -1,0 +1,62 @@
+package io.quorate.core.sim;
+
+import io.quorate.core.data.ClientSlot;
+import io.quorate.core.data.Receipt;
+import io.quorate.core.data.Sequence;
+import io.quorate.core.leader.WriteRequest;
+import io.quorate.core.state.NodeState;
+import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Draws the IDs of sequenced writes, from long-lived clients and from commands that write once. A
+ * client that reuses a slot gives up its previous write, whose copies may still arrive.
+ */
+final class SequenceClients {
+
+  private static final int CLIENTS = 2;
+  private static final int SLOTS = 3;
+
+  private final SplittableRandom random;
+  private final boolean active;
+
+  /** No node has a smaller limit of slots. */
+  final int minLimit;
+
+  SequenceClients(SplittableRandom random) {
+    this.random = random;
+    this.active = random.nextInt(3) == 0;
+    this.minLimit = random.nextInt(3) == 0 ? 1_000 : random.nextInt(1, 12);
+  }
+
+  /** Gives each process its own limit, so that nodes drop different slots. */
+  NodeState configure(NodeState state) {
+    state.store().clientSlots().setLimit(minLimit * random.nextInt(1, 5));
+    state.setMembersSupportSequences(true);
+    return state;
+  }
+
+  /** Returns null if the request with this number is not sequenced. */
+  WriteRequest.@Nullable Idempotency draw(long number, long clusterMillis) {
+    if (!active || random.nextBoolean()) {
+      return null;
+    }
+    ClientSlot slot =
+        random.nextInt(4) == 0
+            ? new ClientSlot(1, number, 0)
+            : new ClientSlot(2, random.nextInt(CLIENTS), random.nextInt(SLOTS));
+    return new WriteRequest.Idempotency(
+        new Sequence(slot, number),
+        new Receipt.Fingerprint(number, 0),
+        clusterMillis + drawSkewMillis());
+  }
+
+  private long drawSkewMillis() {
+    return switch (random.nextInt(20)) {
+      case 0 -> Plan.YEAR_MILLIS;
+      case 1 -> -Plan.YEAR_MILLIS;
+      case 2, 3, 4, 5, 6 -> random.nextLong(-20, 20);
+      default -> 0;
+    };
+  }
+}
