@@ -3,7 +3,6 @@ package io.quorate.http.exchange;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.EventLoop;
-import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
@@ -40,6 +39,7 @@ public final class Exchange {
 
   private final Connection connection;
   private final HttpMethod method;
+  private final HttpHeaders headers;
 
   /** Null for a fast-path request, which has a {@link #form} instead. */
   private final @Nullable HttpRequest head;
@@ -47,7 +47,7 @@ public final class Exchange {
   /** Set only for a fast-path request, as are {@link #fastPathKey} and {@link #fastPathQuery}. */
   private final FastPathRequest.@Nullable Form form;
 
-  private final @Nullable Key fastPathKey;
+  private final @Nullable String fastPathKey;
   private final Query fastPathQuery;
   private final boolean keepAlive;
   private final long declaredLength;
@@ -80,6 +80,7 @@ public final class Exchange {
   public Exchange(Connection connection, HttpRequest head) {
     this.connection = connection;
     this.method = head.method();
+    this.headers = head.headers();
     this.head = head;
     this.form = null;
     this.fastPathKey = null;
@@ -98,6 +99,7 @@ public final class Exchange {
   public Exchange(Connection connection, FastPathRequest request) {
     this.connection = connection;
     this.method = request.form().method();
+    this.headers = request.headers();
     this.head = null;
     this.form = request.form();
     this.fastPathKey = request.key();
@@ -129,11 +131,11 @@ public final class Exchange {
   }
 
   /**
-   * Returns the request headers. Empty for a fast-path request, whose few relevant headers have
-   * methods of their own.
+   * Returns the request headers. Of a fast-path request, at most Accept: its other relevant headers
+   * have methods of their own.
    */
   public HttpHeaders headers() {
-    return head == null ? EmptyHttpHeaders.INSTANCE : head.headers();
+    return headers;
   }
 
   /** Returns the cluster ID header of a peer request, or null. */
@@ -176,10 +178,9 @@ public final class Exchange {
 
   /** Returns the key that follows {@link Paths#KEYS} in the path. */
   public Key key(ValidationErrors errors) {
-    Key cached = fastPathKey;
-    return cached == null
-        ? PercentEncoding.key(target().path().substring(Paths.KEYS.length()), errors)
-        : cached;
+    String encoded =
+        fastPathKey == null ? target().path().substring(Paths.KEYS.length()) : fastPathKey;
+    return PercentEncoding.key(encoded, errors);
   }
 
   /** Whether the request modifies state, so that an error response must state its outcome. */

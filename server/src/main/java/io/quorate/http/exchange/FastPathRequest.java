@@ -1,9 +1,9 @@
 package io.quorate.http.exchange;
 
 import io.netty.handler.codec.http.EmptyHttpHeaders;
+import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.quorate.access.Login;
-import io.quorate.core.data.Key;
 import io.quorate.http.text.Query;
 import io.quorate.http.text.RequestTarget;
 import io.quorate.http.text.SequenceHeader;
@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * A complete request decoded on the fast path. {@code FastPathHeadParser} defines which requests
  * qualify.
  *
- * @param key null if the form has no key
+ * @param key still percent-encoded; null if the form has no key
+ * @param headers the Accept header, unless it accepts anything
  * @param body the complete body; empty if there is none
  * @param login the caller's identity
  * @param authorization the Authorization value; empty if there is none
@@ -24,8 +25,9 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("ArrayRecordComponent") // handed over, never compared
 public record FastPathRequest(
     Form form,
-    @Nullable Key key,
+    @Nullable String key,
     Query query,
+    HttpHeaders headers,
     byte[] body,
     Login login,
     byte[] authorization,
@@ -62,7 +64,7 @@ public record FastPathRequest(
     }
 
     /** Reconstructs the target of the request line. */
-    public RequestTarget target(@Nullable Key key, Query query) {
+    public RequestTarget target(@Nullable String key, Query query) {
       String fullPath = key == null ? path : path + key;
       return RequestTarget.of(query.isEmpty() ? fullPath : fullPath + '?' + query.text());
     }

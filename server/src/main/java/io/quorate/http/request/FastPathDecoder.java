@@ -70,6 +70,7 @@ public final class FastPathDecoder {
         form,
         form.hasKey() ? head.key() : null,
         head.query(),
+        head.headers(),
         body,
         login,
         head.hasLogin() ? caller.lastAuthorization() : EMPTY,

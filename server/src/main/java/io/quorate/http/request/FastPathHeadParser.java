@@ -1,12 +1,17 @@
 package io.quorate.http.request;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.handler.codec.http.EmptyHttpHeaders;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.ReadOnlyHttpHeaders;
 import io.netty.util.AsciiString;
 import io.netty.util.concurrent.FastThreadLocal;
 import io.quorate.access.Login;
 import io.quorate.core.data.Key;
 import io.quorate.http.exchange.Caller;
 import io.quorate.http.exchange.FastPathRequest.Form;
+import io.quorate.http.text.AcceptHeader;
 import io.quorate.http.text.HostName;
 import io.quorate.http.text.Query;
 import io.quorate.http.text.SequenceHeader;
@@ -24,13 +29,14 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *  head    = beginning [ key [ "?" query ] ] " HTTP/1.1" CRLF *( field CRLF ) CRLF
  *  beginning                            a method, a space and the path of a form: "GET /v1/kv/"
- *  key     = 1*512( letter / digit / one of -._~!$&amp;'()*+,;=:@/ )    where the form has one
+ *  key     = 1*512( letter / digit / one of -._~!$&amp;'()*+,;=:@/% )   where the form has one
  *  query   = 1*( letter / digit / one of -._~=&amp; )
  *
  *  field   = "Host:" *SP a {@link HostName} that is not empty            exactly once
  *          / "Content-Length:" *SP 1*9digit                             once with a body, else never
  *          / "Connection:" *SP "keep-alive"
  *          / "Accept:" *SP "*" "/*"
+ *          / "Accept:" *SP "application/json" [ ";if=expiring" ]        at most once
  *          / ( "User-Agent:" / "Accept-Encoding:" / "Content-Type:" ) *( SP / visible )
  *          / "Authorization:" *SP *( SP / visible )                     at most once
  *          / "Quorate-Cluster:" *SP 16hexdigit                          at most once
@@ -69,6 +75,13 @@ public final class FastPathHeadParser {
   private static final AsciiString SEQUENCE_NAME = AsciiString.cached(SequenceHeader.NAME + ":");
   private static final AsciiString KEEP_ALIVE = AsciiString.cached("keep-alive");
   private static final AsciiString ANYTHING = AsciiString.cached("*/*");
+  private static final AsciiString JSON = AsciiString.cached(AcceptHeader.JSON);
+  private static final AsciiString JSON_IF_EXPIRING =
+      AsciiString.cached(AcceptHeader.JSON_IF_EXPIRING);
+  private static final HttpHeaders ACCEPTS_JSON =
+      new ReadOnlyHttpHeaders(false, HttpHeaderNames.ACCEPT, JSON);
+  private static final HttpHeaders ACCEPTS_JSON_IF_EXPIRING =
+      new ReadOnlyHttpHeaders(false, HttpHeaderNames.ACCEPT, JSON_IF_EXPIRING);
 
   private static final FastThreadLocal<FastPathHeadParser> THREAD_LOCAL =
       new FastThreadLocal<>() {
@@ -88,6 +101,7 @@ public final class FastPathHeadParser {
   private int keyEnd;
   private int queryEnd;
   private boolean hostSeen;
+  private HttpHeaders headers = EmptyHttpHeaders.INSTANCE;
   private int contentLength;
   private int loginStart;
 
@@ -117,7 +131,7 @@ public final class FastPathHeadParser {
       charClasses[c] =
           (byte)
               (VALUE
-                  | (common || "~!$&'()*+,;=:@/".indexOf(c) >= 0 ? KEY : 0)
+                  | (common || "~!$&'()*+,;=:@/%".indexOf(c) >= 0 ? KEY : 0)
                   | (common || "~=&".indexOf(c) >= 0 ? QUERY : 0));
     }
     return charClasses;
@@ -182,8 +196,14 @@ public final class FastPathHeadParser {
     return sequence;
   }
 
-  Key key() {
-    return new Key(Arrays.copyOfRange(bytes, keyStart, keyEnd));
+  /** The Accept header, unless it accepts anything. */
+  HttpHeaders headers() {
+    return headers;
+  }
+
+  /** The key, still percent-encoded. */
+  String key() {
+    return new String(bytes, keyStart, keyEnd - keyStart, StandardCharsets.ISO_8859_1);
   }
 
   Query query() {
@@ -216,6 +236,7 @@ public final class FastPathHeadParser {
     keyEnd = at;
     queryEnd = at;
     hostSeen = false;
+    headers = EmptyHttpHeaders.INSTANCE;
     clusterSeen = false;
     sequence = null;
     contentLength = -1;
@@ -252,7 +273,7 @@ public final class FastPathHeadParser {
       case 'u' -> consume(AGENT_NAME) && anyValue();
       case 'a' ->
           consume(ACCEPT_NAME)
-              ? value(ANYTHING)
+              ? accept()
               : consume(AUTHORIZATION_NAME) ? loginOnce() : consume(ENCODING_NAME) && anyValue();
       case 'c' ->
           consume(LENGTH_NAME)
@@ -269,6 +290,21 @@ public final class FastPathHeadParser {
     int start = at;
     at = HostName.end(bytes, start, bytes.length);
     return !duplicate && at > start && endOfLine();
+  }
+
+  private boolean accept() {
+    skipSpaces();
+    if (!headers.isEmpty()) {
+      return false;
+    }
+    if (consume(JSON_IF_EXPIRING)) {
+      headers = ACCEPTS_JSON_IF_EXPIRING;
+    } else if (consume(JSON)) {
+      headers = ACCEPTS_JSON;
+    } else if (!consume(ANYTHING)) {
+      return false;
+    }
+    return endOfLine();
   }
 
   private boolean contentLengthOnce() {

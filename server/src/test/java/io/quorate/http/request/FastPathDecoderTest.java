@@ -65,6 +65,19 @@ final class FastPathDecoderTest {
     assertThat(in.toString(StandardCharsets.ISO_8859_1)).isEqualTo("rest");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"application/json", "application/json;if=expiring"})
+  void readOfTheJavaClientTakesTheFastPath(String accept) {
+    String target = "/v1/kv/a%2Fb?consistency=confirmed&timeout=2000ms";
+    FastPathRequest read =
+        parse(
+            ofLeader,
+            buffer("GET " + target + " HTTP/1.1\r\nHost: a\r\nAccept: " + accept + "\r\n\r\n"));
+    assertThat(target(read).raw()).isEqualTo(target);
+    assertThat(read.headers().getAll("Accept")).containsExactly(accept);
+    assertThat(parse(ofLeader, buffer(get(target))).headers()).isEmpty();
+  }
+
   @Test
   void singleSequenceTakesTheFastPathAndBelongsToItsRequestOnly() {
     String line = "DELETE /v1/kv/k HTTP/1.1\r\nHost: a\r\n";
@@ -120,7 +133,7 @@ final class FastPathDecoderTest {
         "GET /v1/kv/k  HTTP/1.1\r\nHost: a\r\n\r\n",
         "GET /v1/kv/k? HTTP/1.1\r\nHost: a\r\n\r\n",
         "GET /v1/kv/k?a=%41 HTTP/1.1\r\nHost: a\r\n\r\n",
-        "GET /v1/kv/a%2fb HTTP/1.1\r\nHost: a\r\n\r\n",
+        "GET /v1/kv/a|b HTTP/1.1\r\nHost: a\r\n\r\n",
         "GET /v1/kv/k#f HTTP/1.1\r\nHost: a\r\n\r\n",
         "GET /v1/kv/\u00e9 HTTP/1.1\r\nHost: a\r\n\r\n",
         "GET /v1/kv/k HTTP/1.0\r\nHost: a\r\n\r\n",
@@ -137,7 +150,8 @@ final class FastPathDecoderTest {
         "GET /v1/kv/k HTTP/1.1\r\nHost : a\r\n\r\n",
         "GET /v1/kv/k HTTP/1.1\r\n Host: a\r\n\r\n",
         "GET /v1/kv/k HTTP/1.1\r\nHost: a\r\n\r",
-        "GET /v1/kv/k HTTP/1.1\r\nHost: a\r\nAccept: application/json\r\n\r\n",
+        "GET /v1/kv/k HTTP/1.1\r\nHost: a\r\nAccept: application/json;q=0\r\n\r\n",
+        "GET /v1/kv/k HTTP/1.1\r\nHost: a\r\nAccept: application/json\r\nAccept: */*\r\n\r\n",
         "GET /v1/kv/k HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n",
         "GET /v1/kv/k HTTP/1.1\r\nHost: a\r\nConnection: keep-alive, close\r\n\r\n",
         "GET /v1/kv/k HTTP/1.1\r\nHost: a\r\nContent-Length: 0\r\n\r\n",
