@@ -2,6 +2,7 @@ package io.quorate.core.store;
 
 import io.quorate.core.data.Attributes;
 import io.quorate.core.data.Key;
+import io.quorate.core.data.Mutation;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -77,6 +78,21 @@ final class Slot implements Comparable<Slot> {
   /** The version of the entry, without copying a packed value. Only the owner may call this. */
   long version() {
     return state instanceof Entry entry ? entry.version() : version;
+  }
+
+  /**
+   * Whether the mutation replaces a packed value of its own epoch and length, and neither expires.
+   * Only the owner may call this.
+   */
+  boolean isPlainUpdate(Mutation mutation) {
+    byte[] value = mutation.value();
+    return state instanceof Entry.Epoch epoch
+        && epoch.number() == mutation.epoch()
+        && version < mutation.version()
+        && value != null
+        && bytes.length == keyLength + value.length
+        && !expires
+        && mutation.attributes().expiresAtMillis() == 0;
   }
 
   /** The result is arbitrary, or null, if the owner writes meanwhile. */

@@ -298,6 +298,12 @@ public final class Store {
    */
   public boolean apply(Mutation mutation) {
     Slot slot = slots.get(mutation.key());
+    if (slot != null && copies.isEmpty() && slot.isPlainUpdate(mutation)) {
+      // No size or index changes, so the old value need not be copied out of the slot.
+      slot.store(entryOf(mutation));
+      changes.record(mutation.key());
+      return true;
+    }
     Entry held = entryIn(slot);
     if (held != null && !held.isOlderThan(mutation)) {
       return false;
