@@ -220,7 +220,7 @@ public final class Write {
 
   /** A copy of the waiting duplicates, in order of arrival. */
   List<DuplicateRequests.Duplicate> duplicates() {
-    return List.copyOf(duplicates);
+    return duplicates.isEmpty() ? List.of() : List.copyOf(duplicates);
   }
 
   void addDuplicate(DuplicateRequests.Duplicate duplicate) {

@@ -70,8 +70,9 @@ public final class AsciiBuilder {
     ensure(digits);
     long left = number;
     for (int at = length + digits - 1; at >= length; at--) {
-      bytes[at] = (byte) ('0' + left % 10);
-      left /= 10;
+      long tens = left / 10;
+      bytes[at] = (byte) ('0' + left - 10 * tens);
+      left = tens;
     }
     length += digits;
     return this;
@@ -79,7 +80,8 @@ public final class AsciiBuilder {
 
   private static int digits(long number) {
     int digits = 1;
-    for (long left = number / 10; left > 0; left /= 10) {
+    long tens = number / 10;
+    for (long power = 1; power <= tens; power *= 10) {
       digits++;
     }
     return digits;

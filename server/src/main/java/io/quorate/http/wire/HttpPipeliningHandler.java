@@ -161,7 +161,7 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
     if (decoder.isPaused() && !mustPause(ctx)) {
       scheduleDrain(ctx);
     }
-    ctx.fireChannelReadComplete();
+    // Not passed on: no later handler needs the event, and Netty would visit each to find out.
   }
 
   @Override
