@@ -4,6 +4,7 @@ import static io.quorate.core.Writes.mutation;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.data.Attributes;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import java.util.HashMap;
@@ -26,6 +27,15 @@ final class StoreTest {
     assertThat(text(store.newest(KEY))).isEqualTo("new");
     assertThat(store.apply(mutation("key", "newer epoch", 2, 1))).isTrue();
     assertThat(text(store.newest(KEY))).isEqualTo("newer epoch");
+  }
+
+  @Test
+  void updateThatFitsTheSameArrayStillAddsOrRemovesAnExpiry() {
+    store.apply(new Mutation(KEY, new byte[1], 1, 1));
+    store.apply(new Mutation(KEY, new byte[1], 1, 2, Attributes.expiring(1, 5_000)));
+    assertThat(store.expiries().size()).isOne();
+    store.apply(new Mutation(KEY, new byte[10], 1, 3)); // as long as the old value with its expiry
+    assertThat(store.expiries().size()).isZero();
   }
 
   @Test
