@@ -4,6 +4,7 @@ import io.quorate.client.http.Threads;
 import java.lang.System.Logger.Level;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -64,6 +65,10 @@ final class Callbacks implements Executor {
   public synchronized void execute(Runnable task) {
     queue.addLast(task);
     onQueued();
+  }
+
+  synchronized void executeAll(List<Runnable> tasks) {
+    tasks.forEach(this::execute);
   }
 
   /** Runs a task ahead of the queued ones, because a running callback may be waiting for it. */

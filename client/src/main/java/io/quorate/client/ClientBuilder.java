@@ -49,8 +49,8 @@ public final class ClientBuilder {
   }
 
   /**
-   * Sends writes without idempotency keys, of which a cluster keeps a limited number. A write whose
-   * response is lost is then not repeated, and has an unknown outcome.
+   * Sends writes without idempotency keys, except those of locks. A write whose response is lost is
+   * then not repeated, and has an unknown outcome.
    */
   public ClientBuilder withoutIdempotencyKeys() {
     idempotent = false;

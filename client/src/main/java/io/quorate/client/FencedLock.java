@@ -19,7 +19,7 @@ public final class FencedLock implements AutoCloseable {
   private static final int RENEWALS_PER_TTL = 3;
   private static final Duration RENEWAL_RETRY = Duration.ofMillis(100);
 
-  private final QuorateClient client;
+  private final LockCalls calls;
   private final LockClaim claim;
   private final long token;
   private final Lease lease;
@@ -29,8 +29,8 @@ public final class FencedLock implements AutoCloseable {
 
   private volatile boolean closed;
 
-  FencedLock(QuorateClient client, LockClaim claim, Revision acquired, Lease lease) {
-    this.client = client;
+  FencedLock(LockCalls calls, LockClaim claim, Revision acquired, Lease lease) {
+    this.calls = calls;
     this.claim = claim;
     this.token = acquired.version();
     this.revision = acquired;
@@ -84,7 +84,7 @@ public final class FencedLock implements AutoCloseable {
       List<Operation> batch = new ArrayList<>(List.of(claim.put().ifMatch(revision)));
       batch.addAll(operations);
       try {
-        WriteResult result = client.batch(batch, claim.quorum());
+        WriteResult result = calls.batch(batch, claim.quorum());
         revision =
             new Revision(
                 result.revision().epoch(), result.revision().version() - operations.size());
@@ -108,7 +108,7 @@ public final class FencedLock implements AutoCloseable {
    * lock's.
    */
   private boolean refreshRevision() {
-    Optional<KeyValue> own = client.get(claim.name()).filter(claim::owns);
+    Optional<KeyValue> own = calls.get(claim.name()).filter(claim::owns);
     own.ifPresent(entry -> revision = entry.revision());
     return own.isPresent();
   }
@@ -144,7 +144,7 @@ public final class FencedLock implements AutoCloseable {
     try {
       do {
         try {
-          client.write(Operation.delete(claim.name()).ifMatch(revision), claim.quorum());
+          calls.write(Operation.delete(claim.name()).ifMatch(revision), claim.quorum());
           return;
         } catch (ConditionFailedException outdated) {
           // The key has been renewed or taken over.

@@ -1,26 +1,89 @@
 package io.quorate.client;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Issues idempotency keys, except just after the leader has had no space for one. Thread-safe. */
+/**
+ * Issues the values of {@code Idempotency-Key} for one client. Thread-safe.
+ *
+ * <p>A sequenced key has the client's ID, a slot that one open write holds, and a sequence number.
+ * The cluster keeps one record per slot, however many writes use it. Clusters with older nodes take
+ * only random keys, of which they keep a limited number.
+ */
 final class IdempotencyKeys {
+  private static final int MAX_SLOTS = 65_536;
+
+  /** How long a kind of key is avoided after the leader has refused one. */
   private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  private final boolean enabled;
-  private volatile long resumeNanos = System.nanoTime();
+  /** A stack, so that few slots are used, and a write that has waited for another gets its slot. */
+  private final Deque<Integer> freeSlots = new ArrayDeque<>();
 
-  IdempotencyKeys(boolean enabled) {
-    this.enabled = enabled;
+  /** Null until the first write, because a secure random generator is slow to start. */
+  private @Nullable String clientId;
+
+  private int slots;
+  private long sequence;
+
+  /** The cluster's clock minus this machine's. */
+  private long clockOffsetMillis;
+
+  private boolean sequencesRefused;
+  private long nextProbeNanos;
+  private long randomResumeNanos = System.nanoTime();
+
+  synchronized int acquireSlot() {
+    return freeSlots.isEmpty() ? slots++ : freeSlots.pop();
   }
 
-  /** A new key; null if the write has to do without. */
-  @Nullable String next() {
-    return enabled && System.nanoTime() - resumeNanos >= 0 ? UUID.randomUUID().toString() : null;
+  synchronized void releaseSlot(int slot) {
+    freeSlots.push(slot);
   }
 
-  void onRefused() {
-    resumeNanos = System.nanoTime() + PAUSE_NANOS;
+  /** A new sequenced key. While the cluster refuses these, null for all but one write a second. */
+  synchronized @Nullable String nextSequenced(int slot) {
+    if (slot >= MAX_SLOTS || (sequencesRefused && System.nanoTime() - nextProbeNanos < 0)) {
+      return null;
+    }
+    if (sequencesRefused) {
+      nextProbeNanos = System.nanoTime() + PAUSE_NANOS;
+    }
+    if (clientId == null) {
+      clientId = UUID.randomUUID().toString().replace("-", "");
+    }
+    sequence++;
+    return "client="
+        + clientId
+        + " slot="
+        + slot
+        + " seq="
+        + sequence
+        + " time="
+        + (System.currentTimeMillis() + clockOffsetMillis);
+  }
+
+  synchronized void onSequenceAccepted() {
+    sequencesRefused = false;
+  }
+
+  synchronized void onSequenceRefused() {
+    sequencesRefused = true;
+    nextProbeNanos = System.nanoTime() + PAUSE_NANOS;
+  }
+
+  synchronized void onClusterTime(long millis) {
+    clockOffsetMillis = millis - System.currentTimeMillis();
+  }
+
+  /** A new random key; null just after the leader has had no space for one. */
+  synchronized @Nullable String nextRandom() {
+    return System.nanoTime() - randomResumeNanos >= 0 ? UUID.randomUUID().toString() : null;
+  }
+
+  synchronized void onRandomRefused() {
+    randomResumeNanos = System.nanoTime() + PAUSE_NANOS;
   }
 }

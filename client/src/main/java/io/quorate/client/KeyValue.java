@@ -15,6 +15,14 @@ public final class KeyValue {
   private final Revision revision;
   private final long expiresAtMillis;
 
+  /** A value that does not expire. It is not copied. */
+  KeyValue(String key, byte[] value, Revision revision) {
+    this.key = key;
+    this.value = value;
+    this.revision = revision;
+    this.expiresAtMillis = 0;
+  }
+
   KeyValue(JsonObject json) {
     String text = json.getString("value");
     this.key = json.getString("key", "");

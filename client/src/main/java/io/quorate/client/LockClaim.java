@@ -38,9 +38,10 @@ record LockClaim(String name, String owner, Duration ttl, Quorum quorum) {
   }
 
   /** Takes the lock, unless others hold it for all of {@code wait}. */
-  Optional<FencedLock> acquire(QuorateClient client, Duration wait) throws InterruptedException {
+  Optional<FencedLock> acquire(QuorateClient client, LockCalls calls, Duration wait)
+      throws InterruptedException {
     long startNanos = System.nanoTime();
-    FencedLock lock = tryOnce(client);
+    FencedLock lock = tryOnce(client, calls);
     if (lock != null || wait.isZero()) {
       return Optional.ofNullable(lock);
     }
@@ -56,7 +57,7 @@ record LockClaim(String name, String owner, Duration ttl, Quorum quorum) {
     try (watch) {
       while (true) {
         released.drainPermits();
-        lock = tryOnce(client);
+        lock = tryOnce(client, calls);
         Duration left = wait.minusNanos(System.nanoTime() - startNanos);
         if (lock != null || left.isNegative()) {
           return Optional.ofNullable(lock);
@@ -67,28 +68,28 @@ record LockClaim(String name, String owner, Duration ttl, Quorum quorum) {
   }
 
   /** Null if another client holds the lock. */
-  private @Nullable FencedLock tryOnce(QuorateClient client) {
+  private @Nullable FencedLock tryOnce(QuorateClient client, LockCalls calls) {
     Retries retries = new Retries(client.timeout().multipliedBy(2));
     do {
-      Optional<KeyValue> held = client.get(name);
+      Optional<KeyValue> held = calls.get(name);
       if (held.isPresent() && !owns(held.get())) {
         return null;
       }
       long sentNanos = System.nanoTime();
       try {
         var written =
-            client.write(
+            calls.write(
                 held.isEmpty() ? put().ifAbsent() : put().ifMatch(held.get().revision()), quorum);
         Revision acquired = written.revision();
         if (written.required() == 0 && client.status().nodes().size() > 1) {
-          client.write(Operation.delete(name).ifMatch(acquired), quorum);
+          calls.write(Operation.delete(name).ifMatch(acquired), quorum);
           throw new IllegalArgumentException(
               "a lock with w=0 can get a second holder in a failover; use a quorum of 1 or more");
         }
         Lease lease = new Lease(ttl, sentNanos);
         // After a slow write, too little time is left, and the next round starts the lease afresh.
         if (lease.remainingNanos() > ttl.toNanos() / 2) {
-          return new FencedLock(client, this, acquired, lease).start();
+          return new FencedLock(calls, this, acquired, lease).start();
         }
       } catch (ConditionFailedException | UnknownOutcomeException undecided) {
         // The next round reads who holds the lock.

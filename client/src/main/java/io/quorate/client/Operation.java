@@ -100,6 +100,15 @@ public final class Operation {
     return new Operation(kind, key, value, ttl, "", true);
   }
 
+  String key() {
+    return key;
+  }
+
+  /** Whether the operation depends on the current state of its key. */
+  boolean isConditional() {
+    return absent || !match.isEmpty() || ttl.equals("keep");
+  }
+
   /** Whether the condition can never hold again once it has failed. */
   boolean failsForGood() {
     return !match.isEmpty() && !match.equals(ANY);

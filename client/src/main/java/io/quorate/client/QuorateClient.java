@@ -1,28 +1,21 @@
 package io.quorate.client;
 
-import io.quorate.client.cluster.LeaderSearch;
-import io.quorate.client.cluster.NodeReport;
 import io.quorate.client.cluster.Router;
 import io.quorate.client.http.Credentials;
 import io.quorate.client.http.JsonObject;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Request;
-import io.quorate.client.http.Response;
-import io.quorate.client.http.StreamedResponse;
 import io.quorate.client.http.Transport;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -43,23 +36,13 @@ import org.jspecify.annotations.Nullable;
 public final class QuorateClient implements AutoCloseable {
   static final int MAX_PAGE = 1_000;
 
-  private static final Duration FOLLOWER_TIMEOUT = Duration.ofSeconds(1);
-
-  /** Makes a follower forward a request that it could serve itself. Release 1.0 ignores this. */
-  private static final String FROM_LEADER = "?leader=true&timeout=1s";
-
-  /** The first bytes of a snapshot in every format. */
-  private static final String SNAPSHOT_MAGIC = "QUORSNAP";
-
-  private final Transport transport;
-  private final Router router;
+  private final Calls calls;
+  private final Dispatcher dispatcher;
+  private final ClusterReader cluster;
   private final Caller caller;
   private final Duration timeout;
-  private final IdempotencyKeys idempotencyKeys;
-  private final AsyncClient async;
 
-  /** The newest revision that this client has written or read. */
-  private final AtomicReference<Revision> newest = new AtomicReference<>(Revision.NONE);
+  private final AsyncClient async;
 
   /** What {@link #close} has to close. */
   private final Set<Watch> watches = ConcurrentHashMap.newKeySet();
@@ -68,12 +51,14 @@ public final class QuorateClient implements AutoCloseable {
 
   QuorateClient(
       List<NodeUrl> nodes, Credentials credentials, Duration timeout, boolean idempotent) {
-    this.transport = new Transport(credentials);
-    this.router = new Router(transport, nodes);
+    Transport transport = new Transport(credentials);
+    Router router = new Router(transport, nodes);
     this.caller = new Caller(transport, router);
     this.timeout = timeout;
-    this.idempotencyKeys = new IdempotencyKeys(idempotent);
-    this.async = new AsyncClient(this);
+    this.calls = new Calls(idempotent);
+    this.dispatcher = new Dispatcher(transport, router, caller, timeout);
+    this.cluster = new ClusterReader(transport, router, caller, timeout);
+    this.async = new AsyncClient(this, calls, dispatcher);
   }
 
   /** A client with the default settings, see {@link #builder}. */
@@ -117,9 +102,7 @@ public final class QuorateClient implements AutoCloseable {
 
   /** Returns once this many followers have the write. */
   public WriteResult write(Operation operation, Quorum quorum) {
-    return WriteResult.of(
-        send(
-            operation.toRequest(), ResponseShape.WRITE, quorum, index -> operation.failsForGood()));
+    return dispatcher.run(calls.write(operation, quorum));
   }
 
   public WriteResult batch(List<Operation> operations) {
@@ -128,12 +111,7 @@ public final class QuorateClient implements AutoCloseable {
 
   /** Applies all operations or none: up to 1,000, each for a different key. */
   public WriteResult batch(List<Operation> operations, Quorum quorum) {
-    return WriteResult.of(
-        send(
-            Operation.toRequest(operations),
-            ResponseShape.WRITE,
-            quorum,
-            index -> operations.get(index).failsForGood()));
+    return dispatcher.run(calls.batch(operations, quorum));
   }
 
   public long deletePrefix(String prefix) {
@@ -146,16 +124,11 @@ public final class QuorateClient implements AutoCloseable {
    * @throws UnknownOutcomeException also if only some steps have succeeded
    */
   public long deletePrefix(String prefix, Quorum quorum) {
-    Request request = Request.of("DELETE", "/v1/kv").withParameter("prefix", prefix);
+
     long deleted = 0;
     for (String after = ""; after != null; ) {
       try {
-        JsonObject step =
-            send(
-                request.withParameter("after", after),
-                ResponseShape.PREFIX_DELETE,
-                quorum,
-                index -> false);
+        JsonObject step = dispatcher.run(calls.deletePrefix(prefix, after, quorum));
         deleted += step.getLong("deleted", 0);
         after = step.getString("next");
       } catch (QuorateException failed) {
@@ -166,18 +139,6 @@ public final class QuorateClient implements AutoCloseable {
       }
     }
     return deleted;
-  }
-
-  private JsonObject send(
-      Request request, ResponseShape shape, Quorum quorum, IntPredicate failsForGood) {
-    return observe(
-        new WriteCall(quorum.applyTo(request), shape, failsForGood, idempotencyKeys)
-            .run(caller, timeout));
-  }
-
-  private JsonObject observe(JsonObject json) {
-    newest.accumulateAndGet(Revision.of(json), (one, other) -> one.isAfter(other) ? one : other);
-    return json;
   }
 
   public byte[] update(String key, Function<Optional<KeyValue>, byte[]> function) {
@@ -235,8 +196,7 @@ public final class QuorateClient implements AutoCloseable {
 
   /** The newest confirmed value. Linearizable. */
   public Optional<KeyValue> get(String key) {
-    return keyValue(
-        read(getRequest(key).withParameter("consistency", "confirmed"), ResponseShape.VALUE));
+    return dispatcher.run(calls.get(key));
   }
 
   /**
@@ -244,32 +204,7 @@ public final class QuorateClient implements AutoCloseable {
    * it has got. Reads the leader if no follower has that within a second.
    */
   public Optional<KeyValue> getFromFollower(String key) {
-    Request request =
-        getRequest(key)
-            .withParameter("min_version", Objects.requireNonNull(newest.get()).toString());
-    DecodedResponse response =
-        caller.tryFollower(FOLLOWER_TIMEOUT, attempt -> attempt.send(request, ResponseShape.VALUE));
-    return response != null && (response.status() == 200 || isNotFound(response))
-        ? keyValue(response)
-        : get(key);
-  }
-
-  private static Request getRequest(String key) {
-    return Request.ofKey("GET", key).withHeader("Accept", "application/json");
-  }
-
-  private DecodedResponse read(Request request, ResponseShape shape) {
-    return caller.call(timeout, attempt -> attempt.send(request, shape));
-  }
-
-  private Optional<KeyValue> keyValue(DecodedResponse response) {
-    return isNotFound(response)
-        ? Optional.empty()
-        : Optional.of(new KeyValue(observe(response.result())));
-  }
-
-  private static boolean isNotFound(DecodedResponse response) {
-    return response.status() == 404;
+    return dispatcher.run(calls.getFromFollower(key));
   }
 
   /**
@@ -292,21 +227,14 @@ public final class QuorateClient implements AutoCloseable {
    * @param limit 1 to 1,000
    */
   public Page page(String prefix, String after, int limit, boolean values) {
-    return Page.of(
-        read(
-                Request.get("/v1/kv?consistency=confirmed&limit=" + limit + "&values=" + values)
-                    .withParameter("prefix", prefix)
-                    .withParameter("after", after),
-                values ? ResponseShape.VALUE_PAGE : ResponseShape.KEY_PAGE)
-            .result());
+    return dispatcher.run(calls.page(prefix, after, limit, values));
   }
 
   /**
    * How far a write has been replicated; empty if the leader did not make it, or has forgotten it.
    */
   public Optional<WriteStatus> lookUp(Revision write) {
-    DecodedResponse response = read(Request.get("/v1/writes/" + write), ResponseShape.WRITE_STATUS);
-    return isNotFound(response) ? Optional.empty() : Optional.of(WriteStatus.of(response.result()));
+    return dispatcher.run(calls.lookUp(write));
   }
 
   /** Watches the writes to keys with this prefix that are confirmed from now on. */
@@ -366,7 +294,9 @@ public final class QuorateClient implements AutoCloseable {
       throws InterruptedException {
     Optional<FencedLock> acquired;
     try {
-      acquired = LockClaim.of(name, ttl, quorum).acquire(this, wait);
+      acquired =
+          LockClaim.of(name, ttl, quorum)
+              .acquire(this, new LockCalls(calls, caller, timeout), wait);
     } catch (UnavailableException failed) {
       if (Thread.interrupted()) {
         throw new InterruptedException("interrupted while waiting for the lock " + name);
@@ -388,71 +318,12 @@ public final class QuorateClient implements AutoCloseable {
    * @throws IOException if the download breaks off, or {@code out} fails
    */
   public boolean snapshot(OutputStream out) throws IOException {
-    try (StreamedResponse response = caller.call(timeout, this::openSnapshot)) {
-      byte[] start = response.body().readNBytes(SNAPSHOT_MAGIC.length());
-      if (!new String(start, StandardCharsets.US_ASCII).equals(SNAPSHOT_MAGIC)) {
-        throw new UnavailableException("not a node's response: the download is not a snapshot");
-      }
-      out.write(start);
-      response.body().transferTo(out);
-      return response.head().header("Snapshot-May-Be-Behind").isEmpty();
-    }
-  }
-
-  /** Prefers the leader's snapshot, because a follower's may lack confirmed writes. */
-  private @Nullable StreamedResponse openSnapshot(Caller.Attempt attempt) throws IOException {
-    String type = "application/octet-stream";
-    StreamedResponse forwarded = null;
-    if (!attempt.isAtLeader()) {
-      try {
-        forwarded = attempt.open(Request.get("/v1/snapshot" + FROM_LEADER), type, timeout);
-      } catch (RejectedException notForwarded) {
-        // The rights of a client certificate hold only on the node that has seen it.
-      }
-    }
-    return forwarded != null ? forwarded : attempt.open(Request.get("/v1/snapshot"), type, timeout);
+    return cluster.snapshot(out);
   }
 
   /** The nodes of the cluster. Does not wait for a leader. */
   public ClusterStatus status() {
-    try {
-      LeaderSearch.Result found = router.search(timeout);
-      NodeReport best = found.best();
-      if (best == null) {
-        throw new UnavailableException(found.describe(), found.diagnosis());
-      }
-      if (best.isServingLeader()) {
-        return ClusterStatus.ofLeader(best.status(), best.url().toString());
-      }
-      return best.knowsLeader()
-          ? statusThrough(best.url(), found)
-          : ClusterStatus.withoutLeader(found, found.describe());
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-      throw new UnavailableException("the call was interrupted");
-    }
-  }
-
-  /** Requests the status of a leader that only its follower may be able to reach. */
-  private ClusterStatus statusThrough(NodeUrl follower, LeaderSearch.Result found) {
-    String reason = found.describe();
-    try {
-      Response response =
-          transport.send(follower, Request.get("/v1/status" + FROM_LEADER), timeout);
-      JsonObject status = response.json();
-      if (new NodeReport(follower, response, status).isServingLeader()) {
-        return ClusterStatus.ofLeader(status, status.getString("leader_url", ""));
-      }
-      if (response.isProblem()) {
-        reason = follower + " cannot get its leader's status: " + response.describe();
-      } else if (status.getString("role", "").equals("follower")) {
-        reason +=
-            "; use the leader's URL, because followers before release 1.1 do not forward this";
-      }
-    } catch (IOException failed) {
-      // The search has already found why the leader is out of reach.
-    }
-    return ClusterStatus.withoutLeader(found, reason);
+    return cluster.status();
   }
 
   /**
@@ -463,7 +334,6 @@ public final class QuorateClient implements AutoCloseable {
   public void close() {
     locks.forEach(FencedLock::close);
     watches.forEach(Watch::close);
-    caller.close();
-    async.shutDown();
+    dispatcher.close();
   }
 }

@@ -10,12 +10,35 @@ final class Retries {
   private static final long FIRST_PAUSE_MILLIS = 10;
   private static final long MAX_PAUSE_MILLIS = 250;
 
+  /** How long after a node's own timeout its response may arrive. */
+  private static final Duration GRACE = Duration.ofSeconds(1);
+
+  private static final Duration MIN_FINAL_GRACE = Duration.ofMillis(250);
+
   private final long deadlineNanos;
+  private final long finalGraceNanos;
   private long attemptMillis = FIRST_ATTEMPT_MILLIS;
   private long pauseMillis = FIRST_PAUSE_MILLIS;
 
   Retries(Duration timeout) {
-    this.deadlineNanos = System.nanoTime() + timeout.toNanos();
+    this(timeout, System.nanoTime());
+  }
+
+  Retries(Duration timeout, long startNanos) {
+    this.deadlineNanos = startNanos + timeout.toNanos();
+    this.finalGraceNanos =
+        Math.min(GRACE.toNanos(), Math.max(MIN_FINAL_GRACE.toNanos(), timeout.toNanos() / 10));
+  }
+
+  /** When the wait for the last response ends. That response may settle a write's outcome. */
+  long cutoffNanos() {
+    return deadlineNanos + finalGraceNanos;
+  }
+
+  /** How long to wait for a node that has been given this timeout. */
+  Duration responseTimeout(Duration nodeTimeout) {
+    return Duration.ofNanos(
+        Math.min(nodeTimeout.toNanos() + GRACE.toNanos(), cutoffNanos() - System.nanoTime()));
   }
 
   /** What is left until the deadline, but at least a millisecond. */
@@ -38,14 +61,24 @@ final class Retries {
     attemptMillis = Math.min(2 * attemptMillis, TimeUnit.MINUTES.toMillis(1));
   }
 
+  /** The pause before the next attempt; negative if there is no time for one. */
+  long nextPauseMillis() {
+    long millis = ThreadLocalRandom.current().nextLong(pauseMillis / 2, pauseMillis + 1);
+    pauseMillis = Math.min(2 * pauseMillis, MAX_PAUSE_MILLIS);
+    return remaining().toMillis() <= 2 * millis ? -1 : millis;
+  }
+
   /**
    * Pauses before the next attempt. Returns false at once if there is no time for one, or the
    * thread is interrupted.
    */
   boolean pause() {
-    long millis = ThreadLocalRandom.current().nextLong(pauseMillis / 2, pauseMillis + 1);
-    pauseMillis = Math.min(2 * pauseMillis, MAX_PAUSE_MILLIS);
-    if (remaining().toMillis() <= 2 * millis) {
+    return sleep(nextPauseMillis());
+  }
+
+  /** As {@link #pause}, with a result of {@link #nextPauseMillis}. */
+  static boolean sleep(long millis) {
+    if (millis < 0) {
       return false;
     }
     try {

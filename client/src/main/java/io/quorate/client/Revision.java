@@ -3,6 +3,7 @@ package io.quorate.client;
 import io.quorate.client.http.JsonObject;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** A write's place in the order of all writes. */
 public record Revision(long epoch, long version) implements Comparable<Revision> {
@@ -13,11 +14,19 @@ public record Revision(long epoch, long version) implements Comparable<Revision>
 
   /** Parses {@code epoch.version}, also in the quotes of an entity tag. */
   public static Revision parse(String text) {
-    Matcher parts = TEXT.matcher(text);
-    if (!parts.matches()) {
+    Revision revision = tryParse(text);
+    if (revision == null) {
       throw new IllegalArgumentException("'" + text + "' is not a revision such as 1.42");
     }
-    return new Revision(Long.parseLong(parts.group(2)), Long.parseLong(parts.group(3)));
+    return revision;
+  }
+
+  /** As {@link #parse}; null if the text is no revision. */
+  static @Nullable Revision tryParse(String text) {
+    Matcher parts = TEXT.matcher(text);
+    return parts.matches()
+        ? new Revision(Long.parseLong(parts.group(2)), Long.parseLong(parts.group(3)))
+        : null;
   }
 
   static boolean isValid(String text) {

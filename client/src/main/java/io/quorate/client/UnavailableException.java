@@ -17,6 +17,19 @@ public final class UnavailableException extends NotAppliedException {
     this.diagnosis = diagnosis;
   }
 
+  static UnavailableException closed() {
+    return new UnavailableException("the client is closed");
+  }
+
+  static UnavailableException interrupted() {
+    return new UnavailableException("the call was interrupted");
+  }
+
+  static UnavailableException waitedTooLong() {
+    return new UnavailableException(
+        "the call has timed out behind others that the cluster has not served");
+  }
+
   /** The likely cause. */
   public Diagnosis diagnosis() {
     return diagnosis;

@@ -6,99 +6,222 @@ import io.quorate.client.http.Request;
 import io.quorate.client.http.Response;
 import io.quorate.client.http.Transport;
 import java.io.IOException;
-import java.time.Duration;
-import java.util.function.IntPredicate;
+import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** One write, through all of its attempts. Decides what is known about its outcome. */
-final class WriteCall {
+final class WriteCall<T> implements Call<T> {
+  private enum KeyKind {
+    SEQUENCED,
+    RANDOM,
+    NONE
+  }
+
   private final Request request;
   private final ResponseShape shape;
-  private final IntPredicate failsForGood;
+  private final List<Operation> operations;
+  private final Lane lane;
   private final IdempotencyKeys keys;
+  private final Function<JsonObject, T> result;
 
-  /** Makes it safe to repeat the write; null once the leader has no space for it. */
+  /** The best kind of idempotency key that is left to try. */
+  private KeyKind kind;
+
+  /** Null until an attempt needs it. */
   private @Nullable String idempotencyKey;
+
+  private int slot;
+
+  /** Whether the write's own condition makes it safe to repeat without an idempotency key. */
+  private boolean guarded;
 
   /** Whether an earlier attempt has been applied, or may still be. */
   private boolean inDoubt;
 
   /**
+   * Whether an attempt in doubt lacks the current key, and may itself have broken the condition.
+   */
+  private boolean untracked;
+
+  /**
    * Prepares the write.
    *
-   * @param failsForGood whether the condition of the operation at an index can never hold again
-   *     once it has failed
+   * @param operations those in the request; none if it deletes a prefix
+   * @param result converts the body of the confirmation
    */
-  WriteCall(Request request, ResponseShape shape, IntPredicate failsForGood, IdempotencyKeys keys) {
-    this.request = request;
+  WriteCall(
+      Request request,
+      ResponseShape shape,
+      List<Operation> operations,
+      Quorum quorum,
+      IdempotencyKeys keys,
+      boolean idempotent,
+      Function<JsonObject, T> result) {
+    this.request = quorum.applyTo(request);
     this.shape = shape;
-    this.failsForGood = failsForGood;
+    this.operations = operations;
+    this.lane =
+        Lane.ofWrite(request, operations.size() != 1 || operations.get(0).isConditional(), quorum);
     this.keys = keys;
-    this.idempotencyKey = keys.next();
+    this.kind = idempotent ? KeyKind.SEQUENCED : KeyKind.NONE;
+    this.result = result;
   }
 
-  /** Returns the body of the confirmation. */
-  JsonObject run(Caller caller, Duration timeout) {
-    DecodedResponse response;
-    try {
-      response = caller.call(timeout, this::send);
-    } catch (NotAppliedException failed) {
-      throw inDoubt ? unknown(String.valueOf(failed.getMessage())) : failed;
+  /** Marks a write of a lock, which has to outlast a failover whatever keys are available. */
+  WriteCall<T> guardedByLock() {
+    kind = KeyKind.SEQUENCED;
+    guarded = true;
+    return this;
+  }
+
+  @Override
+  public Lane lane() {
+    return lane;
+  }
+
+  @Override
+  public @Nullable List<String> keys() {
+    if (shape == ResponseShape.PREFIX_DELETE) {
+      return null;
     }
+    return operations.size() == 1
+        ? List.of(operations.get(0).key())
+        : operations.stream().map(Operation::key).toList();
+  }
+
+  @Override
+  public int bytes() {
+    return request.body().length;
+  }
+
+  @Override
+  public void begin() {
+    slot = keys.acquireSlot();
+  }
+
+  @Override
+  public void end() {
+    keys.releaseSlot(slot);
+  }
+
+  @Override
+  public Request request(Attempts attempts) {
+    if (idempotencyKey == null && kind == KeyKind.SEQUENCED) {
+      idempotencyKey = keys.nextSequenced(slot);
+      kind = idempotencyKey == null ? KeyKind.RANDOM : kind;
+    }
+    if (idempotencyKey == null && kind == KeyKind.RANDOM) {
+      idempotencyKey = keys.nextRandom();
+      kind = idempotencyKey == null ? KeyKind.NONE : kind;
+    }
+    return idempotencyKey == null ? request : request.withHeader("Idempotency-Key", idempotencyKey);
+  }
+
+  @Override
+  public boolean isRepeatable() {
+    return kind != KeyKind.NONE || guarded;
+  }
+
+  @Override
+  public @Nullable T onResponse(Response raw, Attempts attempts) {
+    DecodedResponse response = shape.decode(raw);
     JsonObject json = response.json();
-    if (response.status() == 200) {
-      if (Quorum.ignoresZones(response.raw())) {
-        throw unknown(Quorum.ZONES_UNSUPPORTED);
+    if (response.fromNode() && response.status() == 200) {
+      if (kind == KeyKind.SEQUENCED) {
+        keys.onSequenceAccepted();
       }
-      return json;
+      return result.apply(json);
     }
-    int index = (int) json.getLong("item", 1) - 1;
+    boolean refused = response.fromNode() && json.getString("outcome", "").equals("not_applied");
+    if (refused && handleRefusedKey(response, attempts)) {
+      return null;
+    }
+    boolean isFinal = attempts.accept(response);
+    if (!refused) {
+      doubt(response.describe());
+    }
+    if (isFinal) {
+      throw refusal(response);
+    }
+    return null;
+  }
+
+  /** Returns whether only the idempotency key was refused, and another attempt is safe. */
+  private boolean handleRefusedKey(DecodedResponse response, Attempts attempts) {
+    JsonObject problem = response.json();
+    String reason = problem.getString("sequence", "");
+    KeyKind before = kind;
+    if (kind == KeyKind.RANDOM
+        && problem.getBoolean("too_many_idempotency_keys", false)
+        && (!inDoubt || guarded)) {
+      keys.onRandomRefused();
+      replaceKey(KeyKind.NONE);
+    } else if (kind != KeyKind.SEQUENCED) {
+      return false;
+    } else if (response.status() == 400 && response.describe().startsWith("Idempotency-Key:")) {
+      // Safe even in doubt: a node of release 1.0 cannot lead a cluster that has a sequenced write.
+      keys.onSequenceRefused();
+      replaceKey(KeyKind.RANDOM);
+    } else if (reason.equals("unsupported")) {
+      keys.onSequenceRefused();
+      if (!inDoubt || guarded) {
+        replaceKey(KeyKind.RANDOM);
+      }
+    } else if (!reason.isEmpty() && problem.has("time_ms")) {
+      keys.onClusterTime(problem.getLong("time_ms", 0));
+      if (inDoubt) {
+        return false;
+      }
+      replaceKey(KeyKind.SEQUENCED);
+    } else {
+      return false;
+    }
+    attempts.onRefused(response, kind != before);
+    return true;
+  }
+
+  private void replaceKey(KeyKind next) {
+    kind = next;
+    idempotencyKey = null;
+    untracked |= inDoubt;
+  }
+
+  private QuorateException refusal(DecodedResponse response) {
+    int index = (int) response.json().getLong("item", 1) - 1;
     // A refusal says nothing about an earlier attempt that is still on its way to the leader.
-    if (response.status() == 412 && (!inDoubt || failsForGood.test(index))) {
-      throw new ConditionFailedException(response.describe(), index);
+    if (response.status() == 412 && (!inDoubt || (!untracked && failsForGood(index)))) {
+      return new ConditionFailedException(response.describe(), index);
     }
-    throw inDoubt
+    return inDoubt
         ? unknown((response.fromNode() ? "a retry was refused: " : "") + response.describe())
         : response.rejected();
   }
 
-  private @Nullable DecodedResponse send(Caller.Attempt attempt) throws IOException {
-    Response raw;
-    try {
-      raw =
-          idempotencyKey == null
-              ? attempt.exchange(request, false)
-              : attempt.exchange(request.withHeader("Idempotency-Key", idempotencyKey), true);
-    } catch (NotSentException notSent) {
-      throw notSent;
-    } catch (IOException lost) {
-      doubt(attempt, Transport.reason(lost));
-      throw lost;
-    }
-    DecodedResponse response = shape.decode(raw);
-    if (!response.fromNode()) {
-      doubt(attempt, response.describe());
-    } else if (response.status() != 200) {
-      JsonObject problem = response.json();
-      if (!problem.getString("outcome", "").equals("not_applied")) {
-        doubt(attempt, response.describe());
-      } else if (!inDoubt
-          && idempotencyKey != null
-          && problem.getBoolean("too_many_idempotency_keys", false)) {
-        keys.onRefused();
-        idempotencyKey = null;
-        return send(attempt);
-      }
-    }
-    return attempt.ifFinal(response);
+  private boolean failsForGood(int index) {
+    return index >= 0 && index < operations.size() && operations.get(index).failsForGood();
   }
 
-  private void doubt(Caller.Attempt attempt, String reason) {
+  @Override
+  public void onFailure(IOException failure) {
+    if (!(failure instanceof NotSentException)) {
+      doubt(Transport.reason(failure));
+    }
+  }
+
+  private void doubt(String reason) {
     inDoubt = true;
-    if (idempotencyKey == null) {
-      attempt.abandonNode();
+    untracked |= kind == KeyKind.NONE;
+    if (!isRepeatable()) {
       throw unknown(reason);
     }
+  }
+
+  @Override
+  public QuorateException outcome(QuorateException reason) {
+    boolean settled =
+        reason instanceof ConditionFailedException || reason instanceof UnknownOutcomeException;
+    return inDoubt && !settled ? unknown(String.valueOf(reason.getMessage())) : reason;
   }
 
   private static UnknownOutcomeException unknown(String reason) {

@@ -13,6 +13,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the client repeats, and what it reports about a write. */
 final class WriteOutcomeTest {
+  private static final String OLD_LEADER =
+      "{'detail':'Idempotency-Key: has a space','outcome':'not_applied'}";
+
   private final FakeNode node = new FakeNode();
   private final QuorateClient client = QuorateClient.connect(node.url());
 
@@ -80,10 +83,11 @@ final class WriteOutcomeTest {
 
   @Test
   void writeWithoutAKeyIsNeverRepeatedInDoubt() {
-    node.then(429, "{'detail':'full','outcome':'not_applied','too_many_idempotency_keys':true}")
+    node.then(400, OLD_LEADER)
+        .then(429, "{'detail':'full','outcome':'not_applied','too_many_idempotency_keys':true}")
         .then(FakeNode.HANG_UP, "");
     assertThatThrownBy(() -> client.put("k", "v")).isInstanceOf(UnknownOutcomeException.class);
-    assertThat(idempotencyKeys()).hasSize(2).endsWith("");
+    assertThat(idempotencyKeys()).hasSize(3).endsWith("");
   }
 
   @Test

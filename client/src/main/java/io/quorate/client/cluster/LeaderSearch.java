@@ -24,6 +24,22 @@ public final class LeaderSearch {
   /** How long to wait for other nodes once one has responded that does not lead. */
   private static final Duration AFTER_FIRST_RESPONSE = Duration.ofMillis(750);
 
+  /** Why no node has responded. {@link Diagnosis} is more precise. */
+  public enum Failure {
+    TRANSIENT,
+    /** No address can work with the client's settings. */
+    PERMANENT,
+    /** A node does not accept the token. */
+    UNAUTHORIZED;
+
+    static Failure of(Diagnosis diagnosis, boolean permanent) {
+      if (diagnosis == Diagnosis.UNAUTHORIZED) {
+        return UNAUTHORIZED;
+      }
+      return permanent ? PERMANENT : TRANSIENT;
+    }
+  }
+
   /**
    * What a search has found.
    *
@@ -39,6 +55,25 @@ public final class LeaderSearch {
       List<String> problems,
       Diagnosis diagnosis,
       boolean permanent) {
+    /** A result without a precise diagnosis. */
+    public Result(
+        @Nullable NodeReport leader,
+        List<NodeReport> others,
+        List<String> problems,
+        Failure failure) {
+      this(
+          leader,
+          others,
+          problems,
+          failure == Failure.UNAUTHORIZED ? Diagnosis.UNAUTHORIZED : Diagnosis.OTHER,
+          failure != Failure.TRANSIENT);
+    }
+
+    /** What the problems amount to. */
+    public Failure failure() {
+      return Failure.of(diagnosis, permanent);
+    }
+
     /** The leader, or else a node that has responded, preferably one that knows a leader. */
     public @Nullable NodeReport best() {
       return leader != null || others.isEmpty()
@@ -87,7 +122,7 @@ public final class LeaderSearch {
     List<String> problems = new ArrayList<>();
     boolean permanent = true;
     EnumSet<Diagnosis> diagnoses = EnumSet.of(Diagnosis.OTHER);
-    // Looking up a host name is the only step without a timeout of its own.
+    // Each probe times out by itself just before this, with a better message.
     long deadlineNanos = System.nanoTime() + timeout.plusMillis(100).toNanos();
     while (problems.size() < probed.size()) {
       Probe outcome = outcomes.poll(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);

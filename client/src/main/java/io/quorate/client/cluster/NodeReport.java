@@ -39,16 +39,22 @@ public record NodeReport(NodeUrl url, Response response, JsonObject status) {
     return status.getObjects("followers").stream()
         .flatMap(
             follower ->
-                candidates(follower.getString("id", ""), Stream.of(follower.getString("url", "")))
+                candidates(
+                    follower.getString("id", ""),
+                    Stream.of(
+                        follower.getString("advertise_url", ""), follower.getString("url", "")))
                     .stream())
         .toList();
   }
 
   private List<Candidate> candidates(String id, Stream<String> urls) {
-    return urls.map(NodeUrl::parse)
+    return urls.map(NodeUrl::parseWithPath)
         .filter(Objects::nonNull)
         // A client that uses TLS never falls back to plain HTTP.
-        .map(other -> new NodeUrl(other.host(), other.port(), other.encrypted() || url.encrypted()))
+        .map(
+            other ->
+                new NodeUrl(
+                    other.host(), other.port(), other.encrypted() || url.encrypted(), other.path()))
         .distinct()
         .map(other -> new Candidate(other, id, status.getString("cluster_id")))
         .toList();

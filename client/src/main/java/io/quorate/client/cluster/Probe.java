@@ -44,6 +44,12 @@ sealed interface Probe {
             default -> false;
           };
       return new Failed(Diagnosis.describe(url, failed), diagnosis, permanent);
+    } catch (LinkageError incompatible) {
+      return new Failed(
+          "the client needs other versions of Jackson or HttpCore than those on the class path: "
+              + incompatible,
+          Diagnosis.OTHER,
+          true);
     }
   }
 

@@ -5,6 +5,7 @@ import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Threads;
 import io.quorate.client.http.Transport;
 import java.io.IOException;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -21,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 public final class Router {
   /** After this time, a request triggers a search in the background, which also finds new nodes. */
   private static final Duration REFRESH = Duration.ofSeconds(10);
+
+  /** A route through a follower is first refreshed this soon, as an election may have ended. */
+  private static final Duration FIRST_REFRESH = Duration.ofMillis(250);
 
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
 
@@ -48,6 +52,10 @@ public final class Router {
       return diagnosis;
     }
 
+    public LeaderSearch.Failure failure() {
+      return LeaderSearch.Failure.of(diagnosis, permanent);
+    }
+
     /** Whether no address can work with the client's settings. */
     public boolean isPermanent() {
       return permanent;
@@ -66,18 +74,39 @@ public final class Router {
   /** The nodes that the latest leader has reported, and that leader. */
   private volatile List<Candidate> reported = List.of();
 
+  /** The age at which the route to the leader is refreshed. Written under this. */
+  private volatile long refreshNanos = REFRESH.toNanos();
+
+  /** The latest leader found. Guarded by this. */
+  private @Nullable Route lastLeader;
+
   public Router(Transport transport, List<NodeUrl> nodes) {
     this.transport = transport;
     this.given = nodes.stream().map(Candidate::given).toList();
   }
 
-  /** The leader if the client can reach it, or else another node. */
-  public Route leader(Duration timeout) throws NoRouteException, InterruptedException {
+  /** What {@link #leader} would return without a search; null if it needs one. Never blocks. */
+  public @Nullable Route knownLeader() {
     Route route = toLeader.get();
     if (route != null) {
       refreshIfOld(route);
+    }
+    return route;
+  }
+
+  /** As {@link #knownLeader}, for {@link #follower}. */
+  public @Nullable Route knownFollower() {
+    Route route = toFollower.get();
+    return route == null || isOld(route) ? null : route;
+  }
+
+  /** The leader if the client can reach it, or else another node. */
+  public Route leader(Duration timeout) throws NoRouteException, InterruptedException {
+    Route route = knownLeader();
+    if (route != null) {
       return route;
     }
+    long deadlineNanos = System.nanoTime() + timeout.toNanos();
     if (!searching.tryLock(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
       throw new NoRouteException("no node has responded in time", Diagnosis.TIMEOUT, false);
     }
@@ -86,7 +115,8 @@ public final class Router {
       if (route != null) {
         return route;
       }
-      LeaderSearch.Result result = search(timeout);
+      LeaderSearch.Result result =
+          search(Duration.ofNanos(Math.max(0, deadlineNanos - System.nanoTime())).plusMillis(1));
       NodeReport best = result.best();
       if (best == null) {
         throw new NoRouteException(result.describe(), result.diagnosis(), result.permanent());
@@ -97,22 +127,39 @@ public final class Router {
     }
   }
 
-  private Route remember(NodeReport node) {
+  private synchronized Route remember(NodeReport node) {
     Route route =
         new Route(
             node.url(),
             node.isServingLeader(),
             node.status().getLong("epoch", 0),
             System.nanoTime());
-    toLeader.set(route);
+    Route before = toLeader.getAndSet(route);
+    if (route.leader()) {
+      refreshNanos = REFRESH.toNanos();
+      logIfChanged(route);
+    } else {
+      refreshNanos =
+          before == null || before.leader()
+              ? FIRST_REFRESH.toNanos()
+              : Math.min(2 * refreshNanos, REFRESH.toNanos());
+    }
     return route;
+  }
+
+  private void logIfChanged(Route leader) {
+    if (lastLeader != null && lastLeader.epoch() != leader.epoch()) {
+      System.getLogger("io.quorate.client")
+          .log(Level.INFO, "the leader is now " + leader.url() + ", in epoch " + leader.epoch());
+    }
+    lastLeader = leader;
   }
 
   /** The follower that responds first, or else the leader. */
   public Route follower(Duration timeout) throws NoRouteException, InterruptedException {
     Route leader = leader(timeout);
-    Route route = toFollower.get();
-    if (route != null && !isOld(route)) {
+    Route route = knownFollower();
+    if (route != null) {
       return route;
     }
     CompletableFuture<NodeUrl> first = new CompletableFuture<>();
@@ -174,7 +221,8 @@ public final class Router {
   }
 
   private void refreshIfOld(Route route) {
-    if (isOld(route) && refreshing.compareAndSet(false, true)) {
+    if (System.nanoTime() - route.foundNanos() > refreshNanos
+        && refreshing.compareAndSet(false, true)) {
       Threads.daemon("search", this::refresh).start();
     }
   }

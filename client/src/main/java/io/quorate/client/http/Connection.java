@@ -3,6 +3,8 @@ package io.quorate.client.http;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.UnknownHostException;
@@ -10,8 +12,12 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.apache.hc.core5.http.ClassicHttpRequest;
@@ -39,27 +45,79 @@ final class Connection implements Closeable {
       Http1Config.custom().setMaxLineLength(64 << 10).setMaxHeaderCount(200).build();
 
   private final NodeUrl node;
-  private final SocketChannel channel = SocketChannel.open();
+  private final InetAddress address;
+
+  /** Whether the address is that of an HTTP proxy. */
+  private final boolean proxied;
+
+  private final SocketChannel channel;
   private final DefaultBHttpClientConnection http = new DefaultBHttpClientConnection(LIMITS);
   private boolean keepAlive;
 
-  Connection(NodeUrl node) throws IOException {
+  private Connection(NodeUrl node, InetAddress address, boolean proxied) throws IOException {
     this.node = node;
+    this.address = address;
+    this.proxied = proxied;
+    this.channel = SocketChannel.open();
   }
 
-  /** Connects, unless that has been done. */
-  void connect(Credentials credentials) throws IOException {
-    if (channel.isConnected()) {
+  /**
+   * Connects to the first address that accepts.
+   *
+   * @param peer the node, or an HTTP proxy
+   */
+  static Connection open(NodeUrl node, Endpoint peer, long deadlineNanos) throws IOException {
+    List<InetAddress> addresses = resolve(peer, deadlineNanos);
+    for (int i = 0; ; i++) {
+      Connection connection = new Connection(node, addresses.get(i), !peer.url().equals(node));
+      try {
+        Socket socket = connection.channel.socket();
+        socket.setTcpNoDelay(true);
+        socket.connect(
+            new InetSocketAddress(connection.address, peer.url().port()),
+            Endpoint.connectMillis(deadlineNanos, addresses.size() - i));
+        return connection;
+      } catch (IOException failed) {
+        connection.close();
+        peer.suspect(connection.address);
+        if (i == addresses.size() - 1) {
+          throw failed;
+        }
+      }
+    }
+  }
+
+  private static List<InetAddress> resolve(Endpoint peer, long deadlineNanos) throws IOException {
+    try {
+      return peer.addresses().get(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+    } catch (ExecutionException unknown) {
+      throw new IOException(unknown);
+    } catch (TimeoutException late) {
+      throw new UnknownHostException("the look-up of the host name has timed out");
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("interrupted");
+    }
+  }
+
+  NodeUrl node() {
+    return node;
+  }
+
+  InetAddress address() {
+    return address;
+  }
+
+  /** Prepares the connection for requests, unless that has been done. */
+  void handshake(Credentials credentials) throws IOException {
+    if (http.isOpen()) {
       return;
     }
-    InetSocketAddress address = new InetSocketAddress(node.socketHost(), node.port());
-    if (address.isUnresolved()) {
-      throw new UnknownHostException("the host name is unknown");
-    }
     Socket socket = channel.socket();
-    socket.setTcpNoDelay(true);
-    socket.connect(address);
     if (node.encrypted()) {
+      if (proxied) {
+        openTunnel(socket);
+      }
       SSLSocket encrypted =
           (SSLSocket)
               credentials.sockets().createSocket(socket, node.socketHost(), node.port(), true);
@@ -72,10 +130,29 @@ final class Connection implements Closeable {
     http.bind(socket);
   }
 
+  private void openTunnel(Socket socket) throws IOException {
+    var proxy = new DefaultBHttpClientConnection(LIMITS);
+    proxy.bind(socket);
+    var connect = new BasicClassicHttpRequest("CONNECT", null, null, node.authority());
+    connect.addHeader("Host", node.authority());
+    try {
+      proxy.sendRequestHeader(connect);
+      proxy.flush();
+      int status = proxy.receiveResponseHeader().getCode();
+      if (status != 200) {
+        throw new IOException("the proxy has refused a tunnel with status " + status);
+      }
+    } catch (HttpException malformed) {
+      throw new IOException("the proxy's response is not HTTP", malformed);
+    }
+  }
+
   /** Sends the request, and reads the head of its response. */
   StreamedResponse exchange(Request request, String token) throws IOException {
+    String origin = proxied && !node.encrypted() ? node.scheme() + node.authority() : "";
     ClassicHttpRequest message =
-        new BasicClassicHttpRequest(request.method(), null, null, node.path() + request.target());
+        new BasicClassicHttpRequest(
+            request.method(), null, null, origin + node.path() + request.target());
     message.addHeader("Host", node.authority());
     request.headers().forEach(message::addHeader);
     if (!token.isEmpty()) {

@@ -6,33 +6,52 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.NoSuchAlgorithmException;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
+import java.util.concurrent.Callable;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
-/** What a client presents to nodes, and whose certificates it trusts. Immutable. */
+/** What a client presents to nodes, and whose certificates it trusts. Thread-safe. */
 public final class Credentials {
   /** No token, and the JVM's default trust store. */
-  public static final Credentials NONE = new Credentials("", null);
+  public static final Credentials NONE = new Credentials(new Token("", null), null);
 
-  private final String token;
+  private final Token token;
   private final @Nullable SSLContext tls;
 
-  private Credentials(String token, @Nullable SSLContext tls) {
+  private Credentials(Token token, @Nullable SSLContext tls) {
     this.token = token;
     this.tls = tls;
   }
 
   /** Presents this bearer token; none if it is empty. Surrounding white space is ignored. */
   public Credentials withToken(String bearerToken) {
-    if (!bearerToken.strip().matches("[!-~]*")) {
-      throw new IllegalArgumentException("a token is one line of visible ASCII characters");
-    }
-    return new Credentials(bearerToken.strip(), tls);
+    return new Credentials(new Token(bearerToken, null), tls);
+  }
+
+  /** Presents the token in this file, and picks up changes as {@link #withTokenSource} does. */
+  public Credentials withTokenFile(Path file) throws IOException {
+    Credentials first = withToken(Files.readString(file));
+    // A pipe can be read only once.
+    return Files.isRegularFile(file) ? first.withTokenSource(() -> Files.readString(file)) : first;
+  }
+
+  /**
+   * Presents the token that the source returns. The source is called about once a second while
+   * requests are sent, and when a node has refused the token. It should return quickly. If it fails
+   * or returns an empty string, the last token stays in use.
+   */
+  public Credentials withTokenSource(Callable<String> source) {
+    Token changing = new Token(token.cached(), source);
+    changing.expire();
+    return new Credentials(changing, tls);
   }
 
   /** Takes the trusted CAs, and any client certificate, from this context. */
@@ -65,7 +84,28 @@ public final class Credentials {
 
   /** The bearer token; empty if there is none. */
   public String token() {
-    return token;
+    return token.current();
+  }
+
+  /** Makes the next request read the token's source. Returns false if the token is fixed. */
+  public boolean expireToken() {
+    return token.expire();
+  }
+
+  /** As {@link #token}, for a thread that must not block. */
+  String cachedToken() {
+    return token.cached();
+  }
+
+  SSLEngine newEngine(NodeUrl node) throws NoSuchAlgorithmException {
+    SSLEngine engine =
+        (tls == null ? SSLContext.getDefault() : tls)
+            .createSSLEngine(node.socketHost(), node.port());
+    engine.setUseClientMode(true);
+    SSLParameters parameters = engine.getSSLParameters();
+    parameters.setEndpointIdentificationAlgorithm("HTTPS");
+    engine.setSSLParameters(parameters);
+    return engine;
   }
 
   SSLSocketFactory sockets() {

@@ -14,15 +14,21 @@ import org.jspecify.annotations.Nullable;
 
 /** A JSON object in a response. A field that is null or of another type counts as missing. */
 public final class JsonObject {
-  private static final JsonFactory FACTORY =
-      JsonFactory.builder()
-          .streamReadConstraints(
-              StreamReadConstraints.builder().maxStringLength(Integer.MAX_VALUE).build())
-          .build();
+  private static final JsonFactory FACTORY = newFactory();
 
   private final Map<String, Object> fields = new HashMap<>();
 
   private JsonObject() {}
+
+  private static JsonFactory newFactory() {
+    JsonFactory factory = new JsonFactory();
+    // An application may bring an older Jackson, which has neither this limit nor its setting.
+    if (factory.version().getMinorVersion() >= 15) {
+      factory.setStreamReadConstraints(
+          StreamReadConstraints.builder().maxStringLength(Integer.MAX_VALUE).build());
+    }
+    return factory;
+  }
 
   /** The object in this text; one without fields if the text is anything else. */
   public static JsonObject parse(byte[] json) {

@@ -87,6 +87,11 @@ public record NodeUrl(String host, int port, boolean encrypted, String path) {
     }
   }
 
+  /** Whether the host is an IP address, which needs no look-up. */
+  boolean isAddress() {
+    return host.startsWith("[") || IPV4.matcher(host).matches();
+  }
+
   /** The host for a socket address: an IPv6 address has no brackets. */
   public String socketHost() {
     return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;

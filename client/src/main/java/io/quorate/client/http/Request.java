@@ -1,10 +1,8 @@
 package io.quorate.client.http;
 
-import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 /**
  * An HTTP request that is not bound to a node. Immutable.
@@ -13,10 +11,10 @@ import java.util.regex.Pattern;
  */
 @SuppressWarnings("ArrayRecordComponent") // sent, never compared
 public record Request(String method, String target, Map<String, String> headers, byte[] body) {
-  private static final Pattern VISIBLE_ASCII = Pattern.compile("[!-~]+");
+  private static final String HEX_DIGITS = "0123456789ABCDEF";
 
   public Request {
-    if (!VISIBLE_ASCII.matcher(target).matches()) {
+    if (target.isEmpty() || !isVisibleAscii(target)) {
       throw new IllegalArgumentException("the request target is not percent-encoded: " + target);
     }
     headers = Map.copyOf(headers);
@@ -52,6 +50,9 @@ public record Request(String method, String target, Map<String, String> headers,
   }
 
   public Request withHeader(String name, String value) {
+    if (headers.isEmpty()) {
+      return new Request(method, target, Map.of(name, value), body);
+    }
     Map<String, String> all = new HashMap<>(headers);
     all.put(name, value);
     return new Request(method, target, all, body);
@@ -62,10 +63,30 @@ public record Request(String method, String target, Map<String, String> headers,
     return new Request(method, target, headers, content);
   }
 
+  static boolean isVisibleAscii(String text) {
+    for (int i = 0; i < text.length(); i++) {
+      if (text.charAt(i) < '!' || text.charAt(i) > '~') {
+        return false;
+      }
+    }
+    return true;
+  }
+
   private static String encode(String text) {
-    if (!StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
+    if (!isVisibleAscii(text) && !StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
       throw new IllegalArgumentException("the text has half of a surrogate pair: " + text);
     }
-    return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
+    StringBuilder encoded = new StringBuilder(text.length() + 8);
+    for (byte b : text.getBytes(StandardCharsets.UTF_8)) {
+      if (b > 0 && (Character.isLetterOrDigit(b) || "-._*".indexOf(b) >= 0)) {
+        encoded.append((char) b);
+      } else {
+        encoded
+            .append('%')
+            .append(HEX_DIGITS.charAt((b >> 4) & 15))
+            .append(HEX_DIGITS.charAt(b & 15));
+      }
+    }
+    return encoded.toString();
   }
 }

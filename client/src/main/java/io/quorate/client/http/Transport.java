@@ -1,29 +1,34 @@
 package io.quorate.client.http;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.ProxySelector;
 import java.net.SocketTimeoutException;
+import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.BlockingDeque;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends single requests to single nodes, over pooled connections. Never retries, and never follows
  * a redirect. Thread-safe.
  */
 public final class Transport implements AutoCloseable {
-  private static final int MAX_IDLE_PER_NODE = 64;
 
   /** Ends requests that take too long. A socket's own timeout does not cover writes. */
   private static final ScheduledThreadPoolExecutor TIMER = newTimer();
 
   private final Credentials credentials;
-  private final Map<NodeUrl, BlockingDeque<Connection>> idle = new ConcurrentHashMap<>();
+  private final Endpoint.Resolver resolver;
+  private final @Nullable ProxySelector proxies;
+  private final Map<NodeUrl, Endpoint> endpoints = new ConcurrentHashMap<>();
   private volatile boolean closed;
 
   /** The part of an exchange that follows the head of the response. */
@@ -31,8 +36,36 @@ public final class Transport implements AutoCloseable {
     T receive(StreamedResponse response) throws IOException;
   }
 
+  /** Connects to nodes directly. */
   public Transport(Credentials credentials) {
+    this(credentials, null);
+  }
+
+  /** Connects through the HTTP proxy that the selector names first for a node, if any. */
+  public Transport(Credentials credentials, @Nullable ProxySelector proxies) {
+    this(credentials, proxies, InetAddress::getAllByName);
+  }
+
+  Transport(Credentials credentials, @Nullable ProxySelector proxies, Endpoint.Resolver resolver) {
     this.credentials = credentials;
+    this.proxies = proxies;
+    this.resolver = resolver;
+  }
+
+  public Credentials credentials() {
+    return credentials;
+  }
+
+  /** Whether the last response from this URL came straight from a node, not through a proxy. */
+  public boolean supportsPipelining(NodeUrl node) {
+    return endpoint(node).supportsPipelining();
+  }
+
+  Endpoint endpoint(NodeUrl url) {
+    Endpoint known = endpoints.get(url);
+    return known != null
+        ? known
+        : endpoints.computeIfAbsent(url, first -> new Endpoint(url, resolver));
   }
 
   private static ScheduledThreadPoolExecutor newTimer() {
@@ -61,17 +94,16 @@ public final class Transport implements AutoCloseable {
 
   private Response send(NodeUrl node, Request request, String token, Duration timeout)
       throws IOException {
-    BlockingDeque<Connection> pool =
-        idle.computeIfAbsent(node, first -> new LinkedBlockingDeque<>(MAX_IDLE_PER_NODE));
-    Connection connection = pool.pollLast();
-    while (connection != null && !connection.isReusable()) {
-      connection.close();
-      connection = pool.pollLast();
-    }
-    connection = connection == null ? open(node) : connection;
-    Response response = exchange(connection, request, token, timeout, StreamedResponse::readAll);
-    if (!pool.offerLast(connection) || closed) {
-      connection.close();
+    Endpoint endpoint = endpoint(node);
+    long deadlineNanos = System.nanoTime() + timeout.toNanos();
+    Connection idle = endpoint.acquire();
+    Connection connection = idle != null ? idle : open(node, deadlineNanos);
+    Response response =
+        exchange(connection, deadlineNanos, request, token, timeout, StreamedResponse::readAll);
+    endpoint.onResponse(response);
+    endpoint.release(connection);
+    if (closed) {
+      endpoint.closeIdle();
     }
     return response;
   }
@@ -83,11 +115,14 @@ public final class Transport implements AutoCloseable {
    */
   public StreamedResponse stream(NodeUrl node, Request request, Duration timeout)
       throws IOException {
-    Connection connection = open(node);
+    String token = credentials.token();
+    long deadlineNanos = System.nanoTime() + timeout.toNanos();
+    Connection connection = open(node, deadlineNanos);
     return exchange(
         connection,
+        deadlineNanos,
         request,
-        credentials.token(),
+        token,
         timeout,
         response -> {
           connection.limitSilence(timeout);
@@ -95,16 +130,31 @@ public final class Transport implements AutoCloseable {
         });
   }
 
-  private static Connection open(NodeUrl node) throws NotSentException {
+  private Connection open(NodeUrl node, long deadlineNanos) throws NotSentException {
     try {
-      return new Connection(node);
-    } catch (IOException noSocket) {
-      throw new NotSentException(noSocket);
+      return Connection.open(node, endpoint(firstHop(node)), deadlineNanos);
+    } catch (IOException failed) {
+      throw new NotSentException(failed);
     }
   }
 
+  private NodeUrl firstHop(NodeUrl node) {
+    Proxy proxy =
+        proxies == null
+            ? Proxy.NO_PROXY
+            : proxies.select(URI.create(node.scheme() + node.authority())).get(0);
+    return proxy.type() == Proxy.Type.HTTP && proxy.address() instanceof InetSocketAddress address
+        ? new NodeUrl(address.getHostString(), address.getPort())
+        : node;
+  }
+
   private <T> T exchange(
-      Connection connection, Request request, String token, Duration timeout, Receiver<T> receiver)
+      Connection connection,
+      long deadlineNanos,
+      Request request,
+      String token,
+      Duration timeout,
+      Receiver<T> receiver)
       throws IOException {
     AtomicBoolean late = new AtomicBoolean();
     ScheduledFuture<?> deadline =
@@ -113,15 +163,18 @@ public final class Transport implements AutoCloseable {
               late.set(true);
               connection.close();
             },
-            timeout.toNanos(),
+            deadlineNanos - System.nanoTime(),
             TimeUnit.NANOSECONDS);
     boolean connected = false;
     try {
-      connection.connect(credentials);
+      connection.handshake(credentials);
       connected = true;
       return receiver.receive(connection.exchange(request, token));
     } catch (IOException failed) {
       connection.close();
+      if (!Thread.currentThread().isInterrupted()) {
+        endpoint(connection.node()).onConnectionFailed(connection.address());
+      }
       IOException cause =
           late.get()
               ? new SocketTimeoutException("no response within " + timeout.toMillis() + " ms")
@@ -149,6 +202,6 @@ public final class Transport implements AutoCloseable {
   @Override
   public void close() {
     closed = true;
-    idle.values().forEach(pool -> pool.forEach(Connection::close));
+    endpoints.values().forEach(Endpoint::closeIdle);
   }
 }

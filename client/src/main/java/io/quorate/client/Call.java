@@ -1,0 +1,55 @@
+package io.quorate.client;
+
+import io.quorate.client.http.Request;
+import io.quorate.client.http.Response;
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One request through all of its attempts, without any I/O. Either the {@link Caller} runs it on
+ * the calling thread, or a {@link CallTask} on the event loop. A method ends the call by throwing a
+ * {@link QuorateException}.
+ */
+interface Call<T> {
+  Lane lane();
+
+  /** The keys that the call writes; null if it may write any. */
+  default @Nullable List<String> keys() {
+    return List.of();
+  }
+
+  /** The size of the request's body. */
+  default int bytes() {
+    return 0;
+  }
+
+  /** Whether the first attempt goes to a follower. */
+  default boolean prefersFollower() {
+    return false;
+  }
+
+  /** Called once before the first attempt. {@link #end} follows in any case. */
+  default void begin() {}
+
+  /** The request of the attempt that has just begun. */
+  Request request(Attempts attempts);
+
+  /** Whether the last {@link #request} may be sent again if its response is lost. */
+  default boolean isRepeatable() {
+    return true;
+  }
+
+  /** Returns the result, or null if another attempt is needed. */
+  @Nullable T onResponse(Response response, Attempts attempts);
+
+  /** Called when an attempt has ended without a response. */
+  default void onFailure(IOException failure) {}
+
+  /** What the application gets if the call ends for this reason. */
+  default QuorateException outcome(QuorateException reason) {
+    return reason;
+  }
+
+  default void end() {}
+}

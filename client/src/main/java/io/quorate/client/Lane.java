@@ -1,0 +1,27 @@
+package io.quorate.client;
+
+import io.quorate.client.http.Request;
+
+/**
+ * Calls that may share connections. Responses arrive in request order, so calls that wait for
+ * different things belong to different lanes.
+ *
+ * @param pipelined false if each call needs a connection to itself
+ */
+record Lane(String name, boolean pipelined) {
+  static final Lane READS = new Lane("reads", true);
+  static final Lane FOLLOWER_READS = new Lane("follower reads", true);
+  static final Lane PAGES = new Lane("pages", false);
+  static final Lane JOBS = new Lane("jobs", false);
+
+  private static final Lane WRITES = new Lane("writes", true);
+  private static final int MAX_PIPELINED_BYTES = 16 << 10;
+
+  /** A write waits for its body to be sent, for its condition to be decided, and for its quorum. */
+  static Lane ofWrite(Request request, boolean conditional, Quorum quorum) {
+    boolean small = request.body().length <= MAX_PIPELINED_BYTES;
+    return small && !conditional && quorum.equals(Quorum.DEFAULT)
+        ? WRITES
+        : new Lane((conditional ? "conditional writes with w=" : "writes with w=") + quorum, small);
+  }
+}

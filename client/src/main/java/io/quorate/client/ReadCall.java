@@ -1,0 +1,26 @@
+package io.quorate.client;
+
+import io.quorate.client.http.Request;
+import io.quorate.client.http.Response;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A read of a JSON document from the leader.
+ *
+ * @param result converts the final response
+ */
+record ReadCall<T>(
+    Lane lane, Request request, ResponseShape shape, Function<DecodedResponse, T> result)
+    implements Call<T> {
+  @Override
+  public Request request(Attempts attempts) {
+    return request;
+  }
+
+  @Override
+  public @Nullable T onResponse(Response raw, Attempts attempts) {
+    DecodedResponse response = shape.decode(raw);
+    return attempts.accept(response) ? result.apply(response) : null;
+  }
+}

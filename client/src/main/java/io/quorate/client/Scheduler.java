@@ -1,0 +1,185 @@
+package io.quorate.client;
+
+import io.quorate.client.cluster.Router;
+import io.quorate.client.http.Pipelines;
+import io.quorate.client.http.Transport;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Starts tasks on the event loop when their turn comes, and delivers their results. A task first
+ * waits for its {@link WriteOrder}, and then for capacity in its {@link Lane}.
+ *
+ * <p>A waiting task needs no timer: it waits only for tasks that either time out before it, or
+ * succeed and so defer its timeout.
+ */
+final class Scheduler {
+  private static final int DRAIN_LIMIT = 256;
+
+  /** The asynchronous tasks of one lane. */
+  private static final class LaneState {
+    final Deque<Task<?>> waiting = new ArrayDeque<>();
+    int running;
+
+    /** When the cluster last served one of the tasks. */
+    long progressNanos = System.nanoTime();
+  }
+
+  final Caller caller;
+  final Duration timeout;
+  final Pipelines pipelines;
+  final ScheduledExecutorService loop;
+  final RouteSearches routes;
+
+  private final Predicate<Lane> isPipelined;
+  private final Runnable onTaskEnded;
+
+  /**
+   * This field and the next are shared with the submitting threads. The rest belongs to the loop.
+   */
+  private final Queue<Task<?>> submitted = new ConcurrentLinkedQueue<>();
+
+  private final AtomicBoolean drainScheduled = new AtomicBoolean();
+  private final Map<Lane, LaneState> lanes = new HashMap<>();
+
+  /** Tasks whose turn has come. A task can end as it starts, so recursion would be unbounded. */
+  private final Queue<Task<?>> ready = new ArrayDeque<>();
+
+  private boolean starting;
+
+  /** The results of this iteration, which wake the callback thread only once. */
+  private final List<Runnable> completions = new ArrayList<>();
+
+  Scheduler(
+      Transport transport,
+      Router router,
+      Caller caller,
+      Duration timeout,
+      Predicate<Lane> isPipelined,
+      Runnable onTaskEnded) {
+
+    this.caller = caller;
+    this.timeout = timeout;
+    this.isPipelined = isPipelined;
+    this.onTaskEnded = onTaskEnded;
+    this.pipelines = new Pipelines(transport);
+    this.loop = pipelines.loop();
+    this.routes = new RouteSearches(router, loop);
+  }
+
+  /** Any thread may call this. */
+  void submit(Task<?> task) {
+    task.startNanos = System.nanoTime();
+    submitted.add(task);
+    scheduleDrain();
+  }
+
+  private void scheduleDrain() {
+    if (!drainScheduled.get() && drainScheduled.compareAndSet(false, true)) {
+      loop.execute(this::drain);
+    }
+  }
+
+  private void drain() {
+    // The limit keeps a fast producer from starving the connections.
+    for (int i = 0; i < DRAIN_LIMIT && !submitted.isEmpty(); i++) {
+      Task<?> task = submitted.remove();
+      if (task.order == null || task.order.enter()) {
+        admit(task);
+        startReady();
+      }
+    }
+    drainScheduled.set(false);
+    if (!submitted.isEmpty()) {
+      scheduleDrain();
+    }
+  }
+
+  private void admit(Task<?> task) {
+    if (task.origin == Task.Origin.BLOCKING) {
+      ready.add(task);
+      return;
+    }
+    LaneState lane = stateOf(task.lane);
+    lane.waiting.add(task);
+    fill(lane);
+  }
+
+  private LaneState stateOf(Lane lane) {
+    return lanes.computeIfAbsent(lane, first -> new LaneState());
+  }
+
+  private void fill(LaneState lane) {
+    while (!lane.waiting.isEmpty() && hasCapacity(lane.waiting.element().lane, lane.running)) {
+      Task<?> task = lane.waiting.remove();
+      task.deferTimeout(lane.progressNanos);
+      lane.running++;
+      ready.add(task);
+    }
+  }
+
+  private boolean hasCapacity(Lane lane, int running) {
+    return running < Pipelines.EXCLUSIVE_CAPACITY
+        || (running < Pipelines.PIPELINED_CAPACITY && isPipelined.test(lane));
+  }
+
+  private void startReady() {
+    if (starting) {
+      return;
+    }
+    starting = true;
+    try {
+      while (!ready.isEmpty()) {
+        ready.remove().start();
+      }
+    } finally {
+      starting = false;
+    }
+  }
+
+  /** Ends a task with a value or a failure, and starts those that have waited for it. */
+  <T> void finish(Task<T> task, @Nullable T value, @Nullable Throwable failure) {
+    boolean served =
+        !(failure instanceof UnavailableException || failure instanceof UnknownOutcomeException);
+    long progressNanos = served ? System.nanoTime() : task.startNanos;
+    if (task.order != null) {
+      task.order.leave(progressNanos, this::admit);
+    }
+    if (task.origin != Task.Origin.BLOCKING) {
+      LaneState lane = stateOf(task.lane);
+      lane.running--;
+      if (served) {
+        lane.progressNanos = progressNanos;
+      }
+      fill(lane);
+    }
+    onTaskEnded.run();
+    switch (task.origin) {
+      case BLOCKING -> task.complete(value, failure);
+      case CALLBACK -> Callbacks.SHARED.executeFirst(() -> task.complete(value, failure));
+      case ASYNC -> {
+        if (completions.isEmpty()) {
+          loop.execute(this::deliver);
+        }
+        completions.add(() -> task.complete(value, failure));
+      }
+    }
+    startReady();
+  }
+
+  private void deliver() {
+    Callbacks.SHARED.executeAll(completions);
+    completions.clear();
+  }
+}

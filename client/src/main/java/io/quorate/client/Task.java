@@ -1,0 +1,60 @@
+package io.quorate.client;
+
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A call in the {@link Scheduler}. The submitting thread sets it up. From then on, only {@link
+ * #result} is shared, and the rest is confined to the event loop.
+ */
+abstract sealed class Task<T> permits CallTask, JobTask {
+  /** Who gets the result. */
+  enum Origin {
+    /** A thread that waits. No code of the application depends on the future. */
+    BLOCKING,
+    ASYNC,
+    /** An asynchronous call from a callback, which may wait for the result. */
+    CALLBACK
+  }
+
+  /** If the application completes or cancels this future, nothing more is sent. */
+  final CompletableFuture<T> result = new CompletableFuture<>();
+
+  final Scheduler scheduler;
+  final Lane lane;
+  final Origin origin;
+
+  /** Null unless the task has to keep its place among the writes of its thread. */
+  WriteOrder.@Nullable Entry order;
+
+  /** Returns the task's share of the memory budget. */
+  Runnable release = () -> {};
+
+  /** When the timeout began to run. */
+  long startNanos;
+
+  Task(Scheduler scheduler, Lane lane, Origin origin) {
+    this.scheduler = scheduler;
+    this.lane = lane;
+    this.origin = origin;
+  }
+
+  /** Starts the task, which eventually calls {@link Scheduler#finish} once. */
+  abstract void start();
+
+  /** Starts the timeout no earlier than this. A wait behind calls that succeed is no failure. */
+  final void deferTimeout(long progressNanos) {
+    if (progressNanos - startNanos > 0) {
+      startNanos = progressNanos;
+    }
+  }
+
+  final void complete(@Nullable T value, @Nullable Throwable failure) {
+    release.run();
+    if (failure != null) {
+      result.completeExceptionally(failure);
+    } else if (!result.complete(value) && value instanceof Watch unwanted) {
+      unwanted.close();
+    }
+  }
+}

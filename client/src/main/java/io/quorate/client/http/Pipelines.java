@@ -1,0 +1,74 @@
+package io.quorate.client.http;
+
+import io.netty.channel.EventLoop;
+import io.netty.channel.nio.NioEventLoopGroup;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The non-blocking counterpart of {@link Transport}: an event loop and its connections. Internal to
+ * the client. Except for {@link #loop}, only the loop may call its methods.
+ */
+public final class Pipelines {
+  /** How many requests of a lane can be in flight if they are pipelined. */
+  public static final int PIPELINED_CAPACITY = 1_024;
+
+  /** How many can be in flight if each needs its own connection. */
+  public static final int EXCLUSIVE_CAPACITY = 64;
+
+  /** A node stops reading a connection that has this many pending requests. */
+  private static final int MAX_DEPTH = 128;
+
+  /** Netty ends a loop on a non-daemon thread, which would delay an exit that follows at once. */
+  private static final long SHUTDOWN_DELAY_SECONDS = 2;
+
+  private record PoolKey(NodeUrl node, String lane, boolean pipelined) {}
+
+  private final Transport transport;
+  private final EventLoop loop;
+  private final Map<PoolKey, ConnectionPool> pools = new HashMap<>();
+
+  /** Shares the transport's credentials, and what it knows about each node. */
+  @SuppressWarnings("deprecation") // Applications may bring Netty 4.1, which lacks the replacement.
+  public Pipelines(Transport transport) {
+    this.transport = transport;
+    ThreadFactory threads = new DefaultThreadFactory("quorate-io", /* daemon= */ true);
+    this.loop = new NioEventLoopGroup(1, threads).next();
+  }
+
+  public ScheduledExecutorService loop() {
+    return loop;
+  }
+
+  /**
+   * Sends a request once the loop has run its queued tasks.
+   *
+   * @param lane only requests of the same lane share connections
+   * @param pipelined whether other requests may be in flight on the same connection
+   */
+  public void send(NodeUrl node, String lane, boolean pipelined, Exchange exchange) {
+    pools.computeIfAbsent(new PoolKey(node, lane, pipelined), this::newPool).send(exchange);
+  }
+
+  private ConnectionPool newPool(PoolKey key) {
+    Connector connector =
+        new Connector(loop, transport.endpoint(key.node()), transport.credentials());
+    return key.pipelined()
+        ? new ConnectionPool(connector, PIPELINED_CAPACITY / MAX_DEPTH, MAX_DEPTH)
+        : new ConnectionPool(connector, EXCLUSIVE_CAPACITY, 1);
+  }
+
+  /** Closes all connections, and ends the loop. */
+  public void close() {
+    List.copyOf(pools.values()).forEach(ConnectionPool::close);
+    loop.schedule(
+        () -> loop.parent().shutdownGracefully(0, 0, TimeUnit.SECONDS),
+        SHUTDOWN_DELAY_SECONDS,
+        TimeUnit.SECONDS);
+  }
+}

@@ -1,0 +1,80 @@
+package io.quorate.client.http;
+
+import java.lang.System.Logger.Level;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** A bearer token, and where its replacement comes from. Thread-safe. */
+final class Token {
+  private static final long MAX_AGE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  /** Null if the token never changes. */
+  private final @Nullable Callable<String> source;
+
+  private volatile String value;
+  private volatile long expiryNanos = System.nanoTime() + MAX_AGE_NANOS;
+
+  /** Whether the last read has failed. Guarded by this. */
+  private boolean failing;
+
+  Token(String value, @Nullable Callable<String> source) {
+    this.value = validate(value);
+    this.source = source;
+  }
+
+  private static String validate(String text) {
+    if (!Request.isVisibleAscii(text.strip())) {
+      throw new IllegalArgumentException("a token is one line of visible ASCII characters");
+    }
+    return text.strip();
+  }
+
+  /** The token that was read last. Never blocks. */
+  String cached() {
+    return value;
+  }
+
+  /** The token, which is first read again if it is old. */
+  String current() {
+    if (source != null && isExpired()) {
+      reload(source);
+    }
+    return value;
+  }
+
+  /** Makes {@link #current} read the source. Returns false if there is none. */
+  boolean expire() {
+    expiryNanos = System.nanoTime();
+    return source != null;
+  }
+
+  private boolean isExpired() {
+    return System.nanoTime() - expiryNanos >= 0;
+  }
+
+  private synchronized void reload(Callable<String> from) {
+    if (!isExpired()) {
+      return;
+    }
+    try {
+      String read = validate(from.call());
+      // A file is briefly empty while it is rewritten.
+      if (!read.isEmpty()) {
+        value = read;
+      }
+      failing = false;
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    } catch (Exception unreadable) {
+      if (!failing) {
+        System.getLogger("io.quorate.client")
+            .log(
+                Level.WARNING,
+                "cannot read the token, so the last one stays in use: " + unreadable);
+      }
+      failing = true;
+    }
+    expiryNanos = System.nanoTime() + MAX_AGE_NANOS;
+  }
+}
