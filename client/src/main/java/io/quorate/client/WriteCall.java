@@ -131,6 +131,9 @@ final class WriteCall<T> implements Call<T> {
       if (kind == KeyKind.SEQUENCED) {
         keys.onSequenceAccepted();
       }
+      if (Quorum.ignoresZones(raw)) {
+        throw unknown(Quorum.ZONES_UNSUPPORTED);
+      }
       return result.apply(json);
     }
     boolean refused = response.fromNode() && json.getString("outcome", "").equals("not_applied");

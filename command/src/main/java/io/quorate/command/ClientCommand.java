@@ -13,12 +13,23 @@ public abstract class ClientCommand implements Subcommand {
   @Mixin protected JsonOption json = new JsonOption();
   @Mixin private TimeoutOption timeout = new TimeoutOption("10s", Duration.ofMinutes(5));
 
+  /**
+   * Leaves the JDK's logging without handlers, because a command reports failures itself. Setting a
+   * level instead would start the logging system, which slows down every command.
+   */
+  private static void silenceClientLog() {
+    if (System.getProperty("java.util.logging.config.file") == null) {
+      System.getProperties().putIfAbsent("java.util.logging.config.class", Object.class.getName());
+    }
+  }
+
   /** Runs the command, and returns its exit status. */
   protected abstract int run(QuorateClient client, Terminal terminal)
       throws CommandException, IOException, InterruptedException;
 
   @Override
   public int run(Terminal terminal) throws CommandException, IOException, InterruptedException {
+    silenceClientLog();
     String[] urls = cluster.urls(terminal).stream().map(NodeUrl::toString).toArray(String[]::new);
     try (QuorateClient client =
         QuorateClient.builder(urls)

@@ -2,6 +2,7 @@ package io.quorate.command.credentials;
 
 import io.quorate.client.http.Credentials;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -21,15 +22,18 @@ import org.jspecify.annotations.Nullable;
  * @param own the client certificate; null if there is none
  * @param tls a context with both of these; null for the JVM's default
  * @param token the bearer token; empty if there is none
+ * @param tokenFile where the token came from; null if not from a file
  */
 public record CommandCredentials(
     List<X509Certificate> authorities,
     @Nullable CertifiedKey own,
     @Nullable SSLContext tls,
-    String token) {
+    String token,
+    @Nullable Path tokenFile) {
 
   /** No credentials, and the JVM's trust store. */
-  public static final CommandCredentials NONE = new CommandCredentials(List.of(), null, null, "");
+  public static final CommandCredentials NONE =
+      new CommandCredentials(List.of(), null, null, "", null);
 
   /** This variable and the following ones are optional fallbacks for the corresponding flags. */
   private static final String CA = "QUORATE_CA";
@@ -65,11 +69,22 @@ public record CommandCredentials(
               "--cert", FileText.read("--cert", chain), "--key", FileText.read("--key", ownKey));
     }
     SSLContext tls = authorities.isEmpty() && own == null ? null : context(authorities, own);
-    return new CommandCredentials(authorities, own, tls, token(tokenFile, variables));
+    String direct = variables.getOrDefault(TOKEN, "").strip();
+    Path source =
+        tokenFile == null && !direct.isEmpty()
+            ? null
+            : file(tokenFile, TOKEN_FILE, variables).orElse(null);
+    String token = source != null ? readToken(source) : validToken(tokenFile == null ? direct : "");
+    return new CommandCredentials(authorities, own, tls, token, source);
   }
 
   public Credentials forClient() {
     Credentials credentials = Credentials.NONE.withToken(token);
+    // A pipe can be read only once.
+    Path file = tokenFile;
+    if (file != null && Files.isRegularFile(file)) {
+      credentials = credentials.withTokenSource(() -> readToken(file));
+    }
     return tls == null ? credentials : credentials.withTls(tls);
   }
 
@@ -113,14 +128,11 @@ public record CommandCredentials(
             .map(Path::of);
   }
 
-  private static String token(@Nullable Path tokenFile, Map<String, String> variables)
-      throws UnusableFileException {
-    String direct = variables.getOrDefault(TOKEN, "").strip();
-    Optional<Path> file = file(tokenFile, TOKEN_FILE, variables);
-    String token =
-        tokenFile == null && !direct.isEmpty()
-            ? direct
-            : file.isEmpty() ? "" : FileText.read("--token-file", file.get()).strip();
+  private static String readToken(Path file) throws UnusableFileException {
+    return validToken(FileText.read("--token-file", file).strip());
+  }
+
+  private static String validToken(String token) throws UnusableFileException {
     if (!token.matches("[!-~]*")) {
       throw new UnusableFileException(
           "--token-file: got something other than a token; takes one line of visible ASCII"

@@ -21,6 +21,7 @@ import io.quorate.command.Terminal;
 import io.quorate.command.TimeoutOption;
 import io.quorate.http.exchange.Paths;
 import java.io.IOException;
+import java.net.ProxySelector;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -60,10 +61,14 @@ abstract class AdminCommand implements Subcommand {
     return argument == null ? cluster.urls(terminal) : ClusterOptions.parseUrls("URL", argument);
   }
 
+  private Transport newTransport(Terminal terminal) throws CommandException {
+    return new Transport(cluster.credentials(terminal).forClient(), ProxySelector.getDefault());
+  }
+
   /** Sends the request to exactly this node. */
   final int sendTo(NodeUrl given, Request request, Terminal terminal)
       throws CommandException, IOException {
-    try (Transport transport = new Transport(cluster.credentials(terminal).forClient())) {
+    try (Transport transport = newTransport(terminal)) {
       NodeUrl node = followRedirects(transport, given);
       return print(node, request, send(transport, node, request), terminal);
     }
@@ -73,7 +78,7 @@ abstract class AdminCommand implements Subcommand {
   final int sendToLeader(List<NodeUrl> given, Request request, Terminal terminal)
       throws CommandException, IOException, InterruptedException {
     Duration searchTimeout = Collections.min(List.of(SEARCH_TIMEOUT, timeout.get().plusSeconds(2)));
-    try (Transport transport = new Transport(cluster.credentials(terminal).forClient())) {
+    try (Transport transport = newTransport(terminal)) {
       List<NodeUrl> nodes =
           given.size() == 1 ? List.of(followRedirects(transport, given.get(0))) : given;
       NodeUrl node = best(new Router(transport, nodes).search(searchTimeout), request);
