@@ -121,7 +121,7 @@ final class PeerRequestHandler {
         follower
             .onHeartbeat(request, nowNanos)
             .withPolicyOf(state.membership())
-            .boundFor(roles.leaderLeftNanos(nowNanos));
+            .boundFor(roles.boundNanos(nowNanos));
     return request.health().shortOfQuorum() && roles.current().isLeader()
         ? reply.asLeader()
         : withRole(reply, nowNanos);

@@ -114,6 +114,33 @@ public final class Election {
     override = configured;
   }
 
+  /** Voters need not wait for this earlier candidacy of this node. */
+  public void disregardVotesFor(Leadership abandoned) {
+    electorate.disregardVotesFor(abandoned);
+  }
+
+  /** The leadership that this node runs for; {@link Leadership#NONE} during the pre-vote. */
+  Leadership leadership() {
+    return leadership;
+  }
+
+  /** Whether this node has voted for itself. */
+  public boolean hasOwnVote() {
+    return leadership.epoch() > 0 && runsFor(state.votedFor());
+  }
+
+  /**
+   * How long the peer took to respond, its disk included; if it has not, the slowest peer's time.
+   */
+  public long roundTripNanos(int peer) {
+    Peer measured = electorate.peer(peer);
+    return measured.voteReply == null ? maxRoundTripNanos() : measured.roundTripNanos;
+  }
+
+  long maxRoundTripNanos() {
+    return electorate.maxRoundTripNanos();
+  }
+
   public Stage stage() {
     return stage;
   }
@@ -165,10 +192,7 @@ public final class Election {
    * that could have led.
    */
   public boolean canServeReads() {
-    return electorate.isAlone()
-        && electorate.hasIntactData()
-        && leadership.epoch() > 0
-        && runsFor(state.votedFor());
+    return electorate.isAlone() && electorate.hasIntactData() && hasOwnVote();
   }
 
   /** A random number from 0 to {@code max}, which is constant within this election. */
@@ -225,7 +249,7 @@ public final class Election {
       }
       case PERSISTING -> {
         VoteCollector collector = voteCollector;
-        if (collector != null) {
+        if (collector != null && nowNanos - progressNanos <= stuckTimeoutNanos()) {
           collector.request(nowNanos); // keeps the voters' election timers from expiring
         }
       }
@@ -244,13 +268,15 @@ public final class Election {
             && stage == Stage.VOTING
             && !awaitsOwnVote;
     long timeoutNanos =
-        retriesSoon
-            ? limits.linkTimeoutNanos()
-            : STUCK_TIMEOUTS * limits.linkTimeoutNanos() + Lease.withMargin(settings.leaseNanos());
+        retriesSoon ? limits.linkTimeoutNanos() + 2 * maxRoundTripNanos() : stuckTimeoutNanos();
     boolean active = stage == Stage.PRE_VOTE || stage == Stage.VOTING || stage == Stage.PULLING;
     if (active && !electorate.isAlone() && nowNanos - progressNanos > timeoutNanos) {
       lose(reason());
     }
+  }
+
+  private long stuckTimeoutNanos() {
+    return STUCK_TIMEOUTS * limits.linkTimeoutNanos() + Lease.withMargin(settings.leaseNanos());
   }
 
   private void enter(Stage next, long nowNanos) {
@@ -286,6 +312,9 @@ public final class Election {
       from.onPreVoteReply(reply, nowNanos);
       decidePreVote(nowNanos);
     } else if (stage == Stage.VOTING) {
+      if (expected && cause() == ElectionSettings.Cause.TIMEOUT && !isNewer && !reply.leading()) {
+        from.preVoteReply = reply; // a distant peer votes, too, instead of running itself
+      }
       requestVotes(nowNanos);
     }
   }

@@ -19,6 +19,13 @@ public final class ElectionSchedule {
   private static final int ADDRESS_CHANGE_PAUSE_TIMEOUTS = 4;
 
   private final LeaderLimits limits;
+  private final ElectionBackoff backoff;
+
+  /** When the pause of the backoff begins. */
+  private long backoffFromNanos = Long.MIN_VALUE;
+
+  /** The last epoch that this node ran for without winning. */
+  private Leadership abandoned = Leadership.NONE;
 
   /** Whether this former leader runs again without waiting for an election timeout. */
   private boolean seeksReelection;
@@ -43,6 +50,7 @@ public final class ElectionSchedule {
 
   public ElectionSchedule(LeaderLimits limits) {
     this.limits = limits;
+    this.backoff = new ElectionBackoff(limits);
   }
 
   public void start(@Nullable Membership movedMembers, long nowNanos) {
@@ -66,7 +74,17 @@ public final class ElectionSchedule {
   }
 
   public boolean isDue(long nowNanos) {
-    return nowNanos >= notBeforeNanos;
+    return nowNanos >= Math.max(notBeforeNanos, backoffFromNanos + backoff.pauseNanos());
+  }
+
+  public Leadership abandoned() {
+    return abandoned;
+  }
+
+  /** The cluster has a working leader. */
+  public void resetBackoff() {
+    backoff.reset();
+    backoffFromNanos = Long.MIN_VALUE;
   }
 
   public boolean hasJustLost(long nowNanos) {
@@ -78,7 +96,14 @@ public final class ElectionSchedule {
     return nowNanos >= nextAddressChangeNanos ? readdressedMembers : null;
   }
 
-  public void onWon() {
+  private void countEpoch(Election election) {
+    if (election.cause().isSuspicion() || election.cause() == Cause.REELECTION) {
+      backoff.onEpochUsed(election.maxRoundTripNanos(), election.leadership().id());
+    }
+  }
+
+  public void onWon(Election election) {
+    countEpoch(election); // in case this node is deposed before it serves
     resigned = Leadership.NONE;
     seeksReelection = true;
     readdressedMembers = null;
@@ -95,6 +120,11 @@ public final class ElectionSchedule {
     // Jitter keeps two candidates from splitting the vote again (Raft, section 5.2).
     long jitterNanos = cause == Cause.REELECTION ? election.jitter(pauseNanos) : 0;
     notBeforeNanos = Math.max(notBeforeNanos, nowNanos + pauseNanos + jitterNanos);
+    if (election.leadership().epoch() > 0) {
+      abandoned = election.leadership();
+      countEpoch(election);
+      backoffFromNanos = notBeforeNanos;
+    }
   }
 
   public void onSteppedDown(boolean automaticFailover, long nowNanos) {
@@ -103,6 +133,7 @@ public final class ElectionSchedule {
         seeksReelection
             ? nowNanos + REELECTION_DELAY_TIMEOUTS * limits.linkTimeoutNanos()
             : nowNanos;
+    backoffFromNanos = nowNanos;
   }
 
   /** The node gave up this epoch for a membership change, and runs again if the change fails. */

@@ -14,6 +14,9 @@ public final class ElectionTimer {
   /** With a heartbeat every half lease, the timeout tolerates the loss of two. */
   private static final double LEASES_PER_TIMEOUT = 1.6;
 
+  /** This node's own disk extends the wait to at most this many of the longest timeouts. */
+  private static final int TIMEOUTS_FOR_DISK = 3;
+
   private final long maxTimeoutNanos;
   private long deadlineNanos;
 
@@ -23,7 +26,10 @@ public final class ElectionTimer {
    */
   private long timeoutNanos;
 
-  private long heartbeatNanos;
+  /** Whether the latest contact came from a candidate that has this node's vote. */
+  private boolean awaitsCandidate;
+
+  private long contactNanos;
   private long leaseEndNanos;
 
   /**
@@ -40,14 +46,23 @@ public final class ElectionTimer {
 
   /** This node no longer waits for its leader's heartbeats, and gives a candidate time to win. */
   public void reset(long nowNanos) {
+    awaitsCandidate = false;
     timeoutNanos = 0;
     deadlineNanos = nowNanos + maxTimeoutNanos;
+  }
+
+  /** A candidate that has this node's vote has made contact. */
+  public void onCandidate(long nowNanos) {
+    reset(nowNanos);
+    awaitsCandidate = true;
+    contactNanos = nowNanos;
   }
 
   /** The leader has made contact, and has requested this lease. */
   public void onHeartbeat(long leaseNanos, long nowNanos) {
     timeoutNanos = Math.min(Math.round(LEASES_PER_TIMEOUT * leaseNanos), maxTimeoutNanos);
-    heartbeatNanos = nowNanos;
+    awaitsCandidate = false;
+    contactNanos = nowNanos;
     leaseEndNanos = nowNanos + Lease.withMargin(leaseNanos);
     deadlineNanos = nowNanos + timeoutNanos;
   }
@@ -55,8 +70,20 @@ public final class ElectionTimer {
   /** The next heartbeat is late, but not because the leader has failed. */
   public void postpone(long nowNanos) {
     if (timeoutNanos > 0 && !hasExpired(nowNanos)) {
-      deadlineNanos = Math.min(nowNanos + timeoutNanos, heartbeatNanos + maxTimeoutNanos);
+      extendTo(Math.min(nowNanos + timeoutNanos, contactNanos + maxTimeoutNanos));
     }
+  }
+
+  /** A reply waits for this node's disk, and the next request does not come before it is sent. */
+  public void onReplyHeld(long nowNanos) {
+    if (!hasExpired(nowNanos)) {
+      long waitNanos = awaitsCandidate ? maxTimeoutNanos : timeoutNanos;
+      extendTo(Math.min(nowNanos + waitNanos, contactNanos + TIMEOUTS_FOR_DISK * maxTimeoutNanos));
+    }
+  }
+
+  private void extendTo(long nanos) {
+    deadlineNanos = Math.max(deadlineNanos, nanos);
   }
 
   /**
@@ -73,6 +100,11 @@ public final class ElectionTimer {
   /** How much longer this node waits for its leader's next heartbeat; 0 if it waits for none. */
   public long leaderLeftNanos(long nowNanos) {
     return timeoutNanos == 0 ? 0 : Math.max(0, deadlineNanos - nowNanos);
+  }
+
+  /** How much longer this node waits for its candidate; 0 if it waits for none. */
+  public long candidateLeftNanos(long nowNanos) {
+    return awaitsCandidate ? Math.max(0, deadlineNanos - nowNanos) : 0;
   }
 
   /** Whether the leader is presumed to have failed. */

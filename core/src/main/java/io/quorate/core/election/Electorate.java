@@ -33,6 +33,9 @@ final class Electorate {
   /** The newest quorum policy that a voter has reported. */
   private QuorumPolicy reportedPolicy = QuorumPolicy.NONE;
 
+  /** An earlier candidacy of this node, for which its voters may still be waiting. */
+  private Leadership abandoned = Leadership.NONE;
+
   /** The newest settings that a voter has reported. */
   private @Nullable StoredSettings reportedSettings;
 
@@ -184,6 +187,11 @@ final class Electorate {
     return peers.stream().allMatch(peer -> peer.preVoteReply != null || peer.failed);
   }
 
+  /** How many peers have not replied to the pre-vote. */
+  long silentPeers() {
+    return peers.stream().filter(peer -> peer.preVoteReply == null).count();
+  }
+
   /** Whether every node is known to have never held any data. */
   boolean isNewCluster() {
     return state.isUninitialised() && peers.stream().allMatch(Peer::isUninitialised);
@@ -235,7 +243,32 @@ final class Electorate {
         hasIntactData() && selfFree,
         eligiblePeers(
             peer -> peer.preVoteReply,
-            reply -> reply.leaseLeftNanos() == 0 || reply.votedFor().equals(current)));
+            reply ->
+                reply.leaseLeftNanos() == 0
+                    || reply.votedFor().equals(current)
+                    || reply.votedFor().equals(abandoned)));
+  }
+
+  void disregardVotesFor(Leadership candidacy) {
+    abandoned = candidacy;
+  }
+
+  /** A voter that is past its own pre-vote, or null. Such a node reports that it is bound. */
+  @Nullable Peer activeCandidate() {
+    long entered = state.epochState().leadership().epoch();
+    List<Peer> active =
+        eligiblePeers(
+            peer -> peer.preVoteReply,
+            reply ->
+                reply.candidate()
+                    && reply.leaseLeftNanos() > 0
+                    && reply.votedFor().epoch() > entered);
+    return active.isEmpty() ? null : active.get(0);
+  }
+
+  /** Whether this node's log can take a vote. */
+  boolean canPersist() {
+    return state.disk().freeBytes() > 0;
   }
 
   /**
@@ -296,7 +329,7 @@ final class Electorate {
     return null;
   }
 
-  /** The longest round trip among the peers' latest pre-vote replies. */
+  /** The longest round trip among the peers. */
   long maxRoundTripNanos() {
     return peers.stream().mapToLong(peer -> peer.roundTripNanos).max().orElse(0);
   }

@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
 /** A candidate's view of one other node. Owned by {@link Election}. */
 final class Peer {
 
+  /** Delays vary, so a request is timed to arrive one part in this many of a round trip late. */
+  private static final int SLACK_DIVISOR = 16;
+
   final int index;
   final String name;
 
@@ -29,7 +32,7 @@ final class Peer {
   /** When the latest request was sent. */
   long sentNanos;
 
-  /** The round-trip time of the latest pre-vote request. */
+  /** The round-trip time of the latest pre-vote request, or of the slowest vote request since. */
   long roundTripNanos;
 
   /** When the request was sent that {@link #voteReply} replies to. */
@@ -77,10 +80,15 @@ final class Peer {
     retryWhenLeaseEnds(reply, nowNanos);
   }
 
-  /** If a lease binds the peer, schedules the next request for no later than its expiry. */
+  /**
+   * If a lease binds the peer, times a request to arrive when that expires. No earlier request may
+   * still be in flight by then.
+   */
   void retryWhenLeaseEnds(Reply reply, long nowNanos) {
-    if (reply.leaseLeftNanos() > 0) {
-      nextRequestNanos = Math.min(nextRequestNanos, nowNanos + reply.leaseLeftNanos());
+    long tripNanos = nowNanos - sentNanos;
+    long dueNanos = sentNanos + reply.leaseLeftNanos() + tripNanos / SLACK_DIVISOR;
+    if (reply.leaseLeftNanos() > 0 && dueNanos < Math.max(nowNanos, nextRequestNanos) + tripNanos) {
+      nextRequestNanos = dueNanos;
     }
   }
 

@@ -78,6 +78,9 @@ final class PreVote {
   }
 
   void sendRequests(long nowNanos) {
+    if (isAboutToWin(nowNanos)) {
+      return; // a request in flight would delay the vote request
+    }
     for (Peer peer : electorate.peers()) {
       if (peer.isIdle(nowNanos)) {
         peer.onRequestSent(nowNanos, limits.heartbeatNanos());
@@ -88,6 +91,13 @@ final class PreVote {
                 .with(new LeaderHealth(0, false, isTakeover()), QuorumMarks.NONE));
       }
     }
+  }
+
+  private boolean isAboutToWin(long nowNanos) {
+    return settings.cause() == ElectionSettings.Cause.TIMEOUT
+        && winnableSinceNanos != Long.MAX_VALUE
+        && electorate.peersAhead() == 0
+        && nowNanos - winnableSinceNanos <= 2 * momentNanos();
   }
 
   /** Whether nothing suggests that a cluster has existed, as of the latest decision. */
@@ -125,6 +135,12 @@ final class PreVote {
       reason = "this node is being removed, and only checks whether that has completed";
       return Verdict.PENDING;
     }
+    String deferral = settings.cause() == ElectionSettings.Cause.TIMEOUT ? deferral() : null;
+    if (deferral != null) {
+      reason = deferral;
+      winnableSinceNanos = Long.MAX_VALUE;
+      return Verdict.PENDING;
+    }
     Tally reachable = electorate.reachable();
     founding = mayFound(nowNanos);
     reason =
@@ -138,6 +154,9 @@ final class PreVote {
     winnableSinceNanos = winnable ? Math.min(winnableSinceNanos, nowNanos) : Long.MAX_VALUE;
     boolean waited = settings.hasWaited(sinceNanos, limits, nowNanos);
     if (!electorate.allRespondedOrFailed() && !waited && !mayIgnoreSilentPeers(nowNanos)) {
+      return Verdict.PENDING;
+    }
+    if (awaitsRanking(nowNanos)) {
       return Verdict.PENDING;
     }
     boolean waitIsOver = electorate.allResponded() || waited;
@@ -200,6 +219,26 @@ final class PreVote {
         && nowNanos - sinceNanos >= momentNanos();
   }
 
+  /** Why a node whose election timeout has expired must not request votes yet; null if it may. */
+  private @Nullable String deferral() {
+    Peer rival = electorate.activeCandidate();
+    if (rival != null) {
+      return rival.name + " is being elected";
+    }
+    // With a stalled disk, this node would only keep its voters from electing another.
+    return electorate.canPersist() && state.disk().persisted() < state.disk().position()
+        ? "this node's disk has yet to persist earlier writes"
+        : null;
+  }
+
+  /** Whether replies other than the old leader's may be on their way, and could change the rank. */
+  private boolean awaitsRanking(long nowNanos) {
+    return settings.cause() == ElectionSettings.Cause.TIMEOUT
+        && electorate.silentPeers() > 1
+        && !electorate.allRespondedOrFailed()
+        && nowNanos - sinceNanos < 2 * electorate.maxRoundTripNanos();
+  }
+
   private long momentNanos() {
     return limits.heartbeatNanos() / 4;
   }
@@ -239,7 +278,7 @@ final class PreVote {
     }
     long turnNanos =
         Math.min(
-            limits.linkTimeoutNanos(),
+            2 * limits.linkTimeoutNanos(),
             Math.max(limits.heartbeatNanos(), ROUND_TRIPS_TO_WIN * electorate.maxRoundTripNanos()));
     long jitterNanos = Math.floorMod(settings.leadershipId(), momentNanos() + 1);
     return nowNanos - winnableSinceNanos >= electorate.peersAhead() * turnNanos + jitterNanos;

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Collects the votes for a candidate's epoch in three steps: from the current leader, which voids
  * its leases; from the candidate itself; and, once that vote is persisted, from the other nodes.
- * Owned by {@link Election}.
+ * After an election timeout, the last two steps overlap. Owned by {@link Election}.
  */
 final class VoteCollector {
 
@@ -68,6 +68,12 @@ final class VoteCollector {
     }
     if (selfPersisted) {
       electorate.peers().forEach(peer -> request(peer, nowNanos));
+    } else if (selfVoted && isAfterTimeout() && electorate.canPersist()) {
+      // Otherwise, the next candidate's turn could come during a slow fsync. These votes are not
+      // renewed yet, so that the voters move on if the disk has stalled.
+      electorate.peers().stream()
+          .filter(peer -> !peer.hasVotedFor(proposed))
+          .forEach(peer -> request(peer, nowNanos));
     }
   }
 
@@ -78,6 +84,21 @@ final class VoteCollector {
     boolean undecided =
         peer.voteReply == null || peer.voteReply.verdict() == Reply.Verdict.BLOCKED_BY_LEASE;
     return undecided && !peer.failed;
+  }
+
+  private boolean isAfterTimeout() {
+    return settings.cause() == ElectionSettings.Cause.TIMEOUT;
+  }
+
+  /** Whether a rival for the same epoch has left enough voters for this candidate. */
+  private boolean canOutvote(Leadership rival) {
+    List<Peer> left =
+        electorate.eligiblePeers(
+            peer -> peer.voteReply == null ? peer.preVoteReply : peer.voteReply,
+            reply -> reply.verdict() != Reply.Verdict.OTHER_LEADERSHIP);
+    return isAfterTimeout()
+        && rival.epoch() == proposed.epoch()
+        && electorate.tally(electorate.hasIntactData(), left).isEnough();
   }
 
   private VoteRequest request() {
@@ -124,6 +145,8 @@ final class VoteCollector {
 
   /** Handles the reply to a vote request. */
   void onReply(Peer from, Reply reply, long nowNanos) {
+    from.roundTripNanos =
+        Math.max(from.voteReply == null ? 0 : from.roundTripNanos, nowNanos - from.sentNanos);
     from.voteReply = reply;
     electorate.recordPolicy(from, reply);
     from.voteRequestedNanos = from.sentNanos;
@@ -134,7 +157,8 @@ final class VoteCollector {
         resigned = from.preVoteReply.leadership();
       }
     } else if (reply.verdict() == Reply.Verdict.OTHER_LEADERSHIP
-        && reply.votedFor().epoch() >= proposed.epoch()) {
+        && reply.votedFor().epoch() >= proposed.epoch()
+        && !canOutvote(reply.votedFor())) {
       failure = from.name + " has voted for another candidate in epoch " + reply.votedFor().epoch();
     } else if (reply.verdict() == Reply.Verdict.STALE_MEMBERSHIP && electorate.isVoter(from)) {
       failure = from.name + " " + Peer.describeRefusal(reply);

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.IntToLongFunction;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -189,6 +190,11 @@ public final class Followers {
         .map(follower -> follower.name)
         .findFirst()
         .orElse(null);
+  }
+
+  /** Sets the round trip of each follower, by index, from which its first lease is derived. */
+  public void assumeRoundTrips(IntToLongFunction nanos) {
+    all.forEach(follower -> follower.roundTripNanos = nanos.applyAsLong(follower.index));
   }
 
   /** Makes the next heartbeat to each connected follower due at once. */

@@ -23,6 +23,13 @@ final class LeaderMonitor {
   private final NodeSettings settings;
   private long workingNanos;
   private boolean shortOfQuorum;
+
+  /** Whether the leader has extended its lease because round trips are long. */
+  private boolean distant;
+
+  /** Whether the connection has closed since the latest heartbeat and the latest early pre-vote. */
+  private boolean disconnected;
+
   private long nextTakeoverNanos = Long.MIN_VALUE;
 
   LeaderMonitor(NodeSettings settings) {
@@ -31,6 +38,8 @@ final class LeaderMonitor {
 
   void onHeartbeat(LeaderHealth health, long nowNanos) {
     shortOfQuorum = health.shortOfQuorum();
+    distant = health.leaseNanos() > settings.availability().shortLeaseNanos();
+    disconnected = false;
     if (!health.stalled()) {
       workingNanos = nowNanos;
     }
@@ -45,6 +54,21 @@ final class LeaderMonitor {
   /** The latest report is obsolete, because its leader is being replaced. */
   void forgetReport() {
     shortOfQuorum = false;
+    distant = false;
+  }
+
+  void onDisconnected() {
+    disconnected = true;
+  }
+
+  /**
+   * Whether to start the pre-vote before the election timeout, so that its connections open while
+   * the leases run out. True at most once after a distant leader's connection has closed.
+   */
+  boolean tryEarlyPreVote() {
+    boolean due = distant && disconnected;
+    disconnected = false;
+    return due;
   }
 
   /**

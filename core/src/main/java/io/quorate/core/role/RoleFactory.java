@@ -120,6 +120,7 @@ public final class RoleFactory {
             outbox,
             numbers,
             nowNanos);
+    leader.followers().assumeRoundTrips(won::roundTripNanos);
     leader.onPersisted(persistence.persisted());
     leader.setConfirmListener(waits::confirmed);
     return leader;

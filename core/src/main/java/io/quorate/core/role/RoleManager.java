@@ -112,13 +112,14 @@ public final class RoleManager {
 
   public void tick(long nowNanos) {
     if (persistence.isWaiting()) {
-      electionTimer.postpone(
-          nowNanos); // the leader sends no heartbeat before this node has replied to the last
+      electionTimer.onReplyHeld(nowNanos);
     }
+    leaderLost |= isElectionFor(Cause.TIMEOUT) && electionTimer.hasExpired(nowNanos);
     Membership moved = schedule.dueAddressChange(nowNanos);
     if (role instanceof LeaderRole leading) {
       if (leading.isServing() && leading.leader().hasQuorumContact(nowNanos)) {
         monitor.reset(nowNanos);
+        schedule.resetBackoff();
       }
       if (isAutomaticFailover() && isDiskStalled(leading.leader(), nowNanos)) {
         stepDown(
@@ -149,7 +150,9 @@ public final class RoleManager {
 
   private void startElectionIfNeeded(long nowNanos) {
     Membership members = state.membership();
-    if ((schedule.seeksReelection() && isVoter()) || electionTimedOut(nowNanos)) {
+    if ((schedule.seeksReelection() && isVoter())
+        || electionTimedOut(nowNanos)
+        || (mayRunUnattended() && monitor.tryEarlyPreVote())) {
       startElection(schedule.seeksReelection() ? Cause.REELECTION : Cause.TIMEOUT, false, nowNanos);
     } else if (electionTimer.hasExpired(nowNanos) && members != null && members.isLeaving()) {
       // A node that is being removed may miss the heartbeat that completes its removal, and later
@@ -217,13 +220,14 @@ public final class RoleManager {
   private void startElection(Cause cause, boolean force, Membership members, long nowNanos) {
     Election election = factory.election(cause, force, schedule.resigned(), members, nowNanos);
     election.overrideSettings(override);
-    leaderLost |= cause == Cause.TIMEOUT;
+    election.disregardVotesFor(schedule.abandoned());
+    leaderLost |= cause == Cause.TIMEOUT && electionTimer.hasExpired(nowNanos);
     transitionTo(new CandidateRole(election));
     election.tick(nowNanos);
   }
 
   private void becomeLeader(Election election, long nowNanos) {
-    schedule.onWon();
+    schedule.onWon(election);
     electionTimer.reset(nowNanos);
     monitor.forgetReport();
     Leader leader = factory.leader(election, nowNanos);
@@ -329,7 +333,7 @@ public final class RoleManager {
    * section 3.10).
    */
   public void onTimeoutNow(long nowNanos) {
-    if (!promotion.isPending() && (!role.isCandidate() || isProbingTakeover())) {
+    if (!promotion.isPending() && (!role.isCandidate() || isOnlyProbing())) {
       startElection(Cause.PROMOTION_OR_TRANSFER, false, nowNanos);
     }
   }
@@ -354,6 +358,9 @@ public final class RoleManager {
     monitor.onHeartbeat(heartbeat.health(), nowNanos);
     leaderLost = false;
     schedule.onFollowing();
+    if (!heartbeat.health().stalled()) {
+      schedule.resetBackoff();
+    }
     if (role instanceof CandidateRole candidate) {
       Election election = candidate.election();
       boolean replacesLeader =
@@ -378,11 +385,21 @@ public final class RoleManager {
   /** The connection on which this node's leader sent heartbeats has closed. */
   public void onLeaderDisconnected() {
     electionTimer.onDisconnected();
+    monitor.onDisconnected();
   }
 
-  /** How much longer this node waits for its leader before it supports a pre-vote. */
-  public long leaderLeftNanos(long nowNanos) {
-    return electionTimer.leaderLeftNanos(nowNanos);
+  /**
+   * How much longer this node supports no pre-vote: it waits for its leader or for its candidate,
+   * or is collecting votes itself.
+   */
+  public long boundNanos(long nowNanos) {
+    long forLeaderNanos = electionTimer.leaderLeftNanos(nowNanos);
+    if (!isAutomaticFailover()) {
+      return forLeaderNanos;
+    }
+    return role instanceof CandidateRole candidate && candidate.election().hasOwnVote()
+        ? settings.leaseNanos()
+        : Math.max(forLeaderNanos, electionTimer.candidateLeftNanos(nowNanos));
   }
 
   /** Whether this node has had no working leader for several timeouts. */
@@ -390,14 +407,16 @@ public final class RoleManager {
     return monitor.isStale(nowNanos);
   }
 
-  /** Whether this node follows a leader, and only checks whether it could take over. */
-  public boolean isProbingTakeover() {
-    return role instanceof CandidateRole candidate && candidate.election().isProbingTakeover();
+  /** Whether this node follows a leader, and only checks whether it could replace that. */
+  private boolean isOnlyProbing() {
+    return role instanceof CandidateRole candidate
+        && (candidate.election().isProbingTakeover()
+            || (isElectionFor(Cause.TIMEOUT) && candidate.election().isPreVote() && !leaderLost));
   }
 
   /** A candidate that has this node's vote has made contact, and gets time to win. */
   public void onCandidate(long nowNanos) {
-    electionTimer.reset(nowNanos);
+    electionTimer.onCandidate(nowNanos);
     monitor.forgetReport();
     leaderLost = isAutomaticFailover();
     if (role instanceof CandidateRole candidate
@@ -512,9 +531,7 @@ public final class RoleManager {
    */
   public boolean wantsToLead() {
     return role.isLeader()
-        || (role.isCandidate()
-            && !isElectionFor(Cause.PROMOTION_OR_TRANSFER)
-            && !isProbingTakeover())
+        || (role.isCandidate() && !isElectionFor(Cause.PROMOTION_OR_TRANSFER) && !isOnlyProbing())
         || schedule.seeksReelection();
   }
 

@@ -79,7 +79,12 @@ final class Network {
     return taken;
   }
 
-  private void deliver(Message message) {
+  /** Removes the messages in flight, for a caller that delivers them itself. */
+  List<Message> takeAll() {
+    return take(inFlight, (from, to) -> true);
+  }
+
+  void deliver(Message message) {
     String from = message.from();
     String to = message.to();
     boolean isCut = cuts.stream().anyMatch(cut -> cut.test(from, to) || cut.test(to, from));

@@ -78,11 +78,7 @@ final class Story {
   private static final long MILLI = 1_000_000;
   private static final long STEP_MILLIS = 20;
 
-  private final LeaderLimits limits =
-      new TestLimits()
-          .heartbeatNanos(100 * MILLI, 100 * MILLI)
-          .linkTimeoutNanos(1_000 * MILLI)
-          .make();
+  private final LeaderLimits limits;
   final Network network = new Network(name -> node(name).isRunning(), this::printMessage);
   private final Map<String, StoryNode> nodes = new LinkedHashMap<>();
   private final List<String> initialNodes = new ArrayList<>();
@@ -106,13 +102,29 @@ final class Story {
   /** Whether messages are omitted from the output. */
   private boolean quiet;
 
+  Story() {
+    this(
+        new TestLimits()
+            .heartbeatNanos(100 * MILLI, 100 * MILLI)
+            .linkTimeoutNanos(1_000 * MILLI)
+            .make());
+  }
+
+  Story(LeaderLimits limits) {
+    this.limits = limits;
+  }
+
   /** Starts a cluster that elects its leaders, with this source of random numbers. */
   static Story ofCluster(List<String> names, LongSupplier ids) throws ReflectiveOperationException {
     Story story = new Story();
-    story.automatic = true;
-    story.ids = ids;
-    story.start(names);
+    story.startCluster(names, ids);
     return story;
+  }
+
+  void startCluster(List<String> names, LongSupplier random) throws ReflectiveOperationException {
+    automatic = true;
+    ids = random;
+    start(names);
   }
 
   static List<String> replay(List<String> script) throws ReflectiveOperationException {

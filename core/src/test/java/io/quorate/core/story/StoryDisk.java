@@ -117,6 +117,15 @@ final class StoryDisk {
     return persisted;
   }
 
+  int position() {
+    return calls.size();
+  }
+
+  /** Completes a slow fsync of a stalled disk. */
+  void persistThrough(int position) {
+    persisted = position;
+  }
+
   /** Persists all calls unless the disk is stalled, and returns whether any were pending. */
   boolean persist() {
     boolean more = !stalled && persisted < calls.size();
