@@ -30,6 +30,12 @@ final class Caller {
       this.attempts = attempts;
     }
 
+    /** Sends a repeatable request. Returns its response if that is final, or else null. */
+    @Nullable DecodedResponse send(Request request, ResponseShape shape) throws IOException {
+      DecodedResponse response = shape.decode(exchange(request, true, attempts));
+      return attempts.accept(response) ? response : null;
+    }
+
     /** Opens a stream. Returns null if another attempt may succeed. */
     @Nullable StreamedResponse open(Request request, String contentType, Duration maxSilence)
         throws IOException {
@@ -93,19 +99,22 @@ final class Caller {
 
   private <T> @Nullable T send(Call<T> call, Attempts attempts) {
     Request request = call.request(attempts);
-    Duration timeout = attempts.timeout(call.isRepeatable());
     try {
-      Response response =
-          transport.send(
-              attempts.route().url(),
-              attempts.prepare(request, timeout),
-              attempts.retries().responseTimeout(timeout));
-      return call.onResponse(response, attempts);
+      return call.onResponse(exchange(request, call.isRepeatable(), attempts), attempts);
     } catch (IOException failed) {
       onFailure(attempts, failed);
       call.onFailure(failed);
       return null;
     }
+  }
+
+  private Response exchange(Request request, boolean repeatable, Attempts attempts)
+      throws IOException {
+    Duration timeout = attempts.timeout(repeatable);
+    return transport.send(
+        attempts.route().url(),
+        attempts.prepare(request, timeout),
+        attempts.retries().responseTimeout(timeout));
   }
 
   /** Makes attempts at the leader until one has a result. */
