@@ -453,6 +453,18 @@ public final class Node {
     step(nowNanos, () -> roles.current().onSnapshotReply(peer, chunk, reply, nowNanos));
   }
 
+  /** A part of an append or a chunk has crossed the link to this peer. */
+  public void onTransferProgress(int peer, long nowNanos) {
+    step(nowNanos, () -> roles.current().onTransferProgress(peer, nowNanos));
+  }
+
+  /** This process has not run for so long. Call this before the next {@link #tick}. */
+  public void onPaused(long pausedNanos) {
+    if (roles.current() instanceof LeaderRole leading) {
+      leading.leader().followers().onPaused(pausedNanos);
+    }
+  }
+
   /** A request of this session failed or timed out. */
   public void onRequestFailed(int peer, long session, long nowNanos) {
     step(

@@ -17,6 +17,7 @@ import io.quorate.core.data.Sequence;
 import io.quorate.core.data.SnapshotHead;
 import io.quorate.core.follower.Follower;
 import io.quorate.core.leader.FollowerProgress;
+import io.quorate.core.leader.OutgoingSnapshot;
 import io.quorate.core.message.Reply;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.state.NodeState;
@@ -433,7 +434,7 @@ final class SnapshotAtomicityTest {
     applyFirstWrite();
     FollowerProgress follower = new FollowerProgress(0, "f0", 10);
     var head = new SnapshotHead(FIRST, 1, 1, 0, 0, LED);
-    follower.interrupted = new SnapshotReader(state, head, 1);
+    follower.interrupted = new OutgoingSnapshot(new SnapshotReader(state, head, 1));
     for (int batch = 0; batch < 100; batch++) {
       follower.onAppended(batch(batch));
     }

@@ -31,6 +31,8 @@ import io.quorate.replication.link.FlushScheduler;
 import io.quorate.replication.link.FormatNegotiator;
 import io.quorate.replication.link.InjectedDelay;
 import io.quorate.replication.link.LanePriority;
+import io.quorate.replication.link.NetworkRoundTrip;
+import io.quorate.replication.link.SendWindow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -99,13 +101,15 @@ public final class LoopbackLeader implements LeaderReplica {
 
     Peer(int follower, BatchEncoder encoder) {
       this.follower = follower;
+      InjectedDelay delay =
+          new InjectedDelay(new SplittableRandom(follower), SETTINGS.delayOf(follower));
       lane =
           new BatchLane(
               turns,
               fixture::leader,
               encoder,
-              new InjectedDelay(new SplittableRandom(follower), SETTINGS.delayOf(follower)),
-              1,
+              delay,
+              new SendWindow(new NetworkRoundTrip(), delay, 1),
               Formats.SUPPORTED::newest,
               this::send,
               failure -> {

@@ -17,6 +17,7 @@ import io.quorate.http.request.BodyLimitHandler;
 import io.quorate.http.request.CurrentRoutes;
 import io.quorate.http.request.ExpectContinueHandler;
 import io.quorate.http.request.HeadValidationHandler;
+import io.quorate.http.request.ProgressReportHandler;
 import io.quorate.http.request.RequestDecoder;
 import io.quorate.http.wire.ConnectionLimit;
 import io.quorate.http.wire.DispatchHandler;
@@ -130,6 +131,7 @@ public final class HttpChannelInitializer extends ChannelInitializer<Channel> {
         new IdleCloseHandler(decoder, pipelining, traffic, options.timeouts().idleNanos()));
     pipeline.addLast(bodyLimit);
     pipeline.addLast(expectContinue);
+    pipeline.addLast(new ProgressReportHandler(counts));
     pipeline.addLast(new BodyAggregationHandler());
     pipeline.addLast(new DispatchHandler(pipelining));
     connections.add(channel);

@@ -163,6 +163,7 @@ final class LeaderReports {
               problem(view, link),
               link.delay().error(),
               link.roundTrip(),
+              link.networkRoundTripNanos(),
               link.sentBytes(),
               contactNanos == null ? null : (Integer) link.format(),
               view.learner()));

@@ -234,6 +234,11 @@ public final class NodeDriver {
   private void tick() {
     try {
       long now = System.nanoTime();
+      long pausedNanos = ticker.pausedBefore(now);
+      if (pausedNanos > 0) {
+        core.onPaused(pausedNanos);
+        links.onPaused(pausedNanos, now);
+      }
       core.tick(now);
       links.tick(now);
       persistence.tick(core.state());

@@ -81,6 +81,10 @@ final class PeerRequestDispatcher {
 
   CompletionStage<ReplicationResponse> dispatch(
       String path, @Nullable String formats, @Nullable String cluster, ByteBuf body) {
+    if (path.equals(ReplicationFormat.PING)) {
+      body.release();
+      return empty(200);
+    }
     if (loop.inEventLoop()) {
       return dispatchOnLoop(path, formats, cluster, body);
     }

@@ -10,6 +10,9 @@ final class Ticker {
   private static final long BUSY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
   static final long IDLE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+  /** A tick that is less late was only delayed by other work. */
+  private static final long MIN_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
   private final EventLoop loop;
   private final Runnable tick;
 
@@ -17,6 +20,7 @@ final class Ticker {
   private @Nullable Future<?> task;
 
   private boolean idle;
+  private long lastTickNanos = System.nanoTime();
 
   Ticker(EventLoop loop, Runnable tick) {
     this.loop = loop;
@@ -25,6 +29,13 @@ final class Ticker {
 
   void start() {
     task = loop.scheduleWithFixedDelay(tick, 0, BUSY_NANOS, TimeUnit.NANOSECONDS);
+  }
+
+  /** For how long the loop was paused before this tick; 0 if the tick is about on time. */
+  long pausedBefore(long tickNanos) {
+    long lateNanos = tickNanos - lastTickNanos - (idle ? IDLE_NANOS : BUSY_NANOS);
+    lastTickNanos = tickNanos;
+    return lateNanos > MIN_PAUSE_NANOS ? lateNanos : 0;
   }
 
   boolean isIdle() {

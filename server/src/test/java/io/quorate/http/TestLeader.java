@@ -527,6 +527,7 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
                   "is out of reach",
                   new NodeStatus.DelayError(2, 10.5, 20.0, 30.0),
                   new NodeStatus.RoundTrip(3, 40.5, 50.0, 60.0, 70.0),
+                  30_500,
                   4321,
                   7,
                   false)),

@@ -492,6 +492,13 @@ public final class Election {
     advancePull(nowNanos);
   }
 
+  /** A part of the requested chunk has arrived. */
+  public void onPullProgress(long nowNanos) {
+    if (stage == Stage.PULLING) {
+      progressNanos = nowNanos;
+    }
+  }
+
   /** A request to the peer failed or timed out. */
   public void onRequestFailed(int peer) {
     Peer failed = electorate.peer(peer);

@@ -144,10 +144,11 @@ final class CatchUp {
             state.tombstoneFloor(),
             state.epochState(),
             everyWrite);
-    SnapshotReader snapshot = new SnapshotReader(state, head, limits.chunkBytes());
+    OutgoingSnapshot snapshot =
+        new OutgoingSnapshot(new SnapshotReader(state, head, limits.chunkBytes()));
     follower.snapshot = snapshot;
     follower.next = follower.base() + 1;
-    sendNextChunk(follower, snapshot);
+    sendChunks(follower, snapshot);
   }
 
   /**
@@ -157,37 +158,32 @@ final class CatchUp {
    * @return whether the snapshot was resumed
    */
   boolean resume(FollowerProgress follower, Reply reply) {
-    SnapshotReader snapshot = follower.interrupted;
+    OutgoingSnapshot snapshot = follower.interrupted;
     follower.interrupted = null;
     if (snapshot == null
         || reply.install().attempt() != snapshot.head().attempt()
-        || retention.tombstoneFloor() > snapshot.tombstonesNeededAbove()) {
+        || retention.tombstoneFloor() > snapshot.tombstonesNeededAbove()
+        || !snapshot.rewindTo(reply.install().nextNumber())) {
       return false;
     }
-    int expected = reply.install().nextNumber();
-    if (expected == snapshot.number()) {
-      follower.snapshot = snapshot;
-      outbox.snapshot(follower.index, snapshot.rebuildLatest(processOf(follower)));
-    } else if (expected == snapshot.number() + 1) {
-      follower.snapshot = snapshot;
-      sendNextChunk(follower, snapshot);
-    } else {
-      return false;
-    }
+    follower.snapshot = snapshot;
+    sendChunks(follower, snapshot);
     follower.next = Math.max(follower.next, follower.base() + 1);
     return true;
   }
 
   /**
-   * Sends the next chunk. If its writes have left the history, restarts the snapshot with the
-   * newest entry of each key.
+   * Sends as many chunks as the link takes. If their writes have left the history, restarts the
+   * snapshot with the newest entry of each key.
    */
-  void sendNextChunk(FollowerProgress follower, SnapshotReader snapshot) {
-    if (snapshot.hasFallenBehind()) {
-      beginSnapshot(follower, incrementalBase(snapshot.head().since()), false);
-      return;
+  void sendChunks(FollowerProgress follower, OutgoingSnapshot snapshot) {
+    while (snapshot.maySend(outbox.maxChunksInFlight(follower.index), limits.windowBytes() / 2)) {
+      if (snapshot.hasFallenBehind()) {
+        beginSnapshot(follower, incrementalBase(snapshot.head().since()), false);
+        return;
+      }
+      outbox.snapshot(follower.index, snapshot.nextChunk(processOf(follower)));
     }
-    outbox.snapshot(follower.index, snapshot.nextChunk(processOf(follower)));
   }
 
   /** Counts the follower's new acknowledgements from version {@code first} to {@code last}. */

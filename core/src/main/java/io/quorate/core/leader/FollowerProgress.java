@@ -7,7 +7,6 @@ import io.quorate.core.data.Revision;
 import io.quorate.core.data.VersionSet;
 import io.quorate.core.message.Reply;
 import io.quorate.core.state.ReadLease;
-import io.quorate.core.state.SnapshotReader;
 import io.quorate.core.view.FollowerState;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -85,10 +84,10 @@ public final class FollowerProgress {
   long next = 1;
 
   /** The snapshot being sent, or null. */
-  @Nullable SnapshotReader snapshot;
+  @Nullable OutgoingSnapshot snapshot;
 
   /** A snapshot that a link reset interrupted, and that may be resumed. */
-  public @Nullable SnapshotReader interrupted;
+  public @Nullable OutgoingSnapshot interrupted;
 
   /** How many snapshots were started. */
   long snapshotAttempts;
@@ -127,6 +126,9 @@ public final class FollowerProgress {
   boolean contacted;
   long lastContactNanos;
 
+  /** How long the leader itself has been paused since the last contact. */
+  long pausedNanos;
+
   /** The latest reply while this leader is still claiming its epoch; else null. */
   @Nullable Reply lastReply;
 
@@ -162,6 +164,7 @@ public final class FollowerProgress {
   void recordContact(long nowNanos) {
     contacted = true;
     lastContactNanos = nowNanos;
+    pausedNanos = 0;
   }
 
   boolean isSilent(long nowNanos, long timeoutNanos) {
@@ -210,7 +213,7 @@ public final class FollowerProgress {
    * current snapshot.
    */
   long base() {
-    return acknowledged.endOfRun(snapshot == null ? 0 : snapshot.version());
+    return acknowledged.endOfRun(snapshot == null ? 0 : snapshot.head().version());
   }
 
   /** How many mutations are queued or sent, and not acknowledged. */

@@ -6,7 +6,6 @@ import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.state.ElectionQuorum;
 import io.quorate.core.state.ReadLease;
 import io.quorate.core.state.ServingState;
-import io.quorate.core.state.SnapshotReader;
 import io.quorate.core.state.WallClock;
 import io.quorate.core.view.FollowerState;
 import io.quorate.core.view.FollowerView;
@@ -97,7 +96,7 @@ public final class Followers {
    */
   boolean isNeededBySnapshot(long version) {
     for (FollowerProgress follower : all) {
-      SnapshotReader snapshot = follower.snapshot;
+      OutgoingSnapshot snapshot = follower.snapshot;
       if (snapshot != null
           && snapshot.tombstonesNeededAbove() < version
           && !follower.acknowledged.contains(version)) {
@@ -264,6 +263,26 @@ public final class Followers {
       connected += isConnected(follower, nowNanos) ? 1 : 0;
     }
     return connected;
+  }
+
+  /**
+   * Whether this quorum may depend on voters that seem silent but have not been disconnected, as
+   * after a pause of the leader itself.
+   */
+  public boolean isQuorumInDoubt(int quorum, long nowNanos) {
+    int connected = connected(nowNanos);
+    return connected < Math.min(quorum, size())
+        && connected < count(follower -> follower.state != FollowerState.PROBING);
+  }
+
+  /** The leader has not run for this long, which is no reason to disconnect a follower. */
+  public void onPaused(long pausedNanos) {
+    all.forEach(follower -> follower.pausedNanos += pausedNanos);
+  }
+
+  /** The follower reports that it is receiving a large request. */
+  public void onTransferProgress(int follower, long nowNanos) {
+    get(follower).recordContact(nowNanos);
   }
 
   boolean isConnected(FollowerProgress follower, long nowNanos) {

@@ -14,7 +14,6 @@ import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.Lease;
 import io.quorate.core.state.ReadLease;
 import io.quorate.core.state.RequestNumbers;
-import io.quorate.core.state.SnapshotReader;
 import io.quorate.core.view.FollowerState;
 import org.jspecify.annotations.Nullable;
 
@@ -83,7 +82,7 @@ final class Replicator {
   void tick(long nowNanos) {
     for (FollowerProgress follower : followers.all()) {
       if (follower.state != FollowerState.PROBING
-          && follower.isSilent(nowNanos, limits.linkTimeoutNanos())) {
+          && follower.isSilent(nowNanos - follower.pausedNanos, limits.linkTimeoutNanos())) {
         backOff(follower, nowNanos);
       }
       if (!follower.heartbeatInFlight && nowNanos >= follower.nextHeartbeatNanos) {
@@ -349,9 +348,9 @@ final class Replicator {
 
   void onSnapshotReply(int index, SnapshotChunk chunk, Reply reply, long nowNanos) {
     FollowerProgress follower = followers.get(index);
-    SnapshotReader snapshot = follower.snapshot;
+    OutgoingSnapshot snapshot = follower.snapshot;
     if (snapshot == null
-        || !snapshot.isLatest(chunk)
+        || !snapshot.isInFlight(chunk)
         || !validateReply(follower, reply, nowNanos)) {
       return;
     }
@@ -362,7 +361,8 @@ final class Replicator {
       catchUp.acknowledgeThrough(follower, reply.appliedVersion());
       catchUp.pump(follower);
     } else {
-      catchUp.sendNextChunk(follower, snapshot);
+      snapshot.acknowledge(chunk);
+      catchUp.sendChunks(follower, snapshot);
     }
   }
 
@@ -400,6 +400,7 @@ final class Replicator {
     follower.lastReply = null;
     follower.problem = null;
     resetLink(follower);
+    outbox.disconnect(follower.index);
   }
 
   private void resetLink(FollowerProgress follower) {

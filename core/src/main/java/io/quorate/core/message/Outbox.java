@@ -28,6 +28,12 @@ public interface Outbox {
    */
   void openSession(int follower, long session);
 
+  /**
+   * Follows {@link #openSession} after a failure: the follower may have moved, so no connection may
+   * be reused.
+   */
+  default void disconnect(int follower) {}
+
   /** Sends a heartbeat or a pre-vote request. At most one is in flight per follower. */
   void heartbeat(int follower, long heartbeatNumber, Heartbeat heartbeat);
 
@@ -39,8 +45,13 @@ public interface Outbox {
    */
   void append(int follower, ProcessIdentity process, List<Mutation> write);
 
-  /** Sends a snapshot chunk. At most one is in flight per follower. */
+  /** Sends a snapshot chunk. If it overtakes an earlier one, the follower refuses it. */
   void snapshot(int follower, SnapshotChunk chunk);
+
+  /** How many chunks in flight keep the link to this follower busy. */
+  default int maxChunksInFlight(int follower) {
+    return 1;
+  }
 
   /** Sends a vote request. At most one vote request, heartbeat or pull is in flight per node. */
   void requestVote(int follower, long number, VoteRequest request);

@@ -61,6 +61,8 @@ public sealed interface RoleState {
 
   default void onSnapshotReply(int peer, SnapshotChunk chunk, Reply reply, long nowNanos) {}
 
+  default void onTransferProgress(int peer, long nowNanos) {}
+
   default void onRequestFailed(int peer, long session, long nowNanos) {}
 
   default void onPersisted(long position) {}
@@ -100,6 +102,11 @@ public sealed interface RoleState {
     public void onRequestFailed(int peer, long session, long nowNanos) {
       election.onRequestFailed(peer);
     }
+
+    @Override
+    public void onTransferProgress(int peer, long nowNanos) {
+      election.onPullProgress(nowNanos);
+    }
   }
 
   /**
@@ -136,6 +143,11 @@ public sealed interface RoleState {
     @Override
     public void onRequestFailed(int peer, long session, long nowNanos) {
       leader.onRequestFailed(peer, session, nowNanos);
+    }
+
+    @Override
+    public void onTransferProgress(int peer, long nowNanos) {
+      leader.followers().onTransferProgress(peer, nowNanos);
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.quorate.core.data.Key;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.follower.Follower;
 import io.quorate.core.follower.LeaderAddress;
+import io.quorate.core.leader.Leader;
 import io.quorate.core.leader.WriteRequest;
 import io.quorate.core.role.RoleState.LeaderRole;
 import io.quorate.core.state.LeaderLimits;
@@ -60,7 +61,17 @@ public final class WriteGate {
   private boolean mustWait(int writeQuorum, int zones, long nowNanos) {
     return slot.isOccupied()
         || roles.isBecomingLeader(writeQuorum, zones, nowNanos)
-        || awaitsElection();
+        || awaitsElection()
+        || awaitsContact(zones > 1 ? Leader.MAX_FOLLOWERS : writeQuorum, nowNanos);
+  }
+
+  /**
+   * Whether this node was paused as leader, and has yet to learn if its followers are still there.
+   */
+  private boolean awaitsContact(int writeQuorum, long nowNanos) {
+    return roles.current() instanceof LeaderRole leading
+        && !roles.isStopped()
+        && leading.leader().followers().isQuorumInDoubt(writeQuorum, nowNanos);
   }
 
   /** Whether this node does not lead, knows of no leader, and the nodes are electing one. */
@@ -120,6 +131,10 @@ public final class WriteGate {
 
   private String describeWait() {
     ServingState serving = roles.servingState();
-    return serving.isServing() ? "the leadership is being handed over" : serving.describe();
+    String reason =
+        slot.isOccupied()
+            ? "the leadership is being handed over"
+            : "the leader is waiting for its followers";
+    return serving.isServing() ? reason : serving.describe();
   }
 }

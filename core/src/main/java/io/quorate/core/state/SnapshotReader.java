@@ -96,11 +96,6 @@ public final class SnapshotReader {
     return mutation.attributes().receipt() != null && mutation.attributes().sequence() == null;
   }
 
-  /** The snapshot's version. */
-  public long version() {
-    return head.version();
-  }
-
   /** Number of the newest chunk; -1 before the first. */
   public int number() {
     SnapshotChunk chunk = latest;
@@ -113,15 +108,6 @@ public final class SnapshotReader {
    */
   public long tombstonesNeededAbove() {
     return head.isFull() ? head.version() : head.since();
-  }
-
-  /**
-   * Whether this is the newest chunk. Compares identity: a rebuilt chunk is also resent, and only
-   * the reply to the later copy counts.
-   */
-  @SuppressWarnings("ReferenceEquality")
-  public boolean isLatest(SnapshotChunk chunk) {
-    return chunk == latest;
   }
 
   /** Rebuilds the newest chunk, for a receiver that still holds the same data. */

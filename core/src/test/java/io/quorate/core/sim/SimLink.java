@@ -65,7 +65,10 @@ final class SimLink {
   private @Nullable Request controlRequest;
 
   private long controlRequestNumber;
-  private @Nullable Request chunkRequest;
+
+  /** The chunks of this session that no reply has covered, by number. */
+  private final List<Integer> chunksInFlight = new ArrayList<>();
+
   private boolean snapshotInProgress;
 
   /** Whether this session interrupted a snapshot and has sent no heartbeat yet. */
@@ -101,6 +104,7 @@ final class SimLink {
     session = newSession;
     delayed.clear();
     unacknowledged.clear();
+    chunksInFlight.clear();
     unacknowledgedBytes = 0;
     process = null;
     snapshotInterrupted = snapshotInProgress;
@@ -304,8 +308,15 @@ final class SimLink {
     unacknowledgedBytes -= bytes == null ? 0 : bytes;
   }
 
+  /** Every other link takes several chunks at once, as a distant one does. */
+  static int maxChunksInFlight(int peer) {
+    return peer % 2 == 0 ? 1 : 3;
+  }
+
   void snapshot(SnapshotChunk chunk) {
-    requireDone(chunkRequest, "chunk");
+    if (chunksInFlight.size() >= maxChunksInFlight(peer)) {
+      throw new InvariantViolation(Invariant.OUTBOX, "too many chunks in flight to " + target);
+    }
     if (chunk.number() == 0) {
       if (snapshotInterrupted) {
         world.events.record(SimEvent.SNAPSHOT_RESTARTED);
@@ -320,7 +331,7 @@ final class SimLink {
     boolean underWrites =
         chunk.last() && ledger != null && ledger.appended() > chunk.head().version();
     Request request = new Request(session);
-    chunkRequest = request;
+    chunksInFlight.add(chunk.number());
     this.<Reply>transmit(
         request,
         (node, respond) -> {
@@ -329,6 +340,9 @@ final class SimLink {
         },
         target::checkReply,
         reply -> {
+          if (request.session == session) {
+            chunksInFlight.removeIf(number -> number <= chunk.number());
+          }
           if (chunk.last() && request.session == session) {
             snapshotInProgress = false;
             if (reply.verdict() == Reply.Verdict.ACCEPTED) {

@@ -435,6 +435,11 @@ final class SimNode implements Outbox {
   }
 
   @Override
+  public int maxChunksInFlight(int follower) {
+    return SimLink.maxChunksInFlight(follower);
+  }
+
+  @Override
   public void snapshot(int follower, SnapshotChunk chunk) {
     chunkSentNanos = world.timeline.nowNanos();
     world.trace(

@@ -17,7 +17,6 @@ import io.quorate.replication.api.Role;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -198,6 +197,10 @@ final class NodeMetrics {
         "quorate_follower_sent_bytes",
         "Replication bytes written to the socket since the leadership began.",
         reported(leader, FollowerStatus::sentBytes));
+    families.gauge(
+        "quorate_replication_network_round_trip_seconds",
+        "Round trip of the network alone; 0 until it is measured.",
+        reported(leader, follower -> MetricFamilies.seconds(follower.networkRoundTripNanos())));
     families.histogram(
         "quorate_replication_round_trip_seconds",
         "Time from writing a batch to the socket to its reply, without injected delay.",
@@ -219,13 +222,13 @@ final class NodeMetrics {
    * Like {@link #measured}, for values from the status, which lists the followers in the same
    * order.
    */
-  private List<Sample> reported(Measures.OfLeader leader, Function<FollowerStatus, Long> value) {
+  private List<Sample> reported(Measures.OfLeader leader, ToDoubleFunction<FollowerStatus> value) {
     List<FollowerStatus> followers = status.followers();
     List<Sample> samples = new ArrayList<>();
     if (followers != null) {
       for (FollowerStatus follower : followers) {
         String address = leader.followers().get(samples.size()).address();
-        samples.add(Sample.of(value.apply(follower), "follower", address));
+        samples.add(Sample.of(value.applyAsDouble(follower), "follower", address));
       }
     }
     return samples;

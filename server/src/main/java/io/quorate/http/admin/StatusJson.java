@@ -178,6 +178,8 @@ public final class StatusJson {
     json.writeNumberField("max", error.maxMicros());
     json.writeEndObject();
     roundTrip(json, follower.roundTrip());
+    long networkNanos = follower.networkRoundTripNanos();
+    json.writePOJOField("network_round_trip_us", networkNanos == 0 ? null : networkNanos / 1e3);
     json.writeNumberField("sent_bytes", follower.sentBytes());
     json.writePOJOField("replication_format", follower.format());
   }

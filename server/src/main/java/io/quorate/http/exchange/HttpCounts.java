@@ -31,6 +31,9 @@ public final class HttpCounts {
   /** Connections rejected by the connection limit. */
   public final LongAdder refusedConnections = new LongAdder();
 
+  /** Bytes of large appends and chunks, counted as they arrive. */
+  public final LongAdder transferBytes = new LongAdder();
+
   /** Completed TLS handshakes, including failed ones. */
   public final LongAdder handshakes = new LongAdder();
 

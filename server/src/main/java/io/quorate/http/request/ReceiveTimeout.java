@@ -9,12 +9,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Limits the time to receive a head and a body, each measured from its first byte, so trickling
- * bytes do not extend it. Peer bodies get ten times as long, because they may be large and cross a
- * slow link. Owned by the connection's event loop.
+ * bytes do not extend it. Peer bodies get ten times as long for every 16 KiB, because they may be
+ * large and cross a slow link. Owned by the connection's event loop.
  */
 public final class ReceiveTimeout {
 
   private static final int PEER_FACTOR = 10;
+  private static final int PEER_PROGRESS_BYTES = 16 << 10;
 
   private enum Phase {
     NONE,
@@ -26,6 +27,9 @@ public final class ReceiveTimeout {
   private final Consumer<InvalidRequestException> onTimeout;
 
   private Phase phase = Phase.NONE;
+
+  /** Bytes received since the timer started. */
+  private long receivedBytes;
 
   /** Null if and only if no timer is running. */
   private @Nullable Future<?> timer;
@@ -43,8 +47,14 @@ public final class ReceiveTimeout {
     start(ctx, Phase.HEAD, timeouts.headNanos(), "the head of the request");
   }
 
-  /** Starts the body timer unless it is already running. */
-  void body(ChannelHandlerContext ctx, boolean fromPeer) {
+  /**
+   * Starts the body timer unless it is already running, or restarts it if a peer makes progress.
+   */
+  void body(ChannelHandlerContext ctx, boolean fromPeer, int bytes) {
+    receivedBytes += bytes;
+    if (fromPeer && receivedBytes >= PEER_PROGRESS_BYTES) {
+      cancel();
+    }
     start(
         ctx,
         Phase.BODY,
@@ -68,6 +78,7 @@ public final class ReceiveTimeout {
     }
     cancel();
     phase = next;
+    receivedBytes = 0;
     timer = ctx.executor().schedule(() -> expire(name, nanos), nanos, TimeUnit.NANOSECONDS);
   }
 

@@ -106,10 +106,11 @@ public final class RequestDecoder extends HttpRequestDecoder {
 
   @Override
   public void channelRead(ChannelHandlerContext ctx, Object message) throws Exception {
+    int bytes = message instanceof ByteBuf input ? input.readableBytes() : 0;
     super.channelRead(ctx, message);
     switch (state) {
       case HEAD -> timeout.head(ctx);
-      case BODY -> timeout.body(ctx, fromPeer);
+      case BODY -> timeout.body(ctx, fromPeer, bytes);
       case NEXT_REQUEST, BODY_START, DISCARDING -> timeout.cancel();
     }
   }

@@ -89,7 +89,8 @@ public enum Variable {
       "redirect or forward",
       "what a follower does with requests that only the leader can serve: redirect the client, or"
           + " forward the request"),
-  LINK_CONNECTIONS("8", "1 to 256", "connections to each follower while a delay is injected"),
+  LINK_CONNECTIONS(
+      "8", "1 to 256", "batches in flight to a follower with injected delay or behind a proxy"),
   DATA_DIR(
       "none: data is in memory only",
       "a directory that is empty, does not exist yet, or belongs to this node",

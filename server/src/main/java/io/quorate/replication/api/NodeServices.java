@@ -26,6 +26,12 @@ public interface NodeServices {
   /** The HTTP header in which a node names its cluster. */
   String CLUSTER = ClusterHeader.NAME;
 
+  /**
+   * The value of Connection with which a node requests a 100 Continue whenever more of its body has
+   * arrived. Proxies drop that header.
+   */
+  String PROGRESS = "quorate-progress";
+
   /** Status of a refusal by {@code ClusterIdGuard}; the body is the reason, in UTF-8. */
   int MISDIRECTED = 421;
 

@@ -137,6 +137,7 @@ public record NodeStatus(
    *     null when it is available
    * @param delayError how exact the injected delay was since the settings last changed
    * @param roundTrip for the batches sent to it since the leadership began
+   * @param networkRoundTripNanos without disks, queues or injected delay; 0 until it is measured
    * @param sentBytes bytes of replication handed to the socket since the leadership began
    * @param format of the messages sent to it, the newest that both nodes support; null before its
    *     first reply
@@ -155,6 +156,7 @@ public record NodeStatus(
       @Nullable String problem,
       DelayError delayError,
       RoundTrip roundTrip,
+      long networkRoundTripNanos,
       long sentBytes,
       @Nullable Integer format,
       boolean learner) {}

@@ -50,6 +50,8 @@ import java.util.List;
  *
  *  invite    u8 format | leadership that ends
  *
+ *  ping      empty, without a format, and so is its response
+ *
  *  head      leadership | i64 attempt | i64 version | i64 since | i64 tombstone floor
  *            | u8 includes every write | epoch
  *  epoch     leadership | i64 base | u8 flags (1 own, 2 unclean) | u8 count | ancestor ...
@@ -67,6 +69,7 @@ public final class ReplicationFormat {
   public static final String VOTE = "grant";
   public static final String PULL = "pull";
   public static final String INVITE = "invite";
+  public static final String PING = "ping";
 
   private ReplicationFormat() {}
 

@@ -24,11 +24,10 @@ import org.jspecify.annotations.Nullable;
  * Batches the writes to one follower. Each waits for its own injected delay, then all that are due
  * go in one batch. Owned by the leader's loop.
  *
- * <p>With an injected delay, a batch goes out as soon as a connection is free. Each connection
- * handles one request at a time, so later writes can overtake earlier ones. Without a delay, only
- * one batch is in flight. The next one fills meanwhile, and then for up to a few turns of the loop,
- * as long as each turn still adds writes. Under load, batches for followers that no write waits for
- * are held back until they are larger; see {@link LanePriority}.
+ * <p>With a real or injected delay, a batch goes out as soon as the {@link SendWindow} allows. On a
+ * near link, only one batch is in flight. The next one fills meanwhile, and then for up to a few
+ * turns of the loop, as long as each turn still adds writes. Under load, batches for followers that
+ * no write waits for are held back until they are larger; see {@link LanePriority}.
  */
 public final class BatchLane implements LanePriority.Lane {
 
@@ -74,7 +73,7 @@ public final class BatchLane implements LanePriority.Lane {
   private final Supplier<Leader> leader;
   private final BatchEncoder encoder;
   private final InjectedDelay delay;
-  private final int maxBatches;
+  private final SendWindow window;
   private final IntSupplier format;
   private final Sender sender;
   private final Consumer<Throwable> failed;
@@ -94,6 +93,10 @@ public final class BatchLane implements LanePriority.Lane {
 
   private @Nullable ProcessIdentity process;
   private int batchesInFlight;
+
+  /** Bytes of batches in flight that the socket has not taken yet. They occupy direct memory. */
+  private long unwrittenBytes;
+
   private boolean flushScheduled;
 
   /**
@@ -111,7 +114,7 @@ public final class BatchLane implements LanePriority.Lane {
   /** Version of the newest write handed to this lane; 0 if there was none since the last reset. */
   private long newestVersion;
 
-  /** Whether a task is scheduled to send the batch that is held back. */
+  /** Whether a task is scheduled to send the batch that is held back or paced. */
   private boolean releaseScheduled;
 
   /**
@@ -124,7 +127,7 @@ public final class BatchLane implements LanePriority.Lane {
       Supplier<Leader> leader,
       BatchEncoder encoder,
       InjectedDelay delay,
-      int maxBatches,
+      SendWindow window,
       IntSupplier format,
       Sender sender,
       Consumer<Throwable> failed,
@@ -133,7 +136,7 @@ public final class BatchLane implements LanePriority.Lane {
     this.leader = leader;
     this.encoder = encoder;
     this.delay = delay;
-    this.maxBatches = maxBatches;
+    this.window = window;
     this.format = format;
     this.sender = sender;
     this.failed = failed;
@@ -151,6 +154,7 @@ public final class BatchLane implements LanePriority.Lane {
     due.clear();
     dueBytes = 0;
     batchesInFlight = 0;
+    unwrittenBytes = 0;
     newestVersion = 0;
     priority.putLast(this);
   }
@@ -174,7 +178,7 @@ public final class BatchLane implements LanePriority.Lane {
    */
   private boolean isFilling() {
     boolean filling =
-        !delay.isOn()
+        window.isNear()
             && batchesInFlight == 0
             && due.size() > dueBefore
             && dueBytes < BATCH_BYTES
@@ -198,7 +202,7 @@ public final class BatchLane implements LanePriority.Lane {
    */
   private boolean isHeldBack() {
     Due oldest = due.peek();
-    if (oldest == null || delay.isOn() || dueBytes >= MAX_HELD_BYTES) {
+    if (oldest == null || !window.isNear() || dueBytes >= MAX_HELD_BYTES) {
       return false;
     }
     long now = System.nanoTime();
@@ -210,11 +214,30 @@ public final class BatchLane implements LanePriority.Lane {
     if (leftNanos <= 0) {
       return false;
     }
+    releaseAfter(leftNanos);
+    return true;
+  }
+
+  /**
+   * Whether another batch may leave now. If it only has to keep its distance, schedules the flush.
+   */
+  private boolean isWindowOpen() {
+    long spacingNanos = window.spacingNanos(batchesInFlight);
+    if (spacingNanos == SendWindow.FULL || unwrittenBytes >= BATCH_BYTES) {
+      return false;
+    }
+    long leftNanos = spacingNanos == 0 ? 0 : latestBatchNanos + spacingNanos - System.nanoTime();
+    if (leftNanos > 0) {
+      releaseAfter(leftNanos);
+    }
+    return leftNanos <= 0;
+  }
+
+  private void releaseAfter(long nanos) {
     if (!releaseScheduled) {
       releaseScheduled = true;
-      flushScheduler.loop().schedule(this::release, leftNanos, TimeUnit.NANOSECONDS);
+      flushScheduler.loop().schedule(this::release, nanos, TimeUnit.NANOSECONDS);
     }
-    return true;
   }
 
   private void release() {
@@ -235,9 +258,7 @@ public final class BatchLane implements LanePriority.Lane {
     }
     ProcessIdentity target = process;
     try {
-      while (target != null
-          && !due.isEmpty()
-          && batchesInFlight < (delay.isOn() ? maxBatches : 1)) {
+      while (target != null && !due.isEmpty() && isWindowOpen()) {
         send(target);
       }
     } catch (RuntimeException | OutOfMemoryError noBuffer) {
@@ -271,9 +292,10 @@ public final class BatchLane implements LanePriority.Lane {
       throw failure;
     }
     batchesInFlight++;
+    unwrittenBytes += bytes;
     latestBatchNanos = System.nanoTime();
     flushScheduler.onSent(mutations.get(mutations.size() - 1).version());
-    sender.send(body, new Batch(delayed));
+    sender.send(body, new Batch(delayed, bytes));
   }
 
   /** The mutations of the next batch. Adds their writes to {@code delayed} if they were delayed. */
@@ -298,7 +320,11 @@ public final class BatchLane implements LanePriority.Lane {
 
   @Override
   public long newestVersion() {
-    return newestVersion;
+    return window.isNear() ? newestVersion : 0;
+  }
+
+  boolean hasBatchInFlight() {
+    return batchesInFlight > 0;
   }
 
   @Override
@@ -320,11 +346,14 @@ public final class BatchLane implements LanePriority.Lane {
     /** The writes that were delayed. */
     private final List<Due> writes;
 
+    private final int bytes;
     private final long batchGeneration = generation;
     private boolean sent;
+    private boolean buffered = true;
     private long sentNanos;
 
-    Batch(List<Due> writes) {
+    Batch(List<Due> writes, int bytes) {
+      this.bytes = bytes;
       this.writes = writes;
     }
 
@@ -335,15 +364,28 @@ public final class BatchLane implements LanePriority.Lane {
       for (Due write : writes) {
         delay.recordSent(write.dueNanos(), sentNanos);
       }
+      leaveBuffer();
+    }
+
+    private void leaveBuffer() {
+      if (buffered && batchGeneration == generation) {
+        buffered = false;
+        if (unwrittenBytes >= BATCH_BYTES) {
+          scheduleFlush();
+        }
+        unwrittenBytes -= bytes;
+      }
     }
 
     @Override
     public void onResponse(long nowNanos) {
       if (sent) {
         roundTrips.add(sentNanos, nowNanos);
+        window.onReply(bytes, sentNanos, nowNanos);
         priority.onResponse(BatchLane.this, sentNanos);
       }
       if (batchGeneration == generation) {
+        leaveBuffer();
         batchesInFlight--;
         scheduleFlush();
       }

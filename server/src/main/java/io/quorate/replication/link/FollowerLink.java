@@ -25,6 +25,8 @@ import io.quorate.replication.format.Formats;
 import io.quorate.replication.format.ReplicationFormat;
 import io.quorate.replication.format.ReplicationFormat.HeartbeatMessage;
 import io.quorate.replication.format.ReplyFormat;
+import io.quorate.replication.link.LinkPool.Stream;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -57,11 +59,17 @@ public final class FollowerLink {
   private final Node core;
   private final LinkPool pool;
   private final InjectedDelay delay;
+  private final NetworkRoundTrip networkRoundTrip = new NetworkRoundTrip();
+  private final Pinger pinger;
+  private final SendWindow window;
   private final BatchLane batches;
   private final Failover failover;
   private final long timeoutNanos;
 
   private final FormatNegotiator format;
+
+  /** The chunks that wait for their injected delay, in order. */
+  private final ArrayDeque<SnapshotChunk> delayedChunks = new ArrayDeque<>();
 
   private long session = 1;
   private String nodeId;
@@ -92,7 +100,7 @@ public final class FollowerLink {
       FormatNegotiator format,
       BatchEncoder encoder,
       InjectedDelay delay,
-      int maxBatches,
+      int connections,
       FlushScheduler turns,
       LanePriority precedence,
       Failover failover,
@@ -104,13 +112,15 @@ public final class FollowerLink {
     this.pool = pool;
     this.format = format;
     this.delay = delay;
+    this.pinger = new Pinger(pool, networkRoundTrip, timeoutNanos);
+    this.window = new SendWindow(networkRoundTrip, delay, connections);
     this.batches =
         new BatchLane(
             turns,
             leading,
             encoder,
             delay,
-            maxBatches,
+            window,
             format::next,
             this::sendBatch,
             this::couldNotSend,
@@ -180,11 +190,32 @@ public final class FollowerLink {
     return batches.roundTrips();
   }
 
-  /** Drops all unsent writes and all connections: new ones resolve the follower's name again. */
+  /** The round trip of the network alone; 0 until it is measured. */
+  public long networkRoundTripNanos() {
+    return networkRoundTrip.nanos();
+  }
+
+  int maxChunksInFlight() {
+    return window.maxChunks();
+  }
+
+  /**
+   * Drops all writes and chunks. Connections without any stay open, which saves their handshakes.
+   */
   void openSession(long newSession) {
     session = newSession;
+    if (batches.hasBatchInFlight()) {
+      pool.abort(Stream.DATA);
+    }
+    pool.abort(Stream.SNAPSHOT);
     batches.reset();
+    delayedChunks.clear();
+  }
+
+  /** Closes all connections: new ones resolve the follower's name again. */
+  void disconnect() {
     pool.closeAll();
+    window.setProxied(false);
   }
 
   void append(ProcessIdentity process, List<Mutation> write) {
@@ -197,7 +228,9 @@ public final class FollowerLink {
   }
 
   private void sendBatch(ByteBuf body, BatchLane.Progress progress) {
+    pinger.onBatch();
     post(
+        window.isProxied() ? Stream.NONE : Stream.DATA,
         ReplicationFormat.APPEND,
         body,
         progress::sent,
@@ -210,6 +243,7 @@ public final class FollowerLink {
 
   void heartbeat(long heartbeatNumber, HeartbeatMessage message) {
     post(
+        Stream.CONTROL,
         ReplicationFormat.HEARTBEAT,
         body ->
             ReplicationFormat.writeHeartbeat(
@@ -223,6 +257,7 @@ public final class FollowerLink {
 
   void requestVote(long number, VoteRequest request) {
     post(
+        Stream.CONTROL,
         ReplicationFormat.VOTE,
         body ->
             ReplicationFormat.writeVoteRequest(
@@ -237,7 +272,7 @@ public final class FollowerLink {
       ByteBuf body = ByteBufAllocator.DEFAULT.buffer();
       ReplicationFormat.writePull(body, format.next(), pull);
       sentBytes += body.readableBytes();
-      pool.send(ReplicationFormat.PULL, body, new PullExchange(session, number));
+      pool.send(Stream.DATA, ReplicationFormat.PULL, body, new PullExchange(number));
     } catch (RuntimeException | OutOfMemoryError noBuffer) {
       couldNotSend(noBuffer);
     }
@@ -245,18 +280,20 @@ public final class FollowerLink {
 
   void invite(Leadership ending) {
     post(
+        Stream.CONTROL,
         ReplicationFormat.INVITE,
         body -> ReplicationFormat.writeInvite(body, format.next(), ending),
         core::onTimeoutNowReply);
   }
 
-  /** A chunk is delayed like a mutation. */
+  /** A chunk is delayed like a mutation, but overtakes no other. */
   void snapshot(SnapshotChunk chunk) {
+    delayedChunks.add(chunk);
     long requestSession = session;
     loop.schedule(
         () -> {
           if (requestSession == session) {
-            sendChunk(chunk);
+            sendChunk(delayedChunks.remove());
           }
         },
         delay.isOn() ? delay.drawNanos() : 0,
@@ -264,28 +301,31 @@ public final class FollowerLink {
   }
 
   private void sendChunk(SnapshotChunk chunk) {
+    // The single chunk with which a follower enters an epoch should not wait for a handshake.
     post(
+        chunk.number() == 0 && chunk.last() ? Stream.DATA : Stream.SNAPSHOT,
         ReplicationFormat.SNAPSHOT,
         body -> ReplicationFormat.writeSnapshot(body, format.next(), chunk),
         (reply, now) -> core.onSnapshotReply(follower, chunk, reply, now));
   }
 
-  private void post(String path, Consumer<ByteBuf> writer, ReplyHandler onReply) {
+  private void post(Stream stream, String path, Consumer<ByteBuf> writer, ReplyHandler onReply) {
     try {
       ByteBuf body = ByteBufAllocator.DEFAULT.buffer();
       writer.accept(body);
-      post(path, body, FollowerLink::notMeasured, onReply);
+      post(stream, path, body, FollowerLink::notMeasured, onReply);
     } catch (RuntimeException | OutOfMemoryError noBuffer) {
       couldNotSend(noBuffer);
     }
   }
 
-  private void post(String path, ByteBuf body, Runnable sent, ReplyHandler onReply) {
+  private void post(Stream stream, String path, ByteBuf body, Runnable sent, ReplyHandler onReply) {
     sentBytes += body.readableBytes();
     pool.send(
+        stream,
         path,
         body,
-        new ReplyExchange(session, ReplicationFormat.isElectionRequest(path), sent, onReply));
+        new ReplyExchange(ReplicationFormat.isElectionRequest(path), sent, onReply));
   }
 
   private void onLost(long requestSession, Throwable cause) {
@@ -337,23 +377,33 @@ public final class FollowerLink {
   /** Only batches measure when they were sent. */
   private static void notMeasured() {}
 
-  /** A request of one session to which the follower responds with a {@link Reply}. */
-  private final class ReplyExchange implements LinkConnectionHandler.Exchange {
-    private final long requestSession;
-    private final boolean checksCluster;
-    private final Runnable sent;
-    private final ReplyHandler onReply;
-
-    ReplyExchange(long requestSession, boolean checksCluster, Runnable sent, ReplyHandler onReply) {
-      this.checksCluster = checksCluster;
-      this.requestSession = requestSession;
-      this.sent = sent;
-      this.onReply = onReply;
-    }
+  /** A request of the core, which belongs to the session in which it was made. */
+  private abstract class CoreExchange implements LinkConnectionHandler.Exchange {
+    final long requestSession = session;
 
     @Override
     public long timeoutNanos() {
       return timeoutNanos;
+    }
+
+    @Override
+    public void onProgress(long nowNanos) {
+      if (requestSession == session) {
+        core.onTransferProgress(follower, nowNanos);
+      }
+    }
+  }
+
+  /** A request to which the follower responds with a {@link Reply}. */
+  private final class ReplyExchange extends CoreExchange {
+    private final boolean checksCluster;
+    private final Runnable sent;
+    private final ReplyHandler onReply;
+
+    ReplyExchange(boolean checksCluster, Runnable sent, ReplyHandler onReply) {
+      this.checksCluster = checksCluster;
+      this.sent = sent;
+      this.onReply = onReply;
     }
 
     @Override
@@ -398,6 +448,9 @@ public final class FollowerLink {
         formatListener.run();
       }
       nodeId = message.nodeId();
+      if (response.proxied()) {
+        window.setProxied(true);
+      }
       if (loss != null) {
         LOG.info("follower {} is reachable again", nodeId);
         loss = null;
@@ -420,18 +473,11 @@ public final class FollowerLink {
   }
 
   /** A request for a part of what the node holds. */
-  private final class PullExchange implements LinkConnectionHandler.Exchange {
-    private final long requestSession;
+  private final class PullExchange extends CoreExchange {
     private final long number;
 
-    PullExchange(long requestSession, long number) {
-      this.requestSession = requestSession;
+    PullExchange(long number) {
       this.number = number;
-    }
-
-    @Override
-    public long timeoutNanos() {
-      return timeoutNanos;
     }
 
     @Override
@@ -457,13 +503,20 @@ public final class FollowerLink {
   /** Sends a request that is not part of replication, and returns a copy of the response body. */
   public CompletableFuture<byte[]> request(String path, ByteBuf body) {
     CompletableFuture<byte[]> result = new CompletableFuture<>();
-    pool.send(path, body, new RawExchange(result));
+    pool.send(Stream.NONE, path, body, new RawExchange(result));
     return result;
   }
 
-  /** Fails the requests that have waited too long. */
-  void expire(long nowNanos) {
+  /** Fails the requests that have waited too long, and pings a follower that is not lost. */
+  void tick(long nowNanos) {
     pool.expire(nowNanos);
+    if (loss == null && session != CLOSED) {
+      pinger.tick(nowNanos);
+    }
+  }
+
+  void onPaused(long pausedNanos, long nowNanos) {
+    pool.onPaused(pausedNanos, nowNanos);
   }
 
   /** Cuts or restores the link. */

@@ -50,7 +50,7 @@ final class JoinProbe implements LinkConnectionHandler.Exchange {
   }
 
   CompletableFuture<Optional<String>> await() {
-    pool.send(ReplicationFormat.HEARTBEAT, request.get(), this);
+    pool.send(LinkPool.Stream.CONTROL, ReplicationFormat.HEARTBEAT, request.get(), this);
     loop.schedule(this::pollTimeouts, RETRY_NANOS, TimeUnit.NANOSECONDS);
     return result;
   }
@@ -115,7 +115,8 @@ final class JoinProbe implements LinkConnectionHandler.Exchange {
       complete(Optional.of(problem));
     } else {
       loop.schedule(
-          () -> pool.send(ReplicationFormat.HEARTBEAT, request.get(), this),
+          () ->
+              pool.send(LinkPool.Stream.CONTROL, ReplicationFormat.HEARTBEAT, request.get(), this),
           RETRY_NANOS,
           TimeUnit.NANOSECONDS);
     }

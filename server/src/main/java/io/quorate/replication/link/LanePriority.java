@@ -22,7 +22,10 @@ public final class LanePriority {
   /** The state of one follower's lane that determines its priority. */
   interface Lane {
 
-    /** Version of the newest write on its way to the follower. */
+    /**
+     * Version of the newest write on its way to the follower; 0 if the link has a delay, because no
+     * write should wait for that instead of a near follower.
+     */
     long newestVersion();
 
     /** Whether a batch that was sent before this time has no response yet. */

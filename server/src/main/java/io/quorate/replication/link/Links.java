@@ -154,13 +154,7 @@ public final class Links implements Outbox {
               loop,
               core(),
               this::leader,
-              new LinkPool(
-                  loop,
-                  channelType,
-                  url,
-                  credentials,
-                  new ClusterHeaders(core(), url.toString()),
-                  timeoutNanos),
+              newPool(url),
               formats.computeIfAbsent(url, any -> new FormatNegotiator()),
               encoder,
               new InjectedDelay(random.split(), settings.delayOf(links.size())),
@@ -186,6 +180,15 @@ public final class Links implements Outbox {
         .state()
         .setMembersSupportSequences(
             links.stream().limit(members).allMatch(link -> link.supportsSequences(before)));
+  }
+
+  private LinkPool newPool(HttpUrl url) {
+    ClusterHeaders cluster = new ClusterHeaders(core(), url.toString());
+    return new LinkPool(
+        loop,
+        new LinkConnector(loop, channelType, url, credentials, timeoutNanos)::connect,
+        new RequestHeads(
+            url.hostHeader(), credentials::authorization, cluster::full, cluster::brief));
   }
 
   /** Cuts or restores the current and future links to this URL. */
@@ -221,16 +224,27 @@ public final class Links implements Outbox {
   }
 
   /**
-   * Fails overdue requests, and refreshes addresses. Call this every few to tens of milliseconds.
+   * Fails overdue requests, sends pings, and refreshes addresses. Call this every few to tens of
+   * milliseconds.
    */
   public void tick(long nowNanos) {
     names.tick(core().state().membership(), nowNanos);
-    List.copyOf(links).forEach(link -> link.expire(nowNanos));
+    List.copyOf(links).forEach(link -> link.tick(nowNanos));
+  }
+
+  /** This process has not run for so long, and replies may be waiting in its sockets. */
+  public void onPaused(long pausedNanos, long nowNanos) {
+    links.forEach(link -> link.onPaused(pausedNanos, nowNanos));
   }
 
   @Override
   public void openSession(int follower, long session) {
     links.get(follower).openSession(session);
+  }
+
+  @Override
+  public void disconnect(int follower) {
+    links.get(follower).disconnect();
   }
 
   @Override
@@ -256,14 +270,7 @@ public final class Links implements Outbox {
   public CompletionStage<Optional<String>> probeJoiningNode(
       HttpUrl joiningUrl, @Nullable String replacedUrl, Heartbeat heartbeat, long deadlineNanos) {
     HttpUrl url = withRequiredTls(joiningUrl);
-    LinkPool pool =
-        new LinkPool(
-            loop,
-            channelType,
-            url,
-            credentials,
-            new ClusterHeaders(core(), url.toString()),
-            timeoutNanos);
+    LinkPool pool = newPool(url);
     // Use this node's own index as the receiver's: release 0.1 rejects a heartbeat without
     // one, and no node keeps the leader info of a pre-vote.
     LeaderInfo own = leaderInfo(members().urls().get(members().self()));
@@ -310,6 +317,11 @@ public final class Links implements Outbox {
   @Override
   public void snapshot(int follower, SnapshotChunk chunk) {
     links.get(follower).snapshot(chunk);
+  }
+
+  @Override
+  public int maxChunksInFlight(int follower) {
+    return links.get(follower).maxChunksInFlight();
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.quorate.replication.link;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpResponseDecoder;
 import io.netty.util.AsciiString;
@@ -14,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A fast path that decodes a follower's responses if they are plain: HTTP/1.1, a status that has a
- * body, the body's length once, in decimal digits, and no header about the body's encoding or the
- * connection. A response that is not plain goes to Netty's own decoder, and so does all that
- * follows on this connection.
+ * body, the body's length once, in decimal digits, and no header about the body's encoding, the
+ * connection or a proxy. A bare 100 Continue is plain, too. A response that is not plain goes to
+ * Netty's own decoder, and so does all that follows on this connection.
  *
  * <pre>
  *  HTTP/1.1 200 OK CRLF
@@ -68,7 +69,7 @@ final class PlainResponseDecoder extends ByteToMessageDecoder {
       }
     }
     if (bodyBytes >= 0 && in.readableBytes() >= bodyBytes) {
-      out.add(new LinkResponse(status, in.readRetainedSlice(bodyBytes), true, cluster));
+      out.add(new LinkResponse(status, in.readRetainedSlice(bodyBytes), true, cluster, false));
       bodyBytes = UNKNOWN;
     }
   }
@@ -96,6 +97,9 @@ final class PlainResponseDecoder extends ByteToMessageDecoder {
       int next = nextLine(in, line, limit);
       if (next == line + 2) {
         in.readerIndex(next);
+        if (status == 100) {
+          return bodyLength == UNKNOWN ? 0 : NOT_PLAIN;
+        }
         return bodyLength == UNKNOWN ? NOT_PLAIN : bodyLength;
       }
       if (next > 0) {
@@ -124,7 +128,7 @@ final class PlainResponseDecoder extends ByteToMessageDecoder {
     int found =
         decimal(in, begin + STATUS_LINE_PREFIX.length(), begin + STATUS_LINE_PREFIX.length() + 3);
     boolean hasBody = found >= 200 && found < 600 && found != 204 && found != 304;
-    return hasBody && in.getByte(begin + STATUS_LINE_PREFIX.length() + 3) == ' '
+    return (hasBody || found == 100) && in.getByte(begin + STATUS_LINE_PREFIX.length() + 3) == ' '
         ? found
         : NOT_PLAIN;
   }
@@ -140,7 +144,10 @@ final class PlainResponseDecoder extends ByteToMessageDecoder {
 
   /** The body's length if this header names it; {@link #UNKNOWN} for another header. */
   private static int lengthIn(ByteBuf in, int begin, int end) {
-    if (isField(in, begin, end, TRANSFER_ENCODING) || isField(in, begin, end, CONNECTION)) {
+    if (isField(in, begin, end, TRANSFER_ENCODING)
+        || isField(in, begin, end, CONNECTION)
+        || isField(in, begin, end, HttpHeaderNames.SERVER)
+        || isField(in, begin, end, HttpHeaderNames.VIA)) {
       return NOT_PLAIN;
     }
     if (!isField(in, begin, end, CONTENT_LENGTH)) {

@@ -3,6 +3,7 @@ package io.quorate.replication.link;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.quorate.core.identity.ClusterHeader;
+import io.quorate.replication.api.NodeServices;
 import io.quorate.replication.format.Formats;
 import io.quorate.replication.format.ReplicationFormat;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +20,12 @@ final class RequestHeads {
 
   /** A body up to this size is copied behind its head, and sent with it in one buffer. */
   private static final int MAX_COPIED_BYTES = 16 << 10;
+
+  /** From this size on, the follower is to report that the body is arriving. */
+  private static final int MIN_REPORTED_BYTES = 64 << 10;
+
+  private static final byte[] END_WITH_PROGRESS =
+      ("\r\nconnection: " + NodeServices.PROGRESS + "\r\n\r\n").getBytes(StandardCharsets.US_ASCII);
 
   private static final int MAX_DIGITS = 10;
 
@@ -70,11 +77,12 @@ final class RequestHeads {
         path.equals(ReplicationFormat.APPEND) ? appendPrefix() : prefix(path, fullCluster.get());
     int bodyBytes = body.readableBytes();
     boolean copied = isCopied(body);
+    byte[] end = bodyBytes >= MIN_REPORTED_BYTES ? END_WITH_PROGRESS : END;
     ByteBuf out =
-        allocator.buffer(prefix.length + MAX_DIGITS + END.length + (copied ? bodyBytes : 0));
+        allocator.buffer(prefix.length + MAX_DIGITS + end.length + (copied ? bodyBytes : 0));
     out.writeBytes(prefix);
     writeDecimal(out, bodyBytes);
-    out.writeBytes(END);
+    out.writeBytes(end);
     if (copied) {
       out.writeBytes(body);
       body.release();

@@ -9,8 +9,8 @@ import org.HdrHistogram.Histogram;
 /**
  * How long batches of appends take on one link: from the moment the last byte of a batch was handed
  * to the socket to the moment the leader's loop receives the reply. This includes the network both
- * ways, the follower, and the wait for this loop. It excludes the injected delay and the wait for a
- * free connection, both of which end before the batch is handed to the socket.
+ * ways, the follower, and the wait for this loop. It excludes the injected delay and the wait for
+ * the send window, both of which end before the batch is handed to the socket.
  *
  * <p>A batch counts once, however many writes are in it, when the follower replies, whatever the
  * verdict. A batch does not count if its reply is lost, comes too late, or comes before the whole

@@ -57,7 +57,8 @@ final class NodeResourcesTest {
                 + "\"injected_delay_error_us\":"
                 + "{\"count\":2,\"p50\":10.5,\"p99\":20.0,\"max\":30.0},"
                 + "\"round_trip\":{\"count\":3,\"p50_us\":40.5,\"p90_us\":50.0,"
-                + "\"p99_us\":60.0,\"max_us\":70.0},\"sent_bytes\":4321,"
+                + "\"p99_us\":60.0,\"max_us\":70.0},\"network_round_trip_us\":30.5,"
+                + "\"sent_bytes\":4321,"
                 + "\"replication_format\":7}]}");
   }
 

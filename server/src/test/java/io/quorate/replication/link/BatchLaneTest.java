@@ -38,13 +38,16 @@ final class BatchLaneTest {
   private final AtomicInteger notifications = new AtomicInteger();
   private final FlushScheduler turns =
       new FlushScheduler(channel.eventLoop(), notifications::incrementAndGet);
+  private final InjectedDelay delay =
+      new InjectedDelay(new SplittableRandom(1), new Settings.Delay(0, 0));
+  private final NetworkRoundTrip network = new NetworkRoundTrip();
   private final BatchLane lane =
       new BatchLane(
           turns,
           () -> leader,
           new BatchEncoder(() -> leader, channel.eventLoop()),
-          new InjectedDelay(new SplittableRandom(1), new Settings.Delay(0, 0)),
-          1,
+          delay,
+          new SendWindow(network, delay, 1),
           Formats.SUPPORTED::newest,
           this::recordBatch,
           failures::add,
