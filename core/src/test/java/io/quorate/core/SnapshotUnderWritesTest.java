@@ -29,7 +29,7 @@ final class SnapshotUnderWritesTest extends NoOpOutbox {
       new TestLimits()
           .backlogBytes(2_000)
           .pendingBytes(100_000)
-          .window(8, 1_000)
+          .window(8, 4_000)
           .chunkBytes(200)
           .linkTimeoutNanos(1_000)
           .heartbeatNanos(10, 100)
@@ -43,6 +43,12 @@ final class SnapshotUnderWritesTest extends NoOpOutbox {
   private boolean reachable = true;
   private int snapshots;
   private int chunks;
+  private int maxChunks = 1;
+
+  @Override
+  public int maxChunksInFlight(int index) {
+    return maxChunks;
+  }
 
   @Override
   public void heartbeat(int index, long heartbeatNumber, Heartbeat heartbeat) {
@@ -83,9 +89,7 @@ final class SnapshotUnderWritesTest extends NoOpOutbox {
     }
   }
 
-  /** While one snapshot is sent, writes add up to several times the backlog and the window. */
-  @Test
-  void oneSnapshotSufficesWhileWritesContinue() {
+  private void fallBehind() {
     leader.tick(0);
     messages.remove().run();
     assertThat(leader.servingState().isServing()).isTrue();
@@ -95,6 +99,30 @@ final class SnapshotUnderWritesTest extends NoOpOutbox {
     }
     leader.tick(1);
     deliver(1);
+  }
+
+  @Test
+  void chunksInFlightGrowToTheWindowAndResumeAfterAReset() {
+    maxChunks = 4;
+    fallBehind();
+    while (chunks < 20) {
+      messages.remove().run();
+    }
+    assertThat(messages).hasSize(4);
+
+    messages.clear();
+    leader.tick(2_000);
+    leader.tick(2_100);
+    deliver(100_000);
+    assertThat(snapshots).isOne();
+    assertThat(followerState.store().keys()).isEqualTo(KEYS);
+    assertThat(followerState.head().appliedVersion()).isEqualTo(KEYS);
+  }
+
+  /** While one snapshot is sent, writes add up to several times the backlog and the window. */
+  @Test
+  void oneSnapshotSufficesWhileWritesContinue() {
+    fallBehind();
     int writes = 0;
     while (followerState.head().appliedVersion() < KEYS) {
       for (int i = 0; i < 3; i++) {

@@ -7,10 +7,15 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.locks.LockSupport;
 
-/** A proxy in front of a node. The proxy can be set to discard data, as if the node were paused. */
+/**
+ * A proxy in front of a node. The proxy can be set to discard data, as if the node were paused, or
+ * to be slow.
+ */
 final class Relay implements AutoCloseable {
 
   private final URI node;
@@ -18,6 +23,7 @@ final class Relay implements AutoCloseable {
   private final Collection<Socket> open = new ConcurrentLinkedQueue<>();
 
   private volatile boolean discarding;
+  private volatile long pauseNanos;
 
   Relay(String node) throws IOException {
     this.node = URI.create(node);
@@ -27,6 +33,11 @@ final class Relay implements AutoCloseable {
 
   String url() {
     return "http://127.0.0.1:" + listening.getLocalPort();
+  }
+
+  /** From now on, takes this long for each read of up to 8 KiB. */
+  void slowDown(Duration pause) {
+    pauseNanos = pause.toNanos();
   }
 
   /** Starts discarding data in both directions. */
@@ -60,6 +71,7 @@ final class Relay implements AutoCloseable {
     try (InputStream in = from.getInputStream();
         OutputStream out = to.getOutputStream()) {
       for (int bytes = in.read(buffer); bytes >= 0; bytes = in.read(buffer)) {
+        LockSupport.parkNanos(pauseNanos);
         if (!discarding) {
           out.write(buffer, 0, bytes);
         }

@@ -91,11 +91,11 @@ final class MixUpSimulation {
       // An earlier release is refused only while the restored cluster has no ID, so it must not
       // start an election later.
       story.withoutHeaders = node.name::equals;
-      node.paused = true;
+      node.pause();
     }
     storm();
     story.withoutHeaders = name -> false;
-    node.paused = false;
+    node.resume();
     mount(node, new StoryDisk(story.nextId()));
   }
 
@@ -127,7 +127,7 @@ final class MixUpSimulation {
    */
   private void cloneDisk(StoryNode original, StoryNode clone) throws ReflectiveOperationException {
     StoryDisk own = clone.disk;
-    clone.paused = true;
+    clone.pause();
     story.namesReceivers = random.nextBoolean();
     if (story.namesReceivers && !original.node().state().epochState().ledBySelf()) {
       intrude(clone, original.disk.copy(original.disk.incarnation));
@@ -137,7 +137,7 @@ final class MixUpSimulation {
       oracle.expectUnconfirmedOnAll(() -> story.run(2_000));
     }
     story.namesReceivers = true;
-    clone.paused = false;
+    clone.resume();
     mount(clone, own);
   }
 
@@ -230,7 +230,7 @@ final class MixUpSimulation {
   }
 
   private static void promote(StoryNode node) {
-    if (node.isRunning() && !node.paused) {
+    if (node.isRunning() && !node.isPaused()) {
       node.promote(false);
     }
   }

@@ -191,8 +191,8 @@ final class Story {
       case "heal" -> network.heal();
       case "crash" -> node(last).crash();
       case "set" -> node(rest.get(0)).wallOffsetMillis = Long.parseLong(rest.get(2));
-      case "pause" -> node(last).paused = true;
-      case "resume" -> node(last).paused = false;
+      case "pause" -> node(last).pause();
+      case "resume" -> node(last).resume();
       case "wipe" -> node(last).wipe();
       case "restart" -> node(last).start();
       case "begin" -> node(last).beginCheckpoint();

@@ -36,8 +36,8 @@ final class StoryNode implements Waiter {
   private @Nullable Runnable checkpointEnd;
   private String role = "";
 
-  /** Whether the node's timers are paused. */
-  boolean paused;
+  /** When the node's timers were paused; null while they run. */
+  private @Nullable Long pausedNanos;
 
   long wallOffsetMillis;
 
@@ -140,8 +140,23 @@ final class StoryNode implements Waiter {
     story.print(name + ": " + line);
   }
 
+  boolean isPaused() {
+    return pausedNanos != null;
+  }
+
+  void pause() {
+    pausedNanos = story.nowNanos();
+  }
+
+  void resume() {
+    if (node != null && pausedNanos != null) {
+      node.onPaused(story.nowNanos() - pausedNanos);
+    }
+    pausedNanos = null;
+  }
+
   void tick() {
-    if (node != null && !paused) {
+    if (node != null && pausedNanos == null) {
       run(() -> node().tick(story.nowNanos()));
     }
   }

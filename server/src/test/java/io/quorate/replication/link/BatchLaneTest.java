@@ -142,13 +142,36 @@ final class BatchLaneTest {
     assertThat(sizes).containsExactly(1, 39);
   }
 
+  @Test
+  void distantLinkNeitherWaitsForAReplyNorHoldsBack() {
+    network.add(ROUND_TRIP_NANOS);
+    priority.recordUnconfirmed(3, System.nanoTime() + TimeUnit.HOURS.toNanos(1));
+    for (int version = 1; version <= 64; version++) {
+      sendOne(version);
+    }
+    assertThat(sizes).hasSize(64);
+  }
+
+  @Test
+  void noBatchIsEncodedWhileTheSocketIsFull() {
+    network.add(ROUND_TRIP_NANOS);
+    lane.append(
+        new ProcessIdentity(1, 1),
+        List.of(new Mutation(Key.of("k"), new byte[BatchLane.BATCH_BYTES], 1, 1)));
+    BatchLane.Progress large = sendOne(2);
+    assertThat(sent).hasSize(1);
+    large.sent();
+    runTurns(1);
+    assertThat(sent).hasSize(2);
+  }
+
   /** Appends too few writes to fill a batch, which would be sent at once. */
   @Test
   void underLoadABatchThatNoWriteWaitsForGrowsForAWhile() {
     long startNanos = System.nanoTime();
     int writes = 0;
     while (sizes.isEmpty()) {
-      priority.recordUnconfirmed(3, System.nanoTime());
+      priority.recordUnconfirmed(3, startNanos + TimeUnit.HOURS.toNanos(1));
       if (writes < 100) {
         writes++;
         append(writes);
