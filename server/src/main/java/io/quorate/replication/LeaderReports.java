@@ -153,6 +153,7 @@ final class LeaderReports {
           new FollowerStatus(
               link.nodeId(),
               link.url().toString(),
+              link.advertiseUrl(),
               leader.zones().of(followers.size()),
               view.state().name().toLowerCase(Locale.ROOT),
               view.acknowledgedVersion(),

@@ -306,7 +306,11 @@ final class PeerRequestDispatcher {
           body,
           format,
           new SentReply(
-              reply, identity.id(), sentMillis, isElectionRequest ? failover.known() : null));
+              reply,
+              identity.id(),
+              sentMillis,
+              isElectionRequest ? failover.known() : null,
+              isElectionRequest ? identity.advertiseUrl() : null));
       int status = reply.verdict() == Reply.Verdict.ACCEPTED ? 200 : 409;
       response.complete(
           new ReplicationResponse(

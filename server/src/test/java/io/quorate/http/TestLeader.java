@@ -517,6 +517,7 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
               new NodeStatus.FollowerStatus(
                   "f0",
                   "http://f0:8080",
+                  null,
                   "",
                   "streaming",
                   8,

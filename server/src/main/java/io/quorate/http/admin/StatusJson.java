@@ -161,6 +161,9 @@ public final class StatusJson {
   private static void follower(JsonGenerator json, FollowerStatus follower) throws IOException {
     json.writeStringField("id", follower.id());
     json.writeStringField("url", follower.url());
+    if (follower.advertiseUrl() != null) {
+      json.writeStringField("advertise_url", follower.advertiseUrl());
+    }
     ZonesJson.label(json, follower.zone());
     json.writeStringField("state", follower.state());
     json.writeBooleanField("learner", follower.learner());

@@ -128,6 +128,7 @@ public record NodeStatus(
    * One follower, as its leader knows it.
    *
    * @param zone empty if the follower has none, as far as the leader knows
+   * @param advertiseUrl where clients reach the follower; null until it has reported that
    * @param state {@code probing}, {@code catching_up} or {@code streaming}
    * @param lastContactMillis how long ago the follower last responded; null before its first
    *     response
@@ -146,6 +147,7 @@ public record NodeStatus(
   public record FollowerStatus(
       String id,
       String url,
+      @Nullable String advertiseUrl,
       String zone,
       String state,
       long acknowledgedVersion,

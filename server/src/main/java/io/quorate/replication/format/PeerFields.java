@@ -36,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  *  settings  u8 9 | u16 20 | settings, as documented in {@link MembersFormat}; only in replies
  *  marks     u8 10 | u16   | leadership | (i64 epoch | i64 version) for w = 1, 2, ...
  *  zones     tags 11 to 13, as documented in {@link ZoneFields}
+ *  url       u8 14 | u16   | text URL that the sender advertises to clients; only in replies
  * </pre>
  *
  * @param sentMillis 0 if the sender omits the field
@@ -47,6 +48,7 @@ import org.jspecify.annotations.Nullable;
  * @param policy null if the sender omits the field
  * @param settings null if the sender omits the field
  * @param marks empty if the sender omits the field
+ * @param advertiseUrl null if the sender omits the field
  */
 record PeerFields(
     long sentMillis,
@@ -59,7 +61,8 @@ record PeerFields(
     LeaderHealth health,
     @Nullable ClusterSettings settings,
     QuorumMarks marks,
-    ZoneFields zones) {
+    ZoneFields zones,
+    @Nullable String advertiseUrl) {
 
   private static final int TIME = 1;
   private static final int FAILOVER = 2;
@@ -71,6 +74,7 @@ record PeerFields(
   private static final int HEALTH = 8;
   private static final int SETTINGS = 9;
   private static final int MARKS = 10;
+  private static final int URL = 14;
 
   private static final PeerFields NONE =
       new PeerFields(
@@ -84,7 +88,7 @@ record PeerFields(
           LeaderHealth.UNREPORTED,
           QuorumMarks.NONE);
 
-  /** Fields without settings and zones. */
+  /** Fields without settings, zones and URL. */
   PeerFields(
       long sentMillis,
       @Nullable Boolean automaticFailover,
@@ -106,7 +110,8 @@ record PeerFields(
         health,
         null,
         marks,
-        ZoneFields.NONE);
+        ZoneFields.NONE,
+        null);
   }
 
   /** Writes the fields that are set, if the format has fields. */
@@ -146,6 +151,9 @@ record PeerFields(
       Fields.write(out, MARKS, this::writeMarks);
     }
     zones.write(out);
+    if (advertiseUrl != null) {
+      Fields.write(out, URL, value -> Bytes.writeText(value, advertiseUrl));
+    }
   }
 
   private void writeMarks(ByteBuf out) {
@@ -182,7 +190,8 @@ record PeerFields(
         collector.health,
         collector.settings,
         collector.marks,
-        collector.zones);
+        collector.zones,
+        collector.advertiseUrl);
   }
 
   private static LeaderHealth readHealth(ByteBuf in) {
@@ -204,6 +213,7 @@ record PeerFields(
     private LeaderHealth health = LeaderHealth.UNREPORTED;
     private QuorumMarks marks = QuorumMarks.NONE;
     private ZoneFields zones = ZoneFields.NONE;
+    private @Nullable String advertiseUrl;
 
     @Override
     public void read(int tag, ByteBuf value) {
@@ -217,6 +227,7 @@ record PeerFields(
         case POLICY -> policy = MembersFormat.readPolicy(value);
         case SETTINGS -> settings = MembersFormat.readSettings(value);
         case HEALTH -> health = readHealth(value);
+        case URL -> advertiseUrl = Bytes.readText(value);
         case MARKS -> marks = readMarks(value);
         case ZoneFields.ZONE -> zones = zones.readZone(value);
         case ZoneFields.SETTINGS -> zones = zones.readSettings(value);

@@ -124,7 +124,8 @@ public final class ReplicationFormat {
             heartbeat.health(),
             null,
             heartbeat.marks(),
-            ZoneFields.of(members))
+            ZoneFields.of(members),
+            /* advertiseUrl= */ null)
         .write(out, format);
   }
 

@@ -53,13 +53,18 @@ public final class ReplyFormat {
    *
    * @param sentMillis the cluster's time when the reply was sent; 0 if the node omits the field
    * @param automaticFailover whether failover is automatic; null if the node omits the field
+   * @param advertiseUrl where clients reach the node; null if the node omits the field
    */
   public record SentReply(
-      Reply reply, String nodeId, long sentMillis, @Nullable Boolean automaticFailover) {
+      Reply reply,
+      String nodeId,
+      long sentMillis,
+      @Nullable Boolean automaticFailover,
+      @Nullable String advertiseUrl) {
 
     /** A reply without fields. */
     public SentReply(Reply reply, String nodeId) {
-      this(reply, nodeId, 0, null);
+      this(reply, nodeId, 0, null, null);
     }
   }
 
@@ -94,7 +99,8 @@ public final class ReplyFormat {
             LeaderHealth.UNREPORTED,
             reply.settings(),
             reply.marks(),
-            ZoneFields.of(reply))
+            ZoneFields.of(reply),
+            message.advertiseUrl())
         .write(out, format);
   }
 
@@ -143,7 +149,8 @@ public final class ReplyFormat {
             fields.zones().zone()),
         nodeId,
         fields.sentMillis(),
-        fields.automaticFailover());
+        fields.automaticFailover(),
+        fields.advertiseUrl());
   }
 
   private static Reply.Install readInstall(ByteBuf in, Reply.Install last) {

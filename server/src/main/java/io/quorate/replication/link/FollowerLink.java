@@ -73,6 +73,7 @@ public final class FollowerLink {
 
   private long session = 1;
   private String nodeId;
+  private @Nullable String advertiseUrl;
   private long sentBytes;
 
   /** Called after each response to a batch, with the time. */
@@ -133,6 +134,11 @@ public final class FollowerLink {
   /** The follower's id, or the host and port of its URL until the follower has sent its id. */
   public String nodeId() {
     return nodeId;
+  }
+
+  /** Where clients reach the follower; null until it has reported that. */
+  public @Nullable String advertiseUrl() {
+    return advertiseUrl;
   }
 
   /** Why the follower is unreachable; null when it is not. */
@@ -456,6 +462,9 @@ public final class FollowerLink {
         loss = null;
       }
       long now = System.nanoTime();
+      if (message.advertiseUrl() != null) {
+        advertiseUrl = message.advertiseUrl();
+      }
       core.onClusterTime(message.reply(), message.sentMillis(), now);
       if (message.reply().hasIntactData()) { // a new node does not have its cluster's setting yet
         failover.adoptIfUnset(message.automaticFailover());
