@@ -23,6 +23,9 @@ final class StatusCommandTest {
       value = {
         "'streaming','down_ms':null | streaming 0 | 0",
         "'catching_up' | catching_up 0 | 1",
+        "'streaming','zone':'west' | b west follower streaming 0 | 0",
+        "'streaming'}],'zones':[{'name':'a','available':1 | without zone a: not writable | 0",
+        "'streaming'}],'zones':[{'name':'a','writable_without':true | a, which is down: writable | 0",
         "'catching_up','learner':true | catching_up 0 | 0",
         "'probing','down_ms':12300,'last_contact_ms':12300 | down for 12 s - | 1",
         "'probing','down_ms':300000 | down for 5 min or more - | 1",

@@ -108,7 +108,7 @@ final class PeerRequestDispatcher {
       }
       Responder responder =
           new Responder(responseFormat(formats, body), ReplicationFormat.isElectionRequest(path));
-      int required = Formats.requiredBy(core.state());
+      int required = Formats.requiredToLead(core.state());
       if (responder.isElectionRequest
           && Formats.SUPPORTED.oldest() < required
           && responder.format < required) {

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
  */
 final class Fields {
 
-  private static final int SINCE_FORMAT = 7;
+  static final int SINCE_FORMAT = 7;
 
   private Fields() {}
 

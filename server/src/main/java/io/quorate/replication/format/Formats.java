@@ -6,6 +6,7 @@ import static io.quorate.replication.format.Bytes.need;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.CorruptedFrameException;
+import io.quorate.core.data.ZoneSettings;
 import io.quorate.core.state.NodeState;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -47,6 +48,8 @@ public record Formats(int oldest, int newest) {
    * a trace, so that a retry could be applied again.
    */
   public static final int FIRST_WITH_SEQUENCES = 10;
+
+  private static final int FIRST_WITH_ZONES = 10;
 
   /** The HTTP header of a request that lists the sender's formats. */
   public static final String HEADER = "quorate-formats";
@@ -101,7 +104,19 @@ public record Formats(int oldest, int newest) {
     if (state.store().clientSlots().isInUse()) {
       return FIRST_WITH_SEQUENCES;
     }
-    return state.policy().isSet() ? FIRST_WITH_POLICY : SUPPORTED.oldest;
+    if (state.policy().isSet()) {
+      return FIRST_WITH_POLICY;
+    }
+    return state.zoneSettings().equals(ZoneSettings.NONE) ? SUPPORTED.oldest : Fields.SINCE_FORMAT;
+  }
+
+  /**
+   * The oldest format that a peer must support to lead this node. A release without zones may
+   * follow, but as a leader it would ignore the default number of zones.
+   */
+  public static int requiredToLead(NodeState state) {
+    boolean zoned = state.zoneSettings().writeZones() > 1 && !state.isUninitialised();
+    return Math.max(requiredBy(state), zoned ? FIRST_WITH_ZONES : NONE);
   }
 
   /** Whether this format supports membership changes. */
