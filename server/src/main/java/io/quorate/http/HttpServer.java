@@ -148,6 +148,11 @@ public final class HttpServer {
     accept();
   }
 
+  /** The bytes of large requests from peers, counted as they arrive. */
+  public long transferBytes() {
+    return budgets.counts().transferBytes.sum();
+  }
+
   private void dispatchToCurrentRole(Exchange exchange) {
     String path = exchange.target().path();
     currentRoutes.get().routes().find(exchange.method(), path).action().handle(exchange);

@@ -28,14 +28,17 @@ import io.quorate.node.control.CloneCheck;
 import io.quorate.node.control.ConfiguredSettings;
 import io.quorate.node.control.DamageHandler;
 import io.quorate.node.control.DataDirectoryMonitor;
+import io.quorate.node.control.ForwardingProbe;
 import io.quorate.node.control.SettingsPusher;
 import io.quorate.node.control.SpareController;
+import io.quorate.replication.CatchUpMonitor;
 import io.quorate.replication.NodeDriver;
 import io.quorate.replication.Persistence;
 import io.quorate.replication.api.Failover;
 import io.quorate.replication.api.Fatal;
 import io.quorate.replication.api.HttpUrl;
 import io.quorate.replication.api.Identity;
+import io.quorate.replication.api.LeaderSearch;
 import io.quorate.replication.api.NodeScope;
 import io.quorate.replication.api.Role;
 import java.io.IOException;
@@ -279,6 +282,7 @@ final class NodeRuntime {
     if (config.role() == Role.LEADER && disk != null && !StoredMembers.ignoresList(config, state)) {
       applyChangedVariables(config, addresses.forNodes(), state, disk, driver, toLeader, owner);
     }
+    monitorFollower(config, addresses.forNodes(), driver, http, toLeader, owner);
     driver.start().toCompletableFuture().join();
     startingResponses.cancel(false);
 
@@ -301,6 +305,22 @@ final class NodeRuntime {
       node.monitor.start();
     }
     return node;
+  }
+
+  private static void monitorFollower(
+      NodeConfig config,
+      String nodeUrl,
+      NodeDriver driver,
+      HttpServer http,
+      LeaderConnections toLeader,
+      EventLoop owner) {
+    long timeoutNanos = config.limits().linkTimeoutNanos();
+    LeaderSearch search = driver.services().leaderSearch();
+    driver.monitorFollower(
+        new CatchUpMonitor(timeoutNanos, http::transferBytes, config.http().maxReplicationBytes()),
+        config.forwardsToLeader()
+            ? ForwardingProbe.start(search, nodeUrl, toLeader, timeoutNanos, owner)::problem
+            : () -> null);
   }
 
   /** Applies changed settings when this node is elected, or sends them to the node that is. */

@@ -91,6 +91,10 @@ final class FollowerFacade implements FollowerReplica, PublishedRole {
     if (reason != null) {
       return Optional.of(reason);
     }
+    Optional<String> problem = driver.followerProblem();
+    if (problem.isPresent()) {
+      return problem;
+    }
     if (!isCaughtUp()) {
       return Optional.of("catching up with the leader");
     }

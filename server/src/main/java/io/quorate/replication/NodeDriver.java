@@ -75,6 +75,8 @@ public final class NodeDriver {
 
   private final Ticker ticker;
 
+  private volatile Supplier<Optional<String>> followerProblem = Optional::empty;
+
   /** The newest version at the previous tick. */
   private long tickedVersion;
 
@@ -144,6 +146,25 @@ public final class NodeDriver {
     this.services = new LocalServices(this, export);
     links.serve(core, persistence::submit);
     persistence.keepGroupOpenWhile(links::isBatchFilling);
+  }
+
+  /**
+   * Adds to the conditions under which a follower is ready. Call this before {@link #start}.
+   *
+   * @param forwardingProblem why this node cannot forward, or null; called on any thread
+   */
+  public void monitorFollower(
+      CatchUpMonitor catchUp, Supplier<@Nullable String> forwardingProblem) {
+    requests.reportHeartbeatsTo(catchUp);
+    followerProblem =
+        () ->
+            Optional.ofNullable(catchUp.problem())
+                .or(() -> Optional.ofNullable(forwardingProblem.get()));
+  }
+
+  /** Why this node is not ready although it knows its leader. Any thread may call. */
+  Optional<String> followerProblem() {
+    return followerProblem.get();
   }
 
   /** Starts as leader, candidate or follower. Completes once the role is published. */

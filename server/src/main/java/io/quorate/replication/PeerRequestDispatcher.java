@@ -47,6 +47,7 @@ final class PeerRequestDispatcher {
   private final Runnable afterRequest;
   private final Failover failover;
   private final PeerProblems problems;
+  private @Nullable CatchUpMonitor catchUp;
 
   /** The leader that last made contact; null before the first. Written by the loop. */
   private volatile @Nullable LeaderInfo leader;
@@ -243,7 +244,14 @@ final class PeerRequestDispatcher {
     if (followed && leadership.epoch() > 0) {
       core.state().setMembersSupportSequences(message.membersSupportSequences());
       recordLeader(leaderInfo);
+      if (catchUp != null) {
+        catchUp.onHeartbeat(message.heartbeat(), core.state(), now);
+      }
     }
+  }
+
+  void reportHeartbeatsTo(CatchUpMonitor monitor) {
+    catchUp = monitor;
   }
 
   /** Reports to the core that a leader's connection has closed; null for a candidate's. */

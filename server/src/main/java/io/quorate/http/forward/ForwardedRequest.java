@@ -13,6 +13,7 @@ import io.quorate.http.exchange.Response;
 import io.quorate.http.text.Parameters;
 import io.quorate.http.text.Query;
 import io.quorate.http.text.ValidationErrors;
+import io.quorate.replication.api.NodeServices;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -118,7 +119,7 @@ final class ForwardedRequest {
     timeoutNanos = waited ? Math.max(0, remainingNanos()) : timeoutNanos;
     FullHttpRequest request = ForwardedHeaders.request(exchange, target(), host, body);
     if (body.length > SMALL_BODY_BYTES) {
-      request.headers().set(HttpHeaderNames.CONNECTION, "quorate-progress");
+      request.headers().set(HttpHeaderNames.CONNECTION, NodeServices.PROGRESS);
     }
     return request;
   }

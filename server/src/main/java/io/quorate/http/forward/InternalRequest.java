@@ -9,9 +9,10 @@ import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
-import io.quorate.access.TlsFailure;
 import io.quorate.http.exchange.Response;
+import io.quorate.replication.api.ConnectionFailure;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
@@ -47,15 +48,19 @@ public final class InternalRequest implements LeaderConnectionHandler.Receiver {
   }
 
   public void send(String url, LeaderConnections connections, EventLoop loop) {
+    send(url, connections, TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS), loop);
+  }
+
+  public void send(String url, LeaderConnections connections, long timeoutNanos, EventLoop loop) {
     connections.acquire(
         loop,
         url,
         LeaderConnections.Lane.CONTROL,
         (connection, failure) -> {
           if (connection == null) {
-            onFailure(TlsFailure.describe(failure).orElse("it cannot be reached"));
+            onFailure(ConnectionFailure.describe(Objects.requireNonNull(failure)));
           } else {
-            loop.schedule(() -> expire(connection), TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            loop.schedule(() -> expire(connection), timeoutNanos, TimeUnit.NANOSECONDS);
             connection.send(request(connection.host(), connections.authorization()), this);
           }
         });
