@@ -1,15 +1,27 @@
 package io.quorate.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.client.http.Credentials;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Where requests and credentials go. */
+@Timeout(60)
 final class RoutingTest {
   private final FakeNode seed = new FakeNode();
   private final FakeNode other = new FakeNode();
@@ -75,6 +87,48 @@ final class RoutingTest {
   }
 
   @Test
+  void refusedTokenIsReadAgain(@TempDir Path directory) throws IOException {
+    Path file = Files.writeString(directory.resolve("token"), "old\n");
+    seed.then(200, FakeNode.WRITTEN)
+        .thenProblem(401, "not_applied")
+        .then(200, FakeNode.WRITTEN)
+        .thenProblem(401, "not_applied");
+    try (QuorateClient rotating =
+        QuorateClient.builder(seed.url())
+            .credentials(Credentials.NONE.withTokenFile(file))
+            .build()) {
+      rotating.put("k", "v");
+      Files.writeString(file, "new\n");
+      rotating.async().put("k", "v").join();
+      Files.delete(file);
+      assertThatThrownBy(() -> rotating.put("k", "v")).isInstanceOf(RejectedException.class);
+    }
+    assertThat(seed.requests())
+        .extracting(request -> request.header("Authorization"))
+        .startsWith("Bearer old")
+        .endsWith("Bearer new", "Bearer new", "Bearer new");
+  }
+
+  @Test
+  void failureAndNewLeaderAreLogged() throws InterruptedException {
+    BlockingQueue<String> messages = new LinkedBlockingQueue<>();
+    Logger logger = Logger.getLogger("io.quorate.client");
+    logger.setFilter(
+        entry -> !entry.getMessage().contains(seed.url()) || messages.add(entry.getMessage()));
+    try {
+      seed.then(200, FakeNode.WRITTEN).thenProblem(503, "not_applied").then(200, FakeNode.WRITTEN);
+      client.put("k", "v");
+      seed.status = "'role':'leader','epoch':2";
+      client.put("k", "v");
+      assertThat(List.of(messages.take(), messages.take()))
+          .anyMatch(line -> line.contains("problem 503"))
+          .anyMatch(line -> line.contains("epoch 2"));
+    } finally {
+      logger.setFilter(null);
+    }
+  }
+
+  @Test
   void locationOfARedirectIsNeverUsed() {
     seed.location = other.url() + "/v1/kv/k";
     seed.then(307, "elsewhere").then(200, FakeNode.WRITTEN);
@@ -82,10 +136,13 @@ final class RoutingTest {
     assertThat(other.all).isEmpty();
   }
 
-  @Test
-  void clientFailsOverToANodeThatItWasNotGiven() {
+  @ParameterizedTest
+  @ValueSource(strings = {"url", "advertise_url"})
+  void clientFailsOverToANodeThatItWasNotGiven(String field) {
     seed.status =
-        "'role':'leader','id':'a','cluster_id':'c','followers':[{'id':'b','url':'"
+        "'role':'leader','id':'a','cluster_id':'c','followers':[{'id':'b','"
+            + field
+            + "':'"
             + other.url()
             + "'}]";
     seed.then(200, FakeNode.WRITTEN);

@@ -90,6 +90,56 @@ final class WriteOutcomeTest {
     assertThat(idempotencyKeys()).hasSize(3).endsWith("");
   }
 
+  private static String sequenceRefusal(String reason) {
+    return "{'detail':'refused','outcome':'not_applied','time_ms':5000000000000,'sequence':'"
+        + reason
+        + "'}";
+  }
+
+  @Test
+  void expiredSequenceIsRestampedOnlyIfNoCopyIsInDoubt() {
+    node.then(409, sequenceRefusal("expired"))
+        .then(FakeNode.HANG_UP, "")
+        .then(409, sequenceRefusal("expired"))
+        .then(200, FakeNode.WRITTEN);
+    assertThatThrownBy(() -> client.put("k", "v")).isInstanceOf(UnknownOutcomeException.class);
+    assertThat(idempotencyKeys().get(1))
+        .contains(" seq=2 time=5000000")
+        .isEqualTo(idempotencyKeys().get(2));
+  }
+
+  @Test
+  void mixedClusterGetsARandomKey() {
+    node.then(409, sequenceRefusal("unsupported")).then(200, FakeNode.WRITTEN);
+    client.put("k", "v");
+    assertThat(idempotencyKeys().get(1)).isNotEmpty().doesNotContain(" ");
+  }
+
+  @Test
+  void sequenceInDoubtIsKeptWhileItIsUnsupported() {
+    node.then(FakeNode.HANG_UP, "")
+        .then(409, sequenceRefusal("unsupported"))
+        .then(200, FakeNode.WRITTEN);
+    client.put("k", "v");
+    assertThat(Set.copyOf(idempotencyKeys())).hasSize(1);
+  }
+
+  @Test
+  void fencedWriteWithoutAKeyIsRepeatedButNeverAppliedTwice() throws InterruptedException {
+    node.then(404, "{'detail':'no such key'}")
+        .then(200, FakeNode.WRITTEN)
+        .then(400, OLD_LEADER)
+        .then(429, "{'detail':'full','outcome':'not_applied','too_many_idempotency_keys':true}")
+        .then(FakeNode.HANG_UP, "")
+        .thenProblem(412, "not_applied")
+        .then(200, FakeNode.WRITTEN);
+    FencedLock lock = client.lock("name", Duration.ofHours(1));
+    assertThatThrownBy(() -> lock.write(Operation.delete("k")))
+        .isInstanceOf(UnknownOutcomeException.class)
+        .hasMessageContaining("a retry was refused");
+    assertThat(lock.isHeld()).isTrue();
+  }
+
   @Test
   void interruptEndsACall() {
     node.thenProblem(503, "not_applied");
