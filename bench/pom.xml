@@ -16,6 +16,24 @@
     <main.class>io.quorate.bench.Main</main.class>
   </properties>
 
+  <dependencyManagement>
+    <dependencies>
+      <!-- The parts of jetcd disagree about these. -->
+      <dependency>
+        <groupId>io.grpc</groupId>
+        <artifactId>grpc-bom</artifactId>
+        <version>1.76.0</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>com.google.guava</groupId>
+        <artifactId>guava</artifactId>
+        <version>33.5.0-jre</version>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
+
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>
@@ -44,6 +62,32 @@
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>command</artifactId>
+    </dependency>
+    <!-- Optional, so that these stay off the class path of the integration tests. -->
+    <dependency>
+      <groupId>io.etcd</groupId>
+      <artifactId>jetcd-core</artifactId>
+      <version>0.8.6</version>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>redis.clients</groupId>
+      <artifactId>jedis</artifactId>
+      <version>7.1.0</version>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>site.ycsb</groupId>
+      <artifactId>core</artifactId>
+      <version>0.17.0</version>
+      <optional>true</optional>
+      <exclusions>
+        <exclusion>
+          <!-- Only its workload is used, not its tracing or its reports. -->
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>

@@ -58,9 +58,7 @@ final class BenchCommand extends LoadCommand {
               + " with --quick)")
   private @Nullable String rounds;
 
-  @Option(
-      names = "--quick",
-      description = "shorter and fewer turns: all within 20 minutes, less exact")
+  @Option(names = "--quick", description = "shorter and fewer turns: half the time, less exact")
   private boolean quick;
 
   @Option(

@@ -5,6 +5,7 @@ import io.quorate.bench.results.Results;
 import io.quorate.bench.results.Row;
 import io.quorate.bench.rows.AccessRows;
 import io.quorate.bench.rows.AllocationRows;
+import io.quorate.bench.rows.ApplicationRows;
 import io.quorate.bench.rows.CatchUpRows;
 import io.quorate.bench.rows.ColdStartRow;
 import io.quorate.bench.rows.CrowdRows;
@@ -69,6 +70,7 @@ public final class Table {
         new FailoverRows(),
         new FailoverRatioRows(),
         new RoundTripRows(),
+        new ApplicationRows(),
         new ValkeyRows(),
         new FsyncRows(),
         new EtcdRows(),

@@ -24,6 +24,7 @@ final class ArchitectureTest {
           List.of(
               "io.quorate.bench",
               "io.quorate.bench.rows",
+              "io.quorate.bench.app",
               "io.quorate.bench.peers",
               "io.quorate.bench.results",
               "io.quorate.bench.tools"),

@@ -20,6 +20,12 @@ import org.jspecify.annotations.Nullable;
 /** The rows of the table, in its order. */
 @SuppressWarnings("ImmutableEnumChecker") // A record of an enum and numbers, and a List.of.
 public enum Row {
+  YCSB_A("YCSB A, 32 threads, Java clients / Valkey, `WAIT 1`", "", atLeast(1.5, 2), VALKEY),
+  YCSB_B("YCSB B, 32 threads, Java clients / Valkey, `WAIT 1`", "", atLeast(1.2, 1.5), VALKEY),
+  ASYNC("512 asynchronous puts, Java clients / Valkey, `WAIT 1`", "", atLeast(1, 1.3), VALKEY),
+  YCSB_A_ETCD("YCSB A, 32 threads, Java clients / etcd", "", null, ETCD),
+  YCSB_B_ETCD("YCSB B, 32 threads, Java clients / etcd", "", null, ETCD),
+  ASYNC_ETCD("512 asynchronous puts, Java clients / etcd", "", null, ETCD),
   PUT_VALKEY(
       "PUT `w=3`, `FSYNC=always` / Valkey, `appendfsync always`, `WAIT 3`",
       "",

@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.bench.app;
+
+import org.jspecify.annotations.NullMarked;
