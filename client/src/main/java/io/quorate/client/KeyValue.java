@@ -10,6 +10,8 @@ import java.util.Optional;
 
 /** A key, its value and the revision that wrote it. Immutable. */
 public final class KeyValue {
+  private static final int OVERHEAD_BYTES = 200;
+
   private final String key;
   private final byte[] value;
   private final Revision revision;
@@ -57,6 +59,11 @@ public final class KeyValue {
     return expiresAtMillis == 0
         ? Optional.empty()
         : Optional.of(Instant.ofEpochMilli(expiresAtMillis));
+  }
+
+  /** About the memory that this entry takes as a queued event. */
+  long sizeBytes() {
+    return OVERHEAD_BYTES + 2L * key.length() + value.length;
   }
 
   /** Ignores the expiry, which each node reports by its own clock. */

@@ -65,9 +65,21 @@ public final class PrefixCache implements AutoCloseable {
   private final Entries entries;
   private final Watch watch;
 
-  PrefixCache(QuorateClient client, String prefix) {
+  PrefixCache(QuorateClient client, Watches watches, String prefix) {
     entries = new Entries(after -> client.page(prefix, after, QuorateClient.MAX_PAGE, true));
-    watch = client.startWatch("prefix", prefix, entries.load(), entries::apply, entries::load);
+    watch = loadAndWatch(watches, WatchFilter.prefix(prefix));
+  }
+
+  private Watch loadAndWatch(Watches watches, WatchFilter filter) {
+    for (int attempt = 0; attempt < 2; attempt++) {
+      try {
+        return watches.open(filter, entries.load(), entries::apply, entries::load);
+      } catch (HistoryGoneException overtaken) {
+        // The history has moved on during the load.
+      }
+    }
+    throw new UnavailableException(
+        "writes arrive faster than the keys can be loaded; raise BACKLOG_BYTES");
   }
 
   public Optional<KeyValue> get(String key) {

@@ -4,7 +4,6 @@ import io.quorate.client.cluster.Router;
 import io.quorate.client.http.Credentials;
 import io.quorate.client.http.JsonObject;
 import io.quorate.client.http.NodeUrl;
-import io.quorate.client.http.Request;
 import io.quorate.client.http.Transport;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -16,8 +15,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A client of one cluster. Thread-safe: create one, and share it.
@@ -43,10 +40,9 @@ public final class QuorateClient implements AutoCloseable {
   private final Duration timeout;
 
   private final AsyncClient async;
+  private final Watches watches;
 
   /** What {@link #close} has to close. */
-  private final Set<Watch> watches = ConcurrentHashMap.newKeySet();
-
   private final Set<FencedLock> locks = ConcurrentHashMap.newKeySet();
 
   QuorateClient(
@@ -58,6 +54,7 @@ public final class QuorateClient implements AutoCloseable {
     this.calls = new Calls(idempotent);
     this.dispatcher = new Dispatcher(transport, router, caller, timeout);
     this.cluster = new ClusterReader(transport, router, caller, timeout);
+    this.watches = new Watches(caller, timeout);
     this.async = new AsyncClient(this, calls, dispatcher);
   }
 
@@ -239,40 +236,27 @@ public final class QuorateClient implements AutoCloseable {
 
   /** Watches the writes to keys with this prefix that are confirmed from now on. */
   public Watch watch(String prefix, Consumer<List<Event>> listener) {
-    return startWatch("prefix", prefix, null, listener, null);
+    return watches.open(WatchFilter.prefix(prefix), null, listener, null);
   }
 
   /** Watches the writes after a revision, such as that of a {@link Page}. */
   public Watch watch(String prefix, Revision after, Consumer<List<Event>> listener) {
-    return startWatch("prefix", prefix, after, listener, null);
+    return watches.open(WatchFilter.prefix(prefix), after, listener, null);
   }
 
   /** Watches exactly one key from now on. */
   public Watch watchKey(String key, Consumer<List<Event>> listener) {
-    return startWatch("key", key, null, listener, null);
+    return watches.open(WatchFilter.key(key), null, listener, null);
   }
 
   /** Watches exactly one key after a revision. */
   public Watch watchKey(String key, Revision after, Consumer<List<Event>> listener) {
-    return startWatch("key", key, after, listener, null);
-  }
-
-  Watch startWatch(
-      String parameter,
-      String keys,
-      @Nullable Revision after,
-      Consumer<List<Event>> listener,
-      @Nullable Supplier<Revision> reload) {
-    Request request = Request.get("/v1/watch").withParameter(parameter, keys);
-    Watch watch = new Watch(caller, request, timeout, listener, reload).start(after);
-    watches.add(watch);
-    watch.done().whenComplete((closed, failure) -> watches.remove(watch));
-    return watch;
+    return watches.open(WatchFilter.key(key), after, listener, null);
   }
 
   /** Loads the keys with this prefix, and keeps them current until the cache is closed. */
   public PrefixCache cache(String prefix) {
-    return new PrefixCache(this, prefix);
+    return new PrefixCache(this, watches, prefix);
   }
 
   /**
@@ -333,7 +317,7 @@ public final class QuorateClient implements AutoCloseable {
   @Override
   public void close() {
     locks.forEach(FencedLock::close);
-    watches.forEach(Watch::close);
+    watches.close();
     dispatcher.close();
   }
 }

@@ -15,6 +15,7 @@ enum ResponseShape {
   KEY_PAGE,
   VALUE_PAGE,
   WRITE_STATUS,
+  WATCH_START,
   /** A watch or a snapshot. Their readers check a successful response. */
   STREAM;
 
@@ -42,6 +43,7 @@ enum ResponseShape {
               && json.getObjects("keys").stream()
                   .allMatch(entry -> isEntry(entry, this == VALUE_PAGE));
       case WRITE_STATUS -> isAcknowledged(json) && json.has("key") && json.has("confirmed");
+      case WATCH_START -> Revision.isValid(json.getString("after", ""));
       case STREAM -> false;
     };
   }
@@ -57,7 +59,7 @@ enum ResponseShape {
       case WRITE, PREFIX_DELETE -> OUTCOMES.contains(json.getString("outcome", ""));
       case VALUE -> response.status() != 404 || detail.contains("no such key");
       case WRITE_STATUS -> response.status() != 404 || detail.contains(" was never ");
-      case KEY_PAGE, VALUE_PAGE, STREAM -> true;
+      case KEY_PAGE, VALUE_PAGE, WATCH_START, STREAM -> true;
     };
   }
 

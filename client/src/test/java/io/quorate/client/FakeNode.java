@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 
 /**
  * A server on loopback that reports a status, and responds to other requests as scripted. JSON may
@@ -32,6 +33,8 @@ final class FakeNode implements AutoCloseable {
 
   private record Reply(int status, String type, String body) {}
 
+  private record Rule(Predicate<Received> matches, Reply reply) {}
+
   /** Every request, including those for the status. */
   final List<Received> all = new CopyOnWriteArrayList<>();
 
@@ -41,6 +44,7 @@ final class FakeNode implements AutoCloseable {
   volatile String ignoredParameters = "";
 
   private final Queue<Reply> script = new ConcurrentLinkedQueue<>();
+  private final List<Rule> rules = new CopyOnWriteArrayList<>();
   private final HttpServer server;
 
   FakeNode() {
@@ -59,9 +63,27 @@ final class FakeNode implements AutoCloseable {
 
   /** Appends a reply. The last one is repeated. */
   FakeNode then(int code, String body) {
+    script.add(reply(code, body));
+    return this;
+  }
+
+  /** Replies so to all matching requests. This overrides the script and earlier rules. */
+  void when(Predicate<Received> matches, int code, String body) {
+    rules.add(0, new Rule(matches, reply(code, body)));
+  }
+
+  private static Reply reply(int code, String body) {
     return body.contains("'detail'")
-        ? then(code, "application/problem+json", "{'status':" + code + "," + body.substring(1))
-        : then(code, body.startsWith(": ") ? "text/event-stream" : "application/json", body);
+        ? new Reply(code, "application/problem+json", "{'status':" + code + "," + body.substring(1))
+        : new Reply(code, body.startsWith(": ") ? "text/event-stream" : "application/json", body);
+  }
+
+  private Reply replyTo(Received request) {
+    return rules.stream()
+        .filter(rule -> rule.matches().test(request))
+        .map(Rule::reply)
+        .findFirst()
+        .orElseGet(() -> Objects.requireNonNull(script.size() > 1 ? script.poll() : script.peek()));
   }
 
   /** Appends a reply with exactly this content. */
@@ -82,11 +104,12 @@ final class FakeNode implements AutoCloseable {
     try (exchange) {
       exchange.getRequestBody().readAllBytes();
       String target = exchange.getRequestURI().toString();
-      all.add(new Received(target, exchange.getRequestHeaders()));
+      Received request = new Received(target, exchange.getRequestHeaders());
+      all.add(request);
       Reply reply =
           target.equals("/v1/status")
               ? new Reply(statusCode, "application/json", "{'incarnation':'1'," + status + "}")
-              : Objects.requireNonNull(script.size() > 1 ? script.poll() : script.peek());
+              : replyTo(request);
       if (reply.status() != HANG_UP) {
         byte[] body = reply.body().replace('\'', '"').getBytes(StandardCharsets.UTF_8);
         exchange.getResponseHeaders().set("Content-Type", reply.type());

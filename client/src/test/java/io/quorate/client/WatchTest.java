@@ -7,11 +7,15 @@ import static org.awaitility.Awaitility.await;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.logging.LogRecord;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Watches, listings and the cache, against scripted streams. */
 final class WatchTest {
+  private static final Logger LOG = Logger.getLogger("io.quorate.client");
+
   private final FakeNode node = new FakeNode();
   private final QuorateClient client = QuorateClient.connect(node.url());
 
@@ -19,6 +23,7 @@ final class WatchTest {
   void close() {
     client.close();
     node.close();
+    LOG.setFilter(null);
   }
 
   private static String start(int version) {
@@ -79,7 +84,9 @@ final class WatchTest {
   }
 
   @Test
-  void failingListenerEndsItsWatchBeforeTheEvent() {
+  void failingListenerIsLoggedAndEndsItsWatchBeforeTheEvent() {
+    List<LogRecord> logged = new CopyOnWriteArrayList<>();
+    LOG.setFilter(entry -> !logged.add(entry));
     node.then(200, start(4) + event("put", "a", 5, false));
     Watch watch =
         client.watch(
@@ -89,6 +96,9 @@ final class WatchTest {
             });
     assertThatThrownBy(() -> watch.done().join()).hasRootCauseMessage("listener");
     assertThat(watch.position()).isEqualTo(new Revision(1, 4));
+    assertThat(logged)
+        .extracting(LogRecord::getThrown)
+        .hasAtLeastOneElementOfType(IllegalStateException.class);
   }
 
   @Test

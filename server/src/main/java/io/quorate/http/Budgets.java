@@ -32,6 +32,9 @@ record Budgets(
   /** The event cache may use the heap size divided by this. */
   private static final int EVENTS_HEAP_SHARE = 32;
 
+  /** The same for the keys that watches list. */
+  private static final int WATCHED_KEYS_HEAP_SHARE = 12;
+
   static Budgets of(HttpOptions options) {
     // Fit two requests of maximum size, because a leader sends on several connections.
     long replication = Math.max(options.maxReceivedBytes(), 2L * options.maxReplicationBytes());
@@ -39,7 +42,9 @@ record Budgets(
         bodies(options),
         new BodyBudget(replication),
         new Semaphore(SnapshotAction.MAX_CONCURRENT),
-        new WatchLimiter(options.watching().maxWatches()),
+        new WatchLimiter(
+            options.watching().maxWatches(),
+            Runtime.getRuntime().maxMemory() / WATCHED_KEYS_HEAP_SHARE),
         new EventTexts(EventEncoder.FORMAT, Runtime.getRuntime().maxMemory() / EVENTS_HEAP_SHARE),
         new HttpCounts());
   }

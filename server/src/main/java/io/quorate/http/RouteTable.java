@@ -200,6 +200,9 @@ final class RouteTable {
     UnaryOperator<Action> orLeader =
         local -> new LocalOrLeader(local, toLeader == null ? local : toLeader);
     NodeActions node = new NodeActions(replica, credentials);
+    WatchAction watch =
+        new WatchAction(
+            replica, options.watching(), credentials, budgets.watches(), budgets.events());
     Routes routes =
         new Routes(options.maxValueBytes(), budgets.counts())
             .withBody(
@@ -229,11 +232,14 @@ final class RouteTable {
                 Paths.SNAPSHOT,
                 Permission.ADMIN,
                 orLeader.apply(new SnapshotAction(replica, budgets.snapshots())))
-            .get(
+            .get(Paths.WATCH, Permission.READ_FOUND_KEY, watch)
+            .withBody(
+                HttpMethod.POST,
                 Paths.WATCH,
                 Permission.READ_FOUND_KEY,
-                new WatchAction(
-                    replica, options.watching(), credentials, budgets.watches(), budgets.events()));
+                watch,
+                WatchAction.MAX_BODY_BYTES,
+                budgets.clientBodies());
     return options.faultInjection()
         ? routes
             .on(HttpMethod.POST, "/v1/test/alter", Permission.ADMIN, node::alter)

@@ -40,6 +40,7 @@ final class Watch implements WatchStream {
   private final Feed feed;
   private final EventTexts texts;
   private final WatchedKeys keys;
+  private final FeedWaits.Waiter waiter;
   private final long heartbeatNanos;
   private final long openedNanos = System.nanoTime();
 
@@ -67,9 +68,6 @@ final class Watch implements WatchStream {
   /** The part that the reader waits for; null while it waits for none. */
   private @Nullable CompletableFuture<WatchPart> requested;
 
-  /** The wait for a new event; null while there is none. */
-  private FeedWaits.@Nullable Waiting waiting;
-
   /** Why the watch must end; null while it may continue. */
   private @Nullable String endReason;
 
@@ -95,6 +93,7 @@ final class Watch implements WatchStream {
     this.start = after;
     this.after = after;
     this.keys = keys;
+    this.waiter = feed.waiter(keys, this::onNewEvent);
     this.heartbeatNanos = heartbeatNanos;
   }
 
@@ -123,7 +122,7 @@ final class Watch implements WatchStream {
   public void close() {
     onLoop(
         () -> {
-          stopWaiting();
+          waiter.close();
           releasePartial();
           requested = null;
           watches.closed(this);
@@ -147,7 +146,7 @@ final class Watch implements WatchStream {
    * Runs one step: sends a part or scans some of the history, if the reader has requested a part.
    */
   void step() {
-    if (requested == null || waiting != null) {
+    if (requested == null || waiter.isWaiting()) {
       return;
     }
     if (restarts != feed.restarts()) {
@@ -177,10 +176,7 @@ final class Watch implements WatchStream {
   }
 
   private void poll() {
-    FeedBatch found = feed.next(after, keys.prefix(), EventTexts.PART_BYTES);
-    if (keys.exact()) {
-      found = feed.onlyOf(keys.prefix(), found);
-    }
+    FeedBatch found = feed.next(after, keys, EventTexts.PART_BYTES);
     if (!found.events().isEmpty()) {
       sendFound(found);
       return;
@@ -188,7 +184,7 @@ final class Watch implements WatchStream {
     moveTo(found.reached());
     switch (found.kind()) {
       case LOST -> send(new WatchPart.Cut(after, "this node no longer has all of the next writes"));
-      case CAUGHT_UP -> waiting = feed.await(after, keys.prefix(), this::onNewEvent);
+      case CAUGHT_UP -> waiter.await(after);
       case MORE -> watches.ready(this);
     }
   }
@@ -199,7 +195,7 @@ final class Watch implements WatchStream {
     int freeBytes = EventTexts.PART_BYTES;
     Revision last = after;
     for (Revision event : found.events()) {
-      boolean more = !keys.exact() && feed.batchContinues(event, keys.prefix());
+      boolean more = feed.batchContinues(event, keys);
       EventTexts.Text text;
       try {
         text = texts.of(event, more, feed);
@@ -289,17 +285,14 @@ final class Watch implements WatchStream {
   }
 
   private void onNewEvent(Revision reached) {
-    waiting = null;
     after = reached;
     watches.ready(this);
   }
 
   private void stopWaiting() {
-    FeedWaits.Waiting wait = waiting;
-    if (wait != null) {
-      waiting = null;
-      after = feed.reached(wait);
-      wait.cancel();
+    if (waiter.isWaiting()) {
+      after = feed.reached(waiter);
+      waiter.cancel();
     }
   }
 

@@ -13,6 +13,8 @@ import io.quorate.replication.api.EventTexts;
 import io.quorate.replication.api.HttpUrl;
 import io.quorate.replication.api.LeaderSearch;
 import io.quorate.replication.api.NodeServices;
+import io.quorate.replication.api.NodeServices.Alteration;
+import io.quorate.replication.api.NodeServices.ReplicationResponse;
 import io.quorate.replication.api.SnapshotStream;
 import io.quorate.replication.api.StoreDigest;
 import io.quorate.replication.api.WatchStart;
@@ -118,7 +120,7 @@ public class TestNode implements NodeServices {
   @Override
   public CompletionStage<WatchStart> watch(
       @Nullable Revision after, WatchedKeys keys, long heartbeatNanos, EventTexts texts) {
-    watches.add(after + " " + keys.prefix() + " " + heartbeatNanos);
+    watches.add(after + " " + keys.commonPrefix() + " " + heartbeatNanos);
     return CompletableFuture.completedFuture(watchStart);
   }
 

@@ -203,7 +203,7 @@ final class WatchTest {
     assertThat(last.statusCode()).isEqualTo(400);
     assertThat(last.body()).contains("Last-Event-ID: x: Last-Event-ID takes a revision");
     assertThat(nodes.get(watch + "?prefix=%ff").body()).contains("is not UTF-8");
-    assertThat(nodes.send("POST", watch, "").statusCode()).isEqualTo(405);
+    assertThat(nodes.send("DELETE", watch, "").statusCode()).isEqualTo(405);
     HttpResponse<String> head = nodes.send("HEAD", watch, "");
     assertThat(head.statusCode()).isEqualTo(200);
     assertThat(head.headers().firstValue("content-type"))

@@ -19,6 +19,7 @@ import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.data.Receipt;
 import io.quorate.core.data.SnapshotHead;
 import io.quorate.core.data.Zoning;
+import io.quorate.core.feed.WatchedKeys;
 import io.quorate.core.leader.Waiter;
 import io.quorate.core.message.Append;
 import io.quorate.core.message.Heartbeat;
@@ -107,7 +108,8 @@ final class OddPeerMessagesTest {
       }
       core.tick(now);
       driver.refreshRole();
-      core.feed().next(core.state().history().beginning(), Key.of(""), 1 << 10);
+      core.feed()
+          .next(core.state().history().beginning(), WatchedKeys.withPrefix(Key.of("")), 1 << 10);
       if (node.serves()) {
         outcomes.add("led");
         node.leader().write(ThreeNodes.request("k0", "v", 0, Waiter.NONE));

@@ -17,6 +17,7 @@ import io.quorate.core.identity.ClusterIdentity;
 import io.quorate.core.leader.Change;
 import io.quorate.core.leader.Condition;
 import io.quorate.core.leader.Waiter;
+import io.quorate.core.leader.Waiter.Outcome;
 import io.quorate.core.leader.Write;
 import io.quorate.core.leader.WriteRequest;
 import io.quorate.replication.api.EventTexts;
@@ -259,7 +260,7 @@ final class WatchesTest {
   }
 
   private WatchStream watchEvents(String prefix, boolean exact, EventTexts texts) {
-    var keys = new WatchedKeys(Key.of(prefix), exact);
+    var keys = exact ? WatchedKeys.only(Key.of(prefix)) : WatchedKeys.withPrefix(Key.of(prefix));
     return ((WatchStart.Started)
             node.driver()
                 .watches()
@@ -297,8 +298,7 @@ final class WatchesTest {
         () ->
             node.driver()
                 .watches()
-                .begin(
-                    lost, new WatchedKeys(Key.of("watched"), true), HEARTBEAT_NANOS, texts(1 << 20))
+                .begin(lost, WatchedKeys.only(Key.of("watched")), HEARTBEAT_NANOS, texts(1 << 20))
                 .toCompletableFuture()
                 .join();
     CompletableFuture<WatchPart> part = requestPart(((WatchStart.Started) begin.get()).stream());

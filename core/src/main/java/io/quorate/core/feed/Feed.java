@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A node's confirmed writes in revision order, which watches read incrementally. The feed works in
- * every role, and keeps no state per watch except for those that wait. Owned by {@code Node}.
+ * every role, and keeps no state per watch except for an index of their keys. Owned by {@code
+ * Node}.
  *
  * <pre>
  *  history   | confirmed, as far as this node knows | applied, not known to be confirmed |
@@ -126,12 +127,12 @@ public final class Feed {
   }
 
   /**
-   * The next writes after this revision whose keys have this prefix. Both the result and the time
-   * to find it are bounded.
+   * The next writes of these keys after this revision. Both the result and the time to find it are
+   * bounded.
    *
    * @param maxBytes limit for the bytes of all events but the last
    */
-  public FeedBatch next(Revision after, Key prefix, int maxBytes) {
+  public FeedBatch next(Revision after, WatchedKeys keys, int maxBytes) {
     handleHistoryRestart();
     if (!history.reachesBackTo(after)) {
       return new FeedBatch(FeedBatch.Kind.LOST, List.of(), after);
@@ -145,7 +146,7 @@ public final class Feed {
     long bytes = 0;
     while (version < end && bytes < maxBytes) {
       version++;
-      if (history.backlog().keyStartsWith(version, prefix)) {
+      if (matches(version, keys)) {
         events.add(history.revisionAt(version));
         bytes += history.backlog().bytesBetween(version - 1, version);
       }
@@ -157,21 +158,19 @@ public final class Feed {
         later(after, history.revisionAt(version)));
   }
 
-  /** Keeps the events of exactly this key, which must be the prefix that they were found with. */
-  public FeedBatch onlyOf(Key key, FeedBatch found) {
-    List<Revision> events =
-        found.events().stream()
-            .filter(event -> Objects.equals(key, history.backlog().key(event.version())))
-            .toList();
-    return new FeedBatch(found.kind(), events, found.reached());
+  /** Decodes the write's key only if its first bytes do not decide. */
+  private boolean matches(long version, WatchedKeys keys) {
+    Backlog writes = history.backlog();
+    return writes.keyStartsWith(version, keys.commonPrefix())
+        && (keys.isOnePrefix() || keys.contains(Objects.requireNonNull(writes.key(version))));
   }
 
-  /** Whether this event belongs to a batch that also has a later write with this prefix. */
-  public boolean batchContinues(Revision event, Key prefix) {
+  /** Whether this event belongs to a batch that also has a later write of these keys. */
+  public boolean batchContinues(Revision event, WatchedKeys keys) {
     Backlog writes = history.backlog();
     long end = event.version() + writes.mutationsAfter(event.version());
     for (long version = event.version() + 1; version <= end; version++) {
-      if (writes.keyStartsWith(version, prefix)) {
+      if (matches(version, keys)) {
         return true;
       }
     }
@@ -195,17 +194,16 @@ public final class Feed {
   }
 
   /**
-   * Waits until there may be a write after this revision whose key has this prefix. Call it only
-   * right after {@link #next} has returned {@link FeedBatch.Kind#CAUGHT_UP}.
+   * Creates what a watch waits with. The watch must close it.
    *
-   * @param callback called once, with the revision to continue after; must not call this feed
+   * @param callback gets the revision to continue after; must not call this feed
    */
-  public FeedWaits.Waiting await(Revision after, Key prefix, Consumer<Revision> callback) {
-    return waits.add(after, prefix, callback);
+  public FeedWaits.Waiter waiter(WatchedKeys keys, Consumer<Revision> callback) {
+    return waits.add(keys, callback);
   }
 
   /** The revision through which a waiting watch has seen all matching writes. */
-  public Revision reached(FeedWaits.Waiting waiting) {
+  public Revision reached(FeedWaits.Waiter waiting) {
     return later(waiting.after(), publishedRevision);
   }
 

@@ -2,8 +2,9 @@ package io.quorate.core.feed;
 
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -11,64 +12,104 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Watches that are caught up and wait for more. A new write wakes the watches whose prefix matches
- * its key, without scanning the others. Owned by {@link Feed}.
+ * Watches that are caught up and wait for more. A new write wakes the watches of its key, without
+ * scanning the others. Owned by {@link Feed}.
+ *
+ * <p>A write removes only the index entries that it matches, and the watch's next wait restores
+ * those. So waiting again does not cost more with more keys, and a watch that is behind costs
+ * further writes of the same key nothing.
  */
 public final class FeedWaits {
 
-  /** One watch. */
-  public static final class Waiting {
-    private final FeedWaits waits;
-    private final Revision after;
-    private final Key prefix;
+  /** Stands for the length of a prefix if only the key itself matches. */
+  private static final int EXACT = -1;
+
+  private record IndexEntry(int length, Key key) {}
+
+  /** One watch, from its start to its end. */
+  public final class Waiter {
+    private final WatchedKeys keys;
     private final Consumer<Revision> callback;
 
-    private Waiting(FeedWaits waits, Revision after, Key prefix, Consumer<Revision> callback) {
-      this.waits = waits;
-      this.after = after;
-      this.prefix = prefix;
+    /** The entries that the index lacks. Invariant: empty while the watch waits. */
+    private final Deque<IndexEntry> unindexed = new ArrayDeque<>();
+
+    private Revision after = Revision.NONE;
+
+    private Waiter(WatchedKeys keys, Consumer<Revision> callback) {
+      this.keys = keys;
       this.callback = callback;
+      forEachEntry(unindexed::add);
+    }
+
+    private void forEachEntry(Consumer<IndexEntry> action) {
+      keys.keys.forEach(key -> action.accept(new IndexEntry(EXACT, key)));
+      keys.prefixes.forEach(prefix -> action.accept(new IndexEntry(prefix.bytes().length, prefix)));
     }
 
     Revision after() {
       return after;
     }
 
-    /** Stops waiting without a callback. No effect after the callback. */
+    /**
+     * Calls back once, when there may be a matching write after this revision. Call it only right
+     * after {@link Feed#next} has returned {@link FeedBatch.Kind#CAUGHT_UP}.
+     */
+    public void await(Revision reached) {
+      after = reached;
+      while (!unindexed.isEmpty()) {
+        index(unindexed.remove(), this);
+      }
+      waiting.add(this);
+    }
+
+    public boolean isWaiting() {
+      return waiting.contains(this);
+    }
+
+    /** Stops waiting without a callback. */
     public void cancel() {
-      waits.remove(this);
+      waiting.remove(this);
+    }
+
+    /** Stops waiting for good. */
+    public void close() {
+      cancel();
+      forEachEntry(entry -> unindex(entry, this));
     }
   }
 
   /** By the length of the prefix, then by the prefix. */
-  private final TreeMap<Integer, Map<Key, Set<Waiting>>> byLength = new TreeMap<>();
+  private final TreeMap<Integer, Map<Key, Set<Waiter>>> byLength = new TreeMap<>();
+
+  private final Set<Waiter> waiting = new LinkedHashSet<>();
 
   FeedWaits() {}
 
   boolean isEmpty() {
-    return byLength.isEmpty();
+    return waiting.isEmpty();
   }
 
-  Waiting add(Revision after, Key prefix, Consumer<Revision> callback) {
-    Waiting waiting = new Waiting(this, after, prefix, callback);
+  Waiter add(WatchedKeys keys, Consumer<Revision> callback) {
+    return new Waiter(keys, callback);
+  }
+
+  private void index(IndexEntry entry, Waiter watch) {
     byLength
-        .computeIfAbsent(prefix.bytes().length, length -> new HashMap<>())
-        .computeIfAbsent(prefix, key -> new LinkedHashSet<>())
-        .add(waiting);
-    return waiting;
+        .computeIfAbsent(entry.length(), length -> new HashMap<>())
+        .computeIfAbsent(entry.key(), key -> new LinkedHashSet<>(2))
+        .add(watch);
   }
 
-  private void remove(Waiting waiting) {
-    int length = waiting.prefix.bytes().length;
-    Map<Key, Set<Waiting>> ofLength = byLength.get(length);
-    Set<Waiting> same = ofLength == null ? null : ofLength.get(waiting.prefix);
-    if (ofLength != null && same != null && same.remove(waiting) && same.isEmpty()) {
-      ofLength.remove(waiting.prefix);
+  private void unindex(IndexEntry entry, Waiter watch) {
+    Map<Key, Set<Waiter>> ofLength = byLength.get(entry.length());
+    Set<Waiter> same = ofLength == null ? null : ofLength.get(entry.key());
+    if (ofLength != null && same != null && same.remove(watch) && same.isEmpty()) {
+      ofLength.remove(entry.key());
       if (ofLength.isEmpty()) {
-        byLength.remove(length);
+        byLength.remove(entry.length());
       }
     }
   }
@@ -83,29 +124,34 @@ public final class FeedWaits {
   void wake(Key key, Revision revision, Revision previous) {
     byte[] bytes = key.bytes();
     for (int length : List.copyOf(byLength.headMap(bytes.length, true).keySet())) {
-      Map<Key, Set<Waiting>> ofLength = byLength.get(length);
-      Key prefix = length == bytes.length ? key : new Key(Arrays.copyOf(bytes, length));
-      wake(ofLength == null ? null : ofLength.get(prefix), revision, previous);
+      Map<Key, Set<Waiter>> ofLength = byLength.get(length);
+      Key start =
+          length == EXACT || length == bytes.length ? key : new Key(Arrays.copyOf(bytes, length));
+      Set<Waiter> watches = ofLength == null ? null : ofLength.get(start);
+      if (watches != null) {
+        wake(watches, new IndexEntry(length, start), revision, previous);
+      }
     }
   }
 
-  private static void wake(@Nullable Set<Waiting> watches, Revision revision, Revision previous) {
-    for (Waiting watch : watches == null ? List.<Waiting>of() : List.copyOf(watches)) {
+  private void wake(Set<Waiter> watches, IndexEntry entry, Revision revision, Revision previous) {
+    for (Waiter watch : List.copyOf(watches)) {
       if (revision.compareTo(watch.after) > 0) {
+        unindex(entry, watch);
+        watch.unindexed.add(entry);
         wake(watch, previous);
       }
     }
   }
 
-  private static void wake(Waiting watch, Revision previous) {
-    watch.cancel();
-    watch.callback.accept(Feed.later(watch.after, previous));
+  private void wake(Waiter watch, Revision previous) {
+    if (waiting.remove(watch)) {
+      watch.callback.accept(Feed.later(watch.after, previous));
+    }
   }
 
   /** Wakes all watches, which continue after this revision. */
   void wakeAll(Revision previous) {
-    List<Waiting> all = new ArrayList<>();
-    byLength.values().forEach(ofLength -> ofLength.values().forEach(all::addAll));
-    all.forEach(watch -> wake(watch, previous));
+    List.copyOf(waiting).forEach(watch -> wake(watch, previous));
   }
 }

@@ -10,11 +10,12 @@ import io.quorate.core.state.History;
 import io.quorate.core.store.Store;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 final class FeedTest {
 
-  private static final Key ALL = Key.of("");
+  private static final WatchedKeys ALL = prefix("");
 
   private final History history = new History(20_000);
   private final Feed feed = new Feed(history, new Store());
@@ -57,7 +58,7 @@ final class FeedTest {
       wide.append(Writes.mutation("a", "v", 1, version), 1);
     }
     large.publish(10_000);
-    FeedBatch part = large.next(Revision.NONE, Key.of("b"), 1000);
+    FeedBatch part = large.next(Revision.NONE, prefix("b"), 1000);
     assertThat(part.kind()).isEqualTo(FeedBatch.Kind.MORE);
     assertThat(part.events()).isEmpty();
     assertThat(part.reached()).isEqualTo(revision(4096));
@@ -68,13 +69,13 @@ final class FeedTest {
     append("a");
     feed.publish(1);
     List<Revision> woken = new ArrayList<>();
-    feed.await(revision(1), Key.of("b/"), woken::add);
+    waitFor(revision(1), prefix("b/"), woken::add);
     append("a", "b", "b/c", "b/d");
     feed.publish(3);
     assertThat(woken).isEmpty();
     feed.publish(5);
     assertThat(woken).containsExactly(revision(3));
-    assertThat(revisions(feed.next(woken.get(0), Key.of("b/"), 1000)))
+    assertThat(revisions(feed.next(woken.get(0), prefix("b/"), 1000)))
         .containsExactly(revision(4), revision(5));
     append("b/e");
     feed.publish(6);
@@ -84,7 +85,7 @@ final class FeedTest {
   @Test
   void waiterForAFutureRevisionIsWokenOnlyAfterIt() {
     List<Revision> woken = new ArrayList<>();
-    feed.await(revision(2), ALL, woken::add);
+    waitFor(revision(2), ALL, woken::add);
     append("a", "b");
     feed.publish(2);
     assertThat(woken).isEmpty();
@@ -96,7 +97,7 @@ final class FeedTest {
   @Test
   void cancelledWaiterIsNotWoken() {
     List<Revision> woken = new ArrayList<>();
-    feed.await(Revision.NONE, ALL, woken::add).cancel();
+    waitFor(Revision.NONE, ALL, woken::add).cancel();
     append("a");
     feed.publish(1);
     assertThat(woken).isEmpty();
@@ -104,7 +105,7 @@ final class FeedTest {
 
   @Test
   void waiterForARarePrefixKeepsUpWithTheFeed() {
-    FeedWaits.Waiting rare = feed.await(Revision.NONE, Key.of("rare"), reached -> {});
+    FeedWaits.Waiter rare = waitFor(Revision.NONE, prefix("rare"), reached -> {});
     for (int i = 0; i < 1000; i++) {
       append("a");
       feed.publish(appended);
@@ -112,17 +113,17 @@ final class FeedTest {
     assertThat(feed.reachesBackTo(Revision.NONE)).isFalse();
     assertThat(feed.reached(rare)).isEqualTo(revision(1000));
     List<Revision> woken = new ArrayList<>();
-    feed.await(feed.reached(rare), Key.of("rare"), woken::add);
+    waitFor(feed.reached(rare), prefix("rare"), woken::add);
     append("rare");
     feed.publish(appended);
-    assertThat(revisions(feed.next(woken.get(0), Key.of("rare"), 1000)))
+    assertThat(revisions(feed.next(woken.get(0), prefix("rare"), 1000)))
         .containsExactly(revision(1001));
   }
 
   @Test
   void waiterLosesItsPositionWhenUnpublishedWritesOverflowTheHistory() {
     List<Revision> woken = new ArrayList<>();
-    feed.await(Revision.NONE, ALL, woken::add);
+    waitFor(Revision.NONE, ALL, woken::add);
     for (int i = 0; i < 1000; i++) {
       append("a");
     }
@@ -136,7 +137,7 @@ final class FeedTest {
     append("a");
     feed.publish(1);
     List<Revision> woken = new ArrayList<>();
-    feed.await(Revision.NONE, Key.of("b"), woken::add);
+    waitFor(Revision.NONE, prefix("b"), woken::add);
     history.restart(2, 9);
     feed.publish(9);
     assertThat(woken).containsExactly(revision(1));
@@ -170,5 +171,32 @@ final class FeedTest {
     append("a");
     feed.publish(2);
     assertThat(revisions(feed.next(Revision.NONE, ALL, 1000))).containsExactly(revision(2));
+  }
+
+  @Test
+  void watchOfSeveralKeysIsWokenAgainAndAgainByExactlyThose() {
+    var keys =
+        new WatchedKeys(List.of(Key.of("a"), Key.of("b/1")), List.of(Key.of("b/"), Key.of("b/2")));
+    List<Revision> woken = new ArrayList<>();
+    FeedWaits.Waiter waiter = feed.waiter(keys, woken::add);
+    for (String key : List.of("a", "ab", "a", "b", "b/1", "b/3", "c")) {
+      waiter.await(feed.latest());
+      append(key);
+      feed.publish(appended);
+    }
+    assertThat(woken).extracting(Revision::version).containsExactly(0L, 2L, 4L, 5L);
+    assertThat(feed.next(Revision.NONE, keys, 1000).events())
+        .extracting(Revision::version)
+        .containsExactly(1L, 3L, 5L, 6L);
+  }
+
+  private static WatchedKeys prefix(String prefix) {
+    return WatchedKeys.withPrefix(Key.of(prefix));
+  }
+
+  private FeedWaits.Waiter waitFor(Revision after, WatchedKeys keys, Consumer<Revision> callback) {
+    FeedWaits.Waiter waiter = feed.waiter(keys, callback);
+    waiter.await(after);
+    return waiter;
   }
 }

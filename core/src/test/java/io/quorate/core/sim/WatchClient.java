@@ -6,6 +6,7 @@ import io.quorate.core.data.Revision;
 import io.quorate.core.feed.Feed;
 import io.quorate.core.feed.FeedBatch;
 import io.quorate.core.feed.FeedWaits;
+import io.quorate.core.feed.WatchedKeys;
 import io.quorate.core.sim.InvariantViolation.Invariant;
 import java.util.Objects;
 import java.util.SplittableRandom;
@@ -24,6 +25,7 @@ final class WatchClient {
   private final int only;
 
   private final Key prefix;
+  private final WatchedKeys keys;
   private final WatchCheck check;
   private SimNode node;
   private int boot;
@@ -31,8 +33,8 @@ final class WatchClient {
   /** The client has received all matching writes through this revision. */
   private Revision after = Revision.NONE;
 
-  /** Not null while the client waits for new events. */
-  private FeedWaits.@Nullable Waiting waiting;
+  /** Null until the client first waits at its current node. */
+  private FeedWaits.@Nullable Waiter waiter;
 
   WatchClient(SimWorld world, SplittableRandom random, WatchCheck check, int only) {
     this.world = world;
@@ -40,6 +42,7 @@ final class WatchClient {
     this.check = check;
     this.only = only;
     this.prefix = only < 0 ? Key.of("key") : world.oracle.keys.get(only);
+    this.keys = WatchedKeys.withPrefix(prefix);
     this.node = world.anyNode(random);
     scheduleStep();
   }
@@ -55,7 +58,7 @@ final class WatchClient {
     SimNode at = node;
     at.run(
         () -> {
-          if (node == at && isConnected() && waiting == null) {
+          if (node == at && isConnected() && (waiter == null || !waiter.isWaiting())) {
             poll();
           }
         });
@@ -67,18 +70,18 @@ final class WatchClient {
   }
 
   private void connect(SimNode to) {
-    FeedWaits.Waiting was = waiting;
+    FeedWaits.Waiter was = waiter;
     if (was != null && isConnected()) {
-      was.cancel();
+      was.close();
     }
-    waiting = null;
+    waiter = null;
     node = to;
     boot = to.boot();
   }
 
   private void poll() {
     Feed feed = node.node().feed();
-    FeedBatch part = feed.next(after, prefix, 1 + random.nextInt(600));
+    FeedBatch part = feed.next(after, keys, 1 + random.nextInt(600));
     switch (part.kind()) {
       case LOST -> {
         world.events.record(SimEvent.WATCH_LOST);
@@ -88,14 +91,16 @@ final class WatchClient {
       case CAUGHT_UP -> {
         advanceTo(part.reached());
         SimNode at = node;
-        waiting = feed.await(after, prefix, reached -> onWoken(at, reached));
+        if (waiter == null) {
+          waiter = feed.waiter(keys, reached -> onWoken(at, reached));
+        }
+        waiter.await(after);
       }
     }
   }
 
   private void onWoken(SimNode at, Revision reached) {
     if (node == at && isConnected()) {
-      waiting = null;
       advanceTo(reached);
     }
   }
@@ -142,11 +147,11 @@ final class WatchClient {
    * undelivered events.
    */
   boolean hasReached(long newest) {
-    FeedWaits.Waiting present = waiting;
-    if (present != null && isConnected()) {
+    FeedWaits.Waiter present = waiter;
+    if (present != null && present.isWaiting() && isConnected()) {
       Feed feed = node.node().feed();
       advanceTo(feed.reached(present));
-      FeedBatch part = feed.next(after, prefix, 1);
+      FeedBatch part = feed.next(after, keys, 1);
       if (!part.events().isEmpty()) {
         throw new InvariantViolation(
             Invariant.WATCHED, this + " waits at " + node + " for " + part.events());

@@ -43,7 +43,7 @@ final class OpenApiIT {
 
   /** The bodies of the requests that need one, by path. */
   private static final Map<String, String> BODIES =
-      Map.of(BATCH, "[{\"op\":\"delete\",\"key\":\"key\"}]", "/v1/config", "{}");
+      Map.of("/v1/watch", "{}", BATCH, "[{\"op\":\"delete\",\"key\":\"key\"}]", "/v1/config", "{}");
 
   /** Described responses that no client can provoke at will. */
   private static final Set<String> NOT_PROVOKED =
@@ -82,8 +82,10 @@ final class OpenApiIT {
           "GET /v1/figures 200",
           // more writes than the history holds: WatchTest
           "GET /v1/watch 410",
+          "POST /v1/watch 410",
           // more watches than MAX_WATCHES: WatchTest
-          "GET /v1/watch 503");
+          "GET /v1/watch 503",
+          "POST /v1/watch 503");
 
   private static final Vertx VERTX = Vertx.vertx();
 
@@ -149,6 +151,7 @@ final class OpenApiIT {
     expect(described, leader, "PATCH", longKey + "?ttl=1h", NOTHING, 414);
     expect(described, leader, "PUT", KEY, new byte[(1 << 20) + 1], 413);
     expect(described, leader, "DELETE", KEY, new byte[(1 << 20) + 1], 413);
+    expect(described, leader, "POST", "/v1/watch", new byte[(512 << 10) + 1], 413);
     expect(described, leader, "POST", BATCH, new byte[(1 << 20) + 1], 413);
     expect(described, leader, "PATCH", "/v1/config", new byte[(16 << 10) + 1], 413);
     byte[] binary = {(byte) 0xff, 0};

@@ -29,6 +29,7 @@ public final class IgnoredParameters {
   private static final List<String> LIST =
       List.of("prefix", "after", "limit", "values", "consistency", "timeout");
   private static final List<String> WATCH = List.of("prefix", "key", "from", "after", "heartbeat");
+  private static final List<String> LIST_WATCH = List.of("from", "after", "heartbeat", "dry_run");
 
   /** The list of names is truncated at this length. */
   private static final int MAX_CHARACTERS = 200;
@@ -54,6 +55,9 @@ public final class IgnoredParameters {
         return PREFIX_DELETE;
       }
       return exchange.method().equals(HttpMethod.POST) ? BATCH : WRITE;
+    }
+    if (exchange.method().equals(HttpMethod.POST) && exchange.target().path().equals(Paths.WATCH)) {
+      return LIST_WATCH;
     }
     return switch (exchange.isWrite() ? "" : exchange.target().path()) {
       case Paths.KEY_LIST -> LIST;

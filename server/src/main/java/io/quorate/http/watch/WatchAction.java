@@ -1,5 +1,6 @@
 package io.quorate.http.watch;
 
+import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.util.AsciiString;
 import io.quorate.access.Credentials;
@@ -12,6 +13,7 @@ import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpOptions;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.Response;
+import io.quorate.http.text.JsonText;
 import io.quorate.http.text.ValidationErrors;
 import io.quorate.replication.api.BodyParts;
 import io.quorate.replication.api.EventTexts;
@@ -21,6 +23,9 @@ import java.util.concurrent.CompletionStage;
 
 /** Streams confirmed writes as server-sent events. The connection serves no further requests. */
 public final class WatchAction implements Action {
+
+  /** Half of what nginx accepts by default. */
+  public static final int MAX_BODY_BYTES = 512 << 10;
 
   /** Disables nginx's buffering, even with compression on. */
   private static final AsciiString UNBUFFERED =
@@ -54,7 +59,7 @@ public final class WatchAction implements Action {
     WatchRequest request = WatchRequest.of(exchange, errors);
     if (errors.any()) {
       exchange.refuse(errors);
-    } else if (!exchange.login().covers(request.keys().prefix())) {
+    } else if (!exchange.login().covers(request.keys().commonPrefix())) {
       exchange.respond(AccessControl.outsidePrefix(exchange));
     } else if (exchange.isHead()) {
       exchange.respond(events(EmptyBodyParts.INSTANCE));
@@ -74,6 +79,14 @@ public final class WatchAction implements Action {
   }
 
   private void begin(Exchange exchange, WatchRequest request, WatchLimiter.Permit permit) {
+    if (exchange.method().equals(HttpMethod.POST)
+        && !permit.reserve(request.keys().footprintBytes())) {
+      permit.release();
+      exchange.refuse(
+          Problem.unavailable(
+              "the keys of open watches fill their share of the heap; watch prefixes, or increase the heap"));
+      return;
+    }
     long heartbeatNanos = Math.min(request.heartbeatNanos(), options.heartbeatNanos());
     CompletionStage<WatchStart> starting =
         replica.node().watch(request.after().orElse(null), request.keys(), heartbeatNanos, texts);
@@ -83,11 +96,19 @@ public final class WatchAction implements Action {
             permit.release();
           }
         });
-    AsyncResponse.respond(exchange, starting, start -> toResponse(exchange, start, permit));
+    AsyncResponse.respond(
+        exchange, starting, start -> toResponse(exchange, request, start, permit));
   }
 
-  private Response toResponse(Exchange exchange, WatchStart start, WatchLimiter.Permit permit) {
+  private Response toResponse(
+      Exchange exchange, WatchRequest request, WatchStart start, WatchLimiter.Permit permit) {
     if (start instanceof WatchStart.Started begun) {
+      if (request.dryRun()) {
+        begun.stream().close();
+        permit.release();
+        return Response.json(
+            JsonText.object(json -> json.writeStringField("after", begun.after().toString())));
+      }
       Runnable unregister =
           credentials.onRevocation(
               exchange.login(), () -> begun.stream().end("the client's token was revoked"));

@@ -8,9 +8,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Limits the number of open watches. A half-closed client may still be reading or may be gone, and
- * the node finds out only when a write fails. Such a client keeps its permit until another client
- * needs one, so any number of clients can reconnect at the same time. Thread-safe.
+ * Limits the number of open watches, and the memory for their lists of keys. A half-closed client
+ * may still be reading or may be gone, and the node finds out only when a write fails. Such a
+ * client keeps its permit until another client needs one, so any number of clients can reconnect at
+ * the same time. Thread-safe.
  */
 public final class WatchLimiter {
 
@@ -24,13 +25,28 @@ public final class WatchLimiter {
   public final class Permit {
 
     private boolean released;
+    private long reservedBytes;
 
     /** Ends the watch that holds this permit. A no-op until the permit is evictable. */
     private Runnable onEvict = () -> {};
 
+    /** Reserves memory until the release; false if it does not fit. */
+    boolean reserve(long bytes) {
+      synchronized (WatchLimiter.this) {
+        if (bytes > freeBytes) {
+          return false;
+        }
+        freeBytes -= bytes;
+        reservedBytes += bytes;
+        return true;
+      }
+    }
+
     /** Releases the permit. Idempotent. */
     public void release() {
       synchronized (WatchLimiter.this) {
+        freeBytes += reservedBytes;
+        reservedBytes = 0;
         if (released) {
           return;
         }
@@ -62,14 +78,17 @@ public final class WatchLimiter {
   private final int maxWatches;
 
   /**
-   * Invariant: at most {@link #maxWatches}. This field and the next two are guarded by this object.
+   * Invariant: at most {@link #maxWatches}. This field and the next three are guarded by this
+   * object.
    */
   private int inUse;
 
+  private long freeBytes;
   private final Set<Permit> evictable = new LinkedHashSet<>();
   private final Set<Waiter> waiters = new LinkedHashSet<>();
 
-  public WatchLimiter(int maxWatches) {
+  public WatchLimiter(int maxWatches, long maxKeyBytes) {
+    this.freeBytes = maxKeyBytes;
     this.maxWatches = maxWatches;
   }
 

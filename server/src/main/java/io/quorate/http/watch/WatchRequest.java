@@ -1,5 +1,6 @@
 package io.quorate.http.watch;
 
+import io.netty.handler.codec.http.HttpMethod;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
 import io.quorate.core.feed.WatchedKeys;
@@ -17,8 +18,10 @@ import java.util.concurrent.TimeUnit;
  *
  * @param after the watch starts after this revision; empty for new writes only
  * @param heartbeatNanos the longest silence that the client accepts
+ * @param dryRun whether to report only where the watch would start
  */
-record WatchRequest(WatchedKeys keys, Optional<Revision> after, long heartbeatNanos) {
+record WatchRequest(
+    WatchedKeys keys, Optional<Revision> after, long heartbeatNanos, boolean dryRun) {
 
   private static final String LAST_EVENT_ID = "Last-Event-ID";
 
@@ -26,7 +29,8 @@ record WatchRequest(WatchedKeys keys, Optional<Revision> after, long heartbeatNa
 
   static WatchRequest of(Exchange exchange, ValidationErrors errors) {
     Query query = exchange.query();
-    WatchedKeys keys = keys(query, errors);
+    boolean listed = exchange.method().equals(HttpMethod.POST);
+    WatchedKeys keys = listed ? listedKeys(exchange, errors) : keys(query, errors);
     Optional<Revision> from = Parameters.revision(query, "from", errors);
     Optional<Revision> after = Parameters.revision(query, "after", errors);
     if (from.isPresent() && after.isPresent()) {
@@ -34,7 +38,18 @@ record WatchRequest(WatchedKeys keys, Optional<Revision> after, long heartbeatNa
     }
     Optional<Revision> start =
         lastEventId(exchange, errors).or(() -> after).or(() -> from.map(WatchRequest::before));
-    return new WatchRequest(keys, start, heartbeatNanos(query, errors));
+    return new WatchRequest(
+        keys,
+        start,
+        heartbeatNanos(query, errors),
+        listed && Parameters.flag(query, "dry_run", errors));
+  }
+
+  private static WatchedKeys listedKeys(Exchange exchange, ValidationErrors errors) {
+    if (exchange.query().has("key") || exchange.query().has("prefix")) {
+      errors.badRequest("key and prefix are parameters of GET; with POST, list them in the body");
+    }
+    return WatchedKeysParser.parse(exchange.body(), errors);
   }
 
   private static WatchedKeys keys(Query query, ValidationErrors errors) {
@@ -45,7 +60,7 @@ record WatchRequest(WatchedKeys keys, Optional<Revision> after, long heartbeatNa
     if (key.bytes().length == 0 || query.has("prefix")) {
       errors.badRequest("key takes one key, which is not empty, and excludes prefix");
     }
-    return new WatchedKeys(key, true);
+    return WatchedKeys.only(key);
   }
 
   private static long heartbeatNanos(Query query, ValidationErrors errors) {

@@ -238,6 +238,11 @@ final class RolesTest {
     for (String target : List.of("/v1/kv", "/v1/kv?prefix=so", "/v1/watch?prefix=other/")) {
       assertBound(call(wire, "reads-some", "GET", target, ""));
     }
+    String list = "{\"keys\":[\"some/a\"],\"prefixes\":[\"some/\"]}";
+    String dryRun = "/v1/watch?dry_run=true";
+    assertThat(call(wire, "reads-some", "POST", dryRun, list).status()).isEqualTo(200);
+    assertBound(call(wire, "reads-some", "POST", dryRun, list.replace("some/a", "somewhere")));
+    assertBound(call(wire, "reads-some", "POST", "/v1/watch", list.replace("some/\"", "\"")));
     assertBound(call(wire, "writes-some", "PUT", "/v1/kv/somewhere", "v"));
     assertBound(
         call(

@@ -161,4 +161,46 @@ final class WatchActionTest {
     assertThat(head.header("X-Accel-Buffering")).isEqualTo("no");
     assertThat(head.header("Cache-Control")).isEqualTo("no-store");
   }
+
+  @Test
+  void dryRunReportsTheStartAndKeepsNoPermit() {
+    for (int run = 0; run < 2; run++) {
+      assertThat(wire.callWithBody("POST", "/v1/watch?dry_run=true", "{\"keys\":[\"a\"]}").text())
+          .contains("{\"after\":\"3.16\"}");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "",
+        "[]",
+        "{}",
+        "{'keys':'a'}",
+        "{'keys':['']}",
+        "{'keys':[1]}",
+        "{'keys':[['a']]}",
+        "{'keys':['\\ud800']}",
+        "{'key':['a']}",
+        "{'keys':['a'",
+        "{'keys':['a']}{}"
+      })
+  void invalidListOfKeysIsRefused(String body) {
+    assertThat(wire.callWithBody("POST", "/v1/watch", body.replace('\'', '"')).status())
+        .isEqualTo(400);
+  }
+
+  @Test
+  void listsOfKeysAreLimitedSinglyAndTogether() {
+    String body = "{\"keys\":[" + "\"a\",".repeat(WatchedKeysParser.MAX_ITEMS) + "\"a\"]}";
+    assertThat(wire.callWithBody("POST", "/v1/watch", body).text()).contains("up to 16384 keys");
+
+    WatchLimiter limiter = new WatchLimiter(2, 100);
+    WatchLimiter.Permit first = limiter.acquire().toCompletableFuture().join().orElseThrow();
+    WatchLimiter.Permit second = limiter.acquire().toCompletableFuture().join().orElseThrow();
+    assertThat(first.reserve(60)).isTrue();
+    assertThat(second.reserve(60)).isFalse();
+    first.release();
+    assertThat(second.reserve(60)).isTrue();
+  }
 }
