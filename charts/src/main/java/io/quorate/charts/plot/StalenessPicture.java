@@ -33,9 +33,12 @@ final class StalenessPicture {
     }
     for (Staleness staleness : sweep.staleness()) {
       StalenessPrediction prediction = StalenessPrediction.of(sweep.settings(), staleness.quorum());
-      shown =
-          List.of(
-              predicted(prediction, endUs), DistributionPictures.measured(staleness.spectrum()));
+      // Without a stale read, the spectrum is a single point.
+      List<Sweep.Point> spectrum =
+          staleness.stale() == 0
+              ? List.of(new Sweep.Point(100, 0), new Sweep.Point(100, endUs))
+              : staleness.spectrum();
+      shown = List.of(predicted(prediction, endUs), DistributionPictures.measured(spectrum));
       panels.add(DistributionPictures.sharePanel(shown, staleness.quorum()));
     }
     panels.getDomainAxis().setRange(0, Numbers.toMs(endUs) * 1.05);

@@ -11,6 +11,7 @@ import io.quorate.charts.plot.Caption;
 import io.quorate.charts.plot.Pictures;
 import io.quorate.charts.summary.Headline;
 import io.quorate.charts.summary.Overlaps;
+import io.quorate.charts.summary.StalenessTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -82,7 +83,7 @@ final class Overview {
     figure(
         chart("Staleness", staleness(), Numbers::percent),
         "How many reads at a random follower miss a write that has just been acknowledged.",
-        Optional.empty());
+        StalenessTable.caveat(sweep));
     html.close("div");
   }
 

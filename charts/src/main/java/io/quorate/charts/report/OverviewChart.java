@@ -188,7 +188,7 @@ final class OverviewChart {
     add(
         "<text class=\"measured\" x=\"%.1f\" y=\"%.1f\">%s</text>",
         x,
-        above ? Math.min(measuredY - 9, topY - 4) : measuredY + 17,
+        above || measuredY + 17 > BASELINE_Y ? Math.min(measuredY - 9, topY - 4) : measuredY + 17,
         formatter.apply(column.measured()));
   }
 

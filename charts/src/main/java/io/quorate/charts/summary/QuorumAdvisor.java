@@ -148,18 +148,25 @@ public final class QuorumAdvisor {
     return fallback;
   }
 
-  /** The share of stale reads: measured if the sweep has it, otherwise predicted. */
+  /**
+   * The share of stale reads: measured if the sweep has it, otherwise predicted. On a real network
+   * the sweep's reads trail the write, and a reader beside a follower may miss more of them.
+   */
   private double stale(int quorum) {
+    double predicted = StalenessPrediction.of(sweep.settings(), quorum).staleShare();
+    double least = sweep.settings().topology().hasRealDelay() ? predicted : 0;
     for (Staleness staleness : sweep.staleness()) {
       if (staleness.quorum() == quorum) {
-        return staleness.staleShare();
+        return Math.max(least, staleness.staleShare());
       }
     }
-    return StalenessPrediction.of(sweep.settings(), quorum).staleShare();
+    return predicted;
   }
 
   private List<String> table() {
-    String stale = sweep.staleness().isEmpty() ? "predicted" : "measured";
+    String measured =
+        sweep.settings().topology().hasRealDelay() ? "measured or predicted" : "measured";
+    String stale = sweep.staleness().isEmpty() ? "predicted" : measured;
     List<String> lines = new ArrayList<>();
     lines.add(" w    p99 ms   nodes that may be lost   local reads stale at once, " + stale);
     for (Sweep.Result result : results) {

@@ -8,6 +8,7 @@ import io.quorate.charts.model.StalenessPrediction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** Measured and predicted staleness side by side, for a terminal, in 100 columns. */
 public final class StalenessTable {
@@ -49,6 +50,15 @@ public final class StalenessTable {
       }
       lines.add(line.toString());
     }
+    caveat(sweep).ifPresent(lines::add);
     return lines;
+  }
+
+  /** Why a sweep of a real network measures less than it predicts. */
+  public static Optional<String> caveat(Sweep sweep) {
+    return sweep.settings().topology().hasRealDelay()
+        ? Optional.of(
+            "Predicted for a reader beside each follower; the sweep's reads cross the network first.")
+        : Optional.empty();
   }
 }

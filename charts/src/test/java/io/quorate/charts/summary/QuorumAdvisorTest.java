@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.charts.Sweep;
 import io.quorate.charts.Sweeps;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -72,5 +73,17 @@ final class QuorumAdvisorTest {
         .contains(
             "  local reads behind a link of 0.5 to 1.5 ms: 0.0 % stale, predicted; fresh enough",
             "  local reads behind a link of 76 to 84 ms: 100.0 % stale, predicted");
+  }
+
+  @Test
+  void readsThatCrossedARealNetworkDoNotMakeLocalReadsLookFresh() {
+    // At w=1, 72 % were measured, and 79 % are predicted.
+    Sweep real =
+        Sweeps.with(
+            Sweeps.withStaleness(), Map.of("settings", Sweeps.withRoundTrip(0.02).settings()));
+
+    assertThat(chosen(p99(1) + 1, 1, 0.75)).anyMatch(line -> line.endsWith("at any node"));
+    assertThat(QuorumAdvisor.lines(real, new QuorumAdvisor.Requirements(p99(1) + 1, 1, 0.75)))
+        .anyMatch(line -> line.endsWith("consistency=confirmed"));
   }
 }
