@@ -39,7 +39,9 @@ final class Caller {
     /** Opens a stream. Returns null if another attempt may succeed. */
     @Nullable StreamedResponse open(Request request, String contentType, Duration maxSilence)
         throws IOException {
-      StreamedResponse stream = transport.stream(route.url(), request, maxSilence);
+      StreamedResponse stream =
+          transport.stream(
+              route.url(), request, attempts.retries().untilCutoff(maxSilence), maxSilence);
       if (stream.head().status() == 200
           && stream.head().header("Content-Type").startsWith(contentType)) {
         return stream;

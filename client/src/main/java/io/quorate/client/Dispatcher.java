@@ -33,6 +33,11 @@ final class Dispatcher {
   private final Duration timeout;
   private final ThreadLocal<WriteOrder> orders = ThreadLocal.withInitial(WriteOrder::new);
 
+  /**
+   * Callbacks count as one thread, because successive calls of a listener run on different ones.
+   */
+  private final WriteOrder callbackOrder = new WriteOrder();
+
   /** The memory for open asynchronous calls. Separate budgets keep writes from blocking others. */
   private final Semaphore writeBudget = new Semaphore(BUDGET_BYTES, true);
 
@@ -54,7 +59,7 @@ final class Dispatcher {
 
   /** Runs a call, and waits for its result. */
   <T> T run(Call<T> call) {
-    WriteOrder order = orders.get();
+    WriteOrder order = currentOrder();
     boolean ordered = !order.isEmpty() && call instanceof WriteCall;
     if (!ordered && (open.get() == 0 || !isPipelined(call.lane()))) {
       open.incrementAndGet();
@@ -73,6 +78,10 @@ final class Dispatcher {
     }
     task.scheduler.submit(task);
     return await(task);
+  }
+
+  private WriteOrder currentOrder() {
+    return Callbacks.isCurrentThread() ? callbackOrder : orders.get();
   }
 
   private boolean isPipelined(Lane lane) {
@@ -140,7 +149,7 @@ final class Dispatcher {
       Task<T> task = factory.apply(enter(), inCallback ? Task.Origin.CALLBACK : Task.Origin.ASYNC);
       task.release = () -> budget.release(cost);
       if (writes) {
-        orders.get().add(task, keys);
+        currentOrder().add(task, keys);
       }
       task.scheduler.submit(task);
       return task.result;

@@ -37,8 +37,12 @@ final class Retries {
 
   /** How long to wait for a node that has been given this timeout. */
   Duration responseTimeout(Duration nodeTimeout) {
-    return Duration.ofNanos(
-        Math.min(nodeTimeout.toNanos() + GRACE.toNanos(), cutoffNanos() - System.nanoTime()));
+    return untilCutoff(nodeTimeout.plus(GRACE));
+  }
+
+  /** Shortens a wait so that it ends by {@link #cutoffNanos}. */
+  Duration untilCutoff(Duration wait) {
+    return Duration.ofNanos(Math.min(wait.toNanos(), cutoffNanos() - System.nanoTime()));
   }
 
   /** What is left until the deadline, but at least a millisecond. */

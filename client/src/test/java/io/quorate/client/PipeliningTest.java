@@ -209,6 +209,20 @@ final class PipeliningTest {
   }
 
   @Test
+  void writesOfCallbacksOnDifferentThreadsKeepTheirOrder() throws Exception {
+    Runnable second = () -> async.put("k", "second");
+    CompletableFuture.runAsync(
+            () -> {
+              async.put("k", "first");
+              CompletableFuture.runAsync(second, Callbacks.SHARED).join();
+            },
+            Callbacks.SHARED)
+        .get();
+    assertThat(node.next().body()).isEqualTo("first");
+    assertNothingElseIsSent();
+  }
+
+  @Test
   void callbackMayWaitForAnotherCall() throws Exception {
     var read = async.put("k", "v").thenApply(written -> async.get("k").join());
     node.next().confirm();

@@ -115,6 +115,14 @@ public final class Transport implements AutoCloseable {
    */
   public StreamedResponse stream(NodeUrl node, Request request, Duration timeout)
       throws IOException {
+    return stream(node, request, timeout, timeout);
+  }
+
+  /**
+   * As {@link #stream(NodeUrl, Request, Duration)}, with a separate limit for reads of the body.
+   */
+  public StreamedResponse stream(
+      NodeUrl node, Request request, Duration timeout, Duration maxSilence) throws IOException {
     String token = credentials.token();
     long deadlineNanos = System.nanoTime() + timeout.toNanos();
     Connection connection = open(node, deadlineNanos);
@@ -125,7 +133,7 @@ public final class Transport implements AutoCloseable {
         token,
         timeout,
         response -> {
-          connection.limitSilence(timeout);
+          connection.limitSilence(maxSilence);
           return response;
         });
   }
