@@ -5,13 +5,46 @@ import java.util.List;
 
 /**
  * A query string, still form-encoded (WHATWG URL, section 5), so a plus sign is a space. Names are
- * case-insensitive.
- *
- * @param text empty if there is no query
+ * case-insensitive. The text is split into its pairs once, because each request looks up many
+ * names.
  */
-public record Query(String text) {
+public final class Query {
 
   public static final Query NONE = new Query("");
+
+  private final String text;
+  private final boolean hasEscapes;
+
+  /** Where each pair ends. */
+  private final int[] ends;
+
+  /** Where the name of each pair ends. */
+  private final int[] nameEnds;
+
+  /** Takes the text after the question mark, which is empty if there is no query. */
+  public Query(String text) {
+    this.text = text;
+    this.hasEscapes = text.indexOf('%') >= 0;
+    int pairs = 0;
+    for (int start = 0; start < text.length(); start = indexOrEnd('&', start) + 1) {
+      pairs++;
+    }
+    this.ends = new int[pairs];
+    this.nameEnds = new int[pairs];
+    for (int pair = 0; pair < pairs; pair++) {
+      ends[pair] = indexOrEnd('&', start(pair));
+      nameEnds[pair] = Math.min(ends[pair], indexOrEnd('=', start(pair)));
+    }
+  }
+
+  private int indexOrEnd(char wanted, int from) {
+    int index = text.indexOf(wanted, from);
+    return index < 0 ? text.length() : index;
+  }
+
+  public String text() {
+    return text;
+  }
 
   public boolean isEmpty() {
     return text.isEmpty();
@@ -30,104 +63,91 @@ public record Query(String text) {
   }
 
   private String encodedOnce(String name, boolean mayBeEmpty, ValidationErrors errors) {
-    String found = "";
-    boolean seen = false;
-    for (int start = 0; start < text.length(); ) {
-      int end = endOfPair(start);
-      int afterName = endOfName(start, end);
-      if (nameEquals(name, start, afterName)) {
-        if (seen) {
-          return errors.badRequest(name + " occurs more than once; send it once", "");
-        }
-        seen = true;
-        found = value(afterName, end);
-        if (found.isEmpty() && !mayBeEmpty) {
-          return errors.badRequest(name + " is empty; give it a value or leave it out", "");
-        }
-      }
-      start = end + 1;
+    int pair = find(name, 0);
+    if (pair < 0) {
+      return "";
     }
-    return found;
+    String value = value(pair);
+    if (value.isEmpty() && !mayBeEmpty) {
+      return errors.badRequest(name + " is empty; give it a value or leave it out", "");
+    }
+    return find(name, pair + 1) < 0
+        ? value
+        : errors.badRequest(name + " occurs more than once; send it once", "");
   }
 
   /** Returns a parameter's first value, still percent-encoded, or "" if it is missing. */
   public String encodedParameter(String name) {
-    for (int start = 0; start < text.length(); ) {
-      int end = endOfPair(start);
-      int afterName = endOfName(start, end);
-      if (nameEquals(name, start, afterName)) {
-        return value(afterName, end);
-      }
-      start = end + 1;
-    }
-    return "";
+    int pair = find(name, 0);
+    return pair < 0 ? "" : value(pair);
   }
 
   /** Whether the parameter occurs, with or without a value. */
   public boolean has(String name) {
-    for (int start = 0; start < text.length(); start = endOfPair(start) + 1) {
-      if (nameEquals(name, start, endOfName(start, endOfPair(start)))) {
-        return true;
-      }
-    }
-    return false;
+    return find(name, 0) >= 0;
   }
 
   /** Returns all parameter names except the known ones, undecoded. */
   public List<String> namesExcept(List<String> known) {
     List<String> others = List.of();
-    for (int start = 0; start < text.length(); ) {
-      int end = endOfPair(start);
-      int afterName = endOfName(start, end);
-      if (afterName > start && !isOneOf(known, start, afterName)) {
+    for (int pair = 0; pair < ends.length; pair++) {
+      if (nameEnds[pair] > start(pair) && !hasNameIn(pair, known)) {
         others = others.isEmpty() ? new ArrayList<>() : others;
-        others.add(text.substring(start, afterName));
+        others.add(encodedName(pair));
       }
-      start = end + 1;
     }
     return others;
   }
 
-  private boolean isOneOf(List<String> names, int start, int end) {
+  /** The first pair with this name from pair {@code from} on; -1 if there is none. */
+  private int find(String name, int from) {
+    for (int pair = from; pair < ends.length; pair++) {
+      if (hasName(pair, name)) {
+        return pair;
+      }
+    }
+    return -1;
+  }
+
+  private boolean hasNameIn(int pair, List<String> names) {
     for (int i = 0; i < names.size(); i++) {
-      if (nameEquals(names.get(i), start, end)) {
+      if (hasName(pair, names.get(i))) {
         return true;
       }
     }
     return false;
   }
 
-  private String value(int afterName, int end) {
-    return text.substring(Math.min(end, afterName + 1), end).replace('+', ' ');
-  }
-
-  private int endOfPair(int start) {
-    int end = text.indexOf('&', start);
-    return end < 0 ? text.length() : end;
-  }
-
-  private int endOfName(int start, int endOfPair) {
-    int equals = text.indexOf('=', start);
-    return equals < 0 ? endOfPair : Math.min(equals, endOfPair);
-  }
-
-  private boolean hasEscape(int start, int end) {
-    for (int i = start; i < end; i++) {
-      if (text.charAt(i) == '%') {
-        return true;
-      }
+  private boolean hasName(int pair, String name) {
+    int start = start(pair);
+    int length = nameEnds[pair] - start;
+    if (length == name.length()) {
+      return text.startsWith(name, start) || text.regionMatches(true, start, name, 0, length);
     }
-    return false;
+    return hasEscapes
+        && length > name.length()
+        && PercentEncoding.text(encodedName(pair)).equalsIgnoreCase(name);
   }
 
-  private boolean nameEquals(String name, int start, int end) {
-    int length = end - start;
-    if (length == name.length()
-        && (text.startsWith(name, start) || text.regionMatches(true, start, name, 0, length))) {
-      return true;
-    }
-    return length > name.length()
-        && hasEscape(start, end)
-        && PercentEncoding.text(text.substring(start, end)).equalsIgnoreCase(name);
+  private int start(int pair) {
+    return pair == 0 ? 0 : ends[pair - 1] + 1;
+  }
+
+  private String encodedName(int pair) {
+    return text.substring(start(pair), nameEnds[pair]);
+  }
+
+  private String value(int pair) {
+    return text.substring(Math.min(ends[pair], nameEnds[pair] + 1), ends[pair]).replace('+', ' ');
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof Query query && text.equals(query.text);
+  }
+
+  @Override
+  public int hashCode() {
+    return text.hashCode();
   }
 }

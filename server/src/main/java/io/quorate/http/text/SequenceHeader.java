@@ -4,6 +4,7 @@ import io.netty.util.AsciiString;
 import io.quorate.core.data.ClientSlot;
 import io.quorate.core.data.Sequence;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,9 +74,9 @@ public record SequenceHeader(Sequence sequence, long timeMillis) {
     long hexLong() {
       long value = 0;
       for (int i = 0; i < 2 * Long.BYTES; i++, at++) {
-        int digit = Character.digit(peek(), 16);
-        valid &= digit >= 0;
-        value = (value << 4) | digit;
+        int digit = peek();
+        valid &= HexFormat.isHexDigit(digit);
+        value = (value << 4) | (valid ? HexFormat.fromHexDigit(digit) : 0);
       }
       return value;
     }
