@@ -93,7 +93,9 @@ final class DuplicateRequests {
   /** Completes all duplicates of the write with its outcome. */
   void onCompleted(Write write, Waiter.Outcome outcome) {
     List<Duplicate> all = write.duplicates();
-    all.forEach(duplicate -> complete(duplicate, outcome));
+    if (!all.isEmpty()) {
+      all.forEach(duplicate -> complete(duplicate, outcome));
+    }
   }
 
   /** Times out the duplicates whose own deadline has passed. */

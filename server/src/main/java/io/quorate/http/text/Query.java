@@ -2,6 +2,7 @@ package io.quorate.http.text;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A query string, still form-encoded (WHATWG URL, section 5), so a plus sign is a space. Names are
@@ -21,6 +22,9 @@ public final class Query {
   /** Where the name of each pair ends. */
   private final int[] nameEnds;
 
+  /** The values that were looked up. Threads may race to fill in equal strings. */
+  private final @Nullable String[] values;
+
   /** Takes the text after the question mark, which is empty if there is no query. */
   public Query(String text) {
     this.text = text;
@@ -31,6 +35,7 @@ public final class Query {
     }
     this.ends = new int[pairs];
     this.nameEnds = new int[pairs];
+    this.values = new String[pairs];
     for (int pair = 0; pair < pairs; pair++) {
       ends[pair] = indexOrEnd('&', start(pair));
       nameEnds[pair] = Math.min(ends[pair], indexOrEnd('=', start(pair)));
@@ -138,7 +143,13 @@ public final class Query {
   }
 
   private String value(int pair) {
-    return text.substring(Math.min(ends[pair], nameEnds[pair] + 1), ends[pair]).replace('+', ' ');
+    String value = values[pair];
+    if (value == null) {
+      value =
+          text.substring(Math.min(ends[pair], nameEnds[pair] + 1), ends[pair]).replace('+', ' ');
+      values[pair] = value;
+    }
+    return value;
   }
 
   @Override
