@@ -144,6 +144,12 @@ final class RareMutantsTest {
               "write.size() == 1 && !hasOpaqueKey(write.get(0));",
               "write.size() == 1;"),
           Mutant.of(
+              "a replaced sequenced receipt is presumed covered",
+              "store.ClientSlotsTest#writeStaysCoveredIfItsSlotRestartsAtALowerNumber",
+              "ClientSlots.java",
+              "held.number() > number ||",
+              ""),
+          Mutant.of(
               "a snapshot contains a sequenced receipt without its write",
               "SnapshotAtomicityTest#readerSendsTheLastWriteOfASlotWithoutTrackingTheOthers",
               "SnapshotReader.java",

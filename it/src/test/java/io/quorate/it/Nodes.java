@@ -103,7 +103,11 @@ public final class Nodes implements BeforeEachCallback, AfterEachCallback {
   /** A single node in a process that the test starts itself. */
   public ProcessNode unstarted(
       String name, Map<String, String> variables, @Nullable DiskDirectory disk) {
-    int heapMegabytes = ClusterPlan.of(0).heapMegabytes();
+    return unstarted(name, variables, disk, ClusterPlan.of(0).heapMegabytes());
+  }
+
+  private ProcessNode unstarted(
+      String name, Map<String, String> variables, @Nullable DiskDirectory disk, int heapMegabytes) {
     ProcessNode node =
         new ProcessNode(name, variables, heapMegabytes, logs.resolve(name + ".log"), disk);
     started.add(node);
@@ -116,7 +120,7 @@ public final class Nodes implements BeforeEachCallback, AfterEachCallback {
    */
   public ProcessNode unstarted(String name, ClusterPlan plan) {
     DiskDirectory disk = new DiskDirectory(logs.resolve(name + ".disk").toAbsolutePath());
-    return unstarted(name, plan.nodeVariables(), disk);
+    return unstarted(name, plan.nodeVariables(), disk, plan.heapMegabytes());
   }
 
   /**

@@ -139,6 +139,11 @@ public final class DataDirectory implements AutoCloseable {
     updateIdentity(leaseNanos, identity.clockOffsetMillis(), identity.logFormat());
   }
 
+  /** Whether the format allows sequenced writes. */
+  public boolean hasSequences() {
+    return identity.logFormat() >= FORMAT_WITH_SEQUENCES;
+  }
+
   /** The oldest format that can hold this mutation; 0 if every format can. */
   static int formatFor(Mutation mutation) {
     return mutation.attributes().sequence() == null ? 0 : FORMAT_WITH_SEQUENCES;

@@ -152,6 +152,10 @@ record NodeStorage(
       } else {
         LOG.info("{}: {}", directory.name(), recovered.text());
       }
+      if (!directory.hasSequences()) {
+        // Release 1.0 may have restored slots from a backup. They must not exclude its nodes.
+        state.store().clientSlots().clear();
+      }
       state.attach(log);
       state.clusterIdentity().attach(cluster, new ClusterStore(directory));
       Persistence persistence =

@@ -60,12 +60,6 @@ final class SequenceMutants {
             "mutation.version() > held.version",
             "mutation.version() > 0"),
         Mutant.of(
-            "a replaced sequenced receipt is presumed covered",
-            Invariant.SEQUENCES,
-            "ClientSlots.java",
-            "raiseHorizon(held.timeMillis(), held.version);",
-            ""),
-        Mutant.of(
             "snapshots omit the horizon of sequences",
             Invariant.SEQUENCES,
             "ClientSlots.java",

@@ -22,21 +22,32 @@ final class ReleasedJars implements BeforeAllCallback {
   private static final Path BUILDS = Path.of("target", "releases").toAbsolutePath();
 
   static Path of(String commit) {
-    Path given =
-        Path.of(System.getProperty("quorate.releases", BUILDS.toString()), commit, "server.jar");
-    return Files.exists(given) ? given.toAbsolutePath() : BUILDS.resolve(commit + "/server.jar");
+    return find(commit, "server.jar");
+  }
+
+  /** The Java client of a release since 1.0. */
+  static Path clientOf(String commit) throws IOException {
+    if (!Files.exists(find(commit, "client.jar"))) {
+      build(commit, "client");
+    }
+    return find(commit, "client.jar");
+  }
+
+  private static Path find(String commit, String jar) {
+    Path given = Path.of(System.getProperty("quorate.releases", BUILDS.toString()), commit, jar);
+    return Files.exists(given) ? given.toAbsolutePath() : BUILDS.resolve(commit).resolve(jar);
   }
 
   @Override
   public void beforeAll(ExtensionContext context) throws IOException {
     for (Release release : Release.values()) {
       if (release != Release.THIS && !Files.exists(release.jar())) {
-        build(release.commit);
+        build(release.commit, "server");
       }
     }
   }
 
-  private static void build(String commit) throws IOException {
+  private static void build(String commit, String module) throws IOException {
     Path sources = Files.createDirectories(BUILDS.resolve(commit));
     ProcessBuilder export =
         new ProcessBuilder("git", "archive", "-o", sources + "/sources.tar", commit);
@@ -48,12 +59,18 @@ final class ReleasedJars implements BeforeAllCallback {
 
     System.out.println("building the release " + commit);
     String script =
-        "tar -xf sources.tar && sh mvnw -B -q -Dmaven.test.skip=true -pl server -am package";
+        "tar -xf sources.tar && sh mvnw -B -q -Dmaven.test.skip=true -pl "
+            + module
+            + " -am package";
     ProcessBuilder maven = new ProcessBuilder("sh", "-c", script).directory(sources.toFile());
     // The running build exports its own directory.
     maven.environment().remove("MAVEN_PROJECTBASEDIR");
     Command build = Command.run(maven.redirectErrorStream(true));
     assertThat(build.status()).as("%s", build.printed()).isZero();
-    Files.move(sources.resolve("server/target/server.jar"), of(commit));
+    try (var jars =
+        Files.newDirectoryStream(
+            sources.resolve(module + "/target"), module + "{,-*[0-9],-*SNAPSHOT}.jar")) {
+      Files.move(jars.iterator().next(), sources.resolve(module + ".jar"));
+    }
   }
 }

@@ -9,7 +9,6 @@ import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.MutationCodec;
 import io.quorate.core.data.ProcessIdentity;
-import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -165,16 +164,19 @@ public final class Bytes {
 
   private static Attributes readAttributes(ByteBuf in) {
     int length = need(in, Short.BYTES).readUnsignedShort();
-    ByteBuffer bytes = ByteBuffer.wrap(readBytes(in, length));
+    int at = need(in, length).readerIndex();
+    ByteBuffer bytes =
+        in.nioBufferCount() == 1 ? in.internalNioBuffer(at, length) : in.nioBuffer(at, length);
+    in.skipBytes(length);
     try {
-      Attributes attributes = AttributeCodec.read(bytes, 0, length);
+      Attributes attributes = AttributeCodec.read(bytes, bytes.position(), length);
       checkQuorum(attributes.required());
       check(
           attributes.receipt() == null || attributes.mutationsAfter() == 0,
           "mutations that follow a receipt",
           attributes.mutationsAfter());
       return attributes;
-    } catch (BufferUnderflowException | IllegalArgumentException malformed) {
+    } catch (IllegalArgumentException malformed) {
       throw new CorruptedFrameException("replication format: attributes", malformed);
     }
   }

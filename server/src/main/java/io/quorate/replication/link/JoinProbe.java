@@ -28,6 +28,7 @@ final class JoinProbe implements LinkConnectionHandler.Exchange {
   private final LinkPool pool;
   private final Supplier<ByteBuf> request;
   private final Function<Reply, @Nullable String> rejection;
+  private final int requiredFormat;
   private final long deadlineNanos;
 
   /** Completes with why the node cannot join, worded to follow its URL, or else empty. */
@@ -41,7 +42,9 @@ final class JoinProbe implements LinkConnectionHandler.Exchange {
       LinkPool pool,
       Supplier<ByteBuf> request,
       Function<Reply, @Nullable String> rejection,
+      int requiredFormat,
       long deadlineNanos) {
+    this.requiredFormat = Math.max(requiredFormat, Formats.FIRST_WITH_MEMBERSHIP_CHANGES);
     this.loop = loop;
     this.pool = pool;
     this.request = request;
@@ -82,7 +85,7 @@ final class JoinProbe implements LinkConnectionHandler.Exchange {
         status == HttpResponseStatus.OK.code() || status == HttpResponseStatus.CONFLICT.code();
     if (!hasReply || !body.isReadable()) {
       retry("responds with " + status + ", which is not the reply of a node that can join");
-    } else if (Formats.supportsMembershipChanges(body.getUnsignedByte(body.readerIndex()))) {
+    } else if (body.getUnsignedByte(body.readerIndex()) >= requiredFormat) {
       checkReply(body);
     } else {
       complete(Optional.of("is of an earlier release: upgrade it first"));

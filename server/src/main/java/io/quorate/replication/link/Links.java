@@ -284,6 +284,7 @@ public final class Links implements Outbox {
               return body;
             },
             reply -> core().joinRejection(reply, replacedUrl, System.nanoTime()),
+            Formats.requiredBy(core().state()),
             deadlineNanos)
         .await();
   }
