@@ -87,6 +87,7 @@ final class ClientCallsTest {
       values(client);
       listingsAndWatches(client);
       locks(client);
+      pipelinedWrites(client);
       // More writes than the leader keeps idempotency keys for.
       IntStream.range(0, 100)
           .mapToObj(number -> client.async().increment("n" + number % 10, 2, Quorum.DEFAULT))
@@ -118,6 +119,23 @@ final class ClientCallsTest {
     assertThatThrownBy(() -> client.put("huge", new byte[8 << 20]))
         .isInstanceOfSatisfying(
             RejectedException.class, rejected -> assertThat(rejected.status()).isEqualTo(413));
+  }
+
+  private static void pipelinedWrites(QuorateClient client) {
+    var oversized = client.async().put("huge", new byte[8 << 20]);
+    var puts =
+        IntStream.range(0, 1_000)
+            .mapToObj(i -> client.async().put("p" + i % 200, "round " + i / 200))
+            .toList();
+    puts.forEach(CompletableFuture::join);
+    assertThat(client.async().page("p", "", 1_000, true).join().entries())
+        .extracting(KeyValue::text)
+        .hasSize(200)
+        .containsOnly("round 4");
+    assertThat(client.async().get("p0").join().orElseThrow().revision())
+        .isEqualTo(puts.get(800).join().revision());
+    assertThat(client.async().getFromFollower(ODD_KEY).join()).isEqualTo(client.get(ODD_KEY));
+    assertThatThrownBy(oversized::join).hasCauseInstanceOf(RejectedException.class);
   }
 
   private static void listingsAndWatches(QuorateClient client) {

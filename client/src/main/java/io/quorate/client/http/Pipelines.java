@@ -1,6 +1,7 @@
 package io.quorate.client.http;
 
 import io.netty.channel.EventLoop;
+import io.netty.channel.EventLoopGroup;
 import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.HashMap;
@@ -38,7 +39,9 @@ public final class Pipelines {
   public Pipelines(Transport transport) {
     this.transport = transport;
     ThreadFactory threads = new DefaultThreadFactory("quorate-io", /* daemon= */ true);
-    this.loop = new NioEventLoopGroup(1, threads).next();
+    // The class has another next() in each version, so the call goes through the interface.
+    EventLoopGroup group = new NioEventLoopGroup(1, threads);
+    this.loop = group.next();
   }
 
   public ScheduledExecutorService loop() {
