@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Write latency of three nodes with disks that a {@link DelayRelay} separates. They take turns with
- * etcd behind the same relay, and with nodes that inject the same delay.
+ * etcd behind the same relay, and with nodes that inject the same delay. Those have a relay without
+ * delay, so that the extra hops cost both the same.
  */
 public final class RoundTripRows implements Experiment {
   private static final int FOLLOWERS = 2;
@@ -68,8 +69,9 @@ public final class RoundTripRows implements Experiment {
     boolean sweeps = DISTANCES.stream().map(Distance::sweep).anyMatch(wanted::contains);
     try (Scratch data = Scratch.below(bench.disk());
         DelayRelay relay = new DelayRelay();
+        DelayRelay undelayed = new DelayRelay();
         KillableNodes ours = start(bench, data, relay);
-        KillableNodes injecting = sweeps ? start(bench, data, Network.LOOPBACK) : null;
+        KillableNodes injecting = sweeps ? start(bench, data, undelayed) : null;
         EtcdCluster etcd =
             Peer.start(
                 Tool.ETCD,
