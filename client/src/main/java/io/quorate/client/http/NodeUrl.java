@@ -108,6 +108,21 @@ public record NodeUrl(String host, int port, boolean encrypted, String path) {
     return (zone < 0 ? host : host.substring(0, zone) + "]") + ":" + port;
   }
 
+  // Linking a record's generated equals and hashCode would slow the start of every command.
+  @Override
+  public final boolean equals(Object other) {
+    return other instanceof NodeUrl that
+        && host.equals(that.host)
+        && port == that.port
+        && encrypted == that.encrypted
+        && path.equals(that.path);
+  }
+
+  @Override
+  public final int hashCode() {
+    return 31 * (31 * host.hashCode() + port) + path.hashCode();
+  }
+
   @Override
   public String toString() {
     return scheme() + host + ":" + port + path;
