@@ -458,6 +458,11 @@ public final class Node {
     step(nowNanos, () -> roles.current().onTransferProgress(peer, nowNanos));
   }
 
+  /** A part of a large append or chunk has arrived here. */
+  public void onIncomingTransfer(long nowNanos) {
+    failStop.run(() -> roles.onIncomingTransfer(nowNanos));
+  }
+
   /** This process has not run for so long. Call this before the next {@link #tick}. */
   public void onPaused(long pausedNanos) {
     if (roles.current() instanceof LeaderRole leading) {

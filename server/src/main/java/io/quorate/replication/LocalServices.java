@@ -45,6 +45,13 @@ final class LocalServices implements NodeServices {
   }
 
   @Override
+  public void onReplicationProgress() {
+    if (!loop.isShuttingDown()) {
+      loop.execute(() -> core.onIncomingTransfer(System.nanoTime()));
+    }
+  }
+
+  @Override
   public CompletionStage<ClusterChangeResult> promote(boolean force, long timeoutNanos) {
     CompletableFuture<ClusterChangeResult> result = new CompletableFuture<>();
     loop.execute(

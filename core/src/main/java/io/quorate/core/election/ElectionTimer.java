@@ -17,6 +17,9 @@ public final class ElectionTimer {
   /** This node's own disk extends the wait to at most this many of the longest timeouts. */
   private static final int TIMEOUTS_FOR_DISK = 3;
 
+  /** Buffers still deliver a transfer after its sender has failed, so its effect is limited. */
+  private static final int TIMEOUTS_FOR_TRANSFER = 5;
+
   private final long maxTimeoutNanos;
   private long deadlineNanos;
 
@@ -79,6 +82,15 @@ public final class ElectionTimer {
     if (!hasExpired(nowNanos)) {
       long waitNanos = awaitsCandidate ? maxTimeoutNanos : timeoutNanos;
       extendTo(Math.min(nowNanos + waitNanos, contactNanos + TIMEOUTS_FOR_DISK * maxTimeoutNanos));
+    }
+  }
+
+  /** A large request is arriving, and the network may have queued the next heartbeat behind it. */
+  public void onTransfer(long nowNanos) {
+    if (timeoutNanos > 0 && !hasExpired(nowNanos)) {
+      extendTo(
+          Math.min(
+              nowNanos + timeoutNanos, contactNanos + TIMEOUTS_FOR_TRANSFER * maxTimeoutNanos));
     }
   }
 

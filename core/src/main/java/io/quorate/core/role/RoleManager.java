@@ -377,6 +377,11 @@ public final class RoleManager {
     }
   }
 
+  /** As {@link ElectionTimer#onTransfer}. */
+  public void onIncomingTransfer(long nowNanos) {
+    electionTimer.onTransfer(nowNanos);
+  }
+
   /** This node has accepted an append, so its leader is alive. */
   public void onAppend(long nowNanos) {
     electionTimer.postpone(nowNanos);

@@ -15,6 +15,17 @@ class ElectionTimerTest {
   private final ElectionTimer timer = new ElectionTimer(LEASE);
 
   @Test
+  void arrivingTransferPostponesTheElectionForAFewTimeouts() {
+    timer.onHeartbeat(LEASE / 4, 0);
+    long now = 0;
+    while (!timer.hasExpired(now) && now < 100 * LEASE) {
+      timer.onTransfer(now);
+      now += LEASE / 10;
+    }
+    assertThat(now).isBetween(5 * LEASE, 7 * LEASE);
+  }
+
+  @Test
   void timerExpiresOneLeaseAfterTheLastLeaderContact() {
     timer.start(0);
     timer.reset(LEASE);

@@ -25,6 +25,11 @@ public final class ReplicationAction implements Action {
   }
 
   @Override
+  public void onBodyProgress() {
+    replica.node().onReplicationProgress();
+  }
+
+  @Override
   public void handle(Exchange exchange) {
     exchange.traffic().markUsedByLeader();
     String path = exchange.target().path().substring(Paths.REPLICATION.length());

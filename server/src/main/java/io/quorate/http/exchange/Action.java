@@ -9,6 +9,9 @@ public interface Action {
   /** Handles a complete request. Must respond exactly once, now or later. */
   void handle(Exchange exchange);
 
+  /** Called from time to time while a body arrives slowly. */
+  default void onBodyProgress() {}
+
   /** Whether this action needs the body of a request with these headers, if the route has one. */
   default boolean readsBody(HttpHeaders headers) {
     return true;

@@ -49,12 +49,16 @@ public final class ProgressReportHandler extends ChannelInboundHandlerAdapter {
       counts.transferBytes.add(bytes);
     }
     long now = System.nanoTime();
-    if (now - reportedNanos >= INTERVAL_NANOS
-        && exchange.head().protocolVersion().isKeepAliveDefault()
+    if (now - reportedNanos < INTERVAL_NANOS) {
+      return;
+    }
+    reportedNanos = now;
+    exchange.match().action().onBodyProgress();
+    if (exchange.head().protocolVersion().isKeepAliveDefault()
         && exchange
             .headers()
             .containsValue(HttpHeaderNames.CONNECTION, NodeServices.PROGRESS, true)) {
-      reportedNanos = now;
+
       exchange.sendContinue();
     }
   }

@@ -75,6 +75,9 @@ public interface NodeServices {
   CompletionStage<ReplicationResponse> onReplication(
       String path, @Nullable String formats, @Nullable String cluster, ByteBuf body);
 
+  /** More of another node's large request has arrived. */
+  default void onReplicationProgress() {}
+
   /**
    * Makes this node the leader.
    *
