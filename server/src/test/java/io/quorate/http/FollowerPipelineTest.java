@@ -160,4 +160,18 @@ final class FollowerPipelineTest {
     assertThat(refused.header("Content-Type")).isEqualTo("application/octet-stream");
     assertThat(refused.text()).isEqualTo("append 1");
   }
+
+  @Test
+  void pipelinedAppendsAreNotReadFarAheadOfTheDisk() {
+    TestFollower slow = new TestFollower();
+    TestNode node = slow.node;
+    node.persisted = new CompletableFuture<>();
+    Wire link = new Wire(slow);
+    link.send(Wire.request("POST", "/v1/replication/append", "x".repeat(300 << 10)).repeat(4));
+    assertThat(node.replications).isEqualTo(2);
+
+    node.persisted.complete(null);
+    link.runTasks();
+    assertThat(link.responses()).hasSize(4);
+  }
 }

@@ -47,6 +47,9 @@ public class TestNode implements NodeServices {
   /** The number of calls of {@link #onReplication}. */
   public int replications;
 
+  /** {@link #onReplication} responds once this completes. */
+  CompletableFuture<Void> persisted = CompletableFuture.completedFuture(null);
+
   /** The recorded calls of {@link #promote}, and its stubbed result. */
   public final List<String> promotions = new ArrayList<>();
 
@@ -95,9 +98,13 @@ public class TestNode implements NodeServices {
     replications++;
     String echo = path + " " + body.readableBytes();
     body.release();
-    return CompletableFuture.completedFuture(
-        new ReplicationResponse(
-            replicationStatus, Unpooled.copiedBuffer(echo, StandardCharsets.UTF_8), cluster, null));
+    return persisted.thenApply(
+        done ->
+            new ReplicationResponse(
+                replicationStatus,
+                Unpooled.copiedBuffer(echo, StandardCharsets.UTF_8),
+                cluster,
+                null));
   }
 
   @Override

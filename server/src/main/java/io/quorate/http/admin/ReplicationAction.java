@@ -1,5 +1,6 @@
 package io.quorate.http.admin;
 
+import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.util.AsciiString;
 import io.quorate.http.exchange.Action;
@@ -33,16 +34,19 @@ public final class ReplicationAction implements Action {
   public void handle(Exchange exchange) {
     exchange.traffic().markUsedByLeader();
     String path = exchange.target().path().substring(Paths.REPLICATION.length());
+    ByteBuf body = exchange.retainBody();
+    int bytes = body.readableBytes();
+    exchange.traffic().addUnpersisted(bytes);
     AsyncResponse.respond(
         exchange,
         replica
             .node()
             .onReplication(
-                path,
-                exchange.headers().get(NodeServices.FORMATS),
-                exchange.cluster(),
-                exchange.retainBody()),
-        reply -> toResponse(exchange, path, reply));
+                path, exchange.headers().get(NodeServices.FORMATS), exchange.cluster(), body),
+        reply -> {
+          exchange.traffic().addUnpersisted(-bytes);
+          return toResponse(exchange, path, reply);
+        });
   }
 
   /**

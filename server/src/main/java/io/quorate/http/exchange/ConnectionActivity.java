@@ -1,12 +1,19 @@
 package io.quorate.http.exchange;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The activity of one connection, for idle detection and to detect a leader's failure. Owned by its
- * event loop.
+ * The activity of one connection, for idle detection, for backpressure on a leader, and to detect a
+ * leader's failure. Owned by its event loop.
  */
 public final class ConnectionActivity {
+
+  /** Pipelined replication is read no further ahead of the disk than this, and one request. */
+  private static final int MAX_UNPERSISTED_BYTES = 512 << 10;
+
+  /** Bytes of a peer's requests whose replies wait for the disk. Any thread may write. */
+  private final AtomicInteger unpersistedBytes = new AtomicInteger();
 
   private long parts;
   private boolean usedByLeader;
@@ -30,6 +37,19 @@ public final class ConnectionActivity {
 
   public boolean isUsedByLeader() {
     return usedByLeader;
+  }
+
+  /** Adds the size of a peer's request, or subtracts it before the reply. Any thread may call. */
+  public void addUnpersisted(int bytes) {
+    unpersistedBytes.addAndGet(bytes);
+  }
+
+  /**
+   * Whether reading must pause, because more requests could overrun the log, which would refuse
+   * them.
+   */
+  public boolean awaitsDisk() {
+    return unpersistedBytes.get() >= MAX_UNPERSISTED_BYTES;
   }
 
   /** Sets what runs when the connection closes. Any thread may call. */

@@ -151,7 +151,7 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
   }
 
   private boolean mustPause(ChannelHandlerContext ctx) {
-    return pending.isFull() || !writer.isWritable(ctx);
+    return pending.isFull() || traffic.awaitsDisk() || !writer.isWritable(ctx);
   }
 
   @Override
