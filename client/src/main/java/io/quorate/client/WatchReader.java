@@ -1,7 +1,6 @@
 package io.quorate.client;
 
 import java.io.IOException;
-import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -28,7 +27,7 @@ record WatchReader(Watches watches, WatchConnector connector, WatchStream stream
     } catch (IOException | QuorateException ended) {
       if (watches.onStreamLost(stream)) {
         stream.source.attempt().abandonNode();
-        Watches.log().log(Level.INFO, "watches have lost a connection, and will resume: " + ended);
+        watches.lostStreams.add("watches have lost their stream, and will resume: " + ended);
       }
     } catch (RuntimeException | Error bug) {
       synchronized (watches) {

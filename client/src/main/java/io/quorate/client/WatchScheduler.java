@@ -46,9 +46,7 @@ final class WatchScheduler {
   private boolean woken;
   private boolean backingOff;
 
-  /** Only the scheduler's thread uses this field and the next. */
-  private boolean outageLogged;
-
+  /** Only the scheduler's thread uses this field. */
   private long nextMergeNanos = System.nanoTime();
 
   WatchScheduler(Watches watches, WatchConnector connector) {
@@ -74,10 +72,9 @@ final class WatchScheduler {
     while (awaitRound()) {
       try {
         pendingGroups().forEach(this::connect);
-        outageLogged = false;
         merge();
       } catch (UnavailableException notYet) {
-        onOutage(notYet);
+        retryPending();
       } catch (RuntimeException | Error bug) {
         Watches.log().log(Level.ERROR, "watches cannot be connected", bug);
         refuse(watches.pending(), bug);
@@ -102,17 +99,10 @@ final class WatchScheduler {
   }
 
   /** A watch waits for its cluster without a deadline. */
-  private void onOutage(UnavailableException cause) {
-    List<Subscription> waiting;
+  private void retryPending() {
     synchronized (watches) {
       backOff();
-      waiting = watches.pending();
-      waiting.forEach(Subscription::disconnect);
-    }
-    if (!outageLogged && !waiting.isEmpty()) {
-      outageLogged = true;
-      Watches.log().log(
-          Level.WARNING, "watches cannot connect, and keep trying: " + cause.getMessage());
+      watches.pending().forEach(Subscription::disconnect);
     }
   }
 

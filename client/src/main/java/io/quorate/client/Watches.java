@@ -42,6 +42,8 @@ final class Watches {
           new LinkedBlockingQueue<>(),
           task -> Threads.daemon("cache", task));
 
+  final FailureLog lostStreams = new FailureLog();
+
   private final WatchConnector connector;
   private final WatchScheduler scheduler;
   private final Set<Subscription> all = new HashSet<>();
