@@ -131,20 +131,6 @@ final class SharedWatchesTest {
   @ParameterizedTest
   @CsvSource({"1, 8", "40, 3"})
   void blockedAndFailingListenersHarmNoOtherWatch(int blocked, int writes) {
-    AtomicInteger calls = new AtomicInteger();
-    CompletableFuture<Void> unblock = new CompletableFuture<>();
-    List<List<Revision>> slow = new ArrayList<>();
-    for (int n = 0; n < blocked; n++) {
-      List<Revision> seen = new CopyOnWriteArrayList<>();
-      slow.add(seen);
-      client.watchKey(
-          "large",
-          events -> {
-            calls.incrementAndGet();
-            unblock.join();
-            seen.add(events.get(0).entry().revision());
-          });
-    }
     Watch failing =
         client.watchKey(
             "large",
@@ -160,6 +146,24 @@ final class SharedWatchesTest {
               prompt.add(events.get(0).entry().revision());
             });
 
+    // Three watches get a stream each. The blocked ones then all join the first, and fill up
+    // together.
+    Watch third = client.watchKey("idle", events -> {});
+    AtomicInteger calls = new AtomicInteger();
+    CompletableFuture<Void> unblock = new CompletableFuture<>();
+    List<List<Revision>> slow = new ArrayList<>();
+    for (int n = 0; n < blocked; n++) {
+      List<Revision> seen = new CopyOnWriteArrayList<>();
+      slow.add(seen);
+      client.watchKey(
+          "large",
+          events -> {
+            calls.incrementAndGet();
+            unblock.join();
+            seen.add(events.get(0).entry().revision());
+          });
+    }
+
     List<Revision> written = new ArrayList<>();
     while (written.size() < writes) {
       written.add(client.put("large", "v".repeat(750_000)).revision());
@@ -167,6 +171,7 @@ final class SharedWatchesTest {
     }
     await().until(() -> prompt.equals(written) && failing.done().isCompletedExceptionally());
     other.close();
+    third.close();
     await("the blocked watches to stop receiving").until(() -> watchThreads() == 0);
     unblock.complete(null);
     await().untilAsserted(() -> assertThat(slow).containsOnly(written));
