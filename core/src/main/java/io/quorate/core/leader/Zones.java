@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -145,6 +146,27 @@ public final class Zones {
             + needed
             + " zones: add a node there first, or lower write_zones"
         : null;
+  }
+
+  /**
+   * Whether the writes would be in enough zones without this voter: in two, or as many as the
+   * default requires, unless fewer zones remain. A learner counts, because it replaces the voter.
+   *
+   * @param isCurrent whether a follower has the writes
+   */
+  public boolean sufficeWithout(int voter, IntPredicate isCurrent) {
+    if (of(voter).isEmpty() || of(voter).equals(own)) {
+      return true;
+    }
+    Map<String, Boolean> hasCopy = new TreeMap<>(Map.of(own, true));
+    for (FollowerProgress follower : followers) {
+      if (follower.index != voter && !follower.leaving) {
+        hasCopy.merge(of(follower.index), isCurrent.test(follower.index), Boolean::logicalOr);
+      }
+    }
+    hasCopy.remove("");
+    int needed = Math.min(Math.max(2, state.zoneSettings().writeZones()), hasCopy.size());
+    return Collections.frequency(hasCopy.values(), true) >= needed;
   }
 
   ZoneStatus status(long available) {

@@ -11,6 +11,7 @@ import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeState;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -178,10 +179,7 @@ public final class MembershipChange {
       return;
     }
     String shortfall =
-        slot.isOccupied()
-            ? slot.rejection()
-            : rules.checkResponses(
-                members, next.members(), leading.leader().followers(), sinceNanos);
+        slot.isOccupied() ? slot.rejection() : shortfall(members, next, leading.leader(), nowNanos);
     if (shortfall == null) {
       stage = Stage.DRAINING;
       sinceNanos = nowNanos;
@@ -192,6 +190,14 @@ public final class MembershipChange {
         complete(ClusterChangeOutcome.refused(shortfall));
       }
     }
+  }
+
+  private @Nullable String shortfall(Membership members, Step next, Leader serving, long nowNanos) {
+    String votes = rules.checkResponses(members, next.members(), serving.followers(), sinceNanos);
+    IntPredicate streaming = follower -> serving.followers().isStreaming(follower, nowNanos);
+    return votes != null
+        ? votes
+        : MembershipRules.checkZoneCopies(members, next.members(), serving, streaming, nowNanos);
   }
 
   private void endStep(long nowNanos) {
@@ -229,10 +235,13 @@ public final class MembershipChange {
     }
   }
 
-  private static boolean isReady(Step next, Leader serving, long nowNanos) {
+  private boolean isReady(Step next, Leader serving, long nowNanos) {
+    Membership members = Objects.requireNonNull(state.membership());
+    IntPredicate caughtUp = follower -> serving.followers().isCaughtUp(follower, nowNanos);
     return serving.isDrained()
-        && (next.mustCatchUp() == JointConfig.NO_NODE
-            || serving.followers().isCaughtUp(next.mustCatchUp(), nowNanos));
+        && (next.mustCatchUp() == JointConfig.NO_NODE || caughtUp.test(next.mustCatchUp()))
+        && MembershipRules.checkZoneCopies(members, next.members(), serving, caughtUp, nowNanos)
+            == null;
   }
 
   /**

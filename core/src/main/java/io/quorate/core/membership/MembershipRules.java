@@ -5,6 +5,7 @@ import io.quorate.core.data.Membership;
 import io.quorate.core.leader.Followers;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.state.ElectionQuorum;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -107,6 +108,34 @@ public record MembershipRules(boolean durable, int initialMinimum) {
                       Long.bitCount(voters) - 1, current.policy().minimumOr(initialMinimum)));
     }
     return checkElectionQuorum(spare);
+  }
+
+  /**
+   * Why a voter that these members lack is still needed for its copies in another zone; null if
+   * none is. A voter that is down can always be removed, since its zone may be gone for good.
+   *
+   * @param isCurrent whether a follower has the writes
+   */
+  static @Nullable String checkZoneCopies(
+      Membership current, Membership next, Leader leader, IntPredicate isCurrent, long nowNanos) {
+    for (int follower = 0; follower < leader.followers().sizeWithLearner(); follower++) {
+      String url = current.urls().get(current.nodeOf(follower));
+      if (hasVoter(current, url)
+          && !hasVoter(next, url)
+          && leader.followers().isConnected(follower, nowNanos)
+          && !leader.zones().sufficeWithout(follower, isCurrent)) {
+        return "without "
+            + Membership.name(url)
+            + ", some writes could be in too few zones: let the other nodes catch up, or remove"
+            + " the failed ones first";
+      }
+    }
+    return null;
+  }
+
+  private static boolean hasVoter(Membership members, String url) {
+    int node = members.urls().indexOf(url);
+    return node != JointConfig.NO_NODE && JointConfig.contains(members.config().incoming(), node);
   }
 
   private static @Nullable String checkElectionQuorum(int spare) {
