@@ -146,6 +146,8 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
 
   public long convergenceTimeoutNanos;
 
+  public boolean lastWriteSkippedLog;
+
   public TestLeader(int followers) {
     this(followers, LIMITS);
   }
@@ -289,6 +291,7 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
 
   @Override
   public synchronized void write(WriteRequest request) {
+    lastWriteSkippedLog = request.skipsLog();
     RuntimeException thrown = failure;
     if (thrown != null) {
       throw thrown;

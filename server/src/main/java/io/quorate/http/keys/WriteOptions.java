@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param required the write quorum
  * @param zones in how many zones the write must be persisted
- * @param skipsLog whether the request itself says {@code w=0}, and nothing about zones
+ * @param skipsLog whether the request itself says {@code w=0}, and requests no second zone
  * @param timeoutNanos how long the client waits for the quorum
  * @param idempotencyKey empty if there is none
  * @param badQuorum why {@code w} or {@code zones} is invalid, if the request has an idempotency
@@ -46,13 +46,11 @@ record WriteOptions(
     ValidationErrors quorumErrors = key.isPresent() ? new ValidationErrors() : errors;
     int required = Parameters.quorum(query, range, settings.writeQuorum(), quorumErrors);
     boolean namesZones = query.has("zones");
-    boolean skipsLog =
-        required == 0
-            && !namesZones
-            && Parameters.number(query.parameter("w", new ValidationErrors())) == 0;
-    int defaultZones = skipsLog ? 1 : settings.zones().writeZones();
+    boolean explicitZero = required == 0 && Parameters.isQuorumZero(query);
+    int defaultZones = explicitZero ? 1 : settings.zones().writeZones();
     int zones =
         namesZones ? Parameters.zones(query, leader.possibleZones(), quorumErrors) : defaultZones;
+    boolean skipsLog = explicitZero && zones == 1;
     if (zones > 1 && required == 0) {
       // Another zone takes a follower, and elections preserve only writes with a quorum.
       required = Math.min(Math.max(1, leader.fixedMinimum()), leader.followers());

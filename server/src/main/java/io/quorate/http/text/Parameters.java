@@ -34,9 +34,7 @@ public final class Parameters {
   /** {@code w}: how many followers must acknowledge a write. */
   public static int quorum(
       Query query, QuorumRange range, int defaultQuorum, ValidationErrors errors) {
-    String text = query.parameter("w", errors);
-    boolean marked = text.startsWith(ZONED) && query.has("zones");
-    String quorum = marked ? text.substring(ZONED.length()) : text;
+    String quorum = quorumText(query, errors);
     long number =
         switch (quorum) {
           case "" -> defaultQuorum;
@@ -53,6 +51,16 @@ public final class Parameters {
             : "w=" + PercentEncoding.excerpt(quorum);
     return errors.badRequest(
         sent + ": w takes " + range.describe() + ", majority or all", defaultQuorum);
+  }
+
+  /** Whether the request itself says {@code w=0}. */
+  public static boolean isQuorumZero(Query query) {
+    return number(quorumText(query, new ValidationErrors())) == 0;
+  }
+
+  private static String quorumText(Query query, ValidationErrors errors) {
+    String text = query.parameter("w", errors);
+    return text.startsWith(ZONED) && query.has("zones") ? text.substring(ZONED.length()) : text;
   }
 
   /**

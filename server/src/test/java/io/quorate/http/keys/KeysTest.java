@@ -20,6 +20,14 @@ final class KeysTest {
   private final Wire wire = new Wire(leader);
 
   @Test
+  void oneZoneDoesNotMakeAWriteWithoutQuorumWaitForTheDisk() {
+    for (String quorum : new String[] {"0", "1", "zoned:0", "zoned:"}) {
+      wire.put("/v1/kv/k?zones=1&w=" + quorum, "v");
+      assertThat(leader.lastWriteSkippedLog).as(quorum).isEqualTo(quorum.endsWith("0"));
+    }
+  }
+
+  @Test
   void responseToPutHasVersionEpochAndAcknowledgements() {
     ReceivedResponse put = wire.put("/v1/kv/k", "v");
     assertThat(put.status()).isEqualTo(200);
