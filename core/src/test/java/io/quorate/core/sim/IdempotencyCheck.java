@@ -76,7 +76,8 @@ final class IdempotencyCheck {
           Invariant.IDEMPOTENCY, last + " at " + ledger.millis() + ": " + receipt);
     }
     int kept = ledger.leader.node().store().receipts().size();
-    if (kept > world.plan.limits().receipts()) {
+    // A leader may inherit more than the limit, and a sequenced write adds none.
+    if (receipt.id() instanceof RequestId.Text && kept > world.plan.limits().receipts()) {
       throw new InvariantViolation(Invariant.LIMITS, kept + " receipts kept with that of " + last);
     }
     of(receipt.id())
