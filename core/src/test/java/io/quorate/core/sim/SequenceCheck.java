@@ -1,6 +1,7 @@
 package io.quorate.core.sim;
 
 import io.quorate.core.data.ClientSlot;
+import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.data.Sequence;
 import io.quorate.core.sim.InvariantViolation.Invariant;
@@ -75,11 +76,19 @@ final class SequenceCheck {
     }
   }
 
-  /** Checks that the node, if it led, would apply none of the writes that it holds again. */
+  /**
+   * Checks that the node, if it led, would apply none of the writes that it holds again, and
+   * confirm no lost one.
+   */
   void checkCovered(NodeState state, Ledger entered, String where) {
     ClientSlots slots = state.store().clientSlots();
     if (slots.size() > slots.limit()) {
       throw new InvariantViolation(Invariant.LIMITS, where + " has " + slots.size() + " slots");
+    }
+    for (Mutation receipt : slots.copy(entered.base)) {
+      if (receipt.epoch() < entered.leadership.epoch() && !receipt.key().isInternal()) {
+        throw violation(where + " keeps the " + receipt + ", which was lost");
+      }
     }
     for (List<Appended> ofSlot : bySlot.values()) {
       for (Appended appended : ofSlot) {

@@ -85,7 +85,7 @@ final class SequenceMutants {
             ""),
         Mutant.of(
             "the sequenced receipt of a lost write survives",
-            Invariant.IDEMPOTENCY,
+            Invariant.SEQUENCES,
             "IncomingSnapshot.java",
             "state.store().clientSlots().clear();",
             ""),

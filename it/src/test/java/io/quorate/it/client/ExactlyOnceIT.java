@@ -12,6 +12,7 @@ import io.quorate.it.support.process.ProcessNode;
 import io.quorate.it.support.util.Eventually;
 import io.quorate.it.support.workload.CreateLoad;
 import java.io.IOException;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -97,14 +98,15 @@ final class ExactlyOnceIT {
     return fault != null;
   }
 
+  /** Each node's ID and URL name its proxy, so the client cannot learn a way around them. */
   private Cluster startBehindProxies() throws IOException {
     List<NodeHandle> followers =
         List.of(
             start("follower-1", PLAN.variablesOfFollower()),
             start("follower-2", PLAN.variablesOfFollower()));
-    List<String> urls = followers.stream().map(NodeHandle::url).toList();
+    List<String> urls = proxies.stream().map(LossyProxy::url).toList();
     Cluster cluster = new ClusterView(start("leader", PLAN.variablesOfLeader(urls)), followers);
-    cluster.awaitStreaming();
+    cluster.awaitReady();
     return cluster;
   }
 
@@ -113,7 +115,8 @@ final class ExactlyOnceIT {
     var proxy = new LossyProxy(node.url(), this::injectFault);
     proxies.add(proxy);
     node.setVariables(variables);
-    node.setVariables(Map.of("ADVERTISE_URL", proxy.url()));
+    node.setVariables(
+        Map.of("NODE_ID", URI.create(proxy.url()).getAuthority(), "NODE_URL", proxy.url()));
     node.start();
     return node;
   }
