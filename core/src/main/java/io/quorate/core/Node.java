@@ -466,7 +466,7 @@ public final class Node {
   /** This process has not run for so long. Call this before the next {@link #tick}. */
   public void onPaused(long pausedNanos) {
     if (roles.current() instanceof LeaderRole leading) {
-      leading.leader().followers().onPaused(pausedNanos);
+      failStop.run(() -> leading.leader().followers().onPaused(pausedNanos));
     }
   }
 
