@@ -156,6 +156,12 @@ final class SequencesAcrossReleasesIT {
 
     Cluster restored = Releases.start(nodes, Release.V1_0, Release.V1_0);
     assertThat(restored.leader().client().value("key", "")).contains("value");
+    ProcessNode rebuilt = (ProcessNode) restored.follower(1);
+    rebuilt.kill();
+    rebuilt.wipe();
+    rebuilt.runFrom(Release.THIS.jar());
+    rebuilt.start();
+    restored.awaitSettled();
     Replicas.assertConverged(Releases.changeAll(restored, Release.THIS));
   }
 }

@@ -9,6 +9,7 @@ import io.quorate.core.data.EpochState;
 import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
+import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.data.SnapshotHead;
@@ -197,7 +198,8 @@ public final class ReplicationFormat {
   }
 
   public static void writeSnapshot(ByteBuf out, int format, SnapshotChunk chunk) {
-    out.writeByte(format);
+    boolean sequenced = chunk.mutations().stream().anyMatch(ReplicationFormat::isSequenced);
+    out.writeByte(sequenced ? Math.max(format, Formats.FIRST_WITH_SEQUENCES) : format);
     writeHead(out, chunk.head());
     Bytes.writeProcess(out, chunk.process());
     out.writeInt(chunk.number()).writeByte(chunk.last() ? 1 : 0);
@@ -220,14 +222,23 @@ public final class ReplicationFormat {
   }
 
   public static SnapshotChunk readSnapshot(ByteBuf in) {
-    SnapshotHead head = readHead(body(in));
+    int format = Formats.readFormat(in);
+    SnapshotHead head = readHead(in);
     ProcessIdentity process = Bytes.readProcess(in);
     need(in, 5);
     int number = in.readInt();
     boolean last = in.readByte() != 0;
-    SnapshotChunk chunk = new SnapshotChunk(head, process, number, last, Bytes.readMutations(in));
+    List<Mutation> mutations = Bytes.readMutations(in);
     checkEnd(in);
-    return chunk;
+    if (format < Formats.FIRST_WITH_SEQUENCES) {
+      // Release 1.0 passes on the slots of a restored backup. They must not exclude its nodes.
+      mutations.removeIf(mutation -> mutation.attributes().receiptOnly() && isSequenced(mutation));
+    }
+    return new SnapshotChunk(head, process, number, last, mutations);
+  }
+
+  private static boolean isSequenced(Mutation mutation) {
+    return mutation.attributes().sequence() != null;
   }
 
   private static SnapshotHead readHead(ByteBuf in) {

@@ -15,6 +15,7 @@ import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Receipt;
+import io.quorate.core.data.Sequence;
 import io.quorate.core.data.SnapshotHead;
 import io.quorate.core.message.Append;
 import io.quorate.core.message.Heartbeat;
@@ -105,6 +106,22 @@ public class ReplicationFormatTest {
         new LeaderInfo("l", "http://l", HEARTBEAT.leaderInfo().members(), true, 0, true);
     HeartbeatMessage message = new HeartbeatMessage(unclean, leaderInfo, 1_800_000_000_000L, true);
     assertThat(ReplicationFormat.readHeartbeat(heartbeat(message))).isEqualTo(message);
+  }
+
+  @Test
+  void snapshotHasClientSlotsUnlessAnEarlierReleaseSentIt() {
+    var receipt = new Receipt(Sequence.HORIZON, new Receipt.Fingerprint(0, 0), 0, 77);
+    var slot =
+        new Mutation(Key.of("k"), null, 3, 40, new Attributes(0, 0, false, 0, receipt, true));
+    var chunk =
+        new SnapshotChunk(HEAD, PROCESS, 0, true, List.of(slot, MUTATIONS.get(4).toReceiptOnly()));
+    int earlier = Formats.FIRST_WITH_SEQUENCES - 1;
+    ByteBuf body = Unpooled.buffer();
+    ReplicationFormat.writeSnapshot(body, earlier, chunk);
+    assertThat(ReplicationFormat.readSnapshot(body.duplicate()).mutations()).hasSize(2);
+    assertThat(ReplicationFormat.readSnapshot(body.setByte(0, earlier)).mutations())
+        .extracting(Mutation::key)
+        .containsExactly(Key.of("marked"));
   }
 
   @Test
