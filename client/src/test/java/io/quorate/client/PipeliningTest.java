@@ -11,6 +11,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -142,6 +144,25 @@ final class PipeliningTest {
     first.respond(403, "connection: close\r\n", refusal);
     node.next().respond(403, "connection: close\r\n", refusal);
     puts.forEach(put -> assertThatThrownBy(put::join).hasCauseInstanceOf(RejectedException.class));
+  }
+
+  @Test
+  void writeWithoutAKeyIsNotResentBehindAThrottledRefusal() throws Exception {
+    try (QuorateClient keyless =
+        QuorateClient.builder(node.url()).withoutIdempotencyKeys().build()) {
+      var puts =
+          together(
+              () -> Map.of("a", keyless.async().put("a", "a"), "b", keyless.async().put("b", "b")));
+      Pending first = node.next();
+      Pending second = node.next();
+      first.respond(
+          401,
+          "connection: close\r\n",
+          "{'status':401,'detail':'unknown token','outcome':'not_applied'}");
+      assertThatThrownBy(Objects.requireNonNull(puts.get(second.body()))::join)
+          .hasCauseInstanceOf(UnknownOutcomeException.class);
+      assertNothingElseIsSent();
+    }
   }
 
   @Test

@@ -167,8 +167,8 @@ final class PipelinedConnection implements ResponseReader.Listener {
         awaitResponse(next, System.nanoTime());
       }
       scheduleFlush();
-    } else if (response.status() == 500) {
-      // An internal error can occur after the node has read further requests.
+    } else if (response.status() == 500 || response.status() == 401) {
+      // A node may have processed further requests before an internal error or a throttled 401.
       onFailure(new EOFException("the connection was closed"));
     } else {
       // A server processes no request after the one that it closes with (RFC 9112, section 9.6).
