@@ -104,7 +104,12 @@ final class Attempts {
     if (status != 429 || !response.fromNode()) {
       abandonNode();
     }
-    record(route().url() + ": " + response.describe(), diagnose(response));
+    problem = route().url() + ": " + response.describe();
+    diagnosis = diagnose(response);
+    // A node's redirect is routine behind a load balancer.
+    if (status != 307 || !response.fromNode()) {
+      log.add(problem);
+    }
     return false;
   }
 

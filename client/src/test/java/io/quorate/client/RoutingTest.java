@@ -110,13 +110,16 @@ final class RoutingTest {
   }
 
   @Test
-  void failureAndNewLeaderAreLogged() throws InterruptedException {
+  void failureAndNewLeaderAreLoggedButNoRedirect() throws InterruptedException {
     BlockingQueue<String> messages = new LinkedBlockingQueue<>();
     Logger logger = Logger.getLogger("io.quorate.client");
     logger.setFilter(
         entry -> !entry.getMessage().contains(seed.url()) || messages.add(entry.getMessage()));
     try {
-      seed.then(200, FakeNode.WRITTEN).thenProblem(503, "not_applied").then(200, FakeNode.WRITTEN);
+      seed.thenProblem(307, "not_applied")
+          .then(200, FakeNode.WRITTEN)
+          .thenProblem(503, "not_applied")
+          .then(200, FakeNode.WRITTEN);
       client.put("k", "v");
       seed.status = "'role':'leader','epoch':2";
       client.put("k", "v");
