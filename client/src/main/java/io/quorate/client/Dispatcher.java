@@ -42,7 +42,9 @@ final class Dispatcher {
   private final Semaphore writeBudget = new Semaphore(BUDGET_BYTES, true);
 
   private final Semaphore readBudget = new Semaphore(BUDGET_BYTES, true);
-  private final Semaphore callbackBudget = new Semaphore(BUDGET_BYTES, true);
+
+  /** One for each {@link JobTask#callerDepth} from 1, since the outer calls still hold theirs. */
+  private final Semaphore[] nestedBudgets = new Semaphore[JobTask.MAX_DEPTH];
 
   /** The open calls. The loop ends once the client is closed and this is 0. */
   private final AtomicInteger open = new AtomicInteger();
@@ -55,6 +57,9 @@ final class Dispatcher {
     this.router = router;
     this.caller = caller;
     this.timeout = timeout;
+    for (int i = 0; i < nestedBudgets.length; i++) {
+      nestedBudgets[i] = new Semaphore(BUDGET_BYTES, true);
+    }
   }
 
   /** Runs a call, and waits for its result. */
@@ -138,15 +143,15 @@ final class Dispatcher {
   private <T> CompletableFuture<T> start(
       @Nullable List<String> keys, int bytes, BiFunction<Scheduler, Task.Origin, Task<T>> factory) {
     boolean writes = keys == null || !keys.isEmpty();
-    boolean inCallback = Callbacks.isCurrentThread();
-    Semaphore budget = inCallback ? callbackBudget : writes ? writeBudget : readBudget;
+    int depth = JobTask.callerDepth();
+    Semaphore budget = depth > 0 ? nestedBudgets[depth - 1] : writes ? writeBudget : readBudget;
     int cost = CALL_BYTES + Math.min(bytes, BUDGET_BYTES - CALL_BYTES);
     try {
       // Every holder of the budget ends by its timeout, so this wait needs none.
       if (budget.hasQueuedThreads() || !budget.tryAcquire(cost)) {
         budget.acquire(cost);
       }
-      Task<T> task = factory.apply(enter(), inCallback ? Task.Origin.CALLBACK : Task.Origin.ASYNC);
+      Task<T> task = factory.apply(enter(), depth > 0 ? Task.Origin.NESTED : Task.Origin.ASYNC);
       task.release = () -> budget.release(cost);
       if (writes) {
         currentOrder().add(task, keys);

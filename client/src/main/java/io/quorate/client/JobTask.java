@@ -11,18 +11,29 @@ import org.jspecify.annotations.Nullable;
  * make several requests, run the application's code or read a stream.
  */
 final class JobTask<T> extends Task<T> {
-  /** The capacity of each client's lane bounds the number of threads. */
+  /** The capacity of each client's lanes bounds the number of threads. */
   private static final Executor THREADS =
       Executors.newCachedThreadPool(task -> Threads.daemon("call", task));
 
+  /** Deeper calls share a lane and a budget, so that both stay bounded. */
+  static final int MAX_DEPTH = 4;
+
+  private static final ThreadLocal<Integer> DEPTH = ThreadLocal.withInitial(() -> 0);
+
   private final Callable<T> job;
+  private final int depth = callerDepth();
 
   /** Null unless the job is running. Guarded by this. */
   private @Nullable Thread thread;
 
   JobTask(Scheduler scheduler, Callable<T> job, Origin origin) {
-    super(scheduler, Lane.JOBS, origin);
+    super(scheduler, Lane.ofJob(callerDepth()), origin);
     this.job = job;
+  }
+
+  /** In how many jobs and callbacks a call from the current thread is nested. */
+  static int callerDepth() {
+    return Callbacks.isCurrentThread() ? 1 : DEPTH.get();
   }
 
   @Override
@@ -40,6 +51,7 @@ final class JobTask<T> extends Task<T> {
   }
 
   private void run() {
+    DEPTH.set(Math.min(depth + 1, MAX_DEPTH));
     try {
       T value = callUnlessCancelled();
       scheduler.loop.execute(() -> scheduler.finish(this, value, null));

@@ -12,10 +12,14 @@ record Lane(String name, boolean pipelined) {
   static final Lane READS = new Lane("reads", true);
   static final Lane FOLLOWER_READS = new Lane("follower reads", true);
   static final Lane PAGES = new Lane("pages", false);
-  static final Lane JOBS = new Lane("jobs", false);
 
   private static final Lane WRITES = new Lane("writes", true);
   private static final int MAX_PIPELINED_BYTES = 16 << 10;
+
+  /** A job never waits for the threads of the jobs that may be waiting for it. */
+  static Lane ofJob(int depth) {
+    return new Lane("jobs at depth " + depth, false);
+  }
 
   /** A write waits for its body to be sent, for its condition to be decided, and for its quorum. */
   static Lane ofWrite(Request request, boolean conditional, Quorum quorum) {

@@ -68,7 +68,6 @@ final class Scheduler {
       Duration timeout,
       Predicate<Lane> isPipelined,
       Runnable onTaskEnded) {
-
     this.caller = caller;
     this.timeout = timeout;
     this.isPipelined = isPipelined;
@@ -167,7 +166,7 @@ final class Scheduler {
     onTaskEnded.run();
     switch (task.origin) {
       case BLOCKING -> task.complete(value, failure);
-      case CALLBACK -> Callbacks.SHARED.executeFirst(() -> task.complete(value, failure));
+      case NESTED -> Callbacks.SHARED.executeFirst(() -> task.complete(value, failure));
       case ASYNC -> {
         if (completions.isEmpty()) {
           loop.execute(this::deliver);

@@ -13,8 +13,8 @@ abstract sealed class Task<T> permits CallTask, JobTask {
     /** A thread that waits. No code of the application depends on the future. */
     BLOCKING,
     ASYNC,
-    /** An asynchronous call from a callback, which may wait for the result. */
-    CALLBACK
+    /** An asynchronous call from a callback or a job, which may wait for the result. */
+    NESTED
   }
 
   /** If the application completes or cancels this future, nothing more is sent. */

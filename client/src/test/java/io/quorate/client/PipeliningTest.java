@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.client.ManualNode.Pending;
+import io.quorate.client.http.Pipelines;
 import io.quorate.client.http.Threads;
 import java.io.IOException;
 import java.net.Socket;
@@ -13,10 +14,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.Phaser;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -249,6 +253,45 @@ final class PipeliningTest {
     node.next().confirm();
     node.next().respondAbsent();
     assertThat(read.get()).isEmpty();
+  }
+
+  @Test
+  void updatesThatFillTheirLaneMayWaitForAnotherJob() throws Exception {
+    try (FakeNode empty = new FakeNode().then(404, "{'detail':'no such key'}");
+        QuorateClient nesting = QuorateClient.connect(empty.url())) {
+      empty.when(request -> !request.header("Idempotency-Key").isEmpty(), 200, FakeNode.WRITTEN);
+      Phaser allRunning = new Phaser(Pipelines.EXCLUSIVE_CAPACITY);
+      Function<Optional<KeyValue>, byte[]> function =
+          absent -> {
+            allRunning.arriveAndAwaitAdvance();
+            return new byte[] {
+              nesting.async().increment("id", 1, Quorum.DEFAULT).join().byteValue()
+            };
+          };
+      var updates =
+          IntStream.range(0, Pipelines.EXCLUSIVE_CAPACITY)
+              .mapToObj(i -> nesting.async().update("k" + i, function, Quorum.DEFAULT))
+              .toList();
+      for (var update : updates) {
+        assertThat(update.get()).containsExactly(1);
+      }
+    }
+  }
+
+  @Test
+  void updateMayWriteWhileWaitingWritesFillTheBudget() throws Exception {
+    byte[] value = new byte[17 << 20];
+    CompletableFuture<Boolean> submitted = new CompletableFuture<>();
+    async.update(
+        "k",
+        absent -> {
+          submitted.complete(async.put("other", value).cancel(false));
+          return new byte[0];
+        },
+        Quorum.DEFAULT);
+    async.put("k", value);
+    node.next().respondAbsent();
+    assertThat(submitted.get()).isTrue();
   }
 
   @Test
