@@ -1,6 +1,7 @@
 package io.quorate.core.data;
 
 import java.util.Arrays;
+import java.util.Objects;
 
 /**
  * Versions in the order in which they were added; consecutive ones form a range. Not thread-safe.
@@ -9,11 +10,12 @@ public final class VersionRanges {
 
   private static final long[] NO_BOUNDS = {};
 
-  /** First and last version of each range. */
+  /** First and last version of each range but the newest. Most replies have only that one. */
   private long[] bounds = NO_BOUNDS;
 
-  /** How many of {@link #bounds} are in use. */
-  private int used;
+  private long newestFirst;
+  private long newestLast;
+  private int size;
 
   /** Adds one version. */
   public VersionRanges add(long version) {
@@ -22,43 +24,55 @@ public final class VersionRanges {
 
   /** Adds all versions from {@code first} to {@code last}. */
   public VersionRanges add(long first, long last) {
-    if (used > 0 && bounds[used - 1] + 1 == first) {
-      bounds[used - 1] = last;
+    if (size > 0 && newestLast + 1 == first) {
+      newestLast = last;
       return this;
     }
+    if (size > 0) {
+      storeNewest();
+    }
+    newestFirst = first;
+    newestLast = last;
+    size++;
+    return this;
+  }
+
+  private void storeNewest() {
+    int used = 2 * (size - 1);
     if (used == bounds.length) {
       bounds = Arrays.copyOf(bounds, Math.max(2, 2 * used));
     }
-    bounds[used] = first;
-    bounds[used + 1] = last;
-    used += 2;
-    return this;
+    bounds[used] = newestFirst;
+    bounds[used + 1] = newestLast;
   }
 
   /** How many ranges there are. */
   public int size() {
-    return used / 2;
+    return size;
   }
 
   /** First version of a range, counted from 0. */
   public long first(int range) {
-    return bounds[2 * range];
+    return range == size - 1 ? newestFirst : bounds[2 * range];
   }
 
   /** Last version of a range, counted from 0. */
   public long last(int range) {
-    return bounds[2 * range + 1];
+    return range == size - 1 ? newestLast : bounds[2 * range + 1];
   }
 
   @Override
   public boolean equals(Object other) {
     return other instanceof VersionRanges ranges
-        && Arrays.equals(bounds, 0, used, ranges.bounds, 0, ranges.used);
+        && size == ranges.size
+        && newestFirst == ranges.newestFirst
+        && newestLast == ranges.newestLast
+        && Arrays.equals(bounds, ranges.bounds);
   }
 
   @Override
   public int hashCode() {
-    return Arrays.hashCode(Arrays.copyOf(bounds, used));
+    return Objects.hash(newestFirst, newestLast, Arrays.hashCode(bounds));
   }
 
   @Override

@@ -216,8 +216,8 @@ final class ReplicationMutants {
             "a range of acknowledgements spans a gap",
             Invariant.PERSISTED_FIRST,
             "VersionRanges.java",
-            "bounds[used - 1] + 1 == first",
-            "bounds[used - 1] < first"),
+            "newestLast + 1 == first",
+            "newestLast < first"),
         Mutant.of(
             "versions between two ranges count as held",
             Invariant.APPLIED_IS_A_PREFIX,

@@ -47,7 +47,7 @@ public final class Exchange {
   /** Set only for a fast-path request, as are {@link #fastPathKey} and {@link #fastPathQuery}. */
   private final FastPathRequest.@Nullable Form form;
 
-  private final @Nullable String fastPathKey;
+  private final byte @Nullable [] fastPathKey;
   private final Query fastPathQuery;
   private final boolean keepAlive;
   private final long declaredLength;
@@ -178,9 +178,9 @@ public final class Exchange {
 
   /** Returns the key that follows {@link Paths#KEYS} in the path. */
   public Key key(ValidationErrors errors) {
-    String encoded =
-        fastPathKey == null ? target().path().substring(Paths.KEYS.length()) : fastPathKey;
-    return PercentEncoding.key(encoded, errors);
+    return fastPathKey == null
+        ? PercentEncoding.key(target().path().substring(Paths.KEYS.length()), errors)
+        : PercentEncoding.key(fastPathKey, errors);
   }
 
   /** Whether the request modifies state, so that an error response must state its outcome. */

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("ArrayRecordComponent") // handed over, never compared
 public record FastPathRequest(
     Form form,
-    @Nullable String key,
+    byte @Nullable [] key,
     Query query,
     HttpHeaders headers,
     byte[] body,
@@ -64,8 +64,8 @@ public record FastPathRequest(
     }
 
     /** Reconstructs the target of the request line. */
-    public RequestTarget target(@Nullable String key, Query query) {
-      String fullPath = key == null ? path : path + key;
+    public RequestTarget target(byte @Nullable [] key, Query query) {
+      String fullPath = key == null ? path : path + new String(key, StandardCharsets.US_ASCII);
       return RequestTarget.of(query.isEmpty() ? fullPath : fullPath + '?' + query.text());
     }
   }

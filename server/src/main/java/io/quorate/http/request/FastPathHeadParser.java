@@ -202,8 +202,8 @@ public final class FastPathHeadParser {
   }
 
   /** The key, still percent-encoded. */
-  String key() {
-    return new String(bytes, keyStart, keyEnd - keyStart, StandardCharsets.ISO_8859_1);
+  byte[] key() {
+    return Arrays.copyOfRange(bytes, keyStart, keyEnd);
   }
 
   Query query() {

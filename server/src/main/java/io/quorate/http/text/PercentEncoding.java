@@ -52,6 +52,15 @@ public final class PercentEncoding {
     return new Key(bytes);
   }
 
+  /** The same for bytes, which the key takes over if they need no decoding. */
+  public static Key key(byte[] encoded, ValidationErrors errors) {
+    boolean plain = encoded.length > 0 && encoded.length <= Key.MAX_BYTES;
+    for (int i = 0; plain && i < encoded.length; i++) {
+      plain = encoded[i] >= 0 && encoded[i] != '%';
+    }
+    return plain ? new Key(encoded) : key(new String(encoded, StandardCharsets.ISO_8859_1), errors);
+  }
+
   /** Decodes text. Returns {@code encoded} unchanged if it is malformed. */
   public static String text(String encoded) {
     byte[] bytes = encoded.indexOf('%') < 0 ? null : decode(encoded);

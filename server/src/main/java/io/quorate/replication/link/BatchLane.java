@@ -55,7 +55,7 @@ public final class BatchLane implements LanePriority.Lane {
     void send(ByteBuf body, Progress progress);
   }
 
-  /** Callbacks for one batch. There are no more calls for a batch that is lost. */
+  /** Callbacks for one batch, each at most once. There are no more for a batch that is lost. */
   public interface Progress {
 
     /** The bytes were handed to the socket. */
@@ -96,6 +96,9 @@ public final class BatchLane implements LanePriority.Lane {
 
   /** Bytes of batches in flight that the socket has not taken yet. They occupy direct memory. */
   private long unwrittenBytes;
+
+  /** A batch for reuse. Invariant: both of its callbacks have come. */
+  private @Nullable Batch spare;
 
   private boolean flushScheduled;
 
@@ -295,7 +298,10 @@ public final class BatchLane implements LanePriority.Lane {
     unwrittenBytes += bytes;
     latestBatchNanos = System.nanoTime();
     flushScheduler.onSent(mutations.get(mutations.size() - 1).version());
-    sender.send(body, new Batch(delayed, bytes));
+    Batch batch = spare == null ? new Batch() : spare;
+    spare = null;
+    batch.begin(delayed, bytes);
+    sender.send(body, batch);
   }
 
   /** The mutations of the next batch. Adds their writes to {@code delayed} if they were delayed. */
@@ -344,17 +350,20 @@ public final class BatchLane implements LanePriority.Lane {
   /** One batch in flight. */
   private final class Batch implements Progress {
     /** The writes that were delayed. */
-    private final List<Due> writes;
+    private List<Due> writes = List.of();
 
-    private final int bytes;
-    private final long batchGeneration = generation;
+    private int bytes;
+    private long batchGeneration;
     private boolean sent;
-    private boolean buffered = true;
+    private boolean buffered;
     private long sentNanos;
 
-    Batch(List<Due> writes, int bytes) {
+    void begin(List<Due> writes, int bytes) {
       this.bytes = bytes;
       this.writes = writes;
+      batchGeneration = generation;
+      sent = false;
+      buffered = true;
     }
 
     @Override
@@ -388,6 +397,10 @@ public final class BatchLane implements LanePriority.Lane {
         leaveBuffer();
         batchesInFlight--;
         scheduleFlush();
+      }
+      if (sent) {
+        writes = List.of();
+        spare = this;
       }
     }
   }

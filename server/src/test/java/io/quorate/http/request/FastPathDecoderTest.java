@@ -56,7 +56,7 @@ final class FastPathDecoderTest {
     ByteBuf in = buffer(put + "GET /v1/kv/k HTTP/1.1\r\nHost: a\r\n\r\n" + "rest");
     FastPathRequest first = parse(ofLeader, in);
     assertThat(first.form().method()).isEqualTo(HttpMethod.PUT);
-    assertThat(first.key()).hasToString("a/b~1:2@c");
+    assertThat(first.key()).asString(StandardCharsets.US_ASCII).isEqualTo("a/b~1:2@c");
     assertThat(first.body()).asString().isEqualTo("value");
     assertThat(target(first)).isEqualTo(RequestTarget.of("/v1/kv/a/b~1:2@c?w=all&timeout=2s"));
     assertThat(first.query()).isEqualTo(target(first).query());

@@ -125,6 +125,18 @@ final class BatchLaneTest {
   }
 
   @Test
+  void batchIsReusedOnlyAfterBothCallbacksAndStartsAfresh() {
+    BatchLane.Progress first = sendOne(1);
+    first.sent();
+    first.onResponse(System.nanoTime());
+    lane.reset();
+    assertThat(sendOne(2)).isSameAs(first);
+    first.onResponse(System.nanoTime());
+    assertThat(lane.hasBatchInFlight()).isFalse();
+    assertThat(sendOne(3)).isNotSameAs(first);
+  }
+
+  @Test
   void growingBatchWaitsOnlyAFewTurns() {
     appendEachTurn(1, 40);
     runTurns(60);
