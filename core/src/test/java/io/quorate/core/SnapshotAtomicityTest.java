@@ -429,6 +429,37 @@ final class SnapshotAtomicityTest {
     assertThat(small.history().reachesBackTo(new Revision(3, 9))).isTrue();
   }
 
+  private void enterLaterEpochWithAnEmptySnapshot(long inherited) {
+    state.voteFor(LATER);
+    EpochState later =
+        new EpochState(LATER, 1, false, false, List.of(new EpochState.Ancestor(FIRST, inherited)));
+    state.incoming().begin(new SnapshotHead(LATER, 1, 1, 0, 0, later));
+    state.incoming().complete();
+  }
+
+  @Test
+  void historyOfAnEmptyClusterSurvivesAFailover() {
+    state.voteFor(FIRST);
+    state.enterEpoch(LED);
+    enterLaterEpochWithAnEmptySnapshot(0);
+    state.apply(mutation("a", "first", 3, 2));
+    assertThat(state.history().reachesBackTo(Revision.NONE)).isTrue();
+    assertThat(state.history().revisionAt(2)).isEqualTo(new Revision(3, 2));
+  }
+
+  @Test
+  void historyRestartsIfAnEmptySnapshotHidesACollectedDelete() {
+    enterLaterEpochWithAnEmptySnapshot(1);
+    assertThat(state.history().reachesBackTo(Revision.NONE)).isFalse();
+  }
+
+  @Test
+  void historyRestartsIfAnEmptySnapshotDropsWrites() {
+    applyFirstWrite();
+    enterLaterEpochWithAnEmptySnapshot(0);
+    assertThat(state.history().reachesBackTo(new Revision(1, 1))).isFalse();
+  }
+
   @Test
   void leaderDropsAnInterruptedSnapshotAfterTooManyNewWrites() {
     applyFirstWrite();

@@ -10,8 +10,16 @@ import io.quorate.client.QuorateClient;
 import io.quorate.client.Revision;
 import io.quorate.client.Watch;
 import io.quorate.client.WriteResult;
+import io.quorate.client.http.Credentials;
+import io.quorate.client.http.NodeUrl;
+import io.quorate.client.http.Request;
+import io.quorate.client.http.Transport;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -113,6 +121,23 @@ final class SharedWatchesTest {
                     .flatMap(cache -> cache.entries().values())
                     .containsExactlyElementsOf(client.list("r/")));
     await().until(() -> watchThreads() <= 4);
+  }
+
+  @Test
+  void everyNodeResumesAWatchOfAnEmptyClusterAfterASwitchover() throws IOException {
+    Request resume =
+        Request.of("POST", "/v1/watch")
+            .withParameter("after", "0.0")
+            .withParameter("dry_run", "true")
+            .withBody("{\"keys\":[\"k\"]}".getBytes(StandardCharsets.UTF_8));
+    try (QuorateCluster empty = QuorateCluster.start(3);
+        Transport http = new Transport(Credentials.NONE)) {
+      empty.restartLeader();
+      for (QuorateNode node : empty.nodes()) {
+        NodeUrl url = Objects.requireNonNull(NodeUrl.parse(node.url()));
+        assertThat(http.send(url, resume, Duration.ofSeconds(10)).status()).isEqualTo(200);
+      }
+    }
   }
 
   private Observer observe(String text, boolean exact, Revision after) {

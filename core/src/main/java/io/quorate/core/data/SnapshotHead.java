@@ -39,4 +39,16 @@ public record SnapshotHead(
   public boolean isFull() {
     return since == 0;
   }
+
+  /**
+   * Whether no write has led to this state. A leadership that succeeds an empty one skips version
+   * 1.
+   */
+  public boolean precedesFirstWrite() {
+    return version == 0
+        || (version == 1
+            && epochState.ancestors().stream()
+                .anyMatch(
+                    ancestor -> ancestor.through() == 0 && !ancestor.leadership().isAbandoned()));
+  }
 }

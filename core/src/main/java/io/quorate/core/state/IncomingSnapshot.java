@@ -181,7 +181,10 @@ public final class IncomingSnapshot {
     if (entering) {
       history.dropAllAhead();
     }
-    if (head.isFull() || (!containsEveryWrite && installed.newestReceived() > 0)) {
+    boolean noWrites = installed.newestReceived() == 0 && history.backlog().last() == 0;
+    if (entering && noWrites && head.precedesFirstWrite()) {
+      history.restart(0, 0);
+    } else if (head.isFull() || (!containsEveryWrite && installed.newestReceived() > 0)) {
       if (entering) {
         history.restart(epoch, head.version());
       }
