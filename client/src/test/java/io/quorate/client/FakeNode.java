@@ -25,7 +25,7 @@ final class FakeNode implements AutoCloseable {
 
   static final String WRITTEN = "{'epoch':1,'version':7,'acks':1,'required':1}";
 
-  record Received(String target, Headers headers) {
+  record Received(String target, Headers headers, String body) {
     String header(String name) {
       return Objects.requireNonNullElse(headers.getFirst(name), "");
     }
@@ -102,9 +102,9 @@ final class FakeNode implements AutoCloseable {
 
   private void serve(HttpExchange exchange) throws IOException {
     try (exchange) {
-      exchange.getRequestBody().readAllBytes();
+      String sent = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
       String target = exchange.getRequestURI().toString();
-      Received request = new Received(target, exchange.getRequestHeaders());
+      Received request = new Received(target, exchange.getRequestHeaders(), sent);
       all.add(request);
       Reply reply =
           target.equals("/v1/status")

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -35,6 +36,13 @@ final class SharedStreamTest {
               "k/" + n, new Revision(1, n), events -> seen.add(events.get(0).entry().key())));
     }
     node.then(200, start("2.9"));
+    // Until then, a request for only some of the watches may meet a test's rules.
+    await("all watches to share a stream")
+        .until(() -> node.requests().stream().anyMatch(this::listsEveryKey));
+  }
+
+  private boolean listsEveryKey(FakeNode.Received request) {
+    return IntStream.range(0, watches.size()).allMatch(n -> request.body().contains("k/" + n));
   }
 
   @AfterEach
