@@ -37,7 +37,8 @@
     <nullaway.version>0.14.4</nullaway.version>
     <!-- Most tests end before the optimizing compiler would pay off. Long simulations turn it back on. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
-    <test.jvm>-Xmx1g -ea -XX:+UseSerialGC ${test.jit} --add-opens=java.base/java.lang=ALL-UNNAMED</test.jvm>
+    <!-- Without nodelay, each response of a fake node waits 40 ms for a delayed ACK. -->
+    <test.jvm>-Xmx1g -ea -XX:+UseSerialGC ${test.jit} --add-opens=java.base/java.lang=ALL-UNNAMED -Dsun.net.httpserver.nodelay=true</test.jvm>
     <!-- Unit tests with this tag are left to the ci and soak tiers. -->
     <test.excludedTags>slow</test.excludedTags>
     <foreign.machine>-Duser.timezone=Asia/Kathmandu -Dfile.encoding=ISO-8859-1</foreign.machine>

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,6 +25,7 @@ final class FencedLockTest {
 
   @ParameterizedTest
   @ValueSource(ints = {200, 503})
+  @Tag("slow")
   void lockEndsByItselfWhenItCannotBeRenewed(int status) throws InterruptedException {
     node.then(404, ABSENT).then(200, FakeNode.WRITTEN).thenProblem(status, "not_applied");
     FencedLock lock = client.lock("name", Duration.ofSeconds(3));

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -72,6 +73,7 @@ final class WriteOutcomeTest {
 
   @ParameterizedTest
   @CsvSource({"not_applied, UnavailableException", "unknown, UnknownOutcomeException"})
+  @Tag("slow")
   void deadlineReportsWhatIsKnown(String outcome, String type) {
     node.thenProblem(503, outcome).thenProblem(503, "not_applied");
     try (QuorateClient brief =
