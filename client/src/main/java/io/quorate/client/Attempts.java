@@ -58,6 +58,10 @@ final class Attempts {
     return atFollower;
   }
 
+  boolean clusterAcceptsSequences() {
+    return router.acceptsSequences();
+  }
+
   Route route() {
     return Objects.requireNonNull(route);
   }

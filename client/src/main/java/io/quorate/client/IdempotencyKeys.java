@@ -31,8 +31,7 @@ final class IdempotencyKeys {
   /** The cluster's clock minus this machine's. */
   private long clockOffsetMillis;
 
-  private boolean sequencesRefused;
-  private long nextProbeNanos;
+  private long sequencedResumeNanos = System.nanoTime();
   private long randomResumeNanos = System.nanoTime();
 
   synchronized int acquireSlot() {
@@ -43,13 +42,10 @@ final class IdempotencyKeys {
     freeSlots.push(slot);
   }
 
-  /** A new sequenced key. While the cluster refuses these, null for all but one write a second. */
+  /** A new sequenced key; null just after the leader has refused one. */
   synchronized @Nullable String nextSequenced(int slot) {
-    if (slot >= MAX_SLOTS || (sequencesRefused && System.nanoTime() - nextProbeNanos < 0)) {
+    if (slot >= MAX_SLOTS || System.nanoTime() - sequencedResumeNanos < 0) {
       return null;
-    }
-    if (sequencesRefused) {
-      nextProbeNanos = System.nanoTime() + PAUSE_NANOS;
     }
     if (clientId == null) {
       clientId = UUID.randomUUID().toString().replace("-", "");
@@ -65,13 +61,8 @@ final class IdempotencyKeys {
         + (System.currentTimeMillis() + clockOffsetMillis);
   }
 
-  synchronized void onSequenceAccepted() {
-    sequencesRefused = false;
-  }
-
   synchronized void onSequenceRefused() {
-    sequencesRefused = true;
-    nextProbeNanos = System.nanoTime() + PAUSE_NANOS;
+    sequencedResumeNanos = System.nanoTime() + PAUSE_NANOS;
   }
 
   synchronized void onClusterTime(long millis) {

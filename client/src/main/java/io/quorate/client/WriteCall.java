@@ -108,7 +108,7 @@ final class WriteCall<T> implements Call<T> {
   @Override
   public Request request(Attempts attempts) {
     if (idempotencyKey == null && kind == KeyKind.SEQUENCED) {
-      idempotencyKey = keys.nextSequenced(slot);
+      idempotencyKey = attempts.clusterAcceptsSequences() ? keys.nextSequenced(slot) : null;
       kind = idempotencyKey == null ? KeyKind.RANDOM : kind;
     }
     if (idempotencyKey == null && kind == KeyKind.RANDOM) {
@@ -128,9 +128,6 @@ final class WriteCall<T> implements Call<T> {
     DecodedResponse response = shape.decode(raw);
     JsonObject json = response.json();
     if (response.fromNode() && response.status() == 200) {
-      if (kind == KeyKind.SEQUENCED) {
-        keys.onSequenceAccepted();
-      }
       if (Quorum.ignoresZones(raw)) {
         throw unknown(Quorum.ZONES_UNSUPPORTED);
       }
@@ -162,12 +159,10 @@ final class WriteCall<T> implements Call<T> {
       replaceKey(KeyKind.NONE);
     } else if (kind != KeyKind.SEQUENCED) {
       return false;
-    } else if (response.status() == 400 && response.describe().startsWith("Idempotency-Key:")) {
-      // Safe even in doubt: a node of release 1.0 cannot lead a cluster that has a sequenced write.
+    } else if (reason.equals("unsupported") || isFromEarlierRelease(response)) {
       keys.onSequenceRefused();
-      replaceKey(KeyKind.RANDOM);
-    } else if (reason.equals("unsupported")) {
-      keys.onSequenceRefused();
+      attempts.abandonNode();
+      // Another leader may have applied a copy in doubt, or may still do so.
       if (!inDoubt || guarded) {
         replaceKey(KeyKind.RANDOM);
       }
@@ -182,6 +177,10 @@ final class WriteCall<T> implements Call<T> {
     }
     attempts.onRefused(response, kind != before);
     return true;
+  }
+
+  private static boolean isFromEarlierRelease(DecodedResponse refusal) {
+    return refusal.status() == 400 && refusal.describe().startsWith("Idempotency-Key:");
   }
 
   private void replaceKey(KeyKind next) {

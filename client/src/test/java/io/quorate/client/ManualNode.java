@@ -109,7 +109,8 @@ final class ManualNode implements AutoCloseable {
         Pending request = new Pending(connection, line, headers, body.flip().toString());
         if (line.startsWith("GET /v1/status ")) {
           started.join();
-          request.respond(200, statusFields, "{'role':'leader','incarnation':'1'}");
+          request.respond(
+              200, statusFields, "{'role':'leader','incarnation':'1','sequenced_writes':true}");
         } else {
           requests.add(request);
         }

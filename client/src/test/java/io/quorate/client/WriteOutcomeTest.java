@@ -9,8 +9,10 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the client repeats, and what it reports about a write. */
 final class WriteOutcomeTest {
@@ -19,6 +21,10 @@ final class WriteOutcomeTest {
 
   private final FakeNode node = new FakeNode();
   private final QuorateClient client = QuorateClient.connect(node.url());
+
+  WriteOutcomeTest() {
+    node.status = "'role':'leader','sequenced_writes':true";
+  }
 
   @AfterEach
   void close() {
@@ -117,10 +123,33 @@ final class WriteOutcomeTest {
     assertThat(idempotencyKeys().get(1)).isNotEmpty().doesNotContain(" ");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"", ",'sequenced_writes':false"})
+  void clusterWithoutSequencesIsSentNoneThatCouldBeLeftInDoubt(String field) {
+    node.status = "'role':'leader'" + field;
+    node.then(FakeNode.HANG_UP, "").then(200, FakeNode.WRITTEN);
+    client.put("k", "v");
+    assertThat(idempotencyKeys().get(0)).doesNotContain(" ").isEqualTo(idempotencyKeys().get(1));
+  }
+
+  @Test
+  @Timeout(60)
+  void sequencesBeginOnceTheStatusReportsThem() {
+    node.status = "'role':'leader','sequenced_writes':false";
+    node.then(200, FakeNode.WRITTEN);
+    client.put("k", "v");
+    node.status = "'role':'leader','sequenced_writes':true";
+    while (!idempotencyKeys().get(0).startsWith("client=")) {
+      node.all.clear();
+      client.put("k", "v");
+    }
+  }
+
   @Test
   void sequenceInDoubtIsKeptWhileItIsUnsupported() {
     node.then(FakeNode.HANG_UP, "")
         .then(409, sequenceRefusal("unsupported"))
+        .then(400, OLD_LEADER)
         .then(200, FakeNode.WRITTEN);
     client.put("k", "v");
     assertThat(Set.copyOf(idempotencyKeys())).hasSize(1);

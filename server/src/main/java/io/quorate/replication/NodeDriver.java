@@ -405,6 +405,7 @@ public final class NodeDriver {
       @Nullable Integer spareNodes,
       @Nullable FaultTolerance tolerance) {
     NodeState state = core.state();
+    var slots = state.store().clientSlots();
     return new NodeStatus.ElectionStatus(
         state.epochState().unclean(),
         state.votedFor().epoch(),
@@ -415,7 +416,8 @@ public final class NodeDriver {
         failover.isAutomatic(),
         spareNodes,
         tolerance,
-        clusterId());
+        clusterId(),
+        slots.limit() > 0 && (slots.isInUse() || state.membersSupportSequences()));
   }
 
   <T> CompletionStage<T> onLoop(Supplier<T> read) {

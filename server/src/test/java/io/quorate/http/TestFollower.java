@@ -128,7 +128,8 @@ public final class TestFollower implements FollowerReplica {
                 false,
                 null,
                 null,
-                null)));
+                null,
+                false)));
   }
 
   @Override

@@ -546,7 +546,8 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
               true,
               1,
               new FaultTolerance(6, 5, 3, QUORUMS, ZoneStatus.NONE),
-              "00000000000000c1"));
+              "00000000000000c1",
+              true));
 
   /** Node ids to revisions, null where a node has none. */
   public static Map<String, @Nullable String> versions(String leader, @Nullable String follower) {

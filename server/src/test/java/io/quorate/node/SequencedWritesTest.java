@@ -140,6 +140,7 @@ final class SequencedWritesTest {
   void leaderWithoutSlotsRefusesSequences() throws Exception {
     lead("MAX_CLIENT_SLOTS", "0");
     assertRefused(put("value", id(1, 1, startMillis)), "unsupported");
+    assertThat(nodes.get(url + "/v1/status").body()).contains("\"sequenced_writes\":false");
   }
 
   @Test
@@ -147,6 +148,9 @@ final class SequencedWritesTest {
     String follower = nodes.start("ROLE", "follower", "FOLLOWER_WRITES", "forward").url();
     lead("FOLLOWER_URLS", follower);
     await().until(() -> nodes.get(follower + "/readyz").statusCode() == 200);
+    await()
+        .until(
+            () -> nodes.get(follower + "/v1/status").body().contains("\"sequenced_writes\":true"));
     String id = id(1, 1, startMillis);
     HttpResponse<String> first =
         nodes.send("DELETE", url + "/v1/kv/key", "", "Idempotency-Key", id);

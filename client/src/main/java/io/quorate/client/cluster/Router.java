@@ -23,7 +23,7 @@ public final class Router {
   /** After this time, a request triggers a search in the background, which also finds new nodes. */
   private static final Duration REFRESH = Duration.ofSeconds(10);
 
-  /** A route through a follower is first refreshed this soon, as an election may have ended. */
+  /** A {@link #provisional} route is first refreshed this soon. */
   private static final Duration FIRST_REFRESH = Duration.ofMillis(250);
 
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
@@ -80,6 +80,12 @@ public final class Router {
   /** The latest leader found. Guarded by this. */
   private @Nullable Route lastLeader;
 
+  /** Whether the end of an election or an upgrade may soon outdate the route. Guarded by this. */
+  private boolean provisional;
+
+  /** Written under this. */
+  private volatile boolean acceptsSequences;
+
   public Router(Transport transport, List<NodeUrl> nodes) {
     this.transport = transport;
     this.given = nodes.stream().map(Candidate::given).toList();
@@ -98,6 +104,11 @@ public final class Router {
   public @Nullable Route knownFollower() {
     Route route = toFollower.get();
     return route == null || isOld(route) ? null : route;
+  }
+
+  /** Whether the cluster has reported that it accepts sequenced writes. */
+  public boolean acceptsSequences() {
+    return acceptsSequences;
   }
 
   /** The leader if the client can reach it, or else another node. */
@@ -134,15 +145,16 @@ public final class Router {
             node.isServingLeader(),
             node.status().getLong("epoch", 0),
             System.nanoTime());
-    Route before = toLeader.getAndSet(route);
+    // A follower that has just started does not know yet.
+    acceptsSequences =
+        node.status().getBoolean("sequenced_writes", false)
+            || (acceptsSequences && !route.leader());
+    boolean wasProvisional = toLeader.getAndSet(route) != null && provisional;
+    provisional = !route.leader() || (!acceptsSequences && node.status().has("sequenced_writes"));
+    long backoffNanos = wasProvisional ? 2 * refreshNanos : FIRST_REFRESH.toNanos();
+    refreshNanos = provisional ? Math.min(backoffNanos, REFRESH.toNanos()) : REFRESH.toNanos();
     if (route.leader()) {
-      refreshNanos = REFRESH.toNanos();
       logIfChanged(route);
-    } else {
-      refreshNanos =
-          before == null || before.leader()
-              ? FIRST_REFRESH.toNanos()
-              : Math.min(2 * refreshNanos, REFRESH.toNanos());
     }
     return route;
   }

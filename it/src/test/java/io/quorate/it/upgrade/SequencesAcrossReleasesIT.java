@@ -63,6 +63,10 @@ final class SequencesAcrossReleasesIT {
     return leader.client().put("key", "value", "w=1", sequence);
   }
 
+  private static boolean reportsSequences(NodeHandle node) {
+    return node.client().status().path("sequenced_writes").asBoolean();
+  }
+
   @Test
   void sequencesBeginWhenAllNodesAreUpgradedAndThenExcludeEarlierReleases() throws IOException {
     Cluster cluster = Releases.start(nodes, Release.V1_0, Release.THIS);
@@ -71,6 +75,7 @@ final class SequencesAcrossReleasesIT {
 
     cluster = Leadership.promote(cluster, cluster.follower(1)).awaitSettled();
     assertThat(put(cluster.leader()).json().path("sequence").asText()).isEqualTo("unsupported");
+    assertThat(reportsSequences(cluster.leader())).isFalse();
     assertThat(cluster.leader().client().get("key", "")).isEmpty();
 
     Releases.change(cluster, last, Release.THIS);
@@ -118,6 +123,8 @@ final class SequencesAcrossReleasesIT {
   @Tag("soak")
   void nextLeaderAcceptsTheFirstSequenceWhileTheLastOneIsDown() {
     Cluster cluster = Releases.start(nodes, Release.THIS, Release.THIS);
+    Eventually.asserted(
+        () -> assertThat(cluster.nodes()).allMatch(SequencesAcrossReleasesIT::reportsSequences));
     cluster.leader().kill();
     assertThat(put(cluster.awaitLeader().leader()).status()).isEqualTo(200);
   }

@@ -91,6 +91,7 @@ public record NodeStatus(
    *     a follower
    * @param tolerance how many nodes can be lost before writes stop; null on a follower
    * @param clusterId null until the nodes have agreed on one
+   * @param sequencedWrites whether the cluster accepts them, as far as this node knows
    */
   public record ElectionStatus(
       boolean unclean,
@@ -102,7 +103,8 @@ public record NodeStatus(
       boolean automaticFailover,
       @Nullable Integer spareNodes,
       @Nullable FaultTolerance tolerance,
-      @Nullable String clusterId) {}
+      @Nullable String clusterId,
+      boolean sequencedWrites) {}
 
   /** The pending write that holds the confirmed version back. */
   public record HeldBack(long epoch, long version, int required, int acknowledgements) {}
