@@ -444,6 +444,7 @@ final class SnapshotAtomicityTest {
     enterLaterEpochWithAnEmptySnapshot(0);
     state.apply(mutation("a", "first", 3, 2));
     assertThat(state.history().reachesBackTo(Revision.NONE)).isTrue();
+    assertThat(state.history().revisionAt(1)).isEqualTo(new Revision(FIRST.epoch(), 1));
     assertThat(state.history().revisionAt(2)).isEqualTo(new Revision(3, 2));
   }
 

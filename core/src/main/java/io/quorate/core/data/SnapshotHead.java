@@ -1,5 +1,7 @@
 package io.quorate.core.data;
 
+import java.util.OptionalLong;
+
 /**
  * Describes a snapshot.
  *
@@ -41,14 +43,16 @@ public record SnapshotHead(
   }
 
   /**
-   * Whether no write has led to this state. A leadership that succeeds an empty one skips version
-   * 1.
+   * If no write has led to this state, the epoch of its last version; otherwise empty. A leadership
+   * that succeeds an empty one skips version 1, which counts as the predecessor's.
    */
-  public boolean precedesFirstWrite() {
-    return version == 0
-        || (version == 1
-            && epochState.ancestors().stream()
-                .anyMatch(
-                    ancestor -> ancestor.through() == 0 && !ancestor.leadership().isAbandoned()));
+  public OptionalLong epochIfNeverWritten() {
+    if (version != 1) {
+      return version == 0 ? OptionalLong.of(0) : OptionalLong.empty();
+    }
+    return epochState.ancestors().stream()
+        .filter(ancestor -> ancestor.through() == 0 && !ancestor.leadership().isAbandoned())
+        .mapToLong(ancestor -> ancestor.leadership().epoch())
+        .max();
   }
 }

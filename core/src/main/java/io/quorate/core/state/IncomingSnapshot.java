@@ -4,6 +4,7 @@ import io.quorate.core.data.EpochState;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.SnapshotHead;
 import io.quorate.core.message.SnapshotChunk;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** Receives the snapshots that other nodes send to this one, one at a time. */
@@ -182,8 +183,10 @@ public final class IncomingSnapshot {
       history.dropAllAhead();
     }
     boolean noWrites = installed.newestReceived() == 0 && history.backlog().last() == 0;
-    if (entering && noWrites && head.precedesFirstWrite()) {
+    OptionalLong emptyEpoch = head.epochIfNeverWritten();
+    if (entering && noWrites && emptyEpoch.isPresent()) {
       history.restart(0, 0);
+      history.advance(emptyEpoch.getAsLong(), 0);
     } else if (head.isFull() || (!containsEveryWrite && installed.newestReceived() > 0)) {
       if (entering) {
         history.restart(epoch, head.version());
