@@ -86,7 +86,7 @@ final class SharedWatchesTest {
   }
 
   @Test
-  void watchesThatComeAndGoSeeEachBatchOnceAcrossAFailover() {
+  void shortLivedWatchesSeeEachBatchOnceAcrossAFailover() {
     long seed = Long.getLong("quorate.seed", System.nanoTime());
     SplittableRandom random = new SplittableRandom(seed);
     List<Write> writes = new ArrayList<>();

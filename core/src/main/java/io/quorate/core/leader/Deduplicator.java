@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Deduplicator {
 
-  /** How far a client's clock may be ahead. Later times would carry the horizon into the future. */
+  /** How far a client's clock may be ahead. Later times would move the horizon into the future. */
   static final long MAX_AHEAD_MILLIS = 10_000;
 
   private final NodeState state;
