@@ -61,6 +61,8 @@ final class Scheduler {
   /** The results of this iteration, which wake the callback thread only once. */
   private final List<Runnable> completions = new ArrayList<>();
 
+  private final List<Runnable> awaitedCompletions = new ArrayList<>();
+
   Scheduler(
       Transport transport,
       Router router,
@@ -168,16 +170,25 @@ final class Scheduler {
       case BLOCKING -> task.complete(value, failure);
       case NESTED -> Callbacks.SHARED.executeFirst(() -> task.complete(value, failure));
       case ASYNC -> {
-        if (completions.isEmpty()) {
+        if (completions.isEmpty() && awaitedCompletions.isEmpty()) {
           loop.execute(this::deliver);
         }
-        completions.add(() -> task.complete(value, failure));
+        Runnable completion = () -> task.complete(value, failure);
+        // Futures without a waiter go first, so a thread that joins many in turn wakes up only
+        // once.
+        if (task.result.getNumberOfDependents() == 0) {
+          completions.add(completion);
+        } else {
+          awaitedCompletions.add(completion);
+        }
       }
     }
     startReady();
   }
 
   private void deliver() {
+    completions.addAll(awaitedCompletions);
+    awaitedCompletions.clear();
     Callbacks.SHARED.executeAll(completions);
     completions.clear();
   }

@@ -3,6 +3,7 @@ package io.quorate.client.http;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * A complete HTTP response.
@@ -15,7 +16,7 @@ public record Response(int status, Map<String, String> headers, byte[] body) {
 
   /** The header's value; empty if it is missing. */
   public String header(String name) {
-    return headers.getOrDefault(name.toLowerCase(Locale.ROOT), "");
+    return Objects.requireNonNullElse(headers.get(name.toLowerCase(Locale.ROOT)), "");
   }
 
   public String text() {

@@ -7,7 +7,6 @@ import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpResponse;
-import io.netty.handler.codec.http.HttpResponseDecoder;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.LastHttpContent;
 import java.io.EOFException;
@@ -24,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Assembles complete responses from the parts that Netty decodes. */
 final class ResponseReader extends SimpleChannelInboundHandler<HttpObject> {
-  private static final int MAX_HEAD_BYTES = 64 << 10;
 
   /** More than the largest value takes with every byte escaped. A foreign body may be endless. */
   private static final int MAX_BODY_BYTES = 128 << 20;
@@ -52,8 +50,16 @@ final class ResponseReader extends SimpleChannelInboundHandler<HttpObject> {
 
   @Override
   public void handlerAdded(ChannelHandlerContext ctx) {
-    ctx.pipeline()
-        .addFirst(new HttpResponseDecoder(MAX_HEAD_BYTES, MAX_HEAD_BYTES, MAX_BODY_BYTES));
+    ctx.pipeline().addFirst(new ResponseDecoder(MAX_BODY_BYTES));
+  }
+
+  @Override
+  public void channelRead(ChannelHandlerContext ctx, Object message) throws Exception {
+    if (message instanceof Response whole && listener != null) {
+      listener.onResponse(whole, /* keepAlive= */ true);
+    } else {
+      super.channelRead(ctx, message);
+    }
   }
 
   @Override
