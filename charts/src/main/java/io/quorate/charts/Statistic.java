@@ -7,9 +7,13 @@ public enum Statistic {
   MEAN("mean", Double.NaN),
   P50("p50", 0.5),
   P90("p90", 0.9),
+  P95("p95", 0.95),
   P99("p99", 0.99),
   P999("p99.9", 0.999),
   MAX("max", Double.NaN);
+
+  /** Those that the files of every release have, and the tables that programs parse. */
+  public static final List<Statistic> REQUIRED = List.of(MEAN, P50, P90, P99, P999, MAX);
 
   /** Those that are drawn against the quorum, and have a prediction and a residual. */
   public static final List<Statistic> PREDICTED = List.of(MEAN, P50, P90, P99);

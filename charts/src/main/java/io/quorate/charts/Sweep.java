@@ -12,6 +12,7 @@ import io.quorate.charts.json.Unit;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param links one for each follower whose round trips the leader reported
  * @param staleness one for each write quorum at which it was measured
  * @param reordering null if the leader does not report it
+ * @param mismatches one for each write quorum after whose writes the followers were read
  * @param proof null when the sweep ended before the proof
  */
 public record Sweep(
@@ -44,6 +46,7 @@ public record Sweep(
     List<Link> links,
     @MayBeAbsent List<Staleness> staleness,
     @MayBeAbsent @Nullable Reordering reordering,
+    @MayBeAbsent @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Mismatches> mismatches,
     @Nullable Proof proof) {
 
   /** The version of the format that this code writes and reads. */
@@ -64,6 +67,7 @@ public record Sweep(
     completions = List.copyOf(completions);
     links = List.copyOf(links);
     staleness = List.copyOf(staleness);
+    mismatches = List.copyOf(mismatches);
     zoneResults = List.copyOf(zoneResults);
     requireDistinct("/results/", results);
     requireDistinct("/zone_results/", zoneResults);
@@ -282,14 +286,31 @@ public record Sweep(
   @Unit("microseconds")
   public record Late(double p99, double max) {}
 
-  /** Microseconds from sending (closed) or from the intended start (open) to the response. */
-  public record Latency(Figure mean, Figure p50, Figure p90, Figure p99, Figure p999, Figure max) {
+  /**
+   * Microseconds from sending (closed) or from the intended start (open) to the response.
+   *
+   * @param p95 null in the files of release 1.0 and earlier
+   */
+  public record Latency(
+      Figure mean,
+      Figure p50,
+      Figure p90,
+      @MayBeAbsent @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Figure p95,
+      Figure p99,
+      Figure p999,
+      Figure max) {
 
+    public boolean has(Statistic statistic) {
+      return statistic != Statistic.P95 || p95 != null;
+    }
+
+    /** The figure of a statistic that this latency {@link #has}. */
     public Figure of(Statistic statistic) {
       return switch (statistic) {
         case MEAN -> mean;
         case P50 -> p50;
         case P90 -> p90;
+        case P95 -> Objects.requireNonNull(p95);
         case P99 -> p99;
         case P999 -> p999;
         case MAX -> max;
@@ -397,6 +418,7 @@ public record Sweep(
         links,
         List.of(),
         null,
+        List.of(),
         proof);
   }
 

@@ -51,6 +51,7 @@ public final class ResultBuilder {
               change.apply(old.mean()),
               change.apply(old.p50()),
               change.apply(old.p90()),
+              change.apply(old.of(Statistic.P95)),
               change.apply(old.p99()),
               change.apply(old.p999()),
               change.apply(old.max()));

@@ -133,6 +133,7 @@ public final class Sweeps {
         links(),
         List.of(),
         null,
+        List.of(),
         proof);
   }
 
@@ -151,6 +152,7 @@ public final class Sweeps {
               figure(predicted.mean(), 10_000),
               figure(predicted.quantile(0.5), 5_000),
               figure(predicted.quantile(0.9), 1_000),
+              figure(predicted.quantile(0.95), 500),
               figure(predicted.quantile(0.99), 100),
               figure(predicted.quantile(0.999), 10),
               figure(predicted.maxUs(), 0));
@@ -257,6 +259,7 @@ public final class Sweeps {
         figure(micros(load, delay, quorum, 50) + 3, count),
         figure(micros(load, delay, quorum, 50), count / 2),
         figure(micros(load, delay, quorum, 90), count / 10),
+        figure(micros(load, delay, quorum, 95), count / 20),
         figure(micros(load, delay, quorum, 99), count / 100),
         figure(micros(load, delay, quorum, 99.9), count / 1000),
         figure(micros(load, delay, quorum, 99.999), 0));

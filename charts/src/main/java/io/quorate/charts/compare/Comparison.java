@@ -114,7 +114,7 @@ public final class Comparison {
     for (Pair pair : pairs) {
       Map<String, Double> ratios = new LinkedHashMap<>();
       ratios.put("throughput", pair.throughputRatio());
-      for (Statistic statistic : Statistic.values()) {
+      for (Statistic statistic : Statistic.REQUIRED) {
         ratios.put(EnumNames.of(statistic), pair.ratio(statistic));
       }
       ratios.values().removeIf(ratio -> ratio.isNaN());
@@ -187,7 +187,7 @@ public final class Comparison {
     if (before == null || after == null) {
       return;
     }
-    for (Statistic statistic : Statistic.values()) {
+    for (Statistic statistic : Statistic.REQUIRED) {
       if (pair.isReliable(statistic) && pair.ratio(statistic) > factor) {
         regressions.add(
             String.format(

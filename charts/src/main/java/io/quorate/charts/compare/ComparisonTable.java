@@ -5,7 +5,6 @@ import io.quorate.charts.Numbers;
 import io.quorate.charts.Statistic;
 import io.quorate.charts.Sweep;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
@@ -16,7 +15,7 @@ final class ComparisonTable {
   static List<String> lines(List<Comparison.Pair> pairs) {
     List<String> lines = new ArrayList<>();
     StringBuilder header = new StringBuilder(name("load", "w", "", "delay", ""));
-    for (Statistic statistic : Statistic.values()) {
+    for (Statistic statistic : Statistic.REQUIRED) {
       header.append(cell(statistic.label() + " ms"));
     }
     lines.add(header.append(cell("/s")).toString());
@@ -45,7 +44,7 @@ final class ComparisonTable {
   }
 
   private static boolean isAnyFew(Sweep.Result result) {
-    return Arrays.stream(Statistic.values()).anyMatch(statistic -> isFew(result, statistic));
+    return Statistic.REQUIRED.stream().anyMatch(statistic -> isFew(result, statistic));
   }
 
   private static boolean isFew(Sweep.Result result, Statistic statistic) {
@@ -56,7 +55,7 @@ final class ComparisonTable {
   private static String figures(Sweep.Result result) {
     StringBuilder line = new StringBuilder();
     Sweep.Latency latency = result.latency();
-    for (Statistic statistic : Statistic.values()) {
+    for (Statistic statistic : Statistic.REQUIRED) {
       line.append(
           cell(
               latency == null
@@ -69,7 +68,7 @@ final class ComparisonTable {
 
   private static String ratios(Comparison.Pair pair) {
     StringBuilder line = new StringBuilder();
-    for (Statistic statistic : Statistic.values()) {
+    for (Statistic statistic : Statistic.REQUIRED) {
       boolean few = isFew(pair.a(), statistic) || isFew(pair.b(), statistic);
       line.append(cell(ratio(pair.ratio(statistic)) + (few ? "*" : "")));
     }

@@ -57,6 +57,9 @@ final class SweepValidator {
       latency(staleness.at, staleness.value.timeToVisible());
       spectrum(staleness.at, staleness.value.spectrum());
     }
+    for (var mismatches : items("/mismatches", sweep.mismatches())) {
+      Expect.inRange(mismatches.at + "/quorum", mismatches.value.quorum(), 0, followers);
+    }
     if (sweep.reordering() != null) {
       for (var quorum : items("/reordering/quorums", sweep.reordering().quorums())) {
         Expect.inRange(quorum.at + "/quorum", quorum.value.quorum(), 1, followers);
@@ -76,6 +79,9 @@ final class SweepValidator {
     }
     double previousUs = 0;
     for (Statistic statistic : Statistic.values()) {
+      if (!latency.has(statistic)) {
+        continue;
+      }
       String at = parent + "/latency/" + EnumNames.of(statistic);
       Sweep.Figure figure = latency.of(statistic);
       atLeast(at + "/value_us", figure.us(), "the percentile before", previousUs);

@@ -185,7 +185,7 @@ final class ReportTables {
   private void figure(Sweep.Result result, Statistic statistic) {
     Sweep.Latency latency = result.latency();
     html.open("td");
-    if (latency != null) {
+    if (latency != null && latency.has(statistic)) {
       Sweep.Figure figure = latency.of(statistic);
       Double low = figure.low();
       Double high = figure.high();

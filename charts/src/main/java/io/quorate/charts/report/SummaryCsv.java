@@ -59,7 +59,7 @@ final class SummaryCsv {
                 "rate_reached",
                 "late_p99_us",
                 "late_max_us"));
-    for (Statistic statistic : Statistic.values()) {
+    for (Statistic statistic : Statistic.REQUIRED) {
       String name = EnumNames.of(statistic);
       header.addAll(List.of(name + "_us", name + "_beyond", name + "_low_us", name + "_high_us"));
     }
@@ -75,6 +75,9 @@ final class SummaryCsv {
       String name = EnumNames.of(statistic);
       header.addAll(List.of(name + "_interval_low_us", name + "_interval_high_us"));
     }
+    // Last, because programs may read the other columns by position.
+    header.addAll(List.of("p95_us", "p95_beyond", "p95_low_us", "p95_high_us"));
+    header.addAll(List.of("p95_interval_low_us", "p95_interval_high_us"));
     return header;
   }
 
@@ -96,12 +99,8 @@ final class SummaryCsv {
     values.add(late == null ? "" : rounded(late.p99()));
     values.add(late == null ? "" : rounded(late.max()));
     Sweep.Latency latency = result.latency();
-    for (Statistic statistic : Statistic.values()) {
-      Sweep.Figure figure = latency == null ? null : latency.of(statistic);
-      values.add(figure == null ? "" : rounded(figure.us()));
-      values.add(figure == null ? "" : String.valueOf(figure.beyond()));
-      values.add(figure == null ? "" : rounded(figure.low()));
-      values.add(figure == null ? "" : rounded(figure.high()));
+    for (Statistic statistic : Statistic.REQUIRED) {
+      values.addAll(cells(latency == null ? null : latency.of(statistic)));
     }
     for (Statistic statistic : Statistic.PREDICTED) {
       Residual residual = residuals.get(statistic);
@@ -118,7 +117,20 @@ final class SummaryCsv {
     for (Statistic statistic : Statistic.PREDICTED) {
       values.addAll(bounds(latency == null ? null : latency.of(statistic).interval()));
     }
+    Sweep.Figure p95 = latency == null ? null : latency.p95();
+    values.addAll(cells(p95));
+    values.addAll(bounds(p95 == null ? null : p95.interval()));
     return values;
+  }
+
+  private static List<String> cells(Sweep.@Nullable Figure figure) {
+    return figure == null
+        ? List.of("", "", "", "")
+        : List.of(
+            rounded(figure.us()),
+            String.valueOf(figure.beyond()),
+            rounded(figure.low()),
+            rounded(figure.high()));
   }
 
   private static List<String> bounds(@Nullable Interval interval) {

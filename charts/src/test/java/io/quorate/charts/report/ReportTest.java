@@ -2,6 +2,7 @@ package io.quorate.charts.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.charts.Mismatches;
 import io.quorate.charts.Numbers;
 import io.quorate.charts.Statistic;
 import io.quorate.charts.Sweep;
@@ -204,6 +205,7 @@ class ReportTest {
             List.of(new Sweep.Link(bad, 1, 1, 1, 1, 1)),
             List.of(),
             null,
+            List.of(new Mismatches(1, 1, List.of(new Mismatches.Follower(bad, 1, 1)))),
             new Sweep.Proof(false, 6, 1, bad, List.of(bad)));
     assertThat(page(hostile)).doesNotContain("<script").contains("&lt;script&gt;");
     for (Picture picture : Pictures.of(hostile)) {

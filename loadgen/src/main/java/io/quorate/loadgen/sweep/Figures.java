@@ -11,7 +11,8 @@ import org.HdrHistogram.HistogramIterationValue;
 import org.jspecify.annotations.Nullable;
 
 /** The figures of one round's distribution, microseconds. */
-public record Figures(double mean, double p50, double p90, double p99, double p999, double max) {
+public record Figures(
+    double mean, double p50, double p90, double p95, double p99, double p999, double max) {
   private static final double NANOS_PER_MICRO = 1e3;
   private static final double NANOS_PER_MILLI = 1e6;
   private static final int SPECTRUM_TICKS_PER_HALF_DISTANCE = 5;
@@ -25,6 +26,7 @@ public record Figures(double mean, double p50, double p90, double p99, double p9
         nanos.getMean() / NANOS_PER_MICRO,
         at(nanos, 50),
         at(nanos, 90),
+        at(nanos, 95),
         at(nanos, 99),
         at(nanos, 99.9),
         nanos.getMaxValue() / NANOS_PER_MICRO);
@@ -46,6 +48,7 @@ public record Figures(double mean, double p50, double p90, double p99, double p9
         figure(all, rounds, Figures::mean, nanos.getTotalCount(), confidence.ofMean()),
         figure(all, rounds, Figures::p50, beyond(nanos, 50), confidence.ofPercentile(50)),
         figure(all, rounds, Figures::p90, beyond(nanos, 90), confidence.ofPercentile(90)),
+        figure(all, rounds, Figures::p95, beyond(nanos, 95), confidence.ofPercentile(95)),
         figure(all, rounds, Figures::p99, beyond(nanos, 99), confidence.ofPercentile(99)),
         figure(all, rounds, Figures::p999, beyond(nanos, 99.9), confidence.ofPercentile(99.9)),
         figure(all, rounds, Figures::max, 0, null));

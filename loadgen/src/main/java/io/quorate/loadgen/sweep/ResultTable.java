@@ -132,7 +132,7 @@ public final class ResultTable {
       String perSecond,
       String errors) {
     List<Object> cells = new ArrayList<>(List.of(load, quorum, operation));
-    for (Statistic statistic : Statistic.values()) {
+    for (Statistic statistic : Statistic.REQUIRED) {
       Sweep.Figure figure = latency == null ? null : latency.of(statistic);
       boolean few =
           statistic.isPercentile()

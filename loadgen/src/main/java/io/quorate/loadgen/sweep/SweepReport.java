@@ -177,6 +177,7 @@ final class SweepReport {
         observer.completions().links(),
         staleness,
         observer.reordering(),
+        List.of(),
         proof);
   }
 }

@@ -18,6 +18,7 @@ final class ResultTableTest {
             figure(512.3, 50),
             figure(498, 50),
             figure(700, 50),
+            figure(800, 50),
             figure(910.4, 50),
             figure(1_400, 10),
             figure(2_100, 0));
@@ -45,7 +46,13 @@ final class ResultTableTest {
   void tableMarksPercentilesOfFewSamplesAndExplainsTheMark() {
     Sweep.Latency latency =
         new Sweep.Latency(
-            figure(1, 5), figure(1, 10), figure(1, 9), figure(1, 9), figure(1, 0), figure(1, 0));
+            figure(1, 5),
+            figure(1, 10),
+            figure(1, 9),
+            null,
+            figure(1, 9),
+            figure(1, 0),
+            figure(1, 0));
     List<String> lines = lines(result(Sweep.Load.LIGHT, 5, 0, latency, true));
     assertThat(lines.get(1).split(" +"))
         .containsExactly(
@@ -141,7 +148,7 @@ final class ResultTableTest {
   private static Sweep.Latency sameForAllFigures(double us, @Nullable Double low) {
     Double high = low == null ? null : (Double) (2 * low);
     Sweep.Figure each = new Sweep.Figure(us, 0, low, high, null);
-    return new Sweep.Latency(each, each, each, each, each, each);
+    return new Sweep.Latency(each, each, each, each, each, each, each);
   }
 
   private static Sweep.Result result(
@@ -206,6 +213,7 @@ final class ResultTableTest {
             List.of(),
             List.of(),
             null,
+            List.of(),
             null));
   }
 }
