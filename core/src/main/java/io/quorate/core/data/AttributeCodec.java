@@ -2,6 +2,7 @@ package io.quorate.core.data;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes and decodes the attributes of a mutation. Big-endian.
@@ -13,12 +14,14 @@ import java.nio.charset.StandardCharsets;
  *  | u8    | u8       | at i64   | u16    | payload 2 x i64 | writes u16 | appended i64  |
  *  |       |          |          |        | length of the id u8 | id                     |
  *  +-------+----------+----------+--------+----------------------------------------------+
- *  flags: 1 expiry, 2 with a receipt, 4 receipt only
+ *  flags: 1 expiry, 2 with a receipt, 4 receipt only, 8 with a lease
+ *  lease: length u16 | key, inserted at offset 12
  *  after: how many mutations of the same write follow
  *  id:    visible ASCII, or for a {@link Sequence}: u8 0 | client 2 x i64 | slot u16 | number i64
  * </pre>
  *
- * Release 1.0 reads a sequence as a key that no client can send, so it can restore newer backups.
+ * Release 1.0 reads a sequence as a key that no client can send, so it can restore newer backups,
+ * unless they have a lease.
  */
 public final class AttributeCodec {
 
@@ -45,12 +48,18 @@ public final class AttributeCodec {
   private static final int EXPIRY = 1;
   private static final int RECEIPT = 2;
   private static final int RECEIPT_ONLY = 4;
+  private static final int LEASE = 8;
 
   private AttributeCodec() {}
 
   static int sizeBytes(Attributes attributes) {
     Receipt receipt = attributes.receipt();
-    return receipt == null ? BYTES : ID + idBytes(receipt.id());
+    return leaseBytes(attributes.lease()) + (receipt == null ? BYTES : ID + idBytes(receipt.id()));
+  }
+
+  /** The encoded size of a lease; 0 for none. */
+  public static int leaseBytes(@Nullable Key lease) {
+    return lease == null ? 0 : Short.BYTES + lease.bytes().length;
   }
 
   private static int idBytes(RequestId id) {
@@ -60,15 +69,21 @@ public final class AttributeCodec {
   /** Encodes the attributes at index {@code at}, without moving the buffer's position. */
   static void write(ByteBuffer out, int at, Attributes attributes) {
     Receipt receipt = attributes.receipt();
+    Key lease = attributes.lease();
     int flags =
         (attributes.expiry() ? EXPIRY : 0)
             | (receipt != null ? RECEIPT : 0)
-            | (attributes.receiptOnly() ? RECEIPT_ONLY : 0);
+            | (attributes.receiptOnly() ? RECEIPT_ONLY : 0)
+            | (lease != null ? LEASE : 0);
     out.put(at, (byte) flags).put(at + REQUIRED, (byte) attributes.required());
     out.putLong(at + EXPIRES, attributes.expiresAtMillis());
     out.putShort(at + AFTER, (short) attributes.mutationsAfter());
+    if (lease != null) {
+      out.putShort(at + BYTES, (short) lease.bytes().length);
+      out.put(at + BYTES + Short.BYTES, lease.bytes());
+    }
     if (receipt != null) {
-      writeReceipt(out, at, receipt);
+      writeReceipt(out, at + leaseBytes(lease), receipt);
     }
   }
 
@@ -99,11 +114,14 @@ public final class AttributeCodec {
       throw new IllegalArgumentException("attributes of " + bytes + " bytes");
     }
     int flags = in.get(at);
+    Key lease = (flags & LEASE) == 0 ? null : readLease(in, at + BYTES, bytes - BYTES);
+    int shifted = at + leaseBytes(lease);
+    int rest = bytes - leaseBytes(lease);
     boolean hasReceipt = (flags & RECEIPT) != 0;
     boolean wellFormed =
         hasReceipt
-            ? bytes >= ID && bytes == ID + Byte.toUnsignedInt(in.get(at + ID_LENGTH))
-            : bytes == BYTES && (flags & RECEIPT_ONLY) == 0;
+            ? rest >= ID && rest == ID + Byte.toUnsignedInt(in.get(shifted + ID_LENGTH))
+            : rest == BYTES && (flags & RECEIPT_ONLY) == 0;
     if (!wellFormed) {
       throw new IllegalArgumentException("attributes of " + bytes + " bytes, flags " + flags);
     }
@@ -112,8 +130,19 @@ public final class AttributeCodec {
         in.getLong(at + EXPIRES),
         (flags & EXPIRY) != 0,
         Short.toUnsignedInt(in.getShort(at + AFTER)),
-        hasReceipt ? readReceipt(in, at, bytes - ID) : null,
-        (flags & RECEIPT_ONLY) != 0);
+        hasReceipt ? readReceipt(in, shifted, rest - ID) : null,
+        (flags & RECEIPT_ONLY) != 0,
+        lease);
+  }
+
+  private static Key readLease(ByteBuffer in, int at, int maxBytes) {
+    int length = maxBytes < Short.BYTES ? 0 : in.getShort(at);
+    if (length < 1 || length > Math.min(Key.MAX_BYTES, maxBytes - Short.BYTES)) {
+      throw new IllegalArgumentException("a lease of " + length + " bytes");
+    }
+    byte[] key = new byte[length];
+    in.get(at + Short.BYTES, key);
+    return new Key(key);
   }
 
   private static Receipt readReceipt(ByteBuffer in, int at, int idBytes) {

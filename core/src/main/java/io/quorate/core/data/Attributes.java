@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param receipt detects duplicates of the request; null if there is none. In a batch, only the
  *     last mutation has the receipt
  * @param receiptOnly whether the mutation only transports a receipt, and leaves its key unchanged
+ * @param lease the key with which the value is deleted; null for none. Such a value has no expiry
+ *     time
  */
 public record Attributes(
     int required,
@@ -19,9 +21,26 @@ public record Attributes(
     boolean expiry,
     int mutationsAfter,
     @Nullable Receipt receipt,
-    boolean receiptOnly) {
+    boolean receiptOnly,
+    @Nullable Key lease) {
 
   public static final Attributes NONE = new Attributes(0, 0, false, 0, null, false);
+
+  /** Attributes without a lease. */
+  public Attributes(
+      int required,
+      long expiresAtMillis,
+      boolean expiry,
+      int mutationsAfter,
+      @Nullable Receipt receipt,
+      boolean receiptOnly) {
+    this(required, expiresAtMillis, expiry, mutationsAfter, receipt, receiptOnly, null);
+  }
+
+  /** Attributes of a value that is attached to a lease. */
+  public static Attributes leased(int required, Key lease) {
+    return new Attributes(required, 0, false, 0, null, false, lease);
+  }
 
   /** Attributes of a value that expires. */
   public static Attributes expiring(int required, long expiresAtMillis) {
@@ -31,7 +50,7 @@ public record Attributes(
   /** A copy that expires this much later. */
   Attributes withExpiryShifted(long millis) {
     return new Attributes(
-        required, expiresAtMillis + millis, expiry, mutationsAfter, receipt, receiptOnly);
+        required, expiresAtMillis + millis, expiry, mutationsAfter, receipt, receiptOnly, lease);
   }
 
   /** A copy for a receipt-only mutation. */
@@ -40,7 +59,7 @@ public record Attributes(
   }
 
   Attributes asEndOfBatch() {
-    return new Attributes(required, expiresAtMillis, expiry, 0, receipt, receiptOnly);
+    return new Attributes(required, expiresAtMillis, expiry, 0, receipt, receiptOnly, lease);
   }
 
   /** The ID in the receipt of a sequenced write; else null. */
@@ -49,6 +68,10 @@ public record Attributes(
   }
 
   public boolean isNone() {
-    return expiresAtMillis == 0 && !expiry && mutationsAfter == 0 && receipt == null;
+    return expiresAtMillis == 0
+        && !expiry
+        && mutationsAfter == 0
+        && receipt == null
+        && lease == null;
   }
 }

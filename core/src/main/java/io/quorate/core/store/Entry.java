@@ -40,6 +40,10 @@ public class Entry {
   }
 
   static Entry of(byte[] value, Epoch epoch, long version, Attributes attributes) {
+    Key lease = attributes.lease();
+    if (lease != null) {
+      return new Leased(value, epoch, version, lease, attributes.required());
+    }
     return attributes.expiresAtMillis() == 0
         ? new Entry(value, epoch, version)
         : new Expiring(value, epoch, version, attributes);
@@ -72,6 +76,16 @@ public class Entry {
 
   /** When the value expires, as input for {@link Store#wallMillis}; 0 if it does not. */
   public long expiresAtMillis() {
+    return 0;
+  }
+
+  /** The key with which the value is deleted; null for none. */
+  public @Nullable Key lease() {
+    return null;
+  }
+
+  /** The quorum of the write that stored the value, if that expires or has a lease; else 0. */
+  public int required() {
     return 0;
   }
 
@@ -150,7 +164,7 @@ public class Entry {
       return expiresAtMillis;
     }
 
-    /** The quorum of the write that stored the value. */
+    @Override
     public int required() {
       return required;
     }
@@ -158,6 +172,33 @@ public class Entry {
     @Override
     Attributes attributes() {
       return Attributes.expiring(required, expiresAtMillis);
+    }
+  }
+
+  /** An entry whose value is attached to a lease. */
+  static final class Leased extends Entry {
+    private final Key lease;
+    private final byte required;
+
+    Leased(byte[] value, Epoch epoch, long version, Key lease, int required) {
+      super(value, epoch, version);
+      this.lease = lease;
+      this.required = (byte) required;
+    }
+
+    @Override
+    public Key lease() {
+      return lease;
+    }
+
+    @Override
+    public int required() {
+      return required;
+    }
+
+    @Override
+    Attributes attributes() {
+      return Attributes.leased(required, lease);
     }
   }
 
@@ -181,6 +222,11 @@ public class Entry {
     @Override
     public long expiresAtMillis() {
       return now.expiresAtMillis();
+    }
+
+    @Override
+    public @Nullable Key lease() {
+      return now.lease();
     }
 
     @Override

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A slot lives as long as its key. A small value is <em>packed</em> into the array of the key,
  * and a later value of the same length overwrites it there. So a large store consists of few
  * objects, and updating it leaves the collector nothing to move. Everything else is an {@link
- * Entry} that the slot refers to: a large value, a tombstone, or a write that is not yet visible to
- * all readers.
+ * Entry} that the slot refers to: a large or leased value, a tombstone, or a write that is not yet
+ * visible to all readers.
  *
  * <pre>
  *   bytes   | key | value | only if it expires: time i64, quorum u8 |
@@ -92,7 +92,8 @@ final class Slot implements Comparable<Slot> {
         && value != null
         && bytes.length == keyLength + value.length
         && !expires
-        && mutation.attributes().expiresAtMillis() == 0;
+        && mutation.attributes().expiresAtMillis() == 0
+        && mutation.attributes().lease() == null;
   }
 
   /** The result is arbitrary, or null, if the owner writes meanwhile. */
@@ -122,7 +123,7 @@ final class Slot implements Comparable<Slot> {
   void store(Entry entry) {
     state = entry;
     byte[] value = entry.value();
-    if (value == null || value.length > MAX_PACKED_BYTES) {
+    if (value == null || value.length > MAX_PACKED_BYTES || entry instanceof Entry.Leased) {
       bytes = key().bytes();
       return;
     }

@@ -39,6 +39,12 @@ public final class Store {
   /** The additional memory of an expiring entry: up to 16 in the slot, 64 in {@link Expiries}. */
   private static final long EXPIRY_OVERHEAD_BYTES = 80;
 
+  /**
+   * The additional memory of a leased entry, excluding the bytes of the lease's key: 96 because it
+   * is not packed, and up to 144 in the {@link LeaseIndex}.
+   */
+  private static final long LEASE_OVERHEAD_BYTES = 240;
+
   private final SlotMap slots = new SlotMap();
 
   /**
@@ -51,6 +57,8 @@ public final class Store {
 
   /** When values expire. Only the owner uses it. */
   private final Expiries expiries = new Expiries();
+
+  private final LeaseIndex leases = new LeaseIndex();
 
   /** The tombstones in the order they were applied. Only the owner uses it. */
   private final Tombstones tombstoneList = new Tombstones();
@@ -175,10 +183,11 @@ public final class Store {
   }
 
   /**
-   * An upper bound of the growth through this many entries with this many bytes of keys and values.
+   * An upper bound of the growth through this many entries with this many bytes of keys, values and
+   * leases.
    */
   public static long maxGrowthBytes(int entries, long bytes) {
-    return 2 * (bytes + entries * (ENTRY_OVERHEAD_BYTES + EXPIRY_OVERHEAD_BYTES));
+    return 2 * (bytes + entries * (ENTRY_OVERHEAD_BYTES + LEASE_OVERHEAD_BYTES));
   }
 
   /** Approximate growth of the store if the key gets this value; negative if it shrinks. */
@@ -203,9 +212,10 @@ public final class Store {
       byte[] value = mutation.value();
       bytes +=
           growthBytes(
-              mutation.key(),
-              value == null ? 0 : value.length,
-              mutation.attributes().expiresAtMillis() != 0);
+                  mutation.key(),
+                  value == null ? 0 : value.length,
+                  mutation.attributes().expiresAtMillis() != 0)
+              + leaseBytes(mutation.attributes().lease());
     }
     return bytes;
   }
@@ -217,13 +227,20 @@ public final class Store {
       byte[] value = mutation.value();
       boolean expires = mutation.attributes().expiresAtMillis() != 0;
       bytes += sizeBytes(mutation.key(), value == null ? 0 : value.length, expires);
+      bytes += leaseBytes(mutation.attributes().lease());
     }
     return bytes;
   }
 
   private long sizeBytes(Key key, Entry entry) {
     byte[] value = entry.value();
-    return sizeBytes(key, value == null ? 0 : value.length, entry.expiresAtMillis() != 0);
+    return sizeBytes(key, value == null ? 0 : value.length, entry.expiresAtMillis() != 0)
+        + leaseBytes(entry.lease());
+  }
+
+  /** The additional memory of a value with this lease; 0 for none. */
+  public static long leaseBytes(@Nullable Key lease) {
+    return lease == null ? 0 : LEASE_OVERHEAD_BYTES + lease.bytes().length;
   }
 
   private long sizeBytes(Key key, int valueBytes, boolean expires) {
@@ -467,6 +484,7 @@ public final class Store {
       index.remove(slot);
       changes.record(key);
       expiries.replaced(slot, held, null);
+      leases.replaced(slot, held, null);
       tombstoneList.replaced(slot, held, null);
       count(key, held, -1);
     }
@@ -537,6 +555,7 @@ public final class Store {
       changes.record(key);
     }
     expiries.replaced(slot, held, entry);
+    leases.replaced(slot, held, entry);
     tombstoneList.replaced(slot, held, entry);
     count(key, entry, 1);
     return slot;
@@ -550,6 +569,11 @@ public final class Store {
   /** When values expire. Only the owner uses it. */
   public Expiries expiries() {
     return expiries;
+  }
+
+  /** The keys of each lease. Only the owner uses it. */
+  public LeaseIndex leases() {
+    return leases;
   }
 
   /**
