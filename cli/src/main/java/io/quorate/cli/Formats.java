@@ -60,6 +60,9 @@ final class Formats {
     if (entry.expiresAt().isPresent()) {
       json.writeNumberField("expires_at_ms", entry.expiresAt().get().toEpochMilli());
     }
+    if (entry.lease().isPresent()) {
+      json.writeStringField("lease", entry.lease().get());
+    }
   }
 
   static void writeRevision(JsonGenerator json, Revision revision) throws IOException {

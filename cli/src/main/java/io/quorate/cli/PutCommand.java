@@ -36,6 +36,12 @@ final class PutCommand extends WriteCommand {
   private @Nullable String ttl;
 
   @Option(
+      names = "--lease",
+      paramLabel = "KEY",
+      description = "delete the value together with this key, which has a time to live")
+  private @Nullable String lease;
+
+  @Option(
       names = "--if-match",
       paramLabel = "REVISION",
       description = "only if the key has this revision")
@@ -50,11 +56,18 @@ final class PutCommand extends WriteCommand {
       throw CommandException.badUsage(
           "--if-match and --if-absent exclude each other; give one of them");
     }
+    if (lease != null && (ttl != null || lease.isEmpty())) {
+      throw CommandException.badUsage(
+          "--lease takes a key, and no --ttl; the time to live is that key's");
+    }
     Duration time = ttl == null || ttl.equals("keep") ? null : Durations.parse(ttl);
     Operation put =
         value == null ? Operation.put(key, readInput(terminal)) : Operation.put(key, value);
     if (ttl != null) {
       put = time == null ? put.keepTtl() : put.ttl(time);
+    }
+    if (lease != null) {
+      put = put.lease(lease);
     }
     if (match != null) {
       put = put.ifMatch(match);

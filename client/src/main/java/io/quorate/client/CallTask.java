@@ -30,7 +30,11 @@ final class CallTask<T> extends Task<T> implements Exchange.Listener {
   private boolean interrupted;
 
   CallTask(Scheduler scheduler, Call<T> call, Origin origin) {
-    super(scheduler, call.lane(), origin);
+    this(scheduler, call, call.lane(), origin);
+  }
+
+  CallTask(Scheduler scheduler, Call<T> call, Lane lane, Origin origin) {
+    super(scheduler, lane, origin);
     this.call = call;
   }
 

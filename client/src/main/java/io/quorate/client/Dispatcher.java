@@ -132,6 +132,20 @@ final class Dispatcher {
   }
 
   /**
+   * Starts a call for a {@link Renewer}. It never blocks, and shares no budget, order or connection
+   * with the application's calls.
+   */
+  <T> CompletableFuture<T> submitRenewal(Call<T> call) {
+    try {
+      Task<T> task = new CallTask<>(enter(), call, call.lane().forRenewals(), Task.Origin.NESTED);
+      task.scheduler.submit(task);
+      return task.result;
+    } catch (QuorateException notStarted) {
+      return CompletableFuture.failedFuture(notStarted);
+    }
+  }
+
+  /**
    * Starts a blocking method on another thread.
    *
    * @param keys those that the job writes; null if it may write any

@@ -22,14 +22,14 @@ public final class FencedLock implements AutoCloseable {
   private final LockCalls calls;
   private final LockClaim claim;
   private final long token;
-  private final Lease lease;
+  private final Validity lease;
 
   /** The latest known revision of the lock's key. Guarded by this. */
   private Revision revision;
 
   private volatile boolean closed;
 
-  FencedLock(LockCalls calls, LockClaim claim, Revision acquired, Lease lease) {
+  FencedLock(LockCalls calls, LockClaim claim, Revision acquired, Validity lease) {
     this.calls = calls;
     this.claim = claim;
     this.token = acquired.version();

@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** A key, its value and the revision that wrote it. Immutable. */
 public final class KeyValue {
@@ -16,6 +17,7 @@ public final class KeyValue {
   private final byte[] value;
   private final Revision revision;
   private final long expiresAtMillis;
+  private final @Nullable String lease;
 
   /** A value that does not expire. It is not copied. */
   KeyValue(String key, byte[] value, Revision revision) {
@@ -23,6 +25,7 @@ public final class KeyValue {
     this.value = value;
     this.revision = revision;
     this.expiresAtMillis = 0;
+    this.lease = null;
   }
 
   KeyValue(JsonObject json) {
@@ -34,6 +37,7 @@ public final class KeyValue {
             : text.getBytes(StandardCharsets.UTF_8);
     this.revision = Revision.of(json);
     this.expiresAtMillis = json.getLong("expires_at_ms", 0);
+    this.lease = json.getString("lease");
   }
 
   public String key() {
@@ -61,9 +65,16 @@ public final class KeyValue {
         : Optional.of(Instant.ofEpochMilli(expiresAtMillis));
   }
 
+  /** The key of the {@link Lease} with which the value is deleted. */
+  public Optional<String> lease() {
+    return Optional.ofNullable(lease);
+  }
+
   /** About the memory that this entry takes as a queued event. */
   long sizeBytes() {
-    return OVERHEAD_BYTES + 2L * key.length() + value.length;
+    return OVERHEAD_BYTES
+        + 2L * (key.length() + (lease == null ? 0 : lease.length()))
+        + value.length;
   }
 
   /** Ignores the expiry, which each node reports by its own clock. */

@@ -28,4 +28,9 @@ record Lane(String name, boolean pipelined) {
         ? WRITES
         : new Lane((conditional ? "conditional writes with w=" : "writes with w=") + quorum, small);
   }
+
+  /** The same calls, on connections that only renewals use. */
+  Lane forRenewals() {
+    return new Lane("renewing " + name, pipelined);
+  }
 }

@@ -86,7 +86,7 @@ record LockClaim(String name, String owner, Duration ttl, Quorum quorum) {
           throw new IllegalArgumentException(
               "a lock with w=0 can get a second holder in a failover; use a quorum of 1 or more");
         }
-        Lease lease = new Lease(ttl, sentNanos);
+        Validity lease = new Validity(ttl, sentNanos);
         // After a slow write, too little time is left, and the next round starts the lease afresh.
         if (lease.remainingNanos() > ttl.toNanos() / 2) {
           return new FencedLock(calls, this, acquired, lease).start();

@@ -39,13 +39,22 @@ public final class Operation {
 
   private final boolean absent;
 
+  /** The key of the lease; empty for none. */
+  private final String lease;
+
   private Operation(Kind kind, String key, byte[] value, String ttl, String match, boolean absent) {
+    this(kind, key, value, ttl, match, absent, "");
+  }
+
+  private Operation(
+      Kind kind, String key, byte[] value, String ttl, String match, boolean absent, String lease) {
     this.kind = kind;
     this.key = key;
     this.value = value;
     this.ttl = ttl;
     this.match = match;
     this.absent = absent;
+    this.lease = lease;
   }
 
   /** Stores a copy of the value. */
@@ -80,24 +89,40 @@ public final class Operation {
     return new Operation(kind, key, value, text, match, absent);
   }
 
-  /** The value expires when the current one would have. */
+  /** The value expires when the current one would have, or belongs to the same lease. */
   public Operation keepTtl() {
     return new Operation(kind, key, value, "keep", match, absent);
+  }
+
+  /** As {@link #lease(String)}. */
+  public Operation lease(Lease owner) {
+    return lease(owner.key());
+  }
+
+  /**
+   * The value is deleted together with this key, which must have a time to live. The operation's
+   * condition fails if there is no such key. Replaces a time to live, and is replaced by one.
+   */
+  public Operation lease(String leaseKey) {
+    if (kind != Kind.PUT || leaseKey.isEmpty()) {
+      throw new IllegalArgumentException("only a put takes a lease, whose key is not empty");
+    }
+    return new Operation(kind, key, value, "", match, absent, leaseKey);
   }
 
   /**
    * Applies only if the key has this revision. Replaces any other condition, as do the next two.
    */
   public Operation ifMatch(Revision revision) {
-    return new Operation(kind, key, value, ttl, revision.toString(), false);
+    return new Operation(kind, key, value, ttl, revision.toString(), false, lease);
   }
 
   public Operation ifPresent() {
-    return new Operation(kind, key, value, ttl, ANY, false);
+    return new Operation(kind, key, value, ttl, ANY, false, lease);
   }
 
   public Operation ifAbsent() {
-    return new Operation(kind, key, value, ttl, "", true);
+    return new Operation(kind, key, value, ttl, "", true, lease);
   }
 
   String key() {
@@ -106,7 +131,7 @@ public final class Operation {
 
   /** Whether the operation depends on the current state of its key. */
   boolean isConditional() {
-    return absent || !match.isEmpty() || ttl.equals("keep");
+    return absent || !match.isEmpty() || ttl.equals("keep") || !lease.isEmpty();
   }
 
   /** Whether the condition can never hold again once it has failed. */
@@ -118,6 +143,10 @@ public final class Operation {
     Request request = Request.ofKey(kind.name(), key).withBody(value);
     if (!ttl.isEmpty()) {
       request = request.withParameter("ttl", ttl);
+    }
+    if (!lease.isEmpty()) {
+      // An earlier release would ignore the lease, but refuses this ttl.
+      request = request.withParameter("lease", lease).withParameter("ttl", "lease");
     }
     if (!match.isEmpty()) {
       request = request.withHeader("If-Match", match.equals(ANY) ? ANY : '"' + match + '"');
@@ -151,6 +180,9 @@ public final class Operation {
     }
     if (!ttl.isEmpty()) {
       json.writeStringField("ttl", ttl);
+    }
+    if (!lease.isEmpty()) {
+      json.writeStringField("lease", lease);
     }
     if (!match.isEmpty()) {
       json.writeStringField("if_match", match);

@@ -45,6 +45,8 @@ public final class QuorateClient implements AutoCloseable {
   /** What {@link #close} has to close. */
   private final Set<FencedLock> locks = ConcurrentHashMap.newKeySet();
 
+  private final Set<Lease> leases = ConcurrentHashMap.newKeySet();
+
   QuorateClient(
       List<NodeUrl> nodes, Credentials credentials, Duration timeout, boolean idempotent) {
     Transport transport = new Transport(credentials);
@@ -259,6 +261,25 @@ public final class QuorateClient implements AutoCloseable {
     return new PrefixCache(this, watches, prefix);
   }
 
+  public Lease lease(String name, Duration ttl) {
+    return lease(name, ttl, Quorum.DEFAULT);
+  }
+
+  /**
+   * Creates a lease, and renews it until it is closed or lost.
+   *
+   * @param name the key that represents the lease
+   * @param ttl how long its keys outlast a client that has failed; longer than a failover, such as
+   *     10 s
+   * @throws ConditionFailedException if that key exists
+   */
+  public Lease lease(String name, Duration ttl, Quorum quorum) {
+    Lease lease = Lease.open(calls, dispatcher, name, ttl, quorum, timeout);
+    leases.add(lease);
+    lease.ended().thenRun(() -> leases.remove(lease));
+    return lease;
+  }
+
   /**
    * Waits until it has taken a lock.
    *
@@ -311,12 +332,13 @@ public final class QuorateClient implements AutoCloseable {
   }
 
   /**
-   * Releases this client's locks, and closes its watches, caches and connections. Calls that are
-   * running make no further attempt.
+   * Releases this client's locks and leases, and closes its watches, caches and connections. Calls
+   * that are running make no further attempt.
    */
   @Override
   public void close() {
     locks.forEach(FencedLock::close);
+    leases.forEach(Lease::close);
     watches.close();
     dispatcher.close();
   }

@@ -6,9 +6,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The time during which a lock is certainly held, by this machine's monotonic clock. Thread-safe.
+ * The time during which a lock or a {@link Lease} is certainly held, by this machine's monotonic
+ * clock. Thread-safe.
  */
-final class Lease {
+final class Validity {
   /**
    * The last tenth of the time to live is left for the holder to stop, and for clocks that drift.
    */
@@ -18,13 +19,13 @@ final class Lease {
   private final CompletableFuture<Void> lost = new CompletableFuture<>();
   private long endNanos;
 
-  /** Begins when the write that took the lock was first sent. */
-  Lease(Duration ttl, long sentNanos) {
+  /** Begins when the write that created the key was first sent. */
+  Validity(Duration ttl, long sentNanos) {
     validNanos = ttl.minus(ttl.dividedBy(MARGIN_DIVISOR)).toNanos();
     endNanos = sentNanos + validNanos;
   }
 
-  /** Extends the lease by a write that was first sent at this time, unless the lease has ended. */
+  /** Extends the validity by a write that was first sent at this time, unless it has ended. */
   synchronized void extend(long sentNanos) {
     if (isValid()) {
       endNanos = sentNanos + validNanos;

@@ -1,0 +1,183 @@
+package io.quorate.client;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * A key with a time to live, which the client renews in the background. The cluster deletes the
+ * keys that are attached to it, all at once, when the lease is closed or expires. Thread-safe.
+ *
+ * <pre>{@code
+ * try (Lease lease = client.lease("leases/api-1", Duration.ofSeconds(10))) {
+ *   lease.put("services/api/1", "10.0.0.7:8443");
+ *   lease.ended().join();
+ * }
+ * }</pre>
+ */
+public final class Lease implements AutoCloseable {
+
+  private final Calls calls;
+  private final Dispatcher dispatcher;
+  private final String key;
+  private final Duration ttl;
+  private final Quorum quorum;
+
+  /** The key's value, which tells this lease from a later one of the same name. */
+  private final String owner =
+      "lease " + UUID.randomUUID() + " of process " + ProcessHandle.current().pid();
+
+  /** The latest known revision of the key with that value. */
+  private volatile Revision revision = Revision.NONE;
+
+  private final Validity validity;
+
+  private Lease(
+      Calls calls,
+      Dispatcher dispatcher,
+      String key,
+      Duration ttl,
+      Quorum quorum,
+      Duration timeout) {
+    this.calls = calls;
+    this.dispatcher = dispatcher;
+    this.key = key;
+    this.ttl = ttl;
+    this.quorum = quorum;
+    this.validity = create(new Retries(timeout));
+  }
+
+  /** Creates the key, and starts to renew it. */
+  static Lease open(
+      Calls calls,
+      Dispatcher dispatcher,
+      String key,
+      Duration ttl,
+      Quorum quorum,
+      Duration timeout) {
+    if (ttl.compareTo(Duration.ofSeconds(1)) < 0 || ttl.toDays() > 365) {
+      throw new IllegalArgumentException("the time to live of a lease is from a second to a year");
+    }
+    Lease lease = new Lease(calls, dispatcher, key, ttl, quorum, timeout);
+    Renewer.start(lease.validity, ttl, lease::renew);
+    return lease;
+  }
+
+  private Validity create(Retries retries) {
+    Operation put = Operation.put(key, owner).ttl(ttl).ifAbsent();
+    do {
+      Validity created = new Validity(ttl, System.nanoTime());
+      revision = dispatcher.run(guarded(put)).revision();
+      if (created.remainingNanos() > ttl.toNanos() / 2) {
+        return created;
+      }
+      // After a slow write, too little time is left, and the next round starts afresh.
+      put = refresh(dispatcher.run(calls.get(key))) ? put.ifMatch(revision) : put.ifAbsent();
+    } while (retries.pause());
+    throw new UnavailableException(
+        "writes are too slow to keep the lease " + key + " for " + ttl.toMillis() + " ms");
+  }
+
+  /** The key that represents the lease. */
+  public String key() {
+    return key;
+  }
+
+  /**
+   * Whether the lease cannot have expired yet, by this machine's clock, and is not known to be
+   * deleted. Once false, this stays false.
+   */
+  public boolean isAlive() {
+    return validity.isValid();
+  }
+
+  /**
+   * Completes when the lease is closed or lost. If renewals fail, that is before the cluster
+   * deletes the keys. If another client deletes the lease, it is at the next renewal.
+   */
+  public CompletableFuture<Void> ended() {
+    return validity.ended();
+  }
+
+  /** As {@link #put(String, byte[])}, with the text as UTF-8. */
+  public WriteResult put(String attachedKey, String value) {
+    return put(attachedKey, value.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /**
+   * Stores a value that is deleted with this lease, using the lease's quorum. For conditions and
+   * batches, see {@link Operation#lease(Lease)}.
+   *
+   * @throws ConditionFailedException if the lease has ended
+   */
+  public WriteResult put(String attachedKey, byte[] value) {
+    if (!isAlive()) {
+      throw new ConditionFailedException("the lease " + key + " has ended; create a new one", 0);
+    }
+    return dispatcher.run(calls.write(Operation.put(attachedKey, value).lease(this), quorum));
+  }
+
+  private CompletionStage<?> renew() {
+    long sentNanos = System.nanoTime();
+    return dispatcher
+        .submitRenewal(guarded(Operation.renew(key, ttl).ifMatch(revision)))
+        .thenAccept(
+            renewed -> {
+              revision = renewed.revision();
+              validity.extend(sentNanos);
+            })
+        .exceptionallyCompose(failure -> endIfLost());
+  }
+
+  private CompletionStage<Void> endIfLost() {
+    return dispatcher
+        .submitRenewal(calls.get(key))
+        .thenAccept(
+            current -> {
+              if (!refresh(current)) {
+                Callbacks.SHARED.executeFirst(validity::end);
+              }
+            });
+  }
+
+  /**
+   * Catches up with a renewal of unknown outcome. Returns whether the key is still this lease's.
+   */
+  private boolean refresh(Optional<KeyValue> current) {
+    Optional<KeyValue> own = current.filter(entry -> entry.text().equals(owner));
+    own.ifPresent(entry -> revision = entry.revision());
+    return own.isPresent();
+  }
+
+  private Call<WriteResult> guarded(Operation operation) {
+    return calls.write(operation, quorum).guardedByLock();
+  }
+
+  /**
+   * Deletes the lease and its keys. If the cluster cannot be reached, they expire by themselves.
+   */
+  @Override
+  public void close() {
+    boolean alive = isAlive();
+    validity.end();
+    try {
+      while (alive && !tryDelete()) {
+        alive = refresh(dispatcher.run(calls.get(key)));
+      }
+    } catch (QuorateException unreachable) {
+      // The time to live ends the lease.
+    }
+  }
+
+  private boolean tryDelete() {
+    try {
+      dispatcher.run(guarded(Operation.delete(key).ifMatch(revision)));
+      return true;
+    } catch (ConditionFailedException renewedOrReplaced) {
+      return false;
+    }
+  }
+}
