@@ -294,7 +294,9 @@ public final class Log implements Disk {
 
   @Override
   public void storedBatch(List<Mutation> write) {
-    requireFormat(DataDirectory.formatFor(write.get(write.size() - 1)));
+    for (Mutation mutation : write) {
+      requireFormat(DataDirectory.formatFor(mutation));
+    }
     queue.append(records -> records.storedBatch(write));
   }
 

@@ -6,6 +6,7 @@ import io.quorate.core.data.ClusterSettings;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
 import io.quorate.core.feed.VersionWaitOutcome;
+import io.quorate.core.leader.Change;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.leader.WriteRequest;
 import io.quorate.core.membership.ClusterChangeOutcome;
@@ -311,7 +312,8 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
       }
       Entry newest = store().newest(key);
       if (newest != null
-          && Presence.of(store().confirmed(key), core.clusterMillis(now)) == Presence.UNDECIDED) {
+          && Presence.of(store(), key, store().confirmed(key), core.clusterMillis(now))
+              == Presence.UNDECIDED) {
         undecided = true;
         if (!leader.hasConfirmed(newest.revision()) && newest.revision().compareTo(awaited) > 0) {
           awaited = newest.revision();

@@ -56,7 +56,12 @@ final class ExpiredReadsTest {
                           () ->
                               keys.stream()
                                   .map(
-                                      key -> Presence.of(store.newest(key), leader.clusterMillis()))
+                                      key ->
+                                          Presence.of(
+                                              store,
+                                              key,
+                                              store.newest(key),
+                                              leader.clusterMillis()))
                                   .toList())
                       .thenCombine(retry, (found, done) -> found);
                 })

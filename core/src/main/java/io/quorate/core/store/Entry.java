@@ -84,7 +84,12 @@ public class Entry {
     return null;
   }
 
-  /** The quorum of the write that stored the value, if that expires or has a lease; else 0. */
+  /** Whether the value has a time to live or a lease. */
+  public boolean isEphemeral() {
+    return expiresAtMillis() != 0 || lease() != null;
+  }
+
+  /** The quorum of the write that stored the value, if that is ephemeral; else 0. */
   public int required() {
     return 0;
   }

@@ -467,6 +467,7 @@ public final class Store {
     }
     receipts.retain(Set.of());
     clientSlots.clear();
+    leases.reset();
   }
 
   /** Removes the key if the store holds exactly this version of it. */

@@ -19,7 +19,8 @@ final class ReadCheck {
   }
 
   void check(Ledger ledger, int key, @Nullable Entry entry) {
-    Presence presence = Presence.of(entry, ledger.millis());
+    Presence presence =
+        Presence.of(ledger.leader.node().store(), oracle.keys.get(key), entry, ledger.millis());
     if (presence == Presence.ABSENT) {
       requireFinalAbsence(ledger, key);
     }

@@ -58,6 +58,7 @@ final class KeyListResponse {
                 json.writeStringField("key", item.key().toString());
                 json.writeNumberField("version", item.entry().version());
                 json.writeNumberField("epoch", item.entry().epoch());
+                KeyResponses.writeLease(json, item.entry().lease());
                 json.writeEndObject();
               }
               json.writeEndArray();

@@ -69,7 +69,7 @@ public final class KeyResponses {
     }
     boolean json =
         AcceptHeader.prefersJson(
-            exchange.headers().getAll(HttpHeaderNames.ACCEPT), entry.expiresAtMillis() != 0);
+            exchange.headers().getAll(HttpHeaderNames.ACCEPT), entry.isEphemeral());
     if (json && value.length > MAX_UNSTREAMED_BYTES) {
       return Response.ofParts(
               Response.JSON, new IteratorBody(largeJson(key, entry, value, store), 0))
@@ -106,6 +106,14 @@ public final class KeyResponses {
     json.writeNumberField("epoch", entry.epoch());
     if (entry.expiresAtMillis() != 0) {
       json.writeNumberField("expires_at_ms", store.wallMillis(entry.expiresAtMillis()));
+    }
+    writeLease(json, entry.lease());
+  }
+
+  /** Writes the field {@code lease}, if there is one. */
+  public static void writeLease(JsonGenerator json, @Nullable Key lease) throws IOException {
+    if (lease != null) {
+      json.writeStringField("lease", lease.toString());
     }
   }
 

@@ -95,7 +95,10 @@ public final class LeaderKeyList implements Action {
       cutoffMillis = Math.min(cutoffMillis, leader.clusterMillis());
       List<Key> expired =
           page.items().stream()
-              .filter(item -> Presence.of(item.entry(), cutoffMillis) == Presence.UNDECIDED)
+              .filter(
+                  item ->
+                      Presence.of(leader.store(), item.key(), item.entry(), cutoffMillis)
+                          == Presence.UNDECIDED)
               .map(KeyPage.Item::key)
               .toList();
       if (expired.isEmpty()) {

@@ -150,9 +150,9 @@ public final class LeaderRead implements Action {
       refuseOrRepeat(exchange, leader, serving, () -> readAndCheck(exchange, read, cutoffMillis));
       return;
     }
-    if (!local && entry instanceof Entry.Expiring) {
+    if (!local && entry != null && entry.isEphemeral()) {
       long timeMillis = Math.min(cutoffMillis, leader.clusterMillis());
-      if (Presence.of(entry, timeMillis) == Presence.UNDECIDED) {
+      if (Presence.of(leader.store(), key, entry, timeMillis) == Presence.UNDECIDED) {
         awaitExpiry(exchange, leader, List.of(key), () -> readAndCheck(exchange, read, timeMillis));
         return;
       }

@@ -49,6 +49,9 @@ public record Formats(int oldest, int newest) {
    */
   public static final int FIRST_WITH_SEQUENCES = 10;
 
+  /** The first format whose mutations may have a lease. */
+  public static final int FIRST_WITH_LEASES = 10;
+
   private static final int FIRST_WITH_ZONES = 10;
 
   /** The HTTP header of a request that lists the sender's formats. */
@@ -103,6 +106,9 @@ public record Formats(int oldest, int newest) {
   public static int requiredBy(NodeState state) {
     if (state.store().clientSlots().isInUse()) {
       return FIRST_WITH_SEQUENCES;
+    }
+    if (state.store().leases().isInUse()) {
+      return FIRST_WITH_LEASES;
     }
     if (state.policy().isSet()) {
       return FIRST_WITH_POLICY;
