@@ -60,8 +60,8 @@ public final class OfflineBackup {
       }
       state.store().setClockOffset(identity.clockOffsetMillis());
       return new OfflineBackup(
-          new SnapshotFile.Head(
-              identity.incarnation(), identity.minWriteQuorum(), 0, state.head().ofBackup()),
+          SnapshotFile.Head.ofBackup(
+              identity.incarnation(), identity.minWriteQuorum(), state.head()),
           state);
     } finally {
       storage.close();

@@ -74,6 +74,16 @@ public final class Restore {
     return into(FileSystemStorage.createForOwner(directory), name, snapshot, newIncarnation);
   }
 
+  /** The members in the backup that a directory was restored from; empty if they are unknown. */
+  public static List<String> membersOfBackup(Path directory) {
+    Path snapshot = directory.resolve(Snapshots.name(POSITION));
+    try (FileChannel in = FileChannel.open(snapshot)) {
+      return SnapshotFile.readHead(snapshot.toString(), in).members();
+    } catch (IOException | CorruptionException replaced) {
+      return List.of();
+    }
+  }
+
   private static void checkStandalone(String name, SnapshotFile.Summary summary)
       throws RefusedException {
     if (summary.through() > 0) {
@@ -198,7 +208,8 @@ public final class Restore {
     public void head(SnapshotFile.Head head) {
       writer =
           new SnapshotFile.Writer(
-              new SnapshotFile.Head(incarnation, head.minWriteQuorum(), POSITION, head.state()));
+              new SnapshotFile.Head(
+                  incarnation, head.minWriteQuorum(), POSITION, head.state(), head.members()));
       append(writer.bytes());
     }
 

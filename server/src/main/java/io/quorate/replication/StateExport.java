@@ -72,7 +72,7 @@ final class StateExport {
   }
 
   private SnapshotFile.Head head() {
-    return new SnapshotFile.Head(
-        core.process().incarnation(), minWriteQuorum, 0, core.state().head().ofBackup());
+    return SnapshotFile.Head.ofBackup(
+        core.process().incarnation(), minWriteQuorum, core.state().head());
   }
 }

@@ -1,5 +1,7 @@
 package io.quorate.log.snapshot;
 
+import io.quorate.core.data.JointConfig;
+import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.state.StateHead;
 import io.quorate.log.record.GrowableBuffer;
@@ -8,6 +10,8 @@ import io.quorate.log.storage.CorruptionException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ReadableByteChannel;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
@@ -38,10 +42,12 @@ import java.util.zip.CRC32C;
  *  +------------+------------+--------------+-------------+
  * </pre>
  *
- * {@code RecordCodec} has the format of the state head. Each entry is as it was at the log
- * position, or newer: replaying the log from that position on gives the node's state. If a key
- * occurs twice, the later entry wins. {@code through} is the position after the last record that an
- * entry may come from. In a standalone file both are 0, and the entries are exactly the state's.
+ * {@code RecordCodec} has the format of the state head. In a backup, the rest of the bytes of state
+ * are the members' URLs, comma-separated, which releases before 1.1 ignore. Each entry is as it was
+ * at the log position, or newer: replaying the log from that position on gives the node's state. If
+ * a key occurs twice, the later entry wins. {@code through} is the position after the last record
+ * that an entry may come from. In a standalone file both are 0, and the entries are exactly the
+ * state's.
  */
 public final class SnapshotFile {
 
@@ -62,8 +68,27 @@ public final class SnapshotFile {
    * @param incarnation incarnation of the node that took the snapshot
    * @param minWriteQuorum {@code MIN_WRITE_QUORUM} of the cluster
    * @param position the node's log position at this state; 0 in a standalone file
+   * @param members the URLs of the cluster that a backup was taken from; empty if unknown
    */
-  public record Head(long incarnation, int minWriteQuorum, long position, StateHead state) {}
+  public record Head(
+      long incarnation, int minWriteQuorum, long position, StateHead state, List<String> members) {
+
+    public Head(long incarnation, int minWriteQuorum, long position, StateHead state) {
+      this(incarnation, minWriteQuorum, position, state, List.of());
+    }
+
+    /** The head of a standalone file, whose members are only information for the operator. */
+    public static Head ofBackup(long incarnation, int minWriteQuorum, StateHead state) {
+      Membership nodes = state.membership();
+      List<String> members =
+          nodes == null
+              ? List.of()
+              : nodes.urls().stream()
+                  .filter(url -> nodes.find(url) != JointConfig.NO_NODE)
+                  .toList();
+      return new Head(incarnation, minWriteQuorum, 0, state.ofBackup(), members);
+    }
+  }
 
   /** Receives the parts of a snapshot as they are read. */
   public interface Visitor {
@@ -94,6 +119,12 @@ public final class SnapshotFile {
     return new SnapshotFileReader(name, in).readAll(visitor);
   }
 
+  /** Reads and checks only the beginning of a snapshot. */
+  public static Head readHead(String name, ReadableByteChannel in)
+      throws CorruptionException, IOException {
+    return new SnapshotFileReader(name, in).head();
+  }
+
   /** Encodes a snapshot part by part; the first part is complete after construction. One thread. */
   public static final class Writer {
 
@@ -106,6 +137,7 @@ public final class SnapshotFile {
     public Writer(Head head) {
       GrowableBuffer state = new GrowableBuffer(1 << 10);
       RecordCodec.write(state, head.state());
+      state.bytes(StandardCharsets.UTF_8.encode(String.join(",", head.members())));
       out.i64(MAGIC).i32(FORMAT).i32(state.size());
       out.i64(head.incarnation()).i32(head.minWriteQuorum()).i64(head.position());
       out.bytes(state.written());

@@ -1,11 +1,14 @@
 package io.quorate.log.snapshot;
 
 import io.quorate.core.data.MutationCodec;
+import io.quorate.core.state.StateHead;
 import io.quorate.log.record.RecordCodec;
 import io.quorate.log.storage.CorruptionException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ReadableByteChannel;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.zip.CRC32C;
 
 /** Reads one {@link SnapshotFile} from its first byte to its last. */
@@ -50,7 +53,7 @@ final class SnapshotFileReader {
     }
   }
 
-  private SnapshotFile.Head head() throws CorruptionException, IOException {
+  SnapshotFile.Head head() throws CorruptionException, IOException {
     begin(SnapshotFile.HEADER_BYTES);
     if (part.getLong(0) != SnapshotFile.MAGIC) {
       throw corruption("not a snapshot");
@@ -62,11 +65,13 @@ final class SnapshotFileReader {
     read(stateBytes);
     verifyChecksum();
     ByteBuffer state = part.duplicate().position(SnapshotFile.HEADER_BYTES);
+    StateHead head = RecordCodec.stateHead(state.limit(SnapshotFile.HEADER_BYTES + stateBytes));
+    List<String> members =
+        head.membership() == null && state.hasRemaining()
+            ? List.of(StandardCharsets.UTF_8.decode(state).toString().split(",", -1))
+            : List.of();
     return new SnapshotFile.Head(
-        part.getLong(16),
-        part.getInt(24),
-        part.getLong(28),
-        RecordCodec.stateHead(state.limit(SnapshotFile.HEADER_BYTES + stateBytes)));
+        part.getLong(16), part.getInt(24), part.getLong(28), head, members);
   }
 
   private void chunk(int bytes, SnapshotFile.Visitor visitor)

@@ -5,6 +5,7 @@ import io.quorate.command.ExitStatus;
 import io.quorate.command.JsonOption;
 import io.quorate.command.Subcommand;
 import io.quorate.command.Terminal;
+import io.quorate.command.credentials.UnusableFileException;
 import io.quorate.core.state.StateHead;
 import io.quorate.log.DataDirectory;
 import io.quorate.log.Restore;
@@ -13,7 +14,9 @@ import io.quorate.log.storage.CorruptionException;
 import io.quorate.log.storage.DirectoryOwner;
 import io.quorate.log.storage.FileFailure;
 import io.quorate.log.storage.RefusedException;
+import io.quorate.node.config.BackupMembers;
 import io.quorate.node.config.Environment;
+import io.quorate.node.config.EnvironmentFile;
 import io.quorate.node.config.Variable;
 import java.io.IOException;
 import java.nio.channels.Channels;
@@ -21,6 +24,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -37,6 +41,8 @@ final class RestoreCommand implements Subcommand {
 
   static final Path STANDARD_STREAM = Path.of("-");
 
+  private static final String UNIT_CONFIG = "/etc/quorate/node.env";
+
   @Parameters(
       paramLabel = "FILE",
       description = "the snapshot file or a pipe, or - for standard input")
@@ -49,6 +55,14 @@ final class RestoreCommand implements Subcommand {
           "the directory to create; it must be empty or not exist yet. Default: DATA_DIR, if"
               + " it is set")
   private @Nullable Path directory;
+
+  @Option(
+      names = "--config",
+      paramLabel = "FILE",
+      description =
+          "the node's variables, to compare with the backup's members. Default: the environment, or else "
+              + UNIT_CONFIG)
+  private @Nullable Path config;
 
   @Mixin private JsonOption json = new JsonOption();
 
@@ -67,6 +81,7 @@ final class RestoreCommand implements Subcommand {
       throw CommandException.badUsage(
           "--data-dir: got \"" + to + "\"; takes " + Environment.EXPANDED_PATH);
     }
+    List<String> configured = configuredMembers(terminal);
     SnapshotFile.Summary summary;
     try {
       summary = restore(to, new SecureRandom().nextLong(), terminal);
@@ -83,17 +98,54 @@ final class RestoreCommand implements Subcommand {
                   + to
                   + ": chown them if the node runs as that user");
     }
+    List<String> members = summary.head().members();
+    BackupMembers.difference(members, configured)
+        .ifPresent(
+            difference ->
+                terminal
+                    .err()
+                    .println(
+                        "warning: "
+                            + difference
+                            + "; unless that is intended, correct CLUSTER_URLS or FOLLOWER_URLS before you start the nodes"));
+    if (members.isEmpty() && !configured.isEmpty()) {
+      terminal
+          .err()
+          .println(
+              "the backup does not name its members: check that "
+                  + String.join(",", configured)
+                  + " are the nodes you want");
+    }
     json.print(
         terminal,
-        "restored " + describe(summary) + " to " + to,
+        "restored "
+            + describe(summary)
+            + " to "
+            + to
+            + (members.isEmpty() ? "" : "\nthe backup's members were " + String.join(",", members)),
         out -> {
           StateHead state = summary.head().state();
           out.writeStringField("data_dir", to.toString());
           out.writeNumberField("entries", summary.entries());
           out.writeNumberField("epoch", state.epochState().leadership().epoch());
           out.writeNumberField("version", state.lastVersion());
+          out.writeFieldName("members");
+          out.writeArray(members.toArray(String[]::new), 0, members.size());
         });
     return ExitStatus.OK;
+  }
+
+  private List<String> configuredMembers(Terminal terminal) throws CommandException {
+    List<String> inEnvironment = BackupMembers.configured(new Environment(terminal.variables()));
+    Path source = config != null ? config : Path.of(UNIT_CONFIG);
+    if (config == null && (!inEnvironment.isEmpty() || !Files.isReadable(source))) {
+      return inEnvironment;
+    }
+    try {
+      return BackupMembers.configured(new Environment(EnvironmentFile.read("--config", source)));
+    } catch (UnusableFileException unusable) {
+      throw CommandException.badUsage(String.valueOf(unusable.getMessage()));
+    }
   }
 
   private SnapshotFile.Summary restore(Path to, long incarnation, Terminal terminal)

@@ -3,10 +3,12 @@ package io.quorate.node.config;
 import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Membership;
 import io.quorate.core.state.NodeState;
+import io.quorate.log.Restore;
 import io.quorate.replication.api.HttpUrl;
 import io.quorate.replication.api.Role;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,6 +30,21 @@ public final class StoredMembers {
         && stored.others().size() != config.followerUrls().size();
   }
 
+  private static void compareWithBackup(NodeConfig config, String nodeUrl) {
+    List<String> configured =
+        Stream.concat(Stream.of(nodeUrl), config.followerUrls().stream().map(HttpUrl::toString))
+            .toList();
+    config
+        .dataDirectory()
+        .flatMap(
+            directory -> BackupMembers.difference(Restore.membersOfBackup(directory), configured))
+        .ifPresent(
+            difference ->
+                LOG.warn(
+                    "{}; unless that is intended, correct CLUSTER_URLS or FOLLOWER_URLS and restore again",
+                    difference));
+  }
+
   /**
    * Returns why the node must not start with these variables, and logs a warning if they are
    * ignored.
@@ -36,6 +53,10 @@ public final class StoredMembers {
    */
   public static Optional<String> check(NodeConfig config, String nodeUrl, NodeState state) {
     Membership stored = state.membership();
+    if (config.role() == Role.LEADER
+        && (stored == null || state.clusterIdentity().get().isFreshlyRestored())) {
+      compareWithBackup(config, nodeUrl);
+    }
     if (stored == null || stored.isRemoved() || state.isUninitialised()) {
       return Optional.empty();
     }
