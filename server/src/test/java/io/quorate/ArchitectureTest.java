@@ -66,6 +66,7 @@ final class ArchitectureTest {
           List.of(
               "io.quorate.node",
               "io.quorate.node.command",
+              "io.quorate.node.init",
               "io.quorate.node.control",
               "io.quorate.node.config"),
           List.of(

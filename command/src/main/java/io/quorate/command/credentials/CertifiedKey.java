@@ -181,7 +181,7 @@ public record CertifiedKey(List<X509Certificate> chain, PrivateKey key) {
     return certificate.getNotAfter().toInstant();
   }
 
-  private static boolean isIssuer(X509Certificate issuer, X509Certificate certificate) {
+  public static boolean isIssuer(X509Certificate issuer, X509Certificate certificate) {
     try {
       certificate.verify(issuer.getPublicKey());
       return issuer.getSubjectX500Principal().equals(certificate.getIssuerX500Principal());

@@ -29,9 +29,24 @@ public final class Pem {
   private static final Pattern BLOCK =
       Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----([^-]*)-----END \\1-----");
 
+  private static final int LINE_LENGTH = 64;
+
   private static final List<String> ALGORITHMS = List.of("RSA", "EC", "EdDSA", "RSASSA-PSS", "DSA");
 
   private Pem() {}
+
+  public static String encode(X509Certificate certificate) throws GeneralSecurityException {
+    return encode("CERTIFICATE", certificate.getEncoded());
+  }
+
+  public static String encode(PrivateKey key) {
+    return encode("PRIVATE KEY", key.getEncoded());
+  }
+
+  private static String encode(String label, byte[] bytes) {
+    String lines = Base64.getMimeEncoder(LINE_LENGTH, new byte[] {'\n'}).encodeToString(bytes);
+    return "-----BEGIN " + label + "-----\n" + lines + "\n-----END " + label + "-----\n";
+  }
 
   private static List<MatchResult> blocks(String text, String label) {
     return BLOCK

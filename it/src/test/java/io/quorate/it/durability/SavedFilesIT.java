@@ -54,7 +54,7 @@ final class SavedFilesIT {
   void tokensAndCertificatesAreDurable() throws IOException {
     assertSaves("clients", QUORATE, "token", "app", "read", "--file", root + "/clients");
     assertSaves(
-        "a/b/node/key.pem", List.of("bash", "../docker/certificates"), root + "/a/b", "node");
+        "a/b/node/key.pem", QUORATE, "init", "--certificates-only", "--dir", root + "/a/b", "node");
   }
 
   @Test

@@ -12,20 +12,20 @@ final class AccessVariables {
   private AccessVariables() {}
 
   static Credentials.Settings read(Environment environment) throws InvalidVariableException {
-    Optional<Path> certificate = environment.path(Variable.TLS_CERT);
-    Optional<Path> key = environment.path(Variable.TLS_KEY);
+    Optional<Path> certificate = environment.credentialPath(Variable.TLS_CERT);
+    Optional<Path> key = environment.credentialPath(Variable.TLS_KEY);
     if (certificate.isPresent() != key.isPresent()) {
       throw new InvalidVariableException(
           certificate.isPresent() ? Variable.TLS_KEY : Variable.TLS_CERT, "");
     }
     Tls tls = tls(environment, certificate.isPresent());
-    Optional<Path> authority = environment.path(Variable.TLS_CA);
-    Optional<Path> tokens = environment.path(Variable.CLUSTER_TOKEN_FILE);
+    Optional<Path> authority = environment.credentialPath(Variable.TLS_CA);
+    Optional<Path> tokens = environment.credentialPath(Variable.CLUSTER_TOKEN_FILE);
     String token = environment.get(Variable.CLUSTER_TOKEN).orElse("");
     if (tokens.isPresent() && !token.isEmpty()) {
       throw new InvalidVariableException(Variable.CLUSTER_TOKEN_FILE, tokens.get().toString());
     }
-    Optional<Path> accounts = environment.path(Variable.AUTH_FILE);
+    Optional<Path> accounts = environment.credentialPath(Variable.AUTH_FILE);
     boolean authenticatesNodes =
         tokens.isPresent() || !token.isEmpty() || (tls != Tls.OFF && authority.isPresent());
     if (accounts.isPresent() && !authenticatesNodes) {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Parses environment variables. An unset or empty variable has its default value. */
 public final class Environment {
@@ -47,6 +48,23 @@ public final class Environment {
     } catch (InvalidPathException invalidPath) {
       throw new InvalidVariableException(variable, given.orElse(""));
     }
+  }
+
+  /**
+   * As {@link #path}, but a relative path that does not exist is also looked up among the
+   * credentials of a systemd service, and then in its configuration directories.
+   */
+  Optional<Path> credentialPath(Variable variable) throws InvalidVariableException {
+    Optional<Path> given = path(variable);
+    if (given.isEmpty() || Files.exists(given.get())) {
+      return given;
+    }
+    return Stream.of("CREDENTIALS_DIRECTORY", "CONFIGURATION_DIRECTORY")
+        .flatMap(name -> Stream.of(values.getOrDefault(name, "").split(":", -1)))
+        .map(directory -> Path.of(directory).resolve(given.get()))
+        .filter(Files::exists)
+        .findFirst()
+        .or(() -> given);
   }
 
   /**
