@@ -1,6 +1,7 @@
 package io.quorate.loadgen.sweep;
 
 import io.quorate.charts.Interval;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 import org.HdrHistogram.Histogram;
@@ -10,6 +11,9 @@ import org.jspecify.annotations.Nullable;
  * 95 % confidence intervals from the blocks of a result. Latencies that follow each other are
  * correlated, so the blocks, not the requests, are taken as independent. An interval is never
  * narrower than it would be for independent requests, which is also all that a single block allows.
+ *
+ * <p>A machine's speed also drifts over seconds, which correlates neighbouring blocks. So an
+ * interval is never narrower than that of a few long batches of consecutive blocks either.
  */
 final class Confidence {
 
@@ -19,6 +23,8 @@ final class Confidence {
   private static final double[] STUDENT = {
     12.71, 4.30, 3.18, 2.78, 2.57, 2.45, 2.36, 2.31, 2.26, 2.23
   };
+
+  private static final int BATCHES = 10;
 
   private final List<Block> blocks;
   private final Histogram all;
@@ -70,18 +76,30 @@ final class Confidence {
 
   /** The margin of the ratio of two sums over the blocks; 0 with one block. */
   private double margin(ToDoubleFunction<Block> numerator, ToDoubleFunction<Block> denominator) {
-    int count = blocks.size();
-    if (count < 2) {
+    if (blocks.size() < 2) {
       return 0;
     }
     double total = sum(denominator);
     double ratio = sum(numerator) / total;
-    double squares =
-        sum(
-            block ->
-                Math.pow(
-                    numerator.applyAsDouble(block) - ratio * denominator.applyAsDouble(block), 2));
-    return student(count - 1L) * Math.sqrt(squares * count / (count - 1)) / total;
+    double[] deviations =
+        blocks.stream()
+            .mapToDouble(
+                block -> numerator.applyAsDouble(block) - ratio * denominator.applyAsDouble(block))
+            .toArray();
+    return Math.max(
+            marginOfSum(deviations, deviations.length),
+            marginOfSum(deviations, Math.min(BATCHES, deviations.length)))
+        / total;
+  }
+
+  /** Takes the sums of this many runs of consecutive deviations as independent. */
+  private static double marginOfSum(double[] deviations, int batches) {
+    double[] sums = new double[batches];
+    for (int at = 0; at < deviations.length; at++) {
+      sums[(int) ((long) at * batches / deviations.length)] += deviations[at];
+    }
+    double squares = Arrays.stream(sums).map(sum -> sum * sum).sum();
+    return student(batches - 1L) * Math.sqrt(squares * batches / (batches - 1));
   }
 
   private double independentMargin(double deviation) {

@@ -63,6 +63,27 @@ final class ConfidenceTest {
     assertThat(covered(10, 5e4, false, Confidence::ofThroughput, 1_000)).isBetween(180L, 198L);
   }
 
+  /** Taking these blocks as independent would cover the truth in three trials of five. */
+  @Test
+  void throughputIntervalHoldsWhenTheSpeedDriftsAcrossBlocks() {
+    Random random = new Random(56);
+    Histogram oneWrite = new Histogram(1);
+    oneWrite.recordValue(1);
+    int covered = 0;
+    for (int trial = 0; trial < TRIALS; trial++) {
+      List<Block> blocks = new ArrayList<>();
+      double drift = 0;
+      for (int block = 0; block < 150; block++) {
+        drift = 0.7 * drift + 0.1 * random.nextGaussian();
+        blocks.add(new Block(oneWrite, 1 + drift));
+      }
+      Interval interval =
+          Objects.requireNonNull(new Confidence(blocks, Block.merge(blocks)).ofThroughput());
+      covered += interval.overlaps(new Interval(1, 1)) ? 1 : 0;
+    }
+    assertThat(covered).isBetween(180, 198);
+  }
+
   @Test
   void intervalsThatIgnoreTheBlocksDoNot() {
     assertThat(covered(10, 5e4, true, Confidence::ofMean, 1_000)).isLessThan(120);
