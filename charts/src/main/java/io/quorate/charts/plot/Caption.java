@@ -56,7 +56,7 @@ public final class Caption {
         mix(settings),
         keys(settings),
         values(settings),
-        length(settings),
+        length(sweep),
         settings.seed());
   }
 
@@ -139,6 +139,21 @@ public final class Caption {
                 + " writes a pass"
                 + (settings.reads() == 0 ? "" : ", reads on top");
     return pass + " in " + settings.rounds() + (settings.rounds() == 1 ? " round" : " rounds");
+  }
+
+  /** As {@link #length(Sweep.Settings)}, and whether the loaded passes ran for longer. */
+  public static String length(Sweep sweep) {
+    Sweep.Settings settings = sweep.settings();
+    Long writes = settings.writes();
+    long loaded =
+        sweep.of(Sweep.Load.LOADED, Sweep.Delay.INJECTED, Sweep.Operation.WRITE).stream()
+            .mapToLong(result -> result.count() / settings.rounds())
+            .max()
+            .orElse(0);
+    return length(settings)
+        + (writes != null && loaded > writes
+            ? ", extended to " + Numbers.grouped((double) loaded) + " under load"
+            : "");
   }
 
   static String machine(Sweep sweep) {

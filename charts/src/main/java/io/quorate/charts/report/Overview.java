@@ -9,6 +9,7 @@ import io.quorate.charts.model.Residual;
 import io.quorate.charts.model.StalenessPrediction;
 import io.quorate.charts.plot.Caption;
 import io.quorate.charts.plot.Pictures;
+import io.quorate.charts.summary.Explanation;
 import io.quorate.charts.summary.Headline;
 import io.quorate.charts.summary.Overlaps;
 import io.quorate.charts.summary.StalenessTable;
@@ -61,6 +62,7 @@ final class Overview {
     List<Sweep.Result> writes = Pictures.lightestWrites(sweep);
     List<Sweep.Result> loaded = Pictures.measured(sweep, Sweep.Load.LOADED, Sweep.Operation.WRITE);
     List<OverviewChart> headline = headline(sweep);
+    Explanation.of(sweep).ifPresent(text -> html.element("p", text));
     html.open("div", "class", "questions");
     figure(
         headline.get(0),
@@ -72,6 +74,10 @@ final class Overview {
         headline.get(1),
         "The average, which a few slow writes raise.",
         Overlaps.sentence(writes, Statistic.MEAN));
+    figure(
+        chart("95th percentile, ms", latency(sweep, Statistic.P95), Numbers::brief),
+        "One write in twenty takes longer.",
+        Overlaps.sentence(writes, Statistic.P95));
     figure(
         chart("99th percentile, ms", latency(sweep, Statistic.P99), Numbers::brief),
         "One write in a hundred takes longer.",
@@ -116,7 +122,11 @@ final class Overview {
   private static List<OverviewChart.Column> latency(Sweep sweep, Statistic statistic) {
     List<OverviewChart.Column> columns = new ArrayList<>();
     for (Sweep.Result result : Pictures.lightestWrites(sweep)) {
-      Sweep.Figure figure = Objects.requireNonNull(result.latency()).of(statistic);
+      Sweep.Latency latency = Objects.requireNonNull(result.latency());
+      if (!latency.has(statistic)) {
+        continue;
+      }
+      Sweep.Figure figure = latency.of(statistic);
       Interval interval = figure.interval();
       Prediction prediction = Residual.lowerBound(sweep, result);
       columns.add(

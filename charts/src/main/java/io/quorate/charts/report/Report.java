@@ -4,6 +4,7 @@ import io.quorate.charts.AtomicFile;
 import io.quorate.charts.Sweep;
 import io.quorate.charts.draw.Picture;
 import io.quorate.charts.file.SweepFile;
+import io.quorate.charts.plot.CostPicture;
 import io.quorate.charts.plot.Pictures;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -24,6 +25,9 @@ public final class Report {
   /** The median of each quorum, measured and predicted, in the directory of a run. */
   public static final String COST = "cost.svg";
 
+  /** The same figures with axes and settings, for documents that take no SVG. */
+  public static final String COST_PNG = "cost.png";
+
   private Report() {}
 
   /**
@@ -32,7 +36,8 @@ public final class Report {
    * at all, the results first. A sweep that was stopped is also written, and marked as partial
    * everywhere. Charts without any measurement are left out.
    *
-   * @throws IOException when the directory cannot be written
+   * @throws IOException when the directory cannot be written; or, after all other files, when Java
+   *     cannot draw
    */
   public static void write(Sweep sweep, Path directory) throws IOException {
     SweepFile.write(sweep, directory.resolve(SweepFile.NAME));
@@ -40,11 +45,25 @@ public final class Report {
     if (!sweep.zoneResults().isEmpty()) {
       text(directory.resolve(ZONE_SUMMARY), SummaryCsv.of(sweep.acrossZones()));
     }
-    List<Picture> pictures = Pictures.of(sweep);
-    text(directory.resolve(PAGE), ReportPage.of(sweep, pictures));
+
     String cost = Overview.standaloneSvg(sweep);
     if (cost != null) {
       text(directory.resolve(COST), cost);
+    }
+    List<Picture> pictures;
+    try {
+      pictures = Pictures.of(sweep);
+    } catch (UnsatisfiedLinkError missing) {
+      text(directory.resolve(PAGE), ReportPage.of(sweep, List.of()));
+      throw new IOException(
+          PAGE
+              + " and the figures are saved, but no PNG, because Java lacks a library; install FreeType and HarfBuzz, or a Java that is not headless: "
+              + missing.getMessage(),
+          missing);
+    }
+    text(directory.resolve(PAGE), ReportPage.of(sweep, pictures));
+    if (cost != null) {
+      AtomicFile.write(directory.resolve(COST_PNG), CostPicture.of(sweep).png());
     }
     for (Picture picture : pictures) {
       picture.write(directory);

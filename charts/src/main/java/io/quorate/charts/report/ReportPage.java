@@ -42,7 +42,11 @@ final class ReportPage {
     html.raw("<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n");
     html.raw("<meta name=\"color-scheme\" content=\"light dark\">\n");
     html.element("title", sweep.complete() ? title : "PARTIAL: " + title);
-    html.open("style").raw(STYLE).close("style").close("head").open("body");
+    html.open("style").raw(STYLE);
+    if (!pictures.isEmpty()) {
+      html.raw("@media (prefers-color-scheme: dark){" + Style.DARK_RULES + "}\n");
+    }
+    html.close("style").close("head").open("body");
     html.element("h1", "What each write quorum costs");
     html.element("p", title, "class", "lead");
     for (String warning : Caption.warnings(sweep)) {
@@ -51,6 +55,7 @@ final class ReportPage {
     new Overview(html, sweep).write();
     zones(pictures);
     proof();
+    MismatchTable.write(html, sweep.mismatches());
     reordering();
     collapsed("All figures", () -> new ReportTables(html, sweep).write());
     collapsed(
@@ -156,7 +161,7 @@ final class ReportPage {
     pair("Mix", Caption.mix(settings));
     pair("Keys", Caption.keys(settings));
     pair("Values", Caption.values(settings));
-    pair("Length", Caption.length(settings));
+    pair("Length", Caption.length(sweep));
     pair("Warm-up", settings.warmup());
     pair("Timeout", Numbers.grouped((double) settings.timeoutMs()) + " ms");
     pair("Seed", String.valueOf(settings.seed()));
@@ -179,7 +184,7 @@ final class ReportPage {
 
   private void pictures(List<Picture> pictures) {
     if (pictures.isEmpty()) {
-      html.element("p", "Nothing was measured, so there is nothing to draw.");
+      html.element("p", "No charts were drawn.");
     }
     for (Picture picture : pictures) {
       html.open("figure").open("div", "class", "wide");
@@ -247,11 +252,7 @@ final class ReportPage {
         throw new IllegalStateException("report.css is missing from the jar");
       }
       String page = new String(resource.readAllBytes(), StandardCharsets.UTF_8);
-      return page
-          + OverviewChart.RULES
-          + "@media (prefers-color-scheme: dark){"
-          + Style.DARK_RULES
-          + "}\n";
+      return page + OverviewChart.RULES;
     } catch (IOException e) {
       throw new UncheckedIOException("the page's style cannot be read", e);
     }

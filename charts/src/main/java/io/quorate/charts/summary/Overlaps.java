@@ -37,7 +37,9 @@ public final class Overlaps {
         results,
         result -> {
           Sweep.Latency latency = result.latency();
-          return latency == null ? null : latency.of(statistic).interval();
+          return latency == null || !latency.has(statistic)
+              ? null
+              : latency.of(statistic).interval();
         });
   }
 

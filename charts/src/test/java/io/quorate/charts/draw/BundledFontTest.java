@@ -30,6 +30,7 @@ class BundledFontTest {
     Path here = directory.resolve("here.svg");
     DrawWithoutFonts.draw(here);
     assertThat(drawn).hasSameBinaryContentAs(here);
+    assertThat(Path.of(drawn + ".png")).hasSameBinaryContentAs(Path.of(here + ".png"));
   }
 
   @Test

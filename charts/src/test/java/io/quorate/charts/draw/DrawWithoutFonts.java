@@ -1,6 +1,7 @@
 package io.quorate.charts.draw;
 
 import io.quorate.charts.Sweeps;
+import io.quorate.charts.plot.CostPicture;
 import io.quorate.charts.plot.Pictures;
 import java.awt.Font;
 import java.awt.Graphics2D;
@@ -26,10 +27,14 @@ final class DrawWithoutFonts {
     }
   }
 
-  /** Writes the first chart of a sweep. Also draws every other one as PNG, and discards it. */
+  /**
+   * Writes the first chart of a sweep, and the main one as PNG beside it. Also draws every other
+   * one as PNG, and discards it.
+   */
   static void draw(Path file) throws IOException {
     List<Picture> pictures = Pictures.of(Sweeps.complete());
     Files.write(file, pictures.get(0).svg());
+    Files.write(Path.of(file + ".png"), CostPicture.of(Sweeps.complete()).png());
     for (Picture picture : pictures) {
       if (picture.png().length == 0) {
         throw new IOException(picture.name() + " has no picture");

@@ -12,6 +12,7 @@ import io.quorate.charts.draw.SvgFile;
 import io.quorate.charts.file.SweepFile;
 import io.quorate.charts.model.Residual;
 import io.quorate.charts.plot.Caption;
+import io.quorate.charts.plot.CostPicture;
 import io.quorate.charts.plot.Pictures;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,7 +47,7 @@ class ReportTest {
       assertThat(out.resolve(picture.name() + ".png")).isNotEmptyFile();
     }
     try (var files = Files.list(out)) {
-      assertThat(files).hasSize(4 + 2 * pictures.size());
+      assertThat(files).hasSize(5 + 2 * pictures.size());
     }
   }
 
@@ -55,9 +57,11 @@ class ReportTest {
     assertThat(page)
         .containsSubsequence(
             "class=\"sentence\">Each further follower costs about ",
+            "waits for the w-th fastest follower",
             "<h2>Median, ms</h2>",
             "<svg",
             "<h2>Mean, ms</h2>",
+            "<h2>95th percentile, ms</h2>",
             "<h2>99th percentile, ms</h2>",
             "<h2>Throughput</h2>",
             "<h2>Do all replicas agree?</h2>",
@@ -256,5 +260,34 @@ class ReportTest {
             "36,000 (72.0 %)",
             "with a wrong value in 7 keys");
     assertThat(Files.readString(out.resolve(Report.COST))).contains("Median, ms", "Mean, ms");
+    assertThat(ImageIO.read(out.resolve(Report.COST_PNG).toFile()).getWidth()).isEqualTo(1520);
+  }
+
+  @Test
+  void costPictureLabelsEachMedianAndMean() {
+    double medianUs = Sweeps.micros(Sweep.Load.LIGHT, Sweep.Delay.INJECTED, 3, 50);
+    assertThat(new String(CostPicture.of(Sweeps.complete()).svg(), StandardCharsets.UTF_8))
+        .contains(">median<", ">mean<", ">predicted<", ">" + Numbers.brief(medianUs / 1e3) + "<");
+  }
+
+  @Test
+  void pageMarksMismatchesThatRemainAndFollowersThatWereNotRead() {
+    List<Mismatches.Follower> followers =
+        List.of(
+            new Mismatches.Follower("late", 4, 0),
+            new Mismatches.Follower("wrong", 3, 2),
+            new Mismatches.Follower("down", null, null));
+    Sweep sweep =
+        Sweeps.with(
+            Sweeps.complete(), Map.of("mismatches", List.of(new Mismatches(1, 10, followers))));
+    assertThat(ReportPage.of(sweep, List.of()))
+        .containsSubsequence(
+            ">late<",
+            "\"\">4 → 0<",
+            ">wrong<",
+            "\"bad\">3 → 2<",
+            ">down<",
+            "? → ?",
+            "could not be read");
   }
 }

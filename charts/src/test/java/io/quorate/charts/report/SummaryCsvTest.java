@@ -85,6 +85,14 @@ class SummaryCsvTest {
   }
 
   @Test
+  void p95FollowsTheReleasedColumns() {
+    List<List<String>> table = parse(SummaryCsv.of(Sweeps.complete()));
+    assertThat(table.get(0).indexOf("hlog_tag")).isEqualTo(53);
+    assertThat(table.get(1).get(table.get(0).indexOf("p95_us")))
+        .isEqualTo(Math.round(Sweeps.micros(Sweep.Load.LOADED, Sweep.Delay.INJECTED, 5, 95)) + "");
+  }
+
+  @Test
   void commasQuotesAndLineBreaksSurvive() {
     String tag = "a,\"b\"\r\nc";
     ResultBuilder strange = new ResultBuilder(Sweeps.cutShort(Sweep.Load.LIGHT, 1));

@@ -1,0 +1,88 @@
+package io.quorate.charts.summary;
+
+import io.quorate.charts.Numbers;
+import io.quorate.charts.Statistic;
+import io.quorate.charts.Sweep;
+import io.quorate.charts.Topology;
+import io.quorate.charts.model.Prediction;
+import io.quorate.charts.model.Residual;
+import io.quorate.charts.plot.Pictures;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Two sentences on why latency rises with the quorum: the model, and how well the run fits it. */
+public final class Explanation {
+
+  /** By which share the measured rise may differ from the predicted one, and still fit. */
+  private static final double TOLERANCE = 0.5;
+
+  private record Mean(int quorum, double measuredUs, double predictedUs) {}
+
+  private Explanation() {}
+
+  /** Empty unless two quorums have a prediction. */
+  public static Optional<String> of(Sweep sweep) {
+    List<Mean> means = new ArrayList<>();
+    for (Sweep.Result result : Pictures.lightestWrites(sweep)) {
+      Prediction prediction = Residual.lowerBound(sweep, result);
+      if (prediction != null) {
+        double measuredUs = Objects.requireNonNull(result.latency()).mean().us();
+        means.add(new Mean(result.quorum(), measuredUs, prediction.at(Statistic.MEAN)));
+      }
+    }
+    if (means.size() < 2) {
+      return Optional.empty();
+    }
+    Topology topology = sweep.settings().topology();
+    Mean first = means.get(0);
+    Mean last = means.get(means.size() - 1);
+    return Optional.of(
+        String.format(
+            Locale.ROOT,
+            "A leader that sends a write to all %d followers at once, and responds after w acknowledgements, waits for the w-th fastest follower."
+                + " %s, so the mean should be %s ms at w=%d and %s ms at w=%d; this run measured %s and %s ms%s.",
+            topology.followers(),
+            cause(topology.untilAcknowledged()),
+            ms(first.predictedUs()),
+            first.quorum(),
+            ms(last.predictedUs()),
+            last.quorum(),
+            ms(first.measuredUs()),
+            ms(last.measuredUs()),
+            fit(first, last)));
+  }
+
+  private static String cause(Topology links) {
+    if (!links.isUniform()) {
+      return "The links differ, and a small quorum can do without the slow ones";
+    }
+    double rangeMs = links.maxMs() - links.minMs();
+    if (rangeMs == 0) {
+      return "Here no link is delayed more than another";
+    }
+    return String.format(
+        Locale.ROOT,
+        "Once sorted, %d random delays of %s lie on average %s ms apart",
+        links.followers(),
+        links.links().get(0).range(),
+        Numbers.brief(rangeMs / (links.followers() + 1)));
+  }
+
+  private static String fit(Mean first, Mean last) {
+    double predictedRise = last.predictedUs() - first.predictedUs();
+    double measuredRise = last.measuredUs() - first.measuredUs();
+    if (Math.abs(measuredRise - predictedRise) > TOLERANCE * predictedRise) {
+      return ", which the delays alone do not explain";
+    }
+    return first.measuredUs() > first.predictedUs() && last.measuredUs() > last.predictedUs()
+        ? ", including the time to send and process the requests"
+        : "";
+  }
+
+  private static String ms(double us) {
+    return Numbers.brief(Numbers.toMs(us));
+  }
+}
