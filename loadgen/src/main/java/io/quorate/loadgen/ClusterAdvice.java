@@ -80,7 +80,8 @@ final class ClusterAdvice {
             + leader
             + " leads; writes that require more than the "
             + followers
-            + " followers left are not confirmed",
+            + (followers == 1 ? " follower" : " followers")
+            + " left are not confirmed",
         "  to start the node again, type this in another terminal:",
         "    " + start(variables));
   }

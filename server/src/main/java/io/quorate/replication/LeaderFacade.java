@@ -4,6 +4,7 @@ import io.netty.channel.EventLoop;
 import io.quorate.core.Node;
 import io.quorate.core.data.ClusterSettings;
 import io.quorate.core.data.Key;
+import io.quorate.core.data.Plural;
 import io.quorate.core.data.Revision;
 import io.quorate.core.feed.VersionWaitOutcome;
 import io.quorate.core.leader.Change;
@@ -357,7 +358,11 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
     return connectedNow >= quorum
         ? Optional.empty()
         : Optional.of(
-            "the write quorum is " + quorum + ", and " + connectedNow + " followers are connected");
+            "the write quorum is "
+                + quorum
+                + ", and "
+                + Plural.of(connectedNow, "follower is", "followers are")
+                + " connected");
   }
 
   @Override

@@ -12,6 +12,7 @@ import io.quorate.core.identity.ClusterIdentity;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.VoteRequest;
 import io.quorate.core.role.NodeListener;
+import io.quorate.core.role.RoleState.CandidateRole;
 import io.quorate.core.role.RoleState.FollowerRole;
 import io.quorate.core.role.RoleState.LeaderRole;
 import io.quorate.core.state.NodeSettings;
@@ -416,6 +417,9 @@ public final class NodeDriver {
         failover.isAutomatic(),
         spareNodes,
         tolerance,
+        core.role() instanceof CandidateRole candidate
+            ? candidate.election().preVoteStatus()
+            : null,
         clusterId(),
         slots.limit() > 0 && (slots.isInUse() || state.membersSupportSequences()));
   }

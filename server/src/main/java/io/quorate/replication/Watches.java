@@ -2,6 +2,7 @@ package io.quorate.replication;
 
 import io.netty.channel.EventLoop;
 import io.quorate.core.Node;
+import io.quorate.core.data.Plural;
 import io.quorate.core.data.Revision;
 import io.quorate.core.feed.Feed;
 import io.quorate.core.feed.WatchedKeys;
@@ -188,8 +189,7 @@ final class Watches {
             + ", "
             + write.acknowledgements()
             + " of "
-            + write.required()
-            + " followers";
+            + Plural.of(write.required(), "follower");
   }
 
   void stop() {

@@ -129,6 +129,7 @@ public final class TestFollower implements FollowerReplica {
                 null,
                 null,
                 null,
+                null,
                 false)));
   }
 

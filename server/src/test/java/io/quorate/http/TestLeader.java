@@ -546,6 +546,7 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
               true,
               1,
               new FaultTolerance(6, 5, 3, QUORUMS, ZoneStatus.NONE),
+              null,
               "00000000000000c1",
               true));
 

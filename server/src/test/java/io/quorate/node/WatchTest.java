@@ -185,7 +185,7 @@ final class WatchTest {
       while (comment("nothing new", "0.0").equals(beat)) {
         beat = watch.next();
       }
-      assertThat(beat).isEqualTo(comment("held back by 1.2, 0 of 1 followers", "0.0"));
+      assertThat(beat).isEqualTo(comment("held back by 1.2, 0 of 1 follower", "0.0"));
       assertThat(revision(watch.nextEvent())).isEqualTo("1.1");
       assertThat(revision(watch.next())).isEqualTo("1.2");
     }

@@ -18,6 +18,7 @@ import io.quorate.core.state.NodeState;
 import io.quorate.core.state.PersistenceWaits;
 import io.quorate.core.state.RequestNumbers;
 import io.quorate.core.state.Tally;
+import io.quorate.core.view.PreVoteStatus;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -168,6 +169,11 @@ public final class Election {
   /** The votes received or, during the pre-vote, expected. */
   public Tally votes() {
     return votes;
+  }
+
+  /** The voters that the pre-vote has found; null after it, and in a new cluster. */
+  public @Nullable PreVoteStatus preVoteStatus() {
+    return isPreVote() && !isFounding() ? electorate.status() : null;
   }
 
   /** Why the election is lost, or not won yet. */

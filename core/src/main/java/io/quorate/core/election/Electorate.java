@@ -12,6 +12,7 @@ import io.quorate.core.state.ElectionQuorum;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.RequestNumbers;
 import io.quorate.core.state.Tally;
+import io.quorate.core.view.PreVoteStatus;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -225,6 +226,26 @@ final class Electorate {
   /** Counts the eligible voters that have responded, this node included. */
   Tally reachable() {
     return tally(hasIntactData(), eligiblePeers(peer -> peer.preVoteReply, reply -> true));
+  }
+
+  PreVoteStatus status() {
+    PreVoteStatus incoming = status(members.config().incoming());
+    PreVoteStatus outgoing = status(members.config().outgoing());
+    return outgoing.eligible() - outgoing.needed() < incoming.eligible() - incoming.needed()
+        ? outgoing
+        : incoming;
+  }
+
+  private PreVoteStatus status(long voters) {
+    List<Peer> responding = peers.stream().filter(peer -> peer.preVoteReply != null).toList();
+    List<Peer> intact = eligiblePeers(peer -> peer.preVoteReply, reply -> true);
+    Tally eligible = tally(voters, hasIntactData(), intact);
+    return new PreVoteStatus(
+        Long.bitCount(voters),
+        tally(voters, true, responding).nodes(),
+        eligible.nodes(),
+        eligible.needed(),
+        policy().minimumOr(settings.initialMinimum()));
   }
 
   /**

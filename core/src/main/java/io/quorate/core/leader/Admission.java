@@ -3,6 +3,7 @@ package io.quorate.core.leader;
 import io.quorate.core.data.Disk;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.MutationCodec;
+import io.quorate.core.data.Plural;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.data.RequestId;
 import io.quorate.core.state.LeaderLimits;
@@ -62,9 +63,9 @@ final class Admission {
           Refusal.Kind.IMPOSSIBLE_QUORUM,
           "w="
               + required
-              + " was requested, but there are only "
-              + followers.size()
-              + " followers");
+              + " was requested, but there "
+              + (followers.size() == 1 ? "is only " : "are only ")
+              + Plural.of(followers.size(), "follower"));
     }
     if (required > 0 && required < minimum.fixed()) {
       return new Refusal(
@@ -76,7 +77,11 @@ final class Admission {
     if (connected < required) {
       return new Refusal(
           Refusal.Kind.TOO_FEW_CONNECTED,
-          "w=" + required + " was requested, but only " + connected + " followers are connected");
+          "w="
+              + required
+              + " was requested, but only "
+              + Plural.of(connected, "follower is", "followers are")
+              + " connected");
     }
     int needed = minimum.followersNeededFor(required);
     if (connected < needed) {
@@ -87,8 +92,8 @@ final class Admission {
               + " was requested, but the minimum write quorum is "
               + needed
               + ", and only "
-              + connected
-              + " followers are connected");
+              + Plural.of(connected, "follower is", "followers are")
+              + " connected");
     }
     return null;
   }
@@ -140,8 +145,8 @@ final class Admission {
         ? full
         : full
             + ", also for "
-            + store.tombstones()
-            + " deletes that not all followers have: that space is freed once the missing"
+            + Plural.of(store.tombstones(), "delete")
+            + " that not all followers have: that space is freed once the missing"
             + " followers return or are removed";
   }
 

@@ -1,5 +1,6 @@
 package io.quorate.core.membership;
 
+import io.quorate.core.data.Plural;
 import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.leader.Followers;
 import io.quorate.core.leader.Leader;
@@ -139,10 +140,10 @@ public final class QuorumChanger {
           + followers.streaming();
     } else if (followers.connected(nowNanos) < needed) {
       return "changing the minimum write quorum takes "
-          + needed
-          + " followers, and "
-          + followers.connected(nowNanos)
-          + " are connected";
+          + Plural.of(needed, "follower")
+          + ", and "
+          + Plural.of(followers.connected(nowNanos), "is", "are")
+          + " connected";
     }
     return null;
   }

@@ -1,5 +1,7 @@
 package io.quorate.core.state;
 
+import io.quorate.core.data.Plural;
+
 /** Whether a node serves reads and writes as the leader, and if not, why. Immutable. */
 public sealed interface ServingState {
 
@@ -51,7 +53,10 @@ public sealed interface ServingState {
   record AwaitingFollowers(int responded, int needed) implements ServingState {
     @Override
     public String describe() {
-      return responded + " of the " + needed + " followers needed to lead have responded";
+      return responded
+          + " of the "
+          + Plural.of(needed, "follower")
+          + " needed to lead have responded";
     }
   }
 
@@ -73,8 +78,8 @@ public sealed interface ServingState {
     public String describe() {
       return entered
           + " of the "
-          + needed
-          + " followers needed to serve have entered epoch "
+          + Plural.of(needed, "follower")
+          + " needed to serve have entered epoch "
           + epoch;
     }
   }
@@ -85,8 +90,8 @@ public sealed interface ServingState {
     public String describe() {
       return stored
           + " of the "
-          + needed
-          + " nodes needed to serve have stored the membership change";
+          + Plural.of(needed, "node")
+          + " needed to serve have stored the membership change";
     }
   }
 
@@ -96,8 +101,8 @@ public sealed interface ServingState {
     public String describe() {
       return stored
           + " of the "
-          + needed
-          + " followers needed to serve have stored the minimum write quorum";
+          + Plural.of(needed, "follower")
+          + " needed to serve have stored the minimum write quorum";
     }
   }
 }

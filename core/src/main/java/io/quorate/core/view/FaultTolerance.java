@@ -1,5 +1,6 @@
 package io.quorate.core.view;
 
+import io.quorate.core.data.Plural;
 import io.quorate.core.state.ElectionQuorum;
 
 /**
@@ -42,15 +43,17 @@ public record FaultTolerance(
     if (zones.failures() < spareNodes()) {
       return zones.available()
           + " of "
-          + zones.all().size()
-          + " zones are available; a write needs "
+          + Plural.of(zones.all().size(), "zone")
+          + (zones.available() == 1 ? " is" : " are")
+          + " available; a write needs "
           + zones.settings().writeZones();
     }
     String text =
         available
             + " of "
-            + nodes
-            + " nodes are available; a write needs "
+            + Plural.of(nodes, "node")
+            + (available == 1 ? " is" : " are")
+            + " available; a write needs "
             + neededToWrite()
             + " and an election "
             + neededToElect();

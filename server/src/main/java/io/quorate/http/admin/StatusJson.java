@@ -3,6 +3,7 @@ package io.quorate.http.admin;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.quorate.access.Credentials;
 import io.quorate.core.view.FaultTolerance;
+import io.quorate.core.view.PreVoteStatus;
 import io.quorate.http.text.JsonText;
 import io.quorate.replication.api.NodeStatus;
 import io.quorate.replication.api.NodeStatus.DelayError;
@@ -116,6 +117,16 @@ public final class StatusJson {
     if (tolerance != null) {
       json.writeNumberField("failures_tolerated", tolerance.failures());
       json.writeStringField("failures_tolerated_reason", tolerance.reason());
+    }
+    PreVoteStatus preVote = state.preVote();
+    if (preVote != null) {
+      json.writeObjectFieldStart("election");
+      json.writeNumberField("voters", preVote.voters());
+      json.writeNumberField("reachable", preVote.reachable());
+      json.writeNumberField("eligible", preVote.eligible());
+      json.writeNumberField("needed", preVote.needed());
+      json.writeNumberField("min_write_quorum", preVote.minWriteQuorum());
+      json.writeEndObject();
     }
   }
 

@@ -27,7 +27,7 @@ public final class IgnoredParameters {
   private static final List<String> READ =
       List.of("consistency", "min_version", "timeout", "if_match", "if_none_match");
   private static final List<String> LIST =
-      List.of("prefix", "after", "limit", "values", "consistency", "timeout");
+      List.of("prefix", "after", "limit", "values", "metadata", "consistency", "timeout");
   private static final List<String> WATCH = List.of("prefix", "key", "from", "after", "heartbeat");
   private static final List<String> LIST_WATCH = List.of("from", "after", "heartbeat", "dry_run");
 

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param prefix empty if omitted
  * @param after empty if omitted
  */
-record KeyListRequest(Key prefix, Key after, int limit, boolean values, Consistency consistency) {
+record KeyListRequest(
+    Key prefix, Key after, int limit, boolean values, boolean metadata, Consistency consistency) {
 
   static final int MAX_LIMIT = 1000;
   private static final int DEFAULT_LIMIT = 100;
@@ -26,6 +27,7 @@ record KeyListRequest(Key prefix, Key after, int limit, boolean values, Consiste
         Parameters.keyOrPrefix(query, "after", errors),
         limit(query, errors),
         Parameters.flag(query, "values", errors),
+        Parameters.flag(query, "metadata", errors),
         Parameters.consistency(query, defaultConsistency, errors));
   }
 

@@ -10,6 +10,7 @@ import io.quorate.http.exchange.Response;
 import io.quorate.http.text.JsonText;
 import io.quorate.replication.api.Replica;
 import java.io.IOException;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -56,9 +57,15 @@ final class KeyListResponse {
               for (KeyPage.Item item : page.items()) {
                 json.writeStartObject();
                 json.writeStringField("key", item.key().toString());
-                json.writeNumberField("version", item.entry().version());
-                json.writeNumberField("epoch", item.entry().epoch());
-                KeyResponses.writeLease(json, item.entry().lease());
+                if (request.metadata()) {
+                  json.writeNumberField(
+                      "size", Objects.requireNonNull(item.entry().value()).length);
+                  KeyResponses.writeMetadata(json, item.entry(), store);
+                } else {
+                  json.writeNumberField("version", item.entry().version());
+                  json.writeNumberField("epoch", item.entry().epoch());
+                  KeyResponses.writeLease(json, item.entry().lease());
+                }
                 json.writeEndObject();
               }
               json.writeEndArray();

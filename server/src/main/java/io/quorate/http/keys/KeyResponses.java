@@ -100,8 +100,7 @@ public final class KeyResponses {
         JsonText.objectSuffix(json -> writeMetadata(json, entry, store)));
   }
 
-  private static void writeMetadata(JsonGenerator json, Entry entry, Store store)
-      throws IOException {
+  static void writeMetadata(JsonGenerator json, Entry entry, Store store) throws IOException {
     json.writeNumberField("version", entry.version());
     json.writeNumberField("epoch", entry.epoch());
     if (entry.expiresAtMillis() != 0) {

@@ -73,7 +73,8 @@ public final class PrefixDelete implements Action {
       return;
     }
     var read =
-        new KeyListRequest(prefix, after, BatchParser.MAX_ITEMS, false, Consistency.CONFIRMED);
+        new KeyListRequest(
+            prefix, after, BatchParser.MAX_ITEMS, false, false, Consistency.CONFIRMED);
     LeaderKeyList.read(
         exchange,
         leader,

@@ -2,6 +2,7 @@ package io.quorate.replication.api;
 
 import io.quorate.core.view.ArrivalCounts;
 import io.quorate.core.view.FaultTolerance;
+import io.quorate.core.view.PreVoteStatus;
 import io.quorate.core.view.QuorumStatus;
 import io.quorate.replication.format.Formats;
 import java.util.List;
@@ -90,6 +91,7 @@ public record NodeStatus(
    * @param spareNodes how many nodes can be lost before no leader can be elected any more; null on
    *     a follower
    * @param tolerance how many nodes can be lost before writes stop; null on a follower
+   * @param preVote null unless the node is a candidate in its pre-vote
    * @param clusterId null until the nodes have agreed on one
    * @param sequencedWrites whether the cluster accepts them, as far as this node knows
    */
@@ -103,6 +105,7 @@ public record NodeStatus(
       boolean automaticFailover,
       @Nullable Integer spareNodes,
       @Nullable FaultTolerance tolerance,
+      @Nullable PreVoteStatus preVote,
       @Nullable String clusterId,
       boolean sequencedWrites) {}
 

@@ -26,6 +26,16 @@ final class ValueListTest {
   }
 
   @Test
+  void metadataHasSizeAndExpiryButNoValue() {
+    wire.put("/v1/kv/a", "123");
+    wire.put("/v1/kv/b?ttl=1h", "");
+    assertThat(wire.call("GET", "/v1/kv?metadata=true").text().replace('"', '\''))
+        .contains(
+            "{'key':'a','size':3,'version':1,'epoch':1}",
+            "{'key':'b','size':0,'version':2,'epoch':1,'expires_at_ms':");
+  }
+
+  @Test
   void revisionStaysBeforeAnUnconfirmedWrite() {
     wire.put("/v1/kv/a", "1");
     leader.holding();
