@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     showEndOfOptionsDelimiterInUsageHelp = true,
     description = {
-      "Runs CMD while it holds the lock NAME, and returns the status of CMD.",
+      "Runs CMD while it holds the lock NAME, and returns the status of CMD. Waiters get the lock in order.",
       "CMD gets a fencing token in QUORATE_FENCING_TOKEN. If the lock is lost, CMD is stopped, and the status is 6."
     })
 final class LockCommand extends WriteCommand {
@@ -63,6 +63,12 @@ final class LockCommand extends WriteCommand {
           "give up with status 4 if others hold the lock this long; 0s tries once (default: never)")
   private Duration wait = Duration.ofDays(Integer.MAX_VALUE);
 
+  @Option(
+      names = "--value",
+      paramLabel = "TEXT",
+      description = "what others see as the holder, such as this machine's address")
+  private String value = "";
+
   @Override
   protected int run(QuorateClient client, Terminal terminal)
       throws CommandException, InterruptedException {
@@ -93,7 +99,7 @@ final class LockCommand extends WriteCommand {
             + Formats.escaped(name)
             + " is held, or the key has another use; try again later";
     return client
-        .tryLock(name, ttl, wait, quorum.get())
+        .tryLock(name, value, ttl, wait, quorum.get())
         .orElseThrow(() -> new CommandException(ExitStatus.CONDITION_FAILED, held));
   }
 }

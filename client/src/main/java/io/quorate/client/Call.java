@@ -3,6 +3,7 @@ package io.quorate.client;
 import io.quorate.client.http.Request;
 import io.quorate.client.http.Response;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,11 @@ interface Call<T> {
   /** Whether the last {@link #request} may be sent again if its response is lost. */
   default boolean isRepeatable() {
     return true;
+  }
+
+  /** How long a node may hold the last {@link #request} before its timeout begins. */
+  default Duration maxWait() {
+    return Duration.ZERO;
   }
 
   /** Returns the result, or null if another attempt is needed. */

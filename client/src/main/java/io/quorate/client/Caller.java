@@ -32,7 +32,7 @@ final class Caller {
 
     /** Sends a repeatable request. Returns its response if that is final, or else null. */
     @Nullable DecodedResponse send(Request request, ResponseShape shape) throws IOException {
-      DecodedResponse response = shape.decode(exchange(request, true, attempts));
+      DecodedResponse response = shape.decode(exchange(request, true, Duration.ZERO, attempts));
       return attempts.accept(response) ? response : null;
     }
 
@@ -102,7 +102,8 @@ final class Caller {
   private <T> @Nullable T send(Call<T> call, Attempts attempts) {
     Request request = call.request(attempts);
     try {
-      return call.onResponse(exchange(request, call.isRepeatable(), attempts), attempts);
+      return call.onResponse(
+          exchange(request, call.isRepeatable(), call.maxWait(), attempts), attempts);
     } catch (IOException failed) {
       onFailure(attempts, failed);
       call.onFailure(failed);
@@ -110,13 +111,13 @@ final class Caller {
     }
   }
 
-  private Response exchange(Request request, boolean repeatable, Attempts attempts)
-      throws IOException {
+  private Response exchange(
+      Request request, boolean repeatable, Duration maxWait, Attempts attempts) throws IOException {
     Duration timeout = attempts.timeout(repeatable);
     return transport.send(
         attempts.route().url(),
         attempts.prepare(request, timeout),
-        attempts.retries().responseTimeout(timeout));
+        attempts.retries().responseTimeout(timeout.plus(maxWait)));
   }
 
   /** Makes attempts at the leader until one has a result. */

@@ -1,47 +1,49 @@
 package io.quorate.client;
 
-import io.quorate.client.http.Threads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A lock that is held: a key with a time to live, which a background thread renews. Not reentrant,
- * and not fair. Thread-safe.
+ * A lock that is held: a key with a time to live, which the client renews in the background. Not
+ * reentrant. Thread-safe.
  *
  * <p>A holder can be paused for longer than its lock lasts. So make its effects conditional: write
  * to the cluster through {@link #write}, and pass {@link #token} to other systems.
  */
 public final class FencedLock implements AutoCloseable {
-  private static final int RENEWALS_PER_TTL = 3;
-  private static final Duration RENEWAL_RETRY = Duration.ofMillis(100);
-
   private final LockCalls calls;
   private final LockClaim claim;
   private final long token;
-  private final Validity lease;
+  private final Validity validity;
 
-  /** The latest known revision of the lock's key. Guarded by this. */
+  /**
+   * The end of the last turn. Writes of the key take turns, because each needs the revision of the
+   * one before. A monitor would block the thread that all renewals share.
+   */
+  private final AtomicReference<CompletableFuture<?>> lastTurn =
+      new AtomicReference<>(CompletableFuture.completedFuture(null));
+
+  /** The latest known revision of the lock's key. Used only during a turn. */
   private Revision revision;
 
   private volatile boolean closed;
 
-  FencedLock(LockCalls calls, LockClaim claim, Revision acquired, Validity lease) {
+  FencedLock(LockCalls calls, Revision acquired, Validity validity) {
     this.calls = calls;
-    this.claim = claim;
+    this.claim = calls.claim();
     this.token = acquired.version();
     this.revision = acquired;
-    this.lease = lease;
+    this.validity = validity;
   }
 
   FencedLock start() {
-    Thread renewer = Threads.daemon("lock", this::keepRenewing);
-    renewer.start();
-    lease.ended().thenRun(() -> LockSupport.unpark(renewer));
-    lease.endWhenDue();
+    Renewer.start(validity, claim.ttl(), this::renewInTurn);
     return this;
   }
 
@@ -55,17 +57,17 @@ public final class FencedLock implements AutoCloseable {
 
   /** Whether no other client can hold the lock now. Once false, this stays false. */
   public boolean isHeld() {
-    return lease.isValid();
+    return validity.isValid();
   }
 
   /** How long {@link #isHeld} stays true without another renewal; zero once it is false. */
   public Duration remaining() {
-    return Duration.ofNanos(isHeld() ? Math.max(0, lease.remainingNanos()) : 0);
+    return Duration.ofNanos(isHeld() ? Math.max(0, validity.remainingNanos()) : 0);
   }
 
   /** Completes when the lock is lost or released. */
   public CompletableFuture<Void> ended() {
-    return lease.ended();
+    return validity.ended();
   }
 
   /** As {@link #write(List)}. */
@@ -78,80 +80,113 @@ public final class FencedLock implements AutoCloseable {
    *
    * @throws LockLostException if the lock is no longer held
    */
-  public synchronized WriteResult write(List<Operation> operations) {
+  public WriteResult write(List<Operation> operations) {
+    if (isHeld()) {
+      CompletableFuture<?> turn = awaitTurn();
+      try {
+        WriteResult result = writeFenced(operations);
+        if (result != null) {
+          return result;
+        }
+      } finally {
+        turn.complete(null);
+      }
+    }
+    validity.end();
+    throw new LockLostException("the lock " + claim.name() + " is no longer held");
+  }
+
+  /** Returns the end of the caller's turn, which the caller must complete. */
+  private CompletableFuture<?> awaitTurn() {
+    CompletableFuture<?> turn = new CompletableFuture<>();
+    lastTurn.getAndSet(turn).join();
+    return turn;
+  }
+
+  /** Null if the lock is lost. */
+  private @Nullable WriteResult writeFenced(List<Operation> operations) {
     while (isHeld()) {
       long sentNanos = System.nanoTime();
       List<Operation> batch = new ArrayList<>(List.of(claim.put().ifMatch(revision)));
       batch.addAll(operations);
       try {
-        WriteResult result = calls.batch(batch, claim.quorum());
+        WriteResult result = calls.batch(batch);
         revision =
             new Revision(
                 result.revision().epoch(), result.revision().version() - operations.size());
-        lease.extend(sentNanos);
+        validity.extend(sentNanos);
         return result;
       } catch (ConditionFailedException failed) {
         if (failed.index() > 0) {
           throw new ConditionFailedException(
               String.valueOf(failed.getMessage()), failed.index() - 1);
         }
-        if (!refreshRevision()) {
-          lease.end();
+        // A renewal of unknown outcome may have changed the revision.
+        Revision own = calls.ownRevision();
+        if (own == null) {
+          return null;
         }
+        revision = own;
       }
     }
-    throw new LockLostException("the lock " + claim.name() + " is no longer held");
+    return null;
+  }
+
+  private CompletionStage<?> renewInTurn() {
+    CompletableFuture<?> turn = new CompletableFuture<>();
+    return lastTurn
+        .getAndSet(turn)
+        .thenCompose(previous -> renew())
+        .whenComplete((result, failure) -> turn.complete(null));
+  }
+
+  private CompletionStage<Void> renew() {
+    long sentNanos = System.nanoTime();
+    if (!isHeld()) {
+      return CompletableFuture.completedFuture(null);
+    }
+    return calls
+        .writeAsync(claim.put().ifMatch(revision))
+        .thenAccept(
+            renewed -> {
+              revision = renewed.revision();
+              validity.extend(sentNanos);
+            })
+        .exceptionallyCompose(
+            failure ->
+                failure.getCause() instanceof ConditionFailedException
+                    ? calls.ownRevisionAsync().thenAccept(this::catchUpOrEnd)
+                    : CompletableFuture.failedFuture(failure));
+  }
+
+  private void catchUpOrEnd(Optional<Revision> own) {
+    if (own.isPresent()) {
+      revision = own.get();
+    } else {
+      Callbacks.SHARED.executeFirst(validity::end);
+    }
+  }
+
+  boolean isClosed() {
+    return closed;
   }
 
   /**
-   * Catches up with a renewal whose outcome was unknown. Returns whether the key is still this
-   * lock's.
+   * Releases the lock, even on an interrupted thread. If the cluster cannot be reached, the lock
+   * expires by itself.
    */
-  private boolean refreshRevision() {
-    Optional<KeyValue> own = calls.get(claim.name()).filter(claim::owns);
-    own.ifPresent(entry -> revision = entry.revision());
-    return own.isPresent();
-  }
-
-  private void keepRenewing() {
-    long ttlNanos = claim.ttl().toNanos();
-    while (isHeld()) {
-      long untilDueNanos = lease.remainingNanos() - (ttlNanos - ttlNanos / RENEWALS_PER_TTL);
-      if (untilDueNanos > 0) {
-        LockSupport.parkNanos(untilDueNanos);
-        continue;
-      }
-      try {
-        write();
-      } catch (QuorateException failed) {
-        LockSupport.parkNanos(RENEWAL_RETRY.toNanos());
-      }
-    }
-  }
-
-  /** Releases the lock. If the cluster cannot be reached, the lock expires by itself. */
   @Override
   public void close() {
     boolean held = !closed && isHeld();
     closed = true;
-    lease.end();
+    validity.end();
     if (held) {
-      release();
-    }
-  }
-
-  private synchronized void release() {
-    try {
-      do {
-        try {
-          calls.write(Operation.delete(claim.name()).ifMatch(revision), claim.quorum());
-          return;
-        } catch (ConditionFailedException outdated) {
-          // The key has been renewed or taken over.
-        }
-      } while (refreshRevision());
-    } catch (QuorateException unreachable) {
-      // The time to live releases the lock.
+      CompletableFuture<?> turn = awaitTurn();
+      try {
+        calls.release(revision);
+      } finally {
+        turn.complete(null);
+      }
     }
   }
 }

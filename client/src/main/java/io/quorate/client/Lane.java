@@ -12,6 +12,7 @@ record Lane(String name, boolean pipelined) {
   static final Lane READS = new Lane("reads", true);
   static final Lane FOLLOWER_READS = new Lane("follower reads", true);
   static final Lane PAGES = new Lane("pages", false);
+  static final Lane WAITS = new Lane("waiting writes", false);
 
   private static final Lane WRITES = new Lane("writes", true);
   private static final int MAX_PIPELINED_BYTES = 16 << 10;

@@ -67,19 +67,7 @@ public final class PrefixCache implements AutoCloseable {
 
   PrefixCache(QuorateClient client, Watches watches, String prefix) {
     entries = new Entries(after -> client.page(prefix, after, QuorateClient.MAX_PAGE, true));
-    watch = loadAndWatch(watches, WatchFilter.prefix(prefix));
-  }
-
-  private Watch loadAndWatch(Watches watches, WatchFilter filter) {
-    for (int attempt = 0; attempt < 2; attempt++) {
-      try {
-        return watches.open(filter, entries.load(), entries::apply, entries::load);
-      } catch (HistoryGoneException overtaken) {
-        // The history has moved on during the load.
-      }
-    }
-    throw new UnavailableException(
-        "writes arrive faster than the keys can be loaded; raise BACKLOG_BYTES");
+    watch = watches.loadAndOpen(WatchFilter.prefix(prefix), entries::load, entries::apply);
   }
 
   public Optional<KeyValue> get(String key) {

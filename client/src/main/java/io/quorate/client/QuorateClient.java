@@ -43,7 +43,7 @@ public final class QuorateClient implements AutoCloseable {
   private final Watches watches;
 
   /** What {@link #close} has to close. */
-  private final Set<FencedLock> locks = ConcurrentHashMap.newKeySet();
+  private final Locks locks = new Locks();
 
   private final Set<Lease> leases = ConcurrentHashMap.newKeySet();
 
@@ -281,14 +281,19 @@ public final class QuorateClient implements AutoCloseable {
   }
 
   /**
-   * Waits until it has taken a lock.
+   * Waits until it has taken a lock. Waiters get it in the order of their arrival.
    *
    * @param name the key that represents the lock
    * @param ttl how long the lock outlasts a holder that has failed; longer than a failover, such as
    *     10 s
    */
   public FencedLock lock(String name, Duration ttl) throws InterruptedException {
-    return tryLock(name, ttl, Duration.ofDays(Integer.MAX_VALUE), Quorum.DEFAULT).orElseThrow();
+    return lock(name, "", ttl);
+  }
+
+  /** As {@link #lock(String, Duration)}, with a value that others see as the {@link #holder}. */
+  public FencedLock lock(String name, String value, Duration ttl) throws InterruptedException {
+    return tryLock(name, value, ttl, Locks.FOREVER, Quorum.DEFAULT).orElseThrow();
   }
 
   /**
@@ -297,23 +302,41 @@ public final class QuorateClient implements AutoCloseable {
    */
   public Optional<FencedLock> tryLock(String name, Duration ttl, Duration wait, Quorum quorum)
       throws InterruptedException {
-    Optional<FencedLock> acquired;
-    try {
-      acquired =
-          LockClaim.of(name, ttl, quorum)
-              .acquire(this, new LockCalls(calls, caller, timeout), wait);
-    } catch (UnavailableException failed) {
-      if (Thread.interrupted()) {
-        throw new InterruptedException("interrupted while waiting for the lock " + name);
-      }
-      throw failed;
-    }
-    acquired.ifPresent(
-        lock -> {
-          locks.add(lock);
-          lock.ended().thenRun(() -> locks.remove(lock));
-        });
-    return acquired;
+    return tryLock(name, "", ttl, wait, quorum);
+  }
+
+  /** As {@link #tryLock(String, Duration, Duration, Quorum)}, with a value. */
+  public Optional<FencedLock> tryLock(
+      String name, String value, Duration ttl, Duration wait, Quorum quorum)
+      throws InterruptedException {
+    LockClaim claim = LockClaim.of(name, value, ttl, quorum);
+    LockCalls requests = new LockCalls(claim, calls, caller, dispatcher, timeout);
+    return locks.acquire(name, new LockWait(this, requests, wait));
+  }
+
+  /** The value of the lock's holder, or of the election's leader; empty if there is no holder. */
+  public Optional<String> holder(String name) {
+    return get(name).map(LockClaim::valueOf);
+  }
+
+  /**
+   * Reports the current {@link #holder} before it returns, and then each change. Like a {@link
+   * PrefixCache}, the watch skips to the current holder after a gap.
+   */
+  public Watch watchHolder(String name, Consumer<Optional<String>> listener) {
+    HolderTracker tracker = new HolderTracker(this, name, listener);
+    return watches.loadAndOpen(WatchFilter.key(name), tracker::load, tracker::apply);
+  }
+
+  public LeaderElection campaign(
+      String name, String value, Duration ttl, LeaderElection.Task task) {
+    return campaign(name, value, ttl, Quorum.DEFAULT, task);
+  }
+
+  /** Joins an election, and returns at once. The task runs whenever this candidate has the lock. */
+  public LeaderElection campaign(
+      String name, String value, Duration ttl, Quorum quorum, LeaderElection.Task task) {
+    return locks.start(new LeaderElection(this, name, value, ttl, quorum, task));
   }
 
   /**
@@ -337,7 +360,7 @@ public final class QuorateClient implements AutoCloseable {
    */
   @Override
   public void close() {
-    locks.forEach(FencedLock::close);
+    locks.close();
     leases.forEach(Lease::close);
     watches.close();
     dispatcher.close();

@@ -1,9 +1,7 @@
 package io.quorate.client;
 
-import io.quorate.client.http.Threads;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The time during which a lock or a {@link Lease} is certainly held, by this machine's monotonic
@@ -45,19 +43,8 @@ final class Validity {
     lost.complete(null);
   }
 
-  /** Completes when the lease ends, once {@link #endWhenDue} has been called. */
+  /** Completes at {@link #end}, which the {@link Renewer} calls on time. */
   CompletableFuture<Void> ended() {
     return lost.copy();
-  }
-
-  /** Ends the lease on time, even while a renewal is blocked. */
-  void endWhenDue() {
-    if (isValid()) {
-      CompletableFuture.delayedExecutor(
-              remainingNanos(), TimeUnit.NANOSECONDS, task -> Threads.daemon("lease", task).start())
-          .execute(this::endWhenDue);
-    } else {
-      end();
-    }
   }
 }

@@ -94,6 +94,19 @@ final class Watches {
     }
   }
 
+  /** Watches after the revision that {@code load} returns, and loads again if it cannot go on. */
+  Watch loadAndOpen(WatchFilter filter, Supplier<Revision> load, Consumer<List<Event>> listener) {
+    for (int attempt = 0; attempt < 2; attempt++) {
+      try {
+        return open(filter, load.get(), listener, load);
+      } catch (HistoryGoneException overtaken) {
+        // The history has moved on during the load.
+      }
+    }
+    throw new UnavailableException(
+        "writes arrive faster than the keys can be loaded; raise BACKLOG_BYTES");
+  }
+
   private synchronized Watch register(Subscription added, WatchConnector.@Nullable Source source) {
     if (closed) {
       if (source != null) {

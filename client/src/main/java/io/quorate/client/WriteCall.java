@@ -75,6 +75,11 @@ final class WriteCall<T> implements Call<T> {
     return this;
   }
 
+  WriteCall<T> withoutKey() {
+    kind = KeyKind.NONE;
+    return this;
+  }
+
   @Override
   public Lane lane() {
     return lane;

@@ -14,6 +14,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class FencedLockTest {
   private static final String ABSENT = "{'detail':'no such key'}";
 
+  private static final Duration HOUR = Duration.ofHours(1);
+
   private final FakeNode node = new FakeNode();
   private final QuorateClient client = QuorateClient.connect(node.url());
 
@@ -27,7 +29,7 @@ final class FencedLockTest {
   @ValueSource(ints = {200, 503})
   @Tag("slow")
   void lockEndsByItselfWhenItCannotBeRenewed(int status) throws InterruptedException {
-    node.then(404, ABSENT).then(200, FakeNode.WRITTEN).thenProblem(status, "not_applied");
+    node.then(200, FakeNode.WRITTEN).thenProblem(status, "not_applied");
     FencedLock lock = client.lock("name", Duration.ofSeconds(3));
     assertThat(lock.token()).isEqualTo(7);
     lock.ended().join();
@@ -36,8 +38,7 @@ final class FencedLockTest {
 
   @Test
   void fencedWriteFailsOnceAnotherClientHasTheLock() throws InterruptedException {
-    node.then(404, ABSENT)
-        .then(200, FakeNode.WRITTEN)
+    node.then(200, FakeNode.WRITTEN)
         .then(412, "{'detail':'own condition','outcome':'not_applied','item':2}")
         .then(412, "{'detail':'taken','outcome':'not_applied','item':1}")
         .then(200, "{'key':'name','value':'another','epoch':1,'version':8}");
@@ -50,6 +51,78 @@ final class FencedLockTest {
         .isInstanceOf(LockLostException.class);
     assertThat(lock.ended()).isDone();
     lock.close();
-    assertThat(node.requests()).as("the other client's lock is not deleted").hasSize(5);
+    assertThat(node.requests()).as("the other client's lock is not deleted").hasSize(4);
+  }
+
+  @Test
+  void waiterKeepsItsTicketFromPollToPollAndAcrossAFailover() throws InterruptedException {
+    node.then(412, "{'detail':'held','outcome':'not_applied','queued':true,'ticket':'17'}")
+        .thenProblem(503, "not_applied")
+        .then(200, FakeNode.WRITTEN);
+    client.lock("name", HOUR);
+    assertThat(node.requests())
+        .extracting(request -> request.target().contains("&ticket=17&"))
+        .containsExactly(false, true, true);
+    assertThat(node.requests()).allMatch(request -> request.header("Idempotency-Key").isEmpty());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {409, 429})
+  void lockIsTakenWithoutTheQueueIfThatIsRefused(int status) throws InterruptedException {
+    node.when(
+        request -> request.target().contains("wait="),
+        status,
+        "{'detail':'no','outcome':'not_applied','unsupported':true}");
+    node.then(404, ABSENT).then(200, FakeNode.WRITTEN);
+    assertThat(client.lock("name", HOUR).isHeld()).isTrue();
+  }
+
+  @Test
+  @Tag("slow")
+  void waiterAtAnOlderLeaderNeedsNoWatch() throws InterruptedException {
+    node.when(request -> request.target().startsWith("/v1/watch"), 503, "{'detail':'limit'}");
+    node.thenProblem(412, "not_applied").then(200, FakeNode.WRITTEN);
+    assertThat(client.lock("name", HOUR).isHeld()).isTrue();
+  }
+
+  @Test
+  void grantWithoutAResponseCountsOnlyOnceItIsWrittenAgain() throws InterruptedException {
+    grantWithoutResponse(() -> {});
+    assertThat(client.lock("name", HOUR).token()).isEqualTo(7);
+    assertThat(node.requests().get(2).header("If-Match")).isEqualTo("\"1.5\"");
+  }
+
+  @Test
+  void waiterThatIsInterruptedDuringTheGrantDeletesTheKey() {
+    grantWithoutResponse(Thread.currentThread()::interrupt);
+    assertThatThrownBy(() -> client.lock("name", HOUR)).isInstanceOf(InterruptedException.class);
+    assertThat(node.requests())
+        .anyMatch(delete -> delete.body().isEmpty() && delete.header("If-Match").contains("1.5"));
+  }
+
+  /** Applies the waiting write as revision 1.5, and closes its connection. */
+  private void grantWithoutResponse(Runnable meanwhile) {
+    node.when(
+        request -> {
+          if (!request.target().contains("wait=")) {
+            return false;
+          }
+          node.then(200, "{'key':'name','value':'" + request.body() + "','epoch':1,'version':5}")
+              .then(200, FakeNode.WRITTEN);
+          meanwhile.run();
+          return true;
+        },
+        FakeNode.HANG_UP,
+        "");
+  }
+
+  @Test
+  void interruptedHolderReleasesItsLock() throws InterruptedException {
+    node.then(200, FakeNode.WRITTEN);
+    FencedLock lock = client.lock("name", HOUR);
+    Thread.currentThread().interrupt();
+    lock.close();
+    assertThat(Thread.interrupted()).isTrue();
+    assertThat(node.requests().get(1).header("If-Match")).isEqualTo("\"1.7\"");
   }
 }

@@ -157,8 +157,7 @@ final class WriteOutcomeTest {
 
   @Test
   void fencedWriteWithoutAKeyIsRepeatedButNeverAppliedTwice() throws InterruptedException {
-    node.then(404, "{'detail':'no such key'}")
-        .then(200, FakeNode.WRITTEN)
+    node.then(200, FakeNode.WRITTEN)
         .then(400, OLD_LEADER)
         .then(429, "{'detail':'full','outcome':'not_applied','too_many_idempotency_keys':true}")
         .then(FakeNode.HANG_UP, "")

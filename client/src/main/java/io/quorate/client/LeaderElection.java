@@ -1,0 +1,166 @@
+package io.quorate.client;
+
+import io.quorate.client.http.Threads;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One candidate in an election among applications. On a thread of its own, it waits for a lock,
+ * runs its task, and joins the end of the queue again, until it is closed. It waits for an
+ * unreachable cluster without a deadline. Thread-safe.
+ *
+ * <pre>{@code
+ * LeaderElection election =
+ *     client.campaign("scheduler", "10.0.0.7:8443", Duration.ofSeconds(10), lock -> {
+ *       while (lock.isHeld()) {
+ *         lock.write(nextJob());
+ *       }
+ *     });
+ * }</pre>
+ */
+public final class LeaderElection implements AutoCloseable {
+
+  /** What a leader does. */
+  @FunctionalInterface
+  public interface Task {
+    /**
+     * Runs for one term, and resigns by returning. The thread is interrupted if the lock is lost or
+     * the election is closed. An exception ends the term, and is logged.
+     */
+    void lead(FencedLock lock) throws Exception;
+  }
+
+  private static final long PAUSE_AFTER_FAILURE_MILLIS = 1_000;
+
+  private final QuorateClient client;
+  private final String name;
+  private final String value;
+  private final Duration ttl;
+  private final Quorum quorum;
+  private final Task task;
+  private final Thread thread;
+  private final CompletableFuture<Void> done = new CompletableFuture<>();
+
+  /** The lock while the task runs. Guarded by this. */
+  private @Nullable FencedLock term;
+
+  /** Written under this. */
+  private volatile boolean stopped;
+
+  LeaderElection(
+      QuorateClient client, String name, String value, Duration ttl, Quorum quorum, Task task) {
+    LockClaim.checkTtl(ttl);
+    this.client = client;
+    this.name = name;
+    this.value = value;
+    this.ttl = ttl;
+    this.quorum = quorum;
+    this.task = task;
+    this.thread = Threads.daemon("election", this::run);
+  }
+
+  LeaderElection start() {
+    thread.start();
+    return this;
+  }
+
+  /** Whether this candidate leads now, as {@link FencedLock#isHeld}. */
+  public synchronized boolean isLeader() {
+    return term != null && term.isHeld();
+  }
+
+  /**
+   * Completes when the election is closed and its lock is released. Fails if the cluster refuses
+   * the lock for good, such as with a {@link RejectedException}.
+   */
+  public CompletableFuture<Void> done() {
+    return done.copy();
+  }
+
+  private void run() {
+    try {
+      while (!stopped) {
+        if (!runTerm() && !stopped) {
+          Retries.sleep(PAUSE_AFTER_FAILURE_MILLIS);
+        }
+      }
+      done.complete(null);
+    } catch (RuntimeException | Error failure) {
+      log("the election " + name + " has failed", failure);
+      done.completeExceptionally(failure);
+    }
+  }
+
+  /** Returns false after a failure that may pass. */
+  private boolean runTerm() {
+    try (FencedLock lock = client.tryLock(name, value, ttl, Locks.FOREVER, quorum).orElseThrow()) {
+      return begin(lock) && lead(lock);
+    } catch (UnavailableException | InterruptedException notElected) {
+      return false;
+    } catch (RejectedException refused) {
+      if (refused.status() < 500) {
+        throw refused;
+      }
+      return false; // the store or a disk is full
+    }
+  }
+
+  private synchronized boolean begin(FencedLock lock) {
+    if (!stopped) {
+      term = lock;
+      lock.ended().thenRun(() -> interruptDuring(lock));
+    }
+    return !stopped;
+  }
+
+  private synchronized void interruptDuring(FencedLock lock) {
+    if (lock.equals(term)) {
+      thread.interrupt();
+    }
+  }
+
+  private boolean lead(FencedLock lock) {
+    try {
+      task.lead(lock);
+      return true;
+    } catch (Exception failure) {
+      if (lock.isHeld() && !stopped) {
+        log("the leader of " + name + " resigns, because its task has failed", failure);
+      }
+      return !lock.isHeld();
+    } finally {
+      synchronized (this) {
+        term = null;
+        Thread.interrupted(); // an interrupt was meant for this term only
+      }
+    }
+  }
+
+  private static void log(String message, Throwable cause) {
+    System.getLogger("io.quorate.client").log(Level.WARNING, message, cause);
+  }
+
+  synchronized void stop() {
+    if (!stopped) {
+      stopped = true;
+      thread.interrupt();
+    }
+  }
+
+  /**
+   * Leaves the queue, or interrupts the task. The lock is released when the task returns, which
+   * this method awaits for up to the client's timeout.
+   */
+  @Override
+  public void close() {
+    stop();
+    if (!Thread.currentThread().equals(thread)) {
+      done.exceptionally(failure -> null)
+          .completeOnTimeout(null, client.timeout().toNanos(), TimeUnit.NANOSECONDS)
+          .join();
+    }
+  }
+}
