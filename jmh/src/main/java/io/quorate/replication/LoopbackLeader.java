@@ -13,6 +13,7 @@ import io.quorate.core.leader.WriteRequest;
 import io.quorate.core.membership.ClusterChangeOutcome;
 import io.quorate.core.membership.QuorumChange;
 import io.quorate.core.message.Reply;
+import io.quorate.core.state.NodeState;
 import io.quorate.core.state.ServingState;
 import io.quorate.core.store.Store;
 import io.quorate.replication.api.ClusterChangeResult;
@@ -38,6 +39,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -145,6 +147,11 @@ public final class LoopbackLeader implements LeaderReplica {
       fixture.leader().onAppendReply(follower, reply, now);
       batch.onResponse(now);
     }
+  }
+
+  @Override
+  public <T> CompletionStage<T> readState(Function<NodeState, T> read) {
+    throw new UnsupportedOperationException();
   }
 
   @Override

@@ -90,7 +90,7 @@ final class RouteTable {
         .withBody(
             HttpMethod.POST,
             Paths.BATCH,
-            Permission.WRITE_FOUND_KEYS,
+            Permission.READ_FOUND_KEY,
             batch,
             options.maxValueBytes(),
             bodies)
@@ -164,12 +164,7 @@ final class RouteTable {
         .on(HttpMethod.PATCH, Paths.KEYS, Permission.WRITE_KEY, toLeader)
         .on(HttpMethod.DELETE, Paths.KEY_LIST, Permission.WRITE_KEYS, toLeader)
         .withBody(
-            HttpMethod.POST,
-            Paths.BATCH,
-            Permission.WRITE_FOUND_KEYS,
-            toLeader,
-            maxBodyBytes,
-            bodies)
+            HttpMethod.POST, Paths.BATCH, Permission.READ_FOUND_KEY, toLeader, maxBodyBytes, bodies)
         .get(Paths.WRITES, Permission.READ_FOUND_KEY, toLeader)
         .get(Paths.CONVERGENCE, Permission.READ_ALL, toLeader)
         .get(Paths.ARRIVALS, Permission.METRICS, toLeader)

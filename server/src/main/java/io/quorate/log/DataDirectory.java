@@ -39,7 +39,8 @@ import org.jspecify.annotations.Nullable;
  * machine's wall clock: it adds that offset, ms i64, before the checksum. Format 5 has the same
  * fields and is used after the first membership change, when the log defines the voters. Releases
  * without membership changes refuse to open it. Format 6 does the same once the log has a quorum
- * policy, and format 7 once it has a sequenced write, a leased value or a default of several zones.
+ * policy, and format 7 once it has a sequenced write, a leased value, a receipt with sums or a
+ * default of several zones.
  */
 public final class DataDirectory implements AutoCloseable {
 
@@ -53,6 +54,7 @@ public final class DataDirectory implements AutoCloseable {
   private static final int FORMAT_WITH_SEQUENCES = 7;
   private static final int FORMAT_WITH_ZONES = 7;
   private static final int FORMAT_WITH_LEASES = 7;
+  private static final int FORMAT_WITH_SUMS = 7;
   private static final int FORMAT_OFFSET = 8;
   private static final int FORMAT_END = 12;
   private static final int CLOCK_AHEAD_OFFSET = 32;
@@ -149,6 +151,9 @@ public final class DataDirectory implements AutoCloseable {
   static int formatFor(Mutation mutation) {
     if (mutation.attributes().lease() != null) {
       return FORMAT_WITH_LEASES;
+    }
+    if (mutation.attributes().hasSums()) {
+      return FORMAT_WITH_SUMS;
     }
     return mutation.attributes().sequence() == null ? 0 : FORMAT_WITH_SEQUENCES;
   }

@@ -13,6 +13,7 @@ import io.quorate.core.leader.WriteRequest;
 import io.quorate.core.membership.ClusterChangeOutcome;
 import io.quorate.core.membership.QuorumChange;
 import io.quorate.core.role.RoleState.LeaderRole;
+import io.quorate.core.state.NodeState;
 import io.quorate.core.state.ReadLease;
 import io.quorate.core.state.ServingState;
 import io.quorate.core.store.Entry;
@@ -178,6 +179,11 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
   @Override
   public List<String> followerIds() {
     return followerIds;
+  }
+
+  @Override
+  public <T> CompletionStage<T> readState(Function<NodeState, T> read) {
+    return driver.onLoop(() -> read.apply(driver.core().state()));
   }
 
   @Override

@@ -421,7 +421,8 @@ public final class NodeDriver {
             ? candidate.election().preVoteStatus()
             : null,
         clusterId(),
-        slots.limit() > 0 && (slots.isInUse() || state.membersSupportSequences()));
+        slots.limit() > 0 && state.membersAreCurrent(),
+        state.membersAreCurrent());
   }
 
   <T> CompletionStage<T> onLoop(Supplier<T> read) {

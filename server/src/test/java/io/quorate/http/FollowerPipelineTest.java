@@ -105,7 +105,7 @@ final class FollowerPipelineTest {
                 + "\"held_back_by\":null,\"write_quorum\":null,\"min_delay_ms\":null,"
                 + "\"max_delay_ms\":null,\"keys\":1,\"tombstones\":0,\"uptime_ms\":5,\"watchers\":0,"
                 + "\"arrivals\":{\"received\":0,\"out_of_order\":0,\"skipped\":0},"
-                + "\"cluster_id\":null,\"sequenced_writes\":false,"
+                + "\"cluster_id\":null,\"sequenced_writes\":false,\"transactions\":false,"
                 + "\"unclean\":false,\"granted_epoch\":3,\"min_write_quorum\":1,"
                 + "\"min_write_quorum_mode\":\"fixed\",\"write_quorum_mode\":\"fixed\","
                 + "\"lease_ms\":2000,\"failover\":\"manual\",\"durability\":{\"data_dir\":false,\"fsync\":\"none\",\"may_lose\":\"all"

@@ -130,6 +130,7 @@ public final class TestFollower implements FollowerReplica {
                 null,
                 null,
                 null,
+                false,
                 false)));
   }
 

@@ -10,6 +10,7 @@ import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.data.Revision;
 import io.quorate.core.feed.VersionWaitOutcome;
+import io.quorate.core.leader.Change;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.leader.WriteRequest;
 import io.quorate.core.membership.ClusterChangeOutcome;
@@ -17,6 +18,7 @@ import io.quorate.core.membership.QuorumChange;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.state.LeaderLimits;
+import io.quorate.core.state.NodeState;
 import io.quorate.core.state.ServingState;
 import io.quorate.core.state.TestLimits;
 import io.quorate.core.store.Store;
@@ -49,6 +51,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -164,6 +167,7 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
     int majority = new QuorumRange(followers, 1).majority();
     core = Cores.leader(names, majority, limits, this);
     leader = Cores.leaderOf(core);
+    core.state().setMembersSupportSequences(true);
     settings = new Settings(majority, 0, 0, 5_000_000_000L);
     for (int round = 0; round < ROUNDS_TO_CONNECT; round++) {
       passTime(LIMITS.heartbeatNanos());
@@ -287,6 +291,11 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
   public ServingState servingState() {
     beforeServingStateIsRead.run();
     return earlierStates.isEmpty() ? leader.servingState() : earlierStates.remove();
+  }
+
+  @Override
+  public synchronized <T> CompletionStage<T> readState(Function<NodeState, T> read) {
+    return CompletableFuture.completedFuture(read.apply(core.state()));
   }
 
   @Override
@@ -548,6 +557,7 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
               new FaultTolerance(6, 5, 3, QUORUMS, ZoneStatus.NONE),
               null,
               "00000000000000c1",
+              true,
               true));
 
   /** Node ids to revisions, null where a node has none. */

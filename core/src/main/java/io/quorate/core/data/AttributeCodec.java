@@ -2,6 +2,8 @@ package io.quorate.core.data;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,14 +16,15 @@ import org.jspecify.annotations.Nullable;
  *  | u8    | u8       | at i64   | u16    | payload 2 x i64 | writes u16 | appended i64  |
  *  |       |          |          |        | length of the id u8 | id                     |
  *  +-------+----------+----------+--------+----------------------------------------------+
- *  flags: 1 expiry, 2 with a receipt, 4 receipt only, 8 with a lease
+ *  flags: 1 expiry, 2 with a receipt, 4 receipt only, 8 with a lease, 16 with sums
+ *  sums:  one i64 for each add, after the id
  *  lease: length u16 | key, inserted at offset 12
  *  after: how many mutations of the same write follow
  *  id:    visible ASCII, or for a {@link Sequence}: u8 0 | client 2 x i64 | slot u16 | number i64
  * </pre>
  *
  * Release 1.0 reads a sequence as a key that no client can send, so it can restore newer backups,
- * unless they have a lease.
+ * unless they have a lease or a sum.
  */
 public final class AttributeCodec {
 
@@ -49,12 +52,16 @@ public final class AttributeCodec {
   private static final int RECEIPT = 2;
   private static final int RECEIPT_ONLY = 4;
   private static final int LEASE = 8;
+  private static final int SUMS = 16;
 
   private AttributeCodec() {}
 
   static int sizeBytes(Attributes attributes) {
     Receipt receipt = attributes.receipt();
-    return leaseBytes(attributes.lease()) + (receipt == null ? BYTES : ID + idBytes(receipt.id()));
+    return leaseBytes(attributes.lease())
+        + (receipt == null
+            ? BYTES
+            : ID + idBytes(receipt.id()) + Long.BYTES * receipt.sums().size());
   }
 
   /** The encoded size of a lease; 0 for none. */
@@ -74,7 +81,8 @@ public final class AttributeCodec {
         (attributes.expiry() ? EXPIRY : 0)
             | (receipt != null ? RECEIPT : 0)
             | (attributes.receiptOnly() ? RECEIPT_ONLY : 0)
-            | (lease != null ? LEASE : 0);
+            | (lease != null ? LEASE : 0)
+            | (attributes.hasSums() ? SUMS : 0);
     out.put(at, (byte) flags).put(at + REQUIRED, (byte) attributes.required());
     out.putLong(at + EXPIRES, attributes.expiresAtMillis());
     out.putShort(at + AFTER, (short) attributes.mutationsAfter());
@@ -102,6 +110,9 @@ public final class AttributeCodec {
     } else if (receipt.id() instanceof RequestId.Text key) {
       out.put(at + ID, key.text().getBytes(StandardCharsets.ISO_8859_1));
     }
+    for (int i = 0; i < receipt.sums().size(); i++) {
+      out.putLong(at + ID + idBytes(receipt.id()) + Long.BYTES * i, receipt.sums().get(i));
+    }
   }
 
   /**
@@ -118,10 +129,12 @@ public final class AttributeCodec {
     int shifted = at + leaseBytes(lease);
     int rest = bytes - leaseBytes(lease);
     boolean hasReceipt = (flags & RECEIPT) != 0;
+    int idBytes = rest < ID ? 0 : Byte.toUnsignedInt(in.get(shifted + ID_LENGTH));
+    int sumsBytes = rest - ID - idBytes;
+    boolean sumsFit =
+        (flags & SUMS) == 0 ? sumsBytes == 0 : sumsBytes > 0 && sumsBytes % Long.BYTES == 0;
     boolean wellFormed =
-        hasReceipt
-            ? rest >= ID && rest == ID + Byte.toUnsignedInt(in.get(shifted + ID_LENGTH))
-            : rest == BYTES && (flags & RECEIPT_ONLY) == 0;
+        hasReceipt ? sumsFit : rest == BYTES && (flags & (RECEIPT_ONLY | SUMS)) == 0;
     if (!wellFormed) {
       throw new IllegalArgumentException("attributes of " + bytes + " bytes, flags " + flags);
     }
@@ -130,7 +143,7 @@ public final class AttributeCodec {
         in.getLong(at + EXPIRES),
         (flags & EXPIRY) != 0,
         Short.toUnsignedInt(in.getShort(at + AFTER)),
-        hasReceipt ? readReceipt(in, shifted, rest - ID) : null,
+        hasReceipt ? readReceipt(in, shifted, idBytes, sumsBytes / Long.BYTES) : null,
         (flags & RECEIPT_ONLY) != 0,
         lease);
   }
@@ -145,12 +158,19 @@ public final class AttributeCodec {
     return new Key(key);
   }
 
-  private static Receipt readReceipt(ByteBuffer in, int at, int idBytes) {
+  private static Receipt readReceipt(ByteBuffer in, int at, int idBytes, int sums) {
     return new Receipt(
         readId(in, at, idBytes),
         new Receipt.Fingerprint(in.getLong(at + PAYLOAD), in.getLong(at + PAYLOAD + Long.BYTES)),
         Short.toUnsignedInt(in.getShort(at + WRITES)),
-        in.getLong(at + APPENDED));
+        in.getLong(at + APPENDED),
+        sums == 0 ? List.of() : readSums(in, at + ID + idBytes, sums));
+  }
+
+  private static List<Long> readSums(ByteBuffer in, int at, int count) {
+    Long[] sums = new Long[count];
+    Arrays.setAll(sums, i -> in.getLong(at + Long.BYTES * i));
+    return List.of(sums);
   }
 
   private static RequestId readId(ByteBuffer in, int at, int idBytes) {

@@ -67,6 +67,11 @@ public record Attributes(
     return receipt != null && receipt.id() instanceof Sequence sequence ? sequence : null;
   }
 
+  /** Whether there is a receipt with sums, which earlier releases cannot read. */
+  public boolean hasSums() {
+    return receipt != null && !receipt.sums().isEmpty();
+  }
+
   public boolean isNone() {
     return expiresAtMillis == 0
         && !expiry

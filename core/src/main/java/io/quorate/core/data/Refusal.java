@@ -54,6 +54,20 @@ public record Refusal(
     return new Refusal(Kind.CONDITION_UNMET, reason, null, current, 0, 0);
   }
 
+  /** The refusal of a feature, named in the plural, that some member may lack. */
+  public static Refusal unsupported(String feature) {
+    return new Refusal(
+        Kind.UNSUPPORTED,
+        feature
+            + " are off, because a node is of an earlier release or has not responded yet;"
+            + " upgrade and start all nodes");
+  }
+
+  /** Whether the refusal reports a key's state, as a confirmed read does. */
+  public boolean reportsState() {
+    return kind == Kind.CONDITION_UNMET || kind == Kind.NOT_A_NUMBER || kind == Kind.OVERFLOW;
+  }
+
   /** A copy that names the change whose condition failed, counted from 1. */
   public Refusal forChange(int number) {
     return new Refusal(kind, reason, location, revision, number, timeMillis);
@@ -79,6 +93,14 @@ public record Refusal(
      * The condition fails because of another write, which was not confirmed before the deadline.
      */
     CONDITION_UNCERTAIN,
+    /** An add found a value that is not a counter. */
+    NOT_A_NUMBER,
+    /** The sum of an add does not fit into 64 bits. */
+    OVERFLOW,
+    /** The values that a batch gets exceed their limit. */
+    RESULTS_TOO_LARGE,
+    /** Not all members are known to support the request. */
+    UNSUPPORTED,
     /** The idempotency key belongs to an earlier write with different content. */
     OTHER_PAYLOAD,
     /** Too many idempotency keys are kept. */

@@ -127,7 +127,7 @@ final class Admission {
       return null; // which saves looking up each key
     }
     long growthBytes = 0;
-    for (Change change : request.changes()) {
+    for (Change change : request.writes()) {
       byte[] value = change.value();
       growthBytes +=
           value == null
@@ -176,10 +176,11 @@ final class Admission {
     if (writes.waiting() >= limits.waitingWrites()) {
       return tooManyWaiting(writes.waiting());
     }
-    if (pending.sizeBytes() >= limits.pendingBytes()) {
+    long pendingBytes = pending.sizeBytes() + writes.readBytes();
+    if (pendingBytes >= limits.pendingBytes()) {
       return new Refusal(
           Refusal.Kind.TOO_MANY_WAITING,
-          "unconfirmed writes take " + pending.sizeBytes() + " bytes of " + limits.pendingBytes());
+          "unconfirmed writes take " + pendingBytes + " bytes of " + limits.pendingBytes());
     }
     Refusal overdue = checkOverdue();
     return overdue != null && required > followers.streaming() ? overdue : null;

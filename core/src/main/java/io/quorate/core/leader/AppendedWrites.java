@@ -30,6 +30,8 @@ final class AppendedWrites {
 
   private final PendingWrites pending = new PendingWrites();
   private final UnderReplicatedWrites underReplicated = new UnderReplicatedWrites();
+  private final VisibilityOrder order = new VisibilityOrder(pending);
+  private final Barriers barriers;
   private final UnmetConditions unmet;
   private final Deduplicator deduplicator;
   private final DuplicateRequests duplicates = new DuplicateRequests();
@@ -66,6 +68,7 @@ final class AppendedWrites {
     this.store = state.store();
     this.backlog = state.history().backlog();
     this.startVersion = state.lastVersion();
+    this.barriers = new Barriers(state, pending);
     this.unmet = new UnmetConditions(store);
     this.deduplicator = new Deduplicator(state);
     this.completions = new QuorumCompletionCounts(followers.size());
@@ -78,8 +81,8 @@ final class AppendedWrites {
   }
 
   /**
-   * Whether each condition holds for the newest entry of its key. If one fails, the write is
-   * refused as soon as that entry, or a newer one, is confirmed.
+   * Whether each change can be applied to the newest entry of its key. If one cannot, the write is
+   * refused as soon as that is certain.
    */
   boolean checkConditions(WriteRequest request) {
     for (int changeNumber = 1; changeNumber <= request.changes().size(); changeNumber++) {
@@ -92,19 +95,18 @@ final class AppendedWrites {
 
   private boolean checkConditions(WriteRequest request, int changeNumber) {
     Change change = request.changes().get(changeNumber - 1);
-    if (change.condition().isNone()) {
+    if (!change.reads()) {
       return true;
     }
     Entry newest = store.newest(change.key());
-    if (change.condition().holds(newest)) {
+    Refusal refusal = change.refusal(newest);
+    if (refusal == null) {
       return true;
     }
     if (newest == null || !isPending(newest)) {
-      request
-          .waiter()
-          .refused(UnmetConditions.refusal(store, change.key()).forChange(changeNumber));
+      request.waiter().refused(refusal.forChange(changeNumber));
     } else {
-      unmet.add(request, changeNumber, newest.version());
+      unmet.add(request, changeNumber, newest.version(), refusal);
     }
     return false;
   }
@@ -166,7 +168,7 @@ final class AppendedWrites {
    * @param minimum the minimum write quorum, which a write with a smaller quorum other than 0 also
    *     waits for
    */
-  Write append(WriteRequest request, int minimum, long timeMillis) {
+  Write append(WriteRequest request, Results results, int minimum, long timeMillis) {
     Receipt receipt = deduplicator.receipt(request, timeMillis);
     List<Mutation> mutations =
         Mutations.of(request, receipt, epoch(), backlog.last() + 1, timeMillis);
@@ -177,7 +179,7 @@ final class AppendedWrites {
       awaitedMinimum = Math.max(awaitedMinimum, minimum);
     }
     write.requireZones(request.zones(), zones);
-    append(write, request.skipsLog());
+    append(write, request.changes(), results, request.skipsLog());
     return write;
   }
 
@@ -191,13 +193,20 @@ final class AppendedWrites {
     Mutation delete = new Mutation(key, null, epoch(), backlog.last() + 1, attributes);
     Write write = new Write(List.of(delete), required, deadlineNanos, Waiter.NONE);
     pendingExpiries++;
-    append(write, false);
+    append(
+        write,
+        List.of(Change.of(Operation.Basic.DEPEND, key, Condition.NONE)),
+        Results.NONE,
+        false);
     return write;
   }
 
-  private void append(Write write, boolean skipsLog) {
+  private void append(Write write, List<Change> changes, Results results, boolean skipsLog) {
+    write.setReads(barriers.read(write, changes, results));
     state.append(write.mutations(), write.writeQuorum());
     pending.add(write);
+    barriers.onAppended(write);
+    order.onAppended(write);
     write.appendedAt(skipsLog ? 0 : state.disk().position());
     if (!write.isPersisted(persistedPosition)) {
       unpersisted.add(write);
@@ -208,11 +217,28 @@ final class AppendedWrites {
     return state.epochState().leadership().epoch();
   }
 
-  /** Confirms the write if it has its quorum and is persisted on this node. */
+  /** Confirms the write if it is ready, and then the writes that waited for it. */
   void confirmWhenReady(Write write) {
-    if (write.hasQuorum() && write.isPersisted(persistedPosition) && write.hasMinimum()) {
+    tryConfirm(write);
+    confirmUnblocked();
+  }
+
+  private void confirmUnblocked() {
+    for (Write next = order.nextUnblocked(); next != null; next = order.nextUnblocked()) {
+      tryConfirm(next);
+    }
+  }
+
+  private void tryConfirm(Write write) {
+    boolean ready = write.hasQuorum() && write.isPersisted(persistedPosition) && write.hasMinimum();
+    if (ready && isNextInOrder(write)) {
       confirm(write);
     }
+  }
+
+  /** Whether the write is still pending, and need not wait for another. */
+  private boolean isNextInOrder(Write write) {
+    return pending.get(write.version()) != null && order.admit(write);
   }
 
   /** Lets the pending writes wait for no more than this minimum write quorum, or their own. */
@@ -252,6 +278,7 @@ final class AppendedWrites {
   /** Shows the write to confirmed reads, conditions and watches. */
   private void makeVisible(Write write) {
     pending.remove(write);
+    order.onVisible(write);
     pendingExpiries -= write.isExpiry() ? 1 : 0;
     List<Mutation> mutations = write.mutations();
     if (mutations.size() == 1) {
@@ -291,10 +318,12 @@ final class AppendedWrites {
     for (Write write : pending.between(0, Long.MAX_VALUE)) {
       boolean stuck =
           write.isOverdue()
-              && (write.writeQuorum() > streaming || write.requiredZones() > streamingZones);
+              && (write.writeQuorum() > streaming || write.requiredZones() > streamingZones)
+              && isNextInOrder(write);
       if (stuck && write.acknowledgements() >= minimum && write.isPersisted(persistedPosition)) {
         makeVisible(write);
         underReplicated.add(write);
+        confirmUnblocked();
       }
     }
   }
@@ -375,6 +404,15 @@ final class AppendedWrites {
 
   Store store() {
     return store;
+  }
+
+  Barriers barriers() {
+    return barriers;
+  }
+
+  /** The memory of what the pending writes have read. */
+  long readBytes() {
+    return order.readBytes();
   }
 
   Zones zones() {

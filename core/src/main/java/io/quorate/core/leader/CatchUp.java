@@ -65,15 +65,31 @@ final class CatchUp {
         return;
       }
       if (!follower.acknowledged.contains(follower.next)) {
-        outbox.append(follower.index, processOf(follower), write);
+        sendOrHold(follower, write);
       }
       follower.next += write.size();
     }
+    sendDependent(follower);
     long behind = backlog.last() + 1 - follower.next;
     if (behind == 0 && follower.snapshot == null) {
       follower.state = FollowerState.STREAMING;
     } else if (behind >= limits.windowVersions()) {
       follower.state = FollowerState.CATCHING_UP;
+    }
+  }
+
+  private void sendOrHold(FollowerProgress follower, List<Mutation> write) {
+    if (writes.barriers().of(write) > follower.acknowledged.through()) {
+      follower.dependent.add(write);
+    } else {
+      outbox.append(follower.index, processOf(follower), write);
+    }
+  }
+
+  private void sendDependent(FollowerProgress follower) {
+    while (follower.dependent.hasGroup(follower.acknowledged, writes.barriers())) {
+      List<Mutation> group = follower.dependent.nextGroup(follower.acknowledged, writes.barriers());
+      outbox.append(follower.index, processOf(follower), group);
     }
   }
 
@@ -95,6 +111,7 @@ final class CatchUp {
     follower.heartbeatInFlight = false;
     follower.heartbeatNumber = numbers.next();
     follower.session++;
+    follower.dependent.clear();
     outbox.openSession(follower.index, follower.session);
   }
 

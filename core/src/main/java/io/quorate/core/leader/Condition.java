@@ -1,5 +1,7 @@
 package io.quorate.core.leader;
 
+import io.quorate.core.data.Refusal;
+import io.quorate.core.data.Revision;
 import io.quorate.core.store.EntityTags;
 import io.quorate.core.store.Entry;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +38,16 @@ public record Condition(@Nullable EntityTags match, @Nullable EntityTags noneMat
 
   boolean holds(@Nullable Entry entry) {
     return matches(entry) && matchesNone(entry);
+  }
+
+  /** The refusal for an unmet condition, which reports this entry as the key's current one. */
+  static Refusal unmetAt(@Nullable Entry current) {
+    if (current == null || current.isTombstone()) {
+      return Refusal.conditionUnmet("the condition does not hold: there is no such key", null);
+    }
+    Revision revision = current.revision();
+    return Refusal.conditionUnmet(
+        "the condition does not hold: the key is at " + revision, revision);
   }
 
   private static boolean matchesAny(EntityTags tags, @Nullable Entry entry) {

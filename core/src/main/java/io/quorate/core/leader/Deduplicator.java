@@ -43,7 +43,7 @@ final class Deduplicator {
     if (slots.limit() == 0) {
       return unsupported("MAX_CLIENT_SLOTS is 0");
     }
-    if (!slots.isInUse() && !state.membersSupportSequences()) {
+    if (!state.membersAreCurrent()) {
       return unsupported("a node is of an earlier release, or has not responded yet");
     }
     ClientSlots.LastWrite last = slots.find(sequence.slot());
@@ -96,6 +96,10 @@ final class Deduplicator {
       }
     }
     return new Receipt(
-        idempotency.id(), idempotency.fingerprint(), request.changes().size(), timeMillis);
+        idempotency.id(),
+        idempotency.fingerprint(),
+        request.writes().size(),
+        timeMillis,
+        request.sums());
   }
 }

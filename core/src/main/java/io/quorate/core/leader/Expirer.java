@@ -68,14 +68,13 @@ final class Expirer {
   }
 
   /**
-   * Deletes the expired values that the request's conditions would see.
+   * Deletes the expired values that the request would read.
    *
    * @return why one of them cannot be deleted now; null if none is left
    */
   @Nullable Refusal deleteBeforeConditions(WriteRequest request, long nowNanos) {
     for (Change change : request.changes()) {
-      Refusal refusal =
-          change.condition().isNone() ? null : deleteIfExpired(change.key(), nowNanos);
+      Refusal refusal = change.reads() ? deleteIfExpired(change.key(), nowNanos) : null;
       if (refusal != null) {
         return refusal;
       }

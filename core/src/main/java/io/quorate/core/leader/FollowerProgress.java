@@ -83,6 +83,9 @@ public final class FollowerProgress {
    */
   long next = 1;
 
+  /** The writes below {@link #next} that are not on the link yet. */
+  final DependentWrites dependent = new DependentWrites();
+
   /** The snapshot being sent, or null. */
   @Nullable OutgoingSnapshot snapshot;
 
@@ -195,6 +198,16 @@ public final class FollowerProgress {
     acknowledged.clear();
     next = 1;
     snapshot = null;
+  }
+
+  /** Reports the reads of a write to the snapshots, which must not contain the write alone. */
+  void onRead(Reads reads) {
+    if (snapshot != null) {
+      snapshot.reread(reads.keys());
+    }
+    if (interrupted != null) {
+      interrupted.reread(reads.keys());
+    }
   }
 
   /** Reports an appended write to the snapshots, which must contain all of it or nothing. */

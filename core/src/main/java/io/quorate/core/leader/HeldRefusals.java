@@ -57,7 +57,7 @@ final class HeldRefusals {
 
     @Override
     public void refused(Refusal refusal) {
-      if (refusal.kind() != Refusal.Kind.CONDITION_UNMET) {
+      if (!refusal.reportsState()) {
         waiter.refused(refusal);
       } else if (held.size() < limit) {
         held.add(new Held(waiter, refusal, deadlineNanos));

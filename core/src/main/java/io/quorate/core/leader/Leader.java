@@ -197,15 +197,17 @@ public final class Leader {
     if (writes.handleDuplicate(zonedRetries.guard(request), followers)) {
       return;
     }
-    boolean conditional = request.anyChange(change -> !change.condition().isNone());
+    if (request.anyChange(Change::hasResult) && !state.membersAreCurrent()) {
+      request.waiter().refused(Results.UNSUPPORTED);
+      return;
+    }
+    boolean conditional = request.anyChange(Change::reads);
     if (conditional || request.anyChange(change -> change.ttlMillis() != 0)) {
       clock.countSleep(nowNanos);
     }
     long timeMillis = clock.millis(nowNanos);
     WriteRequest resolved = request.resolve(store(), timeMillis);
-    if (conditional && !holdsLease(nowNanos)) {
-      resolved = refusals.guard(resolved);
-    }
+    long resolvedAt = writes.lastVersion();
     Refusal refusal = writes.deduplicator().refusal(resolved, timeMillis);
     if (refusal == null) {
       refusal = admission.refusal(resolved, nowNanos);
@@ -215,10 +217,31 @@ public final class Leader {
     }
     if (refusal != null) {
       request.waiter().refused(refusal);
-    } else if (writes.checkConditions(resolved)) {
-      minimum.lowerFor(resolved.writeQuorum(), nowNanos);
-      replicate(writes.append(resolved, minimum.enforced(), timeMillis));
+      return;
     }
+    if (writes.lastVersion() != resolvedAt) {
+      resolved = request.resolve(store(), timeMillis); // an expired counter starts again at 0
+    }
+    if (conditional && !holdsLease(nowNanos)) {
+      resolved = refusals.guard(resolved);
+    }
+    if (writes.checkConditions(resolved)) {
+      append(resolved, timeMillis, nowNanos);
+    }
+  }
+
+  private void append(WriteRequest resolved, long timeMillis, long nowNanos) {
+    Results results = Results.NONE;
+    if (resolved.anyChange(Change::hasResult)) {
+      results = Results.of(resolved.changes(), store()::newest, resolved.sums());
+      Refusal tooLarge = results.checkSize();
+      if (tooLarge != null) {
+        resolved.waiter().refused(tooLarge);
+        return;
+      }
+    }
+    minimum.lowerFor(resolved.writeQuorum(), nowNanos);
+    replicate(writes.append(resolved, results, minimum.enforced(), timeMillis));
   }
 
   private void replicate(Write write) {

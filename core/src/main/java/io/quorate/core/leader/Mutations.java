@@ -13,7 +13,7 @@ final class Mutations {
   private Mutations() {}
 
   /**
-   * One mutation for each change, with consecutive versions.
+   * One mutation for each change that writes, with consecutive versions.
    *
    * @param timeMillis the current cluster time
    */
@@ -23,7 +23,7 @@ final class Mutations {
       long epoch,
       long firstVersion,
       long timeMillis) {
-    List<Change> changes = request.changes();
+    List<Change> changes = request.writes();
     int last = changes.size() - 1;
 
     if (last == 0) {

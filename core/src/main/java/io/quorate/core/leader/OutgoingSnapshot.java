@@ -1,5 +1,6 @@
 package io.quorate.core.leader;
 
+import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.SnapshotHead;
@@ -44,6 +45,11 @@ public final class OutgoingSnapshot {
   /** As {@link SnapshotReader#onAppended}. */
   int onAppended(List<Mutation> write) {
     return reader.onAppended(write);
+  }
+
+  /** As {@link SnapshotReader#reread}. */
+  void reread(List<Key> keys) {
+    reader.reread(keys);
   }
 
   /** As {@link SnapshotReader#hasFallenBehind}. */

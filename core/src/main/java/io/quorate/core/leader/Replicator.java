@@ -72,6 +72,9 @@ final class Replicator {
   /** Queues a newly appended write for every follower whose window admits it. */
   void replicate(Write write) {
     for (FollowerProgress follower : followers.all()) {
+      if (write.reads().barrier() > 0) {
+        follower.onRead(write.reads());
+      }
       follower.onAppended(write.mutations());
       if (follower.state != FollowerState.PROBING && follower.entered) {
         catchUp.pump(follower, write);

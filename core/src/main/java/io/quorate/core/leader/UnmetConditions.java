@@ -3,7 +3,6 @@ package io.quorate.core.leader;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Refusal;
-import io.quorate.core.data.Revision;
 import io.quorate.core.state.Deadlines;
 import io.quorate.core.store.Entry;
 import io.quorate.core.store.Store;
@@ -16,15 +15,18 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes whose condition fails because of a pending write. The pending write may still be lost, so
- * they are refused only once it, or a newer write of its key, is confirmed. They will never be
- * applied, so their values are not kept. Owned by {@link Leader}.
+ * Writes whose condition or add fails because of a pending write. The pending write may still be
+ * lost, so they are refused only once it is confirmed, or a newer write of its key for which they
+ * fail too. They will never be applied, so their values are not kept. Owned by {@link Leader}.
  */
 final class UnmetConditions {
 
   /** One write that awaits its refusal. */
   private final class Unmet {
-    private final Key key;
+    private final Change change;
+
+    /** The refusal for the entry that was seen. */
+    private final Refusal seenRefusal;
 
     /** The number of the change whose condition failed, counted from 1. */
     private final int changeNumber;
@@ -33,8 +35,10 @@ final class UnmetConditions {
     private final Waiter waiter;
     private final Deadlines.Handle deadline;
 
-    Unmet(WriteRequest request, int changeNumber, long seenVersion) {
-      this.key = request.changes().get(changeNumber - 1).key();
+    Unmet(WriteRequest request, int changeNumber, long seenVersion, Refusal seenRefusal) {
+      Change failed = request.changes().get(changeNumber - 1);
+      this.change = Change.of(failed.operation(), failed.key(), failed.condition());
+      this.seenRefusal = seenRefusal;
       this.changeNumber = changeNumber;
       this.seenVersion = seenVersion;
       this.waiter = request.waiter();
@@ -63,39 +67,33 @@ final class UnmetConditions {
    * @param changeNumber of the change whose condition failed, counted from 1
    * @param seenVersion of the pending write that the condition saw
    */
-  void add(WriteRequest request, int changeNumber, long seenVersion) {
-    Unmet unmet = new Unmet(request, changeNumber, seenVersion);
-    byKey.computeIfAbsent(unmet.key, first -> new LinkedHashSet<>()).add(unmet);
+  void add(WriteRequest request, int changeNumber, long seenVersion, Refusal refusal) {
+    Unmet unmet = new Unmet(request, changeNumber, seenVersion, refusal);
+    byKey.computeIfAbsent(unmet.change.key(), first -> new LinkedHashSet<>()).add(unmet);
   }
 
-  /**
-   * Refuses every write whose condition saw this confirmed mutation, or an older one of its key.
-   */
+  /** Refuses the writes whose failure this confirmed mutation makes certain. */
   void onConfirmed(Mutation mutation) {
     Set<Unmet> ofKey = byKey.isEmpty() ? null : byKey.get(mutation.key());
     if (ofKey == null) {
       return;
     }
-    List<Unmet> certain = new ArrayList<>();
+    List<Unmet> reached = new ArrayList<>();
     for (Unmet unmet : ofKey) {
       if (unmet.seenVersion > mutation.version()) {
         break;
       }
-      certain.add(unmet);
+      reached.add(unmet);
     }
-    Refusal refusal = refusal(store, mutation.key());
-    certain.forEach(unmet -> refuse(unmet, refusal));
-  }
-
-  /** The refusal of a write whose condition certainly does not hold. */
-  static Refusal refusal(Store store, Key key) {
-    Entry current = store.confirmed(key);
-    if (current == null || current.isTombstone()) {
-      return Refusal.conditionUnmet("the condition does not hold: there is no such key", null);
+    Entry current = store.confirmed(mutation.key());
+    for (Unmet unmet : reached) {
+      Refusal refusal = unmet.change.refusal(current);
+      if (refusal != null) {
+        refuse(unmet, refusal);
+      } else if (unmet.seenVersion == mutation.version()) {
+        refuse(unmet, unmet.seenRefusal);
+      }
     }
-    Revision revision = current.revision();
-    return Refusal.conditionUnmet(
-        "the condition does not hold: the key is at " + revision, revision);
   }
 
   /** Refuses the writes whose deadline has passed. */
@@ -121,9 +119,9 @@ final class UnmetConditions {
 
   private void refuse(Unmet unmet, Refusal refusal) {
     deadlines.remove(unmet.deadline);
-    Set<Unmet> ofKey = byKey.get(unmet.key);
+    Set<Unmet> ofKey = byKey.get(unmet.change.key());
     if (ofKey != null && ofKey.remove(unmet) && ofKey.isEmpty()) {
-      byKey.remove(unmet.key);
+      byKey.remove(unmet.change.key());
     }
     unmet.waiter.refused(refusal.forChange(unmet.changeNumber));
   }

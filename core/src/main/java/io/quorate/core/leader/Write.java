@@ -1,6 +1,7 @@
 package io.quorate.core.leader;
 
 import io.quorate.core.data.Mutation;
+import io.quorate.core.data.Receipt;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -35,7 +36,9 @@ public final class Write {
   private int onceAcknowledged;
 
   /** The follower whose acknowledgement completed the quorum. */
-  private int decidingFollower;
+  private byte decidingFollower;
+
+  private Reads reads = Reads.NONE;
 
   /** The minimum write quorum, if the write has to satisfy it on top of its own; else 0. */
   int minimum;
@@ -96,6 +99,7 @@ public final class Write {
 
   /** Frees the values of a write that is no longer pending. */
   void dropValues() {
+    reads = Reads.NONE;
     mutations =
         mutations.stream()
             .map(
@@ -107,6 +111,36 @@ public final class Write {
                         mutation.version(),
                         mutation.attributes()))
             .toList();
+  }
+
+  Reads reads() {
+    return reads;
+  }
+
+  void setReads(Reads made) {
+    reads = made;
+  }
+
+  /** Whether the write involves several keys, or returns what it has read. */
+  boolean isTransaction() {
+    if (mutations.size() > 1 || !reads.results().sums().isEmpty()) {
+      return true;
+    }
+    for (int i = 0; i < reads.all().size(); i++) {
+      Reads.Read read = reads.all().get(i);
+      if (read.isQuery() || !read.key().equals(last().key())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** The results of the request. A write that is known only from its receipt has just the sums. */
+  public Results results() {
+    Receipt receipt = last().attributes().receipt();
+    return receipt != null && reads.all().isEmpty()
+        ? new Results(List.of(), receipt.sums())
+        : reads.results();
   }
 
   boolean isExpiry() {
@@ -145,7 +179,7 @@ public final class Write {
     boolean hadQuorum = hasQuorum();
     acknowledgedBy |= 1L << follower;
     if (!hadQuorum && hasQuorum()) {
-      decidingFollower = follower;
+      decidingFollower = (byte) follower;
     }
   }
 

@@ -4,6 +4,7 @@ import io.quorate.core.data.Key;
 import io.quorate.core.data.Receipt;
 import io.quorate.core.data.RequestId;
 import io.quorate.core.store.Store;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A client's request to write.
  *
- * @param changes at least one, each for a different key; applied atomically
+ * @param changes applied atomically. At least one writes, and no two write the same key
  * @param idempotency identifies the request, so that it is executed once however often it is sent;
  *     null if a retry may be executed again
  * @param writeQuorum the quorum, in follower acknowledgements
@@ -77,6 +78,32 @@ public record WriteRequest(
         changes, idempotency, writeQuorum, skipsLog, deadlineNanos, other, zones);
   }
 
+  WriteRequest withChanges(List<Change> others) {
+    return new WriteRequest(
+        others, idempotency, writeQuorum, skipsLog, deadlineNanos, waiter, zones);
+  }
+
+  /** The changes that result in mutations. */
+  List<Change> writes() {
+    return anyChange(change -> !change.writes())
+        ? changes.stream().filter(Change::writes).toList()
+        : changes;
+  }
+
+  /** The sum of each add of a resolved request, in order. */
+  List<Long> sums() {
+    if (!anyChange(Change::isAdd)) {
+      return List.of();
+    }
+    List<Long> sums = new ArrayList<>(changes.size());
+    for (Change change : changes) {
+      if (change.isAdd()) {
+        sums.add(Operation.Add.parse(change.value()).orElseThrow());
+      }
+    }
+    return List.copyOf(sums);
+  }
+
   boolean anyChange(Predicate<Change> test) {
     for (int i = 0; i < changes.size(); i++) {
       if (test.test(changes.get(i))) {
@@ -95,18 +122,15 @@ public record WriteRequest(
     return bytes;
   }
 
-  /** The same request with plain puts and deletes only, see {@link Change#resolve}. */
+  /** The same request with the values that it writes, see {@link Change#resolve}. */
   WriteRequest resolve(Store store, long timeMillis) {
-    for (int i = 0; i < changes.size(); i++) {
-      if (changes.get(i).isRelative()) {
-        List<Change> resolved =
-            changes.stream()
-                .map(each -> each.resolve(store.newest(each.key()), timeMillis))
-                .toList();
-        return new WriteRequest(
-            resolved, idempotency, writeQuorum, skipsLog, deadlineNanos, waiter, zones);
-      }
+    if (!anyChange(Change::isRelative)) {
+      return this;
     }
-    return this;
+    List<Change> resolved = new ArrayList<>(changes.size());
+    for (Change change : changes) {
+      resolved.add(change.resolve(store.newest(change.key()), timeMillis));
+    }
+    return withChanges(resolved);
   }
 }

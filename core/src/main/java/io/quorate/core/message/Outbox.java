@@ -16,6 +16,9 @@ import java.util.List;
  */
 public interface Outbox {
 
+  /** The maximum size of several writes in one call of {@link #append}. */
+  int MAX_GROUP_BYTES = 512 << 10;
+
   /** Opens links to these nodes, in session 1, and closes all earlier ones. */
   void open(List<String> urls);
 
@@ -38,8 +41,9 @@ public interface Outbox {
   void heartbeat(int follower, long heartbeatNumber, Heartbeat heartbeat);
 
   /**
-   * Queues a write's mutations on the follower's link, which delays them as a unit, batches them
-   * with others and sends them to {@code process}. A write is never split.
+   * Queues the mutations of one write, or of a group of dependent writes, on the follower's link,
+   * which delays them as a unit, batches them with others and sends them to {@code process}. They
+   * are never split or reordered.
    *
    * @param write at least one mutation, in version order
    */

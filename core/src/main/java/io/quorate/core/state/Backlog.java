@@ -40,6 +40,9 @@ public final class Backlog {
   /** A power of two. */
   private static final int FIRST_SLOTS = 64;
 
+  /** A flag in {@link #required}, above every quorum. */
+  private static final int DEPENDENT = 0x40;
+
   private static final class Chunk {
     final byte[] array;
 
@@ -287,7 +290,16 @@ public final class Backlog {
 
   /** The quorum of the write with this version, which must be retained. */
   public int required(long version) {
-    return required[slot(version)];
+    return required[slot(version)] & ~DEPENDENT;
+  }
+
+  /** Records that the write with this retained version has read one that may be lost. */
+  public void markDependent(long version) {
+    required[slot(version)] |= DEPENDENT;
+  }
+
+  public boolean isDependent(long version) {
+    return (required[slot(version)] & DEPENDENT) != 0;
   }
 
   /**

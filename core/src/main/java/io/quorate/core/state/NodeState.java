@@ -416,6 +416,16 @@ public final class NodeState {
     membersSupportSequences = supported;
   }
 
+  /** Whether the data includes something that release 1.0 and earlier ones would mishandle. */
+  public boolean excludesOlderReleases() {
+    return store.clientSlots().isInUse() || store.leases().isInUse() || store.receipts().hadSums();
+  }
+
+  /** Whether the features that release 1.0 lacks may be used. */
+  public boolean membersAreCurrent() {
+    return membersSupportSequences || excludesOlderReleases();
+  }
+
   public QuorumEvidence quorumEvidence() {
     return quorumEvidence;
   }

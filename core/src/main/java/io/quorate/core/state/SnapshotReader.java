@@ -92,6 +92,13 @@ public final class SnapshotReader {
     return keysToReread.size();
   }
 
+  /** Records the keys that an appended write has read, so that the snapshot is no older there. */
+  public void reread(List<Key> read) {
+    if (finalRound == null && !head.everyWrite()) {
+      keysToReread.addAll(read);
+    }
+  }
+
   private static boolean hasOpaqueKey(Mutation mutation) {
     return mutation.attributes().receipt() != null && mutation.attributes().sequence() == null;
   }

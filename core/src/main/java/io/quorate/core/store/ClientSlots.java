@@ -71,6 +71,11 @@ public final class ClientSlots {
       return Objects.requireNonNull(attributes.receipt()).appendedMillis();
     }
 
+    /** How many further slots the memory of the sums is worth. */
+    private int extraSlots() {
+      return Objects.requireNonNull(attributes.receipt()).sumsBytes() / SLOT_BYTES;
+    }
+
     public Mutation toReceiptOnly() {
       return new Mutation(key, null, epoch, version, attributes).toReceiptOnly();
     }
@@ -83,6 +88,9 @@ public final class ClientSlots {
       new PriorityQueue<>(Comparator.comparingLong(last -> last.queuedMillis));
 
   private int limit = DEFAULT_LIMIT;
+
+  /** Counts towards the limit. Invariant: the sum of {@link LastWrite#extraSlots}. */
+  private int extraSlots;
 
   /** The latest time of a dropped receipt. */
   private long horizonMillis = Long.MIN_VALUE;
@@ -121,6 +129,7 @@ public final class ClientSlots {
       var added = new LastWrite(sequence.slot(), mutation);
       bySlot.put(sequence.slot(), added);
       oldestFirst.add(added);
+      extraSlots += added.extraSlots();
       size = bySlot.size();
     } else {
       merge(held, mutation, sequence.number(), timeMillis);
@@ -136,7 +145,9 @@ public final class ClientSlots {
       if (held.number() > number || held.timeMillis() > timeMillis) {
         raiseHorizon(held.timeMillis(), held.version);
       }
+      extraSlots -= held.extraSlots();
       held.set(mutation);
+      extraSlots += held.extraSlots();
     } else if (number > held.number() || timeMillis > held.timeMillis()) {
       raiseHorizon(timeMillis, mutation.version());
     }
@@ -147,10 +158,10 @@ public final class ClientSlots {
     for (int i = 0; i < EXPIRED_PER_WRITE && isOldestQueuedBefore(nowMillis - KEPT_MILLIS); i++) {
       dropOrRequeueOldest();
     }
-    if (bySlot.size() > limit) {
+    if (bySlot.size() + extraSlots > limit) {
       evictions++;
     }
-    while (bySlot.size() > limit) {
+    while (bySlot.size() + extraSlots > limit) {
       dropOrRequeueOldest();
     }
   }
@@ -167,6 +178,7 @@ public final class ClientSlots {
     } else {
       raiseHorizon(oldest.timeMillis(), oldest.version);
       bySlot.remove(oldest.slot);
+      extraSlots -= oldest.extraSlots();
       size = bySlot.size();
     }
   }
@@ -208,6 +220,7 @@ public final class ClientSlots {
     bySlot.clear();
     oldestFirst.clear();
     size = 0;
+    extraSlots = 0;
     horizonMillis = Long.MIN_VALUE;
     horizonVersion = 0;
   }

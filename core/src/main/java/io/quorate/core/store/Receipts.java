@@ -48,6 +48,8 @@ public final class Receipts {
   /** Invariant: the same receipts as in {@link #byId}. */
   private final TreeMap<Position, Mutation> oldestFirst = new TreeMap<>(Position.ORDER);
 
+  private boolean hadSums;
+
   /** Keeps the mutation's receipt, if it has one, unless a newer one with the same id is held. */
   public void add(Mutation mutation) {
     Receipt receipt = mutation.attributes().receipt();
@@ -74,6 +76,7 @@ public final class Receipts {
     }
     oldestFirst.put(new Position(kept, receipt), kept);
     count(receipt, kept, 1);
+    hadSums |= kept.attributes().hasSums();
   }
 
   /** The last mutation of the write with this id; null if none is known. */
@@ -108,7 +111,10 @@ public final class Receipts {
   private void count(Receipt receipt, Mutation kept, int change) {
     sizeBytes +=
         (long) change
-            * (OVERHEAD_BYTES + receipt.id().toString().length() + kept.key().bytes().length);
+            * (OVERHEAD_BYTES
+                + receipt.id().toString().length()
+                + kept.key().bytes().length
+                + receipt.sumsBytes());
   }
 
   /** Approximate memory of all receipts. Any thread may read it. */
@@ -129,6 +135,13 @@ public final class Receipts {
   /** A copy of all receipts, oldest first. */
   public List<Mutation> all() {
     return List.copyOf(oldestFirst.values());
+  }
+
+  /**
+   * Whether a receipt with sums was ever added. The history may hold it for longer than this table.
+   */
+  public boolean hadSums() {
+    return hadSums;
   }
 
   public int size() {

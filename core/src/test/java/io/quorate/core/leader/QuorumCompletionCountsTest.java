@@ -31,6 +31,7 @@ final class QuorumCompletionCountsTest {
         writes.append(
             new WriteRequest(
                 Key.of("k"), new byte[] {1}, Condition.NONE, required, DEADLINE, waiter),
+            Results.NONE,
             1,
             1);
     writes.confirmWhenReady(write);

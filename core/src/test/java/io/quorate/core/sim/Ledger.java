@@ -216,6 +216,14 @@ final class Ledger {
     awaitingQuorum.add(write);
   }
 
+  /** Whether the write's confirmation may have waited for that of another write. */
+  boolean mayHaveWaited(ClientWrite write) {
+    return write.batch.size() > 1
+        || ofKey(write.key).stream()
+            .anyMatch(
+                other -> other.batch.size() > 1 && other.revision.version() > confirmedThrough);
+  }
+
   ClientWrite get(long version) {
     return byVersion.get((int) (version - base) - 1);
   }

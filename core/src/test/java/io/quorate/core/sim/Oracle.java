@@ -338,6 +338,8 @@ final class Oracle {
           case SEQUENCE_SUPERSEDED -> SimEvent.SEQUENCE_SUPERSEDED;
           case SEQUENCE_EXPIRED -> SimEvent.SEQUENCE_EXPIRED;
           case SEQUENCE_AHEAD -> SimEvent.SEQUENCE_AHEAD;
+          case NOT_A_NUMBER, OVERFLOW, RESULTS_TOO_LARGE, UNSUPPORTED ->
+              throw new InvariantViolation(Invariant.RESPONSES, request + ": " + refusal);
           case SEQUENCE_UNSUPPORTED ->
               throw new InvariantViolation(Invariant.SEQUENCES, request + ": " + refusal);
           case MOVED -> SimEvent.MOVED;
@@ -376,7 +378,10 @@ final class Oracle {
     }
     minimum.onConfirmed(write);
     write.reportedConfirmed = true;
-    if (!world.plan.durable() && request.idempotency == null && write == write.last()) {
+    if (!world.plan.durable()
+        && request.idempotency == null
+        && write == write.last()
+        && !ledger.mayHaveWaited(write)) {
       boolean causedByReply = replyReceiver == request.node;
       ledger.completions.onConfirmed(
           write, causedByReply ? replyingFollower : CompletionCheck.NOBODY);

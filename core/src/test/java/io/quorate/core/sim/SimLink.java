@@ -19,6 +19,7 @@ import io.quorate.core.message.VoteRequest;
 import io.quorate.core.sim.InvariantViolation.Invariant;
 import io.quorate.core.state.StateHead;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
@@ -237,7 +238,9 @@ final class SimLink {
       writeBytes += mutation.sizeBytes();
     }
     unacknowledgedBytes += writeBytes;
-    checkWindow(write.size(), writeBytes);
+    if (write.get(write.size() - 1).version() >= Collections.max(unacknowledged.keySet())) {
+      checkWindow(write.size(), writeBytes); // dependent writes may follow the one that filled it
+    }
     world.timeline.after(delayNanos, () -> runOnOwner(this::sendDue));
   }
 

@@ -91,17 +91,27 @@ public final class AccessControl {
           ? forbidden(exchange, missing + ", and " + login.name() + " has a client token")
           : unauthorized(exchange, missing);
     }
-    if (needs != Permission.NODE && login.role().compareTo(needs.role()) < 0) {
-      String missing = "this needs the role " + needs.role().label();
-      return login.isAuthenticated()
-          ? forbidden(exchange, missing + ", and " + login.name() + " has " + login.role().label())
-          : unauthorized(exchange, missing);
+    Response missingRole = needs == Permission.NODE ? null : missingRole(exchange, needs.role());
+    if (missingRole != null) {
+      return missingRole;
     }
     if (login.isRestrictedToPrefix() && !isCovered(exchange, needs, login)) {
       return outsidePrefix(exchange);
     }
     String foreignPage = hasClientTokens ? browsers.refusalWithTokens(exchange) : null;
     return foreignPage == null ? null : forbidden(exchange, foreignPage);
+  }
+
+  /** Returns the rejection of a caller who lacks this role; else null. */
+  public static @Nullable Response missingRole(Exchange exchange, Role role) {
+    Login login = exchange.login();
+    if (login.role().compareTo(role) >= 0) {
+      return null;
+    }
+    String missing = "this needs the role " + role.label();
+    return login.isAuthenticated()
+        ? forbidden(exchange, missing + ", and " + login.name() + " has " + login.role().label())
+        : unauthorized(exchange, missing);
   }
 
   /** Whether this is the container image's health check, which does not use TLS. */

@@ -95,6 +95,7 @@ public final class StatusJson {
   private static void leadership(JsonGenerator json, ElectionStatus state) throws IOException {
     json.writeStringField("cluster_id", state.clusterId());
     json.writeBooleanField("sequenced_writes", state.sequencedWrites());
+    json.writeBooleanField("transactions", state.transactions());
     json.writeBooleanField("unclean", state.unclean());
     json.writeNumberField("granted_epoch", state.votedEpoch());
     json.writeNumberField("min_write_quorum", state.quorums().minimum());

@@ -35,7 +35,7 @@ public enum RequestOutcome {
   /** This node did not reach the read's {@code min_version} in time. */
   NOT_REACHED,
   UNSUPPORTED,
-  /** A promotion or switchover was rejected, for example for lack of votes. */
+  /** The state of the cluster or of a counter does not allow the request. */
   CONFLICT,
   /** This node no longer has the writes that a watch would start from. */
   GONE,

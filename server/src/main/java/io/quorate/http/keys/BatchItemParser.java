@@ -6,6 +6,7 @@ import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
 import io.quorate.core.leader.Change;
 import io.quorate.core.leader.Condition;
+import io.quorate.core.leader.Operation;
 import io.quorate.core.store.EntityTags;
 import io.quorate.http.text.JsonStringDecoder;
 import io.quorate.http.text.Parameters;
@@ -19,6 +20,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,13 +30,19 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *  {"op": "put", "key": text, "value": text or "value_base64": text}    may have ttl
  *  {"op": "delete", "key": text}
- *  both may have if_match, if_none_match: "*", a revision as "1.42", or a list of revisions
+ *  {"op": "add", "key": text, "amount": integer}                        may have ttl
+ *  {"op": "get", "key": text}
+ *  {"op": "check", "key": text}                                         must have a condition
+ *  all may have if_match, if_none_match: "*", a revision as "1.42", or a list of revisions
  * </pre>
  */
 final class BatchItemParser {
 
   private static final String EXPECTED_TAGS =
       ": it takes \"*\", a version such as \"1.42\", or a list of versions";
+
+  private static final Set<String> OPS = Set.of("put", "delete", "add", "get", "check");
+  private static final String EXPECTED_OPS = "put, delete, add, get or check";
 
   private static final String UNPAIRED_SURROGATE = "value has half of a surrogate pair";
   private static final String NOT_BASE64 = "value_base64 is not Base64";
@@ -50,6 +59,7 @@ final class BatchItemParser {
   private @Nullable EntityTags match;
   private @Nullable EntityTags noneMatch;
   private long ttlMillis;
+  private OptionalLong amount = OptionalLong.empty();
 
   private BatchItemParser(byte[] body, ValidationErrors errors) {
     this.body = body;
@@ -70,7 +80,20 @@ final class BatchItemParser {
       item.readField(parser, name);
     }
     item.validate();
-    return new Change(item.key, item.value, item.condition(), item.ttlMillis);
+    return item.toChange();
+  }
+
+  private Change toChange() {
+    Operation operation =
+        switch (op) {
+          case "add" -> new Operation.Add(amount.orElse(0));
+          case "get" -> Operation.Basic.GET;
+          case "check" -> Operation.Basic.CHECK;
+          default -> Operation.Basic.WRITE;
+        };
+    boolean keepsTtl = op.equals("add") && ttlMillis == 0;
+    return new Change(
+        key, value, condition(), keepsTtl ? Change.KEEP_TTL : ttlMillis, null, operation);
   }
 
   private void validate() {
@@ -78,13 +101,32 @@ final class BatchItemParser {
       errors.badRequest("key is missing");
     }
     if (op.isEmpty()) {
-      errors.badRequest("op is missing; op takes put or delete");
+      errors.badRequest("op is missing; op takes " + EXPECTED_OPS);
     } else if (op.equals("put") && value == null) {
       errors.badRequest("a put takes value or value_base64");
-    } else if (op.equals("delete") && value != null) {
-      errors.badRequest("a delete takes no value");
-    } else if (op.equals("delete") && ttlMillis != 0) {
-      errors.badRequest("a delete takes no ttl");
+    } else if (!op.equals("put") && value != null) {
+      unexpected("value");
+    } else if (!op.equals("put") && !op.equals("add") && ttlMillis != 0) {
+      unexpected("ttl");
+    } else if (!op.equals("add") && amount.isPresent()) {
+      unexpected("amount");
+    } else if (op.equals("add") && amount.isEmpty()) {
+      errors.badRequest("an add takes amount");
+    } else if (op.equals("check") && match == null && noneMatch == null) {
+      errors.badRequest("a check takes if_match or if_none_match");
+    }
+  }
+
+  private void unexpected(String field) {
+    errors.badRequest((op.equals("add") ? "an " : "a ") + op + " takes no " + field);
+  }
+
+  private void readAmount(JsonParser parser) throws IOException {
+    if (parser.currentToken() == JsonToken.VALUE_NUMBER_INT
+        && parser.getNumberType() != JsonParser.NumberType.BIG_INTEGER) {
+      amount = OptionalLong.of(parser.getLongValue());
+    } else {
+      errors.badRequest("amount takes a 64-bit integer without quotes, such as 5 or -1");
     }
   }
 
@@ -94,6 +136,7 @@ final class BatchItemParser {
 
   private void readField(JsonParser parser, String name) throws IOException {
     switch (name) {
+      case "amount" -> readAmount(parser);
       case "if_match" -> match = readTags(parser, name, false);
       case "if_none_match" -> noneMatch = readTags(parser, name, true);
       case "op", "key", "value", "value_base64", "ttl" -> {
@@ -113,7 +156,7 @@ final class BatchItemParser {
           errors.badRequest(
               PercentEncoding.excerpt(name)
                   + " is not a field of an item; the fields are op, key, value, value_base64, ttl,"
-                  + " if_match and if_none_match");
+                  + " amount, if_match and if_none_match");
     }
   }
 
@@ -121,8 +164,8 @@ final class BatchItemParser {
     switch (name) {
       case "op" -> {
         op = text;
-        if (!text.equals("put") && !text.equals("delete")) {
-          errors.invalid("op", text, "put or delete");
+        if (!OPS.contains(text)) {
+          errors.invalid("op", text, EXPECTED_OPS);
         }
       }
       case "key" -> readKey(text);

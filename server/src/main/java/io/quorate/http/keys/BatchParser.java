@@ -7,6 +7,7 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.MutationCodec;
 import io.quorate.core.leader.Change;
+import io.quorate.core.leader.Operation;
 import io.quorate.http.text.JsonText;
 import io.quorate.http.text.ValidationErrors;
 import java.io.CharConversionException;
@@ -18,8 +19,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Parses the body of a batch: a JSON array of {@link BatchItemParser items} with distinct keys. Any
- * error rejects the entire batch.
+ * Parses the body of a batch: a JSON array of {@link BatchItemParser items}, no two of which write
+ * the same key. Any error rejects the entire batch.
  */
 final class BatchParser {
 
@@ -109,10 +110,11 @@ final class BatchParser {
     byte[] value = change.value();
     bytes += MutationCodec.BATCH_OVERHEAD_BYTES + (long) change.key().bytes().length;
     bytes += value == null ? 0 : value.length;
+    bytes += change.isAdd() ? Operation.Add.MAX_VALUE_BYTES + Long.BYTES : 0;
     changes.add(change);
-    Integer duplicate = positions.putIfAbsent(change.key(), position);
+    Integer duplicate = change.writes() ? positions.putIfAbsent(change.key(), position) : null;
     if (duplicate != null) {
-      itemError("its key is also that of item " + duplicate + "; a batch takes each key once");
+      itemError("its key is also that of item " + duplicate + "; a batch writes each key once");
     }
   }
 

@@ -3,67 +3,112 @@ package io.quorate.http.keys;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Refusal;
+import io.quorate.core.data.Revision;
 import io.quorate.core.leader.Change;
+import io.quorate.core.leader.Results;
 import io.quorate.core.leader.Write;
+import io.quorate.core.store.Store;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
+import io.quorate.http.exchange.Response;
 import io.quorate.http.text.JsonText;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
-/**
- * Formats the responses to a batch.
- *
- * @param keys the items' keys, in item order, which is also version order
- * @param weak the 1-based positions of the items whose {@code if_match} has weak tags
- */
-record BatchResponses(List<Key> keys, Set<Integer> weak) implements WriteResponder.ResponseFormat {
+/** Formats the responses to a batch. */
+final class BatchResponses implements WriteResponder.ResponseFormat {
 
-  static BatchResponses of(List<Change> changes) {
-    List<Key> keys = changes.stream().map(Change::key).toList();
-    Set<Integer> weak =
-        IntStream.rangeClosed(1, changes.size())
-            .filter(position -> changes.get(position - 1).condition().matchIsWeak())
-            .boxed()
-            .collect(Collectors.toUnmodifiableSet());
-    return new BatchResponses(keys, weak);
+  private static final byte[] NO_WRITES = "{\"writes\":[]}".getBytes(StandardCharsets.US_ASCII);
+
+  enum Kind {
+    PUT,
+    DELETE,
+    ADD,
+    QUERY
   }
 
-  @Override
-  public byte[] confirmed(Write write) {
-    return JsonText.object(
-        json -> {
-          json.writeNumberField("epoch", write.last().epoch());
-          json.writeNumberField("version", write.version());
-          json.writeNumberField("acks", write.acknowledgements());
-          json.writeNumberField("required", write.writeQuorum());
-          json.writeArrayFieldStart("writes");
-          writes(json, write.version() - keys.size());
-          json.writeEndArray();
-        });
+  /**
+   * An item without its value, which an unread response must not retain.
+   *
+   * @param weak whether {@code if_match} has weak tags
+   */
+  record Item(Key key, Kind kind, boolean weak) {}
+
+  private final List<Item> items;
+  private final Store store;
+  private int writes;
+  private boolean hasResults;
+
+  BatchResponses(List<Change> changes, Store store) {
+    this.items = new ArrayList<>(changes.size());
+    this.store = store;
+    for (Change change : changes) {
+      items.add(new Item(change.key(), kindOf(change), change.condition().matchIsWeak()));
+      writes += change.writes() ? 1 : 0;
+      hasResults |= change.hasResult();
+    }
+  }
+
+  private static Kind kindOf(Change change) {
+    if (change.hasResult()) {
+      return change.isAdd() ? Kind.ADD : Kind.QUERY;
+    }
+    return change.value() == null ? Kind.DELETE : Kind.PUT;
+  }
+
+  boolean isReadOnly() {
+    return writes == 0;
+  }
+
+  /** Returns the response to a batch that only reads. */
+  Response read(Results results) {
+    return BatchResults.response(NO_WRITES, items, results, Revision.NONE, store);
   }
 
   /**
    * Derives the versions from the last one, which may be all that the leader knows of a replayed
    * write.
    */
-  private void writes(JsonGenerator json, long versionBefore) throws IOException {
+  @Override
+  public Response confirmed(Write write) {
+    var before = new Revision(write.last().epoch(), write.version() - writes);
+    byte[] head =
+        JsonText.object(
+            json -> {
+              json.writeNumberField("epoch", write.last().epoch());
+              json.writeNumberField("version", write.version());
+              json.writeNumberField("acks", write.acknowledgements());
+              json.writeNumberField("required", write.writeQuorum());
+              json.writeArrayFieldStart("writes");
+              listWrites(json, before.version());
+              json.writeEndArray();
+            });
+    return hasResults
+        ? BatchResults.response(head, items, write.results(), before, store)
+            .of(write.last().revision())
+        : WriteResponses.confirmed(write, head);
+  }
+
+  private void listWrites(JsonGenerator json, long versionBefore) throws IOException {
     long version = versionBefore;
-    for (Key key : keys) {
-      json.writeStartObject();
-      json.writeStringField("key", key.toString());
-      json.writeNumberField("version", ++version);
-      json.writeEndObject();
+    for (Item item : items) {
+      if (item.kind() != Kind.QUERY) {
+        json.writeStartObject();
+        json.writeStringField("key", item.key().toString());
+        json.writeNumberField("version", ++version);
+        json.writeEndObject();
+      }
     }
   }
 
   @Override
   public Problem refused(Refusal refusal, Exchange exchange) {
-    Problem problem =
-        WriteResponses.refused(refusal, exchange, weak.contains(refusal.changeNumber()));
-    return refusal.changeNumber() == 0 ? problem : problem.number("item", refusal.changeNumber());
+    int number = refusal.changeNumber();
+    return number == 0
+        ? WriteResponses.refused(refusal, exchange, false)
+        : WriteResponses.refused(refusal, exchange, items.get(number - 1).weak())
+            .number("item", number);
   }
 }

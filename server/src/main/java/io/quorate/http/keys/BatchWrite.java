@@ -1,5 +1,6 @@
 package io.quorate.http.keys;
 
+import io.quorate.access.Role;
 import io.quorate.core.leader.Change;
 import io.quorate.http.access.AccessControl;
 import io.quorate.http.exchange.Action;
@@ -11,7 +12,7 @@ import io.quorate.replication.api.LeaderReplica;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** POST of an atomic batch of puts and deletes on the leader. */
+/** POST of an atomic batch on the leader. */
 public final class BatchWrite implements Action {
 
   private final LeaderReplica leader;
@@ -46,10 +47,19 @@ public final class BatchWrite implements Action {
       exchange.respond(AccessControl.outsidePrefix(exchange));
       return;
     }
+    var responses = new BatchResponses(changes, leader.store());
+    if (responses.isReadOnly()) {
+      new BatchRead(exchange, leader, changes, responses).start();
+      return;
+    }
+    Response forbidden = AccessControl.missingRole(exchange, Role.WRITE);
+    if (forbidden != null) {
+      exchange.respond(forbidden);
+      return;
+    }
     long now = exchange.startNanos(System.nanoTime());
     WriteResponder responder =
-        new WriteResponder(
-            exchange, options.responses(BatchResponses.of(changes)), counts, now, redispatch);
+        new WriteResponder(exchange, options.responses(responses), counts, now, redispatch);
     leader.write(options.request(changes, now, responder));
   }
 

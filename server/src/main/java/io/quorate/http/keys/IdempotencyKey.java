@@ -8,6 +8,7 @@ import io.quorate.core.data.Revision;
 import io.quorate.core.data.Sequence;
 import io.quorate.core.leader.Change;
 import io.quorate.core.leader.Condition;
+import io.quorate.core.leader.Operation;
 import io.quorate.core.leader.WriteRequest;
 import io.quorate.core.store.EntityTags;
 import io.quorate.http.exchange.Exchange;
@@ -123,6 +124,9 @@ final class IdempotencyKey {
       shape = shape * MULTIPLIER + change.key().bytes().length;
       shape = shape * MULTIPLIER + (value == null ? -1 : value.length);
       shape = shape * MULTIPLIER + change.ttlMillis();
+      if (change.hasResult()) {
+        shape = (shape * MULTIPLIER + kind(change)) * MULTIPLIER + amount(change);
+      }
     }
     return new Receipt.Fingerprint(content.getValue(), shape);
   }
@@ -132,7 +136,10 @@ final class IdempotencyKey {
     for (Change change : changes) {
       add(digest, change.key().bytes());
       byte[] value = change.value();
-      digest.update((byte) (value == null ? 0 : 1));
+      digest.update((byte) kind(change));
+      if (change.isAdd()) {
+        digest.update(ByteBuffer.allocate(Long.BYTES).putLong(0, amount(change)));
+      }
       add(digest, value == null ? new byte[0] : value);
       digest.update(ByteBuffer.allocate(Long.BYTES).putLong(0, change.ttlMillis()));
       add(digest, text(change.condition()).getBytes(StandardCharsets.UTF_8));
@@ -143,6 +150,21 @@ final class IdempotencyKey {
   private static Receipt.Fingerprint fingerprint(MessageDigest digest) {
     ByteBuffer bytes = ByteBuffer.wrap(digest.digest());
     return new Receipt.Fingerprint(bytes.getLong(), bytes.getLong());
+  }
+
+  /** Stored receipts depend on these numbers. */
+  private static int kind(Change change) {
+    if (change.isQuery()) {
+      return change.operation() == Operation.Basic.CHECK ? 3 : 4;
+    }
+    if (change.isAdd()) {
+      return 2;
+    }
+    return change.value() == null ? 0 : 1;
+  }
+
+  private static long amount(Change change) {
+    return change.operation() instanceof Operation.Add add ? add.amount() : 0;
   }
 
   private static void add(MessageDigest digest, byte[] bytes) {

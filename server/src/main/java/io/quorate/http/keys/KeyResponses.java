@@ -103,6 +103,11 @@ public final class KeyResponses {
   static void writeMetadata(JsonGenerator json, Entry entry, Store store) throws IOException {
     json.writeNumberField("version", entry.version());
     json.writeNumberField("epoch", entry.epoch());
+    writeLifetime(json, entry, store);
+  }
+
+  /** Writes when the value expires, or the lease with which it does. */
+  static void writeLifetime(JsonGenerator json, Entry entry, Store store) throws IOException {
     if (entry.expiresAtMillis() != 0) {
       json.writeNumberField("expires_at_ms", store.wallMillis(entry.expiresAtMillis()));
     }

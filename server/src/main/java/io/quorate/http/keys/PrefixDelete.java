@@ -187,7 +187,11 @@ public final class PrefixDelete implements Action {
     }
 
     @Override
-    public byte[] confirmed(Write write) {
+    public Response confirmed(Write write) {
+      return WriteResponses.confirmed(write, body(write));
+    }
+
+    private byte[] body(Write write) {
       if (write.last().key().isInternal()) {
         return nothingDeleted(decodeNext(prefix, write.last().key()));
       }

@@ -7,6 +7,7 @@ import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.exchange.Problem;
+import io.quorate.http.exchange.Response;
 import io.quorate.replication.api.Fatal;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -17,8 +18,8 @@ final class WriteResponder implements Waiter {
   /** Formats the responses for one kind of write request. */
   interface ResponseFormat {
 
-    /** Returns the response body for a write that reached its quorum. */
-    byte[] confirmed(Write write);
+    /** Returns the response to a write that reached its quorum. */
+    Response confirmed(Write write);
 
     /** Returns the problem for a rejected write. */
     Problem refused(Refusal refusal, Exchange exchange);
@@ -28,7 +29,7 @@ final class WriteResponder implements Waiter {
       ResponseFormat delegate = this;
       return new ResponseFormat() {
         @Override
-        public byte[] confirmed(Write write) {
+        public Response confirmed(Write write) {
           return delegate.confirmed(write);
         }
 

@@ -49,8 +49,8 @@ final class WriteResponses {
   static WriteResponder.ResponseFormat ofKey(Store store, boolean weak) {
     return new WriteResponder.ResponseFormat() {
       @Override
-      public byte[] confirmed(Write write) {
-        return json(write, store);
+      public Response confirmed(Write write) {
+        return WriteResponses.confirmed(write, json(write, store));
       }
 
       @Override
@@ -70,12 +70,12 @@ final class WriteResponses {
    * Returns the response to a write that was assigned a version. Call on the leader's event loop,
    * which owns the write.
    *
-   * @param format produces the body for a confirmed write
+   * @param format produces the response for a confirmed write
    */
   static Response completed(
       Write write, Waiter.Outcome outcome, WriteResponder.ResponseFormat format) {
     return switch (outcome) {
-      case CONFIRMED -> confirmed(write, format);
+      case CONFIRMED -> format.confirmed(write);
       case UNCONFIRMED -> unconfirmed(write);
       case UNKNOWN -> unknown(write);
     };
@@ -94,6 +94,8 @@ final class WriteResponses {
                   ? HttpResponseStatus.SERVICE_UNAVAILABLE
                   : HttpResponseStatus.TEMPORARY_REDIRECT;
           case CONDITION_UNMET -> HttpResponseStatus.PRECONDITION_FAILED;
+          case NOT_A_NUMBER, OVERFLOW, UNSUPPORTED -> HttpResponseStatus.CONFLICT;
+          case RESULTS_TOO_LARGE -> HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE;
           case OTHER_PAYLOAD -> HttpResponseStatus.UNPROCESSABLE_ENTITY;
           case SEQUENCE_SUPERSEDED, SEQUENCE_EXPIRED, SEQUENCE_AHEAD, SEQUENCE_UNSUPPORTED ->
               HttpResponseStatus.CONFLICT;
@@ -109,6 +111,9 @@ final class WriteResponses {
         Problem.of(status, namesWeakTag ? refusal.reason() + WEAK_TAG : refusal.reason())
             .countedAs(outcomeOf(refusal));
     switch (refusal.kind()) {
+      case NOT_A_NUMBER -> problem.text("counter", "not_a_number");
+      case OVERFLOW -> problem.text("counter", "overflow");
+      case UNSUPPORTED -> problem.flag("unsupported");
       case TOO_MANY_RECEIPTS -> problem.flag("too_many_idempotency_keys");
       case SEQUENCE_SUPERSEDED -> problem.text("sequence", "superseded");
       case SEQUENCE_UNSUPPORTED -> problem.text("sequence", "unsupported");
@@ -139,6 +144,8 @@ final class WriteResponses {
       case NOT_LEADING -> RequestOutcome.NOT_LEADING;
       case TOO_FEW_CONNECTED -> RequestOutcome.TOO_FEW_CONNECTED;
       case TOO_MANY_WAITING, TOO_MANY_RECEIPTS -> RequestOutcome.TOO_MANY_WAITING;
+      case NOT_A_NUMBER, OVERFLOW, UNSUPPORTED -> RequestOutcome.CONFLICT;
+      case RESULTS_TOO_LARGE -> RequestOutcome.TOO_LARGE;
       case OTHER_PAYLOAD -> RequestOutcome.BAD_REQUEST;
       case SEQUENCE_SUPERSEDED -> RequestOutcome.SEQUENCE_SUPERSEDED;
       case SEQUENCE_EXPIRED -> RequestOutcome.SEQUENCE_EXPIRED;
@@ -151,13 +158,13 @@ final class WriteResponses {
     };
   }
 
-  private static Response confirmed(Write write, WriteResponder.ResponseFormat format) {
+  static Response confirmed(Write write, byte[] body) {
     return new Response(
         HttpResponseStatus.OK,
         Response.JSON,
         write.last().revision(),
         AsciiString.EMPTY_STRING,
-        Unpooled.wrappedBuffer(format.confirmed(write)));
+        Unpooled.wrappedBuffer(body));
   }
 
   private static Response unconfirmed(Write write) {
@@ -177,7 +184,8 @@ final class WriteResponses {
                     + (write.acknowledgements() < write.writeQuorum()
                             || write.reachedZones() < write.requiredZones()
                         ? "is still being replicated"
-                        : "still waits for the leader's disk or the minimum write quorum,")
+                        : "still waits for the leader's disk, the minimum write quorum"
+                            + " or an earlier write of its keys,")
                     + " and may yet be confirmed"),
             Problem.Outcome.UNCONFIRMED)
         .header(HttpHeaderNames.LOCATION, Paths.WRITES + write.last().revision())

@@ -5,11 +5,13 @@ import io.quorate.core.data.Revision;
 import io.quorate.core.leader.WriteRequest;
 import io.quorate.core.membership.ClusterChangeOutcome;
 import io.quorate.core.membership.QuorumChange;
+import io.quorate.core.state.NodeState;
 import io.quorate.core.state.ServingState;
 import io.quorate.core.view.ArrivalCounts;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** What a leader offers to its HTTP pipeline. Any thread may call. */
@@ -115,6 +117,9 @@ public interface LeaderReplica extends Replica {
    * Puts or deletes. The leader's loop calls the waiter. The deadline is a {@link System#nanoTime}.
    */
   void write(WriteRequest request);
+
+  /** Runs a function on the node's event loop, which excludes writes meanwhile. */
+  <T> CompletionStage<T> readState(Function<NodeState, T> read);
 
   /**
    * Up to 200 writes a second, sampled after the first {@code after}; none if that is negative.

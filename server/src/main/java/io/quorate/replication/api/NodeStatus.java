@@ -94,6 +94,7 @@ public record NodeStatus(
    * @param preVote null unless the node is a candidate in its pre-vote
    * @param clusterId null until the nodes have agreed on one
    * @param sequencedWrites whether the cluster accepts them, as far as this node knows
+   * @param transactions likewise, for batches with check, get or add
    */
   public record ElectionStatus(
       boolean unclean,
@@ -107,7 +108,8 @@ public record NodeStatus(
       @Nullable FaultTolerance tolerance,
       @Nullable PreVoteStatus preVote,
       @Nullable String clusterId,
-      boolean sequencedWrites) {}
+      boolean sequencedWrites,
+      boolean transactions) {}
 
   /** The pending write that holds the confirmed version back. */
   public record HeldBack(long epoch, long version, int required, int acknowledgements) {}

@@ -49,9 +49,6 @@ public record Formats(int oldest, int newest) {
    */
   public static final int FIRST_WITH_SEQUENCES = 10;
 
-  /** The first format whose mutations may have a lease. */
-  public static final int FIRST_WITH_LEASES = 10;
-
   private static final int FIRST_WITH_ZONES = 10;
 
   /** The HTTP header of a request that lists the sender's formats. */
@@ -104,12 +101,10 @@ public record Formats(int oldest, int newest) {
 
   /** The oldest format that a peer must support to share this state. */
   public static int requiredBy(NodeState state) {
-    if (state.store().clientSlots().isInUse()) {
+    if (state.excludesOlderReleases()) {
       return FIRST_WITH_SEQUENCES;
     }
-    if (state.store().leases().isInUse()) {
-      return FIRST_WITH_LEASES;
-    }
+
     if (state.policy().isSet()) {
       return FIRST_WITH_POLICY;
     }

@@ -7,6 +7,7 @@ import io.quorate.core.data.Mutation;
 import io.quorate.core.data.MutationCodec;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.leader.Leader;
+import io.quorate.core.message.Outbox;
 import io.quorate.metrics.DurationCounts;
 import io.quorate.replication.api.NodeStatus;
 import io.quorate.replication.format.ReplicationFormat;
@@ -164,7 +165,7 @@ public final class BatchLane implements LanePriority.Lane {
 
   public void append(ProcessIdentity target, List<Mutation> write) {
     process = target;
-    newestVersion = write.get(write.size() - 1).version();
+    newestVersion = Math.max(newestVersion, write.get(write.size() - 1).version());
     if (!delay.isOn()) {
       due.add(flushScheduler.dueNow(write));
       dueBytes += flushScheduler.newestWriteBytes();
@@ -276,8 +277,10 @@ public final class BatchLane implements LanePriority.Lane {
     List<Due> delayed = delay.isOn() ? new ArrayList<>() : List.of();
     List<Mutation> mutations = drainDue(delayed);
     int bytes = Integer.BYTES;
+    long sentVersion = 0;
     for (int i = 0; i < mutations.size(); i++) { // avoids an iterator for the common single write
       bytes += MutationCodec.sizeBytes(mutations.get(i));
+      sentVersion = Math.max(sentVersion, mutations.get(i).version());
     }
     boolean shared = bytes >= MIN_SHARED_BYTES;
     ByteBuf body =
@@ -297,7 +300,7 @@ public final class BatchLane implements LanePriority.Lane {
     batchesInFlight++;
     unwrittenBytes += bytes;
     latestBatchNanos = System.nanoTime();
-    flushScheduler.onSent(mutations.get(mutations.size() - 1).version());
+    flushScheduler.onSent(sentVersion);
     Batch batch = spare == null ? new Batch() : spare;
     spare = null;
     batch.begin(delayed, bytes);
@@ -312,6 +315,9 @@ public final class BatchLane implements LanePriority.Lane {
     List<Mutation> mutations = new ArrayList<>(Math.min(due.size(), MAX_BATCH_MUTATIONS));
     long sizeBytes = 0;
     while (!due.isEmpty() && mutations.size() < MAX_BATCH_MUTATIONS && sizeBytes < BATCH_BYTES) {
+      if (sizeBytes > BATCH_BYTES - Outbox.MAX_GROUP_BYTES && due.element().isGroup()) {
+        break; // followers have capacity for only one write beyond a full batch
+      }
       Due next = due.remove();
       if (delay.isOn()) {
         delayed.add(next);

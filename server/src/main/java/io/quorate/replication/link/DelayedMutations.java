@@ -18,7 +18,13 @@ import org.jspecify.annotations.Nullable;
 final class DelayedMutations {
 
   /** The mutations of a write, which share one delay, and when it is over. */
-  record Due(List<Mutation> write, long dueNanos) {}
+  record Due(List<Mutation> write, long dueNanos) {
+
+    /** Whether the mutations are those of several dependent writes. */
+    boolean isGroup() {
+      return write.size() > write.get(0).attributes().mutationsAfter() + 1;
+    }
+  }
 
   private final EventLoop loop;
   private final LongSupplier clock;

@@ -15,7 +15,6 @@ import io.quorate.core.message.Pull;
 import io.quorate.core.message.Reply;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.message.VoteRequest;
-import io.quorate.core.store.Store;
 import io.quorate.metrics.DurationCounts;
 import io.quorate.replication.api.ConnectionFailure;
 import io.quorate.replication.api.Failover;
@@ -369,9 +368,7 @@ public final class FollowerLink {
   }
 
   private @Nullable String conflict(@Nullable String header, Reply reply) {
-    Store store = core.state().store();
-    if ((store.clientSlots().isInUse() && format() < Formats.FIRST_WITH_SEQUENCES)
-        || (store.leases().isInUse() && format() < Formats.FIRST_WITH_LEASES)) {
+    if (core.state().excludesOlderReleases() && format() < Formats.FIRST_WITH_SEQUENCES) {
       return "is of an earlier release: upgrade it";
     }
     if (header == null) {

@@ -38,7 +38,7 @@ final class NodeResourcesTest {
                 + "\"write_quorum\":3,\"min_delay_ms\":0.1,\"max_delay_ms\":1,"
                 + "\"keys\":5,\"tombstones\":1,\"uptime_ms\":1234,\"watchers\":2,"
                 + "\"arrivals\":{\"received\":30,\"out_of_order\":4,\"skipped\":1},"
-                + "\"cluster_id\":\"00000000000000c1\",\"sequenced_writes\":true,"
+                + "\"cluster_id\":\"00000000000000c1\",\"sequenced_writes\":true,\"transactions\":true,"
                 + "\"unclean\":true,\"granted_epoch\":3,\"min_write_quorum\":2,"
                 + "\"min_write_quorum_mode\":\"automatic\",\"write_quorum_mode\":\"automatic\","
                 + "\"lease_ms\":2000,\"lease_left_ms\":1.5,\"serving\":true,\"failover\":\"automatic\",\"spare_nodes\":1,"

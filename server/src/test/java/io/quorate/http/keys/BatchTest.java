@@ -107,7 +107,7 @@ final class BatchTest {
         "[OK] 1                                         | the body continues after the JSON list",
         "[OK                                            | item 1: the body is not a JSON list: Unexp",
         "[OK,1]                                         | item 2: it is not a JSON object",
-        "[OK,{'op':'move','key':'b'}]                   | item 2: op=move: op takes put or delete",
+        "[OK,{'op':'move','key':'b'}]                   | item 2: op=move: op takes put, delete, add, get or check",
         "[OK,{'key':'b','value':'v'}]                   | item 2: op is missing",
         "[OK,{'op':1,'key':'b'}]                        | item 2: op takes a string",
         "[OK,{'op':'delete'}]                           | item 2: key is missing",
