@@ -35,6 +35,11 @@ public final class Numbers {
     return String.format(Locale.ROOT, "%,.0f", number);
   }
 
+  /** Such as "1 key" or "2 keys". */
+  public static String count(int number, String noun) {
+    return grouped(number) + " " + noun + (number == 1 ? "" : "s");
+  }
+
   public static String percent(double share) {
     return fixed(100 * share, 1) + " %";
   }

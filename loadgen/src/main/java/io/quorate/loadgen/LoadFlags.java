@@ -24,9 +24,8 @@ final class LoadFlags {
   private static final double MAX_RATE = 1_000_000;
   private static final double MIN_THETA = 0.01;
   private static final double MAX_THETA = 0.999;
-  private static final String DEFAULT_WRITES = "10000";
-  private static final String CLOSED_CONNECTIONS = "20";
-  private static final String OPEN_CONNECTIONS = "100";
+
+  private static final int OPEN_CONNECTIONS = 100;
   private static final Duration MAX_PASS_DURATION = Duration.ofHours(24);
 
   @Option(
@@ -47,9 +46,7 @@ final class LoadFlags {
       names = "--writes",
       paramLabel = "N",
       description =
-          "measured writes of each pass; reads come on top (default "
-              + DEFAULT_WRITES
-              + ", unless --duration is given; with --topology, fewer if that many would take long)")
+          "measured writes of each pass; reads come on top (default 10000, unless --duration is given; under load more, until the throughput is known to 7 %%; with --topology, fewer if that many would take long)")
   private @Nullable String writes;
 
   @Option(
@@ -69,9 +66,7 @@ final class LoadFlags {
       names = "--connections",
       paramLabel = "N",
       description =
-          "connections of the loaded pass (default "
-              + CLOSED_CONNECTIONS
-              + "); of an open loop: the maximum (default "
+          "connections of the loaded pass (default 20); of an open loop: the maximum (default "
               + OPEN_CONNECTIONS
               + "). Each may mean one connection to every node")
   private @Nullable String connections;
@@ -90,11 +85,8 @@ final class LoadFlags {
               + " ${DEFAULT-VALUE})")
   private String readFrom = "leader";
 
-  @Option(
-      names = "--keys",
-      paramLabel = "N",
-      description = "how many keys there are (default ${DEFAULT-VALUE})")
-  private String keys = "100";
+  @Option(names = "--keys", paramLabel = "N", description = "how many keys there are (default 100)")
+  private @Nullable String keys;
 
   @Option(
       names = "--keys-distribution",
@@ -143,10 +135,10 @@ final class LoadFlags {
         : Flags.enumValue("--arrivals", arrivals, Sweep.Arrivals.class);
   }
 
-  Quota quota() throws CommandException {
+  Quota quota(SweepPreset preset) throws CommandException {
     if (duration == null) {
       return Quota.ofWrites(
-          Flags.integer("--writes", writes == null ? DEFAULT_WRITES : writes, 1, MAX_WRITES));
+          writes == null ? preset.writes() : Flags.integer("--writes", writes, 1, MAX_WRITES));
     }
     TopologyFlags.reject("--writes", writes, "--duration");
     return Quota.lasting(Durations.parse("--duration", duration, MAX_PASS_DURATION));
@@ -161,10 +153,11 @@ final class LoadFlags {
     return warmupLimit == null ? preset : Flags.durationOrNone("--warmup-limit", warmupLimit);
   }
 
-  int connections() throws CommandException {
-    String preset = rate == null ? CLOSED_CONNECTIONS : OPEN_CONNECTIONS;
-    return Flags.integer(
-        "--connections", connections == null ? preset : connections, 1, MAX_CONNECTIONS);
+  int connections(SweepPreset preset) throws CommandException {
+    if (connections == null) {
+      return rate == null ? preset.connections() : OPEN_CONNECTIONS;
+    }
+    return Flags.integer("--connections", connections, 1, MAX_CONNECTIONS);
   }
 
   Mix mix() throws CommandException {
@@ -175,8 +168,8 @@ final class LoadFlags {
     return new Mix(share, Flags.enumValue("--read-from", readFrom, Sweep.ReadFrom.class));
   }
 
-  Workload workload() throws CommandException {
-    int keyCount = Flags.integer("--keys", keys, 1, MAX_KEYS);
+  Workload workload(SweepPreset preset) throws CommandException {
+    int keyCount = keys == null ? preset.keys() : Flags.integer("--keys", keys, 1, MAX_KEYS);
     int[] lengths =
         Flags.integerRange("--value-bytes", valueBytes, Workload.MIN_VALUE_BYTES, MAX_VALUE_BYTES);
     return new Workload(

@@ -22,6 +22,7 @@ import io.quorate.loadgen.load.FreeKeys;
 import io.quorate.loadgen.load.Workload;
 import io.quorate.loadgen.sweep.RoundTripTracker;
 import io.quorate.loadgen.sweep.SweepDirectory;
+import io.quorate.loadgen.sweep.SweepOutput;
 import io.quorate.loadgen.sweep.SweepPlan;
 import io.quorate.loadgen.sweep.SweepRun;
 import io.quorate.loadgen.sweep.SweepSettings;
@@ -69,14 +70,15 @@ final class SweepCommand extends LoadCommand {
   protected int call(Terminal terminal) throws CommandException {
     SweepSettings settings = flags.settings(terminal);
     List<NodeUrl> nodes = settings.nodes();
-    try (SweepDirectory directory = SweepDirectory.at(settings.out());
+    try (SweepOutput output = SweepOutput.of(context(), flags.isVerbose());
+        SweepDirectory directory = SweepDirectory.at(settings.out());
         HttpClient client =
             new HttpClient(nodes == null ? CommandCredentials.NONE : flags.credentials(terminal))) {
 
       boolean succeeded =
           nodes == null
-              ? sweepOwnCluster(settings, directory, client, terminal)
-              : sweepRunningCluster(nodes, settings, directory, client, terminal);
+              ? sweepOwnCluster(settings, directory, client, output, terminal)
+              : sweepRunningCluster(nodes, settings, directory, client, output, terminal);
       if (json.isSet()) {
         terminal.printer().println(directory.json());
       }
@@ -89,6 +91,7 @@ final class SweepCommand extends LoadCommand {
       SweepSettings settings,
       SweepDirectory directory,
       HttpClient client,
+      SweepOutput output,
       Terminal terminal)
       throws CommandException {
     LeaderSearch.Found leader =
@@ -128,8 +131,9 @@ final class SweepCommand extends LoadCommand {
                   + followers
                   + " followers are streaming; the results describe a cluster without the others");
     }
-    context().out().println(plan.describeDuration());
-    Workload workload = FreeKeys.choose(settings.workload(), client, leader.url(), context());
+    output.start(plan);
+    Workload workload =
+        FreeKeys.choose(settings.workload(), client, leader.url(), output.context());
     return new SweepRun(
             client,
             new SweepTarget(leader, delays, null, unreachable, roundTrips),
@@ -137,7 +141,7 @@ final class SweepCommand extends LoadCommand {
             workload,
             directory,
             commandLine(terminal),
-            context())
+            output)
         .run();
   }
 
@@ -166,7 +170,11 @@ final class SweepCommand extends LoadCommand {
   }
 
   private boolean sweepOwnCluster(
-      SweepSettings settings, SweepDirectory directory, HttpClient client, Terminal terminal)
+      SweepSettings settings,
+      SweepDirectory directory,
+      HttpClient client,
+      SweepOutput output,
+      Terminal terminal)
       throws CommandException {
     SweepPlan plan = SweepFlags.ownPlan(settings);
     Topology topology = settings.topology();
@@ -180,10 +188,10 @@ final class SweepCommand extends LoadCommand {
             .println(
                 "ignoring QUORATE_URL: to put load on that cluster instead of a new one, run sweep --url \"$QUORATE_URL\"");
       }
-      context().out().println(plan.describeDuration());
-      context()
-          .out()
-          .println("starting a leader and " + topology.followers() + " followers on loopback");
+      output.start(plan);
+      output
+          .details()
+          .print("starting a leader and " + topology.followers() + " followers on loopback");
       LocalCluster.Config config =
           new LocalCluster.Config(
               topology.followers(),
@@ -194,7 +202,7 @@ final class SweepCommand extends LoadCommand {
               Map.of(),
               data == null ? null : data.path(),
               topology.zones());
-      try (LocalCluster cluster = LocalCluster.start(config, client, context())) {
+      try (LocalCluster cluster = LocalCluster.start(config, client, output.context())) {
         TopologyKeeper.apply(cluster, topology, client, context().stop());
         LeaderSearch.Found leader =
             new LeaderSearch.Found(
@@ -207,13 +215,7 @@ final class SweepCommand extends LoadCommand {
                 List.of(),
                 new RoundTripTracker(List.of()));
         return new SweepRun(
-                client,
-                target,
-                plan,
-                settings.workload(),
-                directory,
-                commandLine(terminal),
-                context())
+                client, target, plan, settings.workload(), directory, commandLine(terminal), output)
             .run();
       }
     }

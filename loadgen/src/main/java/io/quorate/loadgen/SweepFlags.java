@@ -6,7 +6,6 @@ import io.quorate.command.ClusterOptions;
 import io.quorate.command.CommandException;
 import io.quorate.command.Terminal;
 import io.quorate.command.credentials.CommandCredentials;
-import io.quorate.loadgen.cluster.DelayRange;
 import io.quorate.loadgen.load.Flags;
 import io.quorate.loadgen.load.Quota;
 import io.quorate.loadgen.sweep.SweepPlan;
@@ -34,7 +33,7 @@ final class SweepFlags {
   private static final Duration QUICK_WARMUP = Duration.ofMillis(500);
 
   /** With --topology, the default number of writes is what fits into this time, in steps of 100. */
-  private static final double TOPOLOGY_SECONDS = 90;
+  private static final double TOPOLOGY_SECONDS = 70;
 
   private static final double QUICK_TOPOLOGY_SECONDS = 15;
   private static final long WRITES_STEP = 100;
@@ -47,6 +46,17 @@ final class SweepFlags {
       names = "--quick",
       description = "measure only the loaded pass, without a baseline and with a short warm-up")
   private boolean quick;
+
+  @Option(
+      names = "--lab",
+      description =
+          "the assignment's usual variant: as --quick, with 100 writes, 10 at a time, 10 keys and delays of 0 to 1000 ms, unless other flags say otherwise")
+  private boolean lab;
+
+  @Option(
+      names = "--verbose",
+      description = "print every pass and all tables on a terminal too, as into a file or a pipe")
+  private boolean verbose;
 
   @Mixin private final TopologyFlags links = new TopologyFlags();
 
@@ -109,7 +119,7 @@ final class SweepFlags {
   /** Builds the settings from the flags, checking the range of each. */
   SweepSettings settings(Terminal terminal) throws CommandException {
     List<NodeUrl> nodes = nodes(terminal);
-    SweepSettings settings = settings(nodes, load.quota());
+    SweepSettings settings = settings(nodes, load.quota(preset()));
     if (!links.hasLinks() || load.hasLength()) {
       return settings;
     }
@@ -131,13 +141,13 @@ final class SweepFlags {
       links.rejectAll(ownClusterOnly);
       TopologyFlags.reject(DATA_DIR, dataDir, ownClusterOnly);
     }
-    if (baseline && (noBaseline || quick)) {
+    if (baseline && (noBaseline || isQuick())) {
       throw CommandException.badUsage(
           "--baseline: got it together with "
-              + (quick ? "--quick" : "--no-baseline")
+              + (quick ? "--quick" : lab ? "--lab" : "--no-baseline")
               + ", takes one of the two");
     }
-    Topology topology = links.read(DelayRange.DEFAULT);
+    Topology topology = links.read(preset().delay());
     if (quorums != null && nodes == null) {
       Flags.quorums("--quorums", quorums, topology.followers());
     }
@@ -149,17 +159,26 @@ final class SweepFlags {
         load.rate(),
         load.arrivals(),
         quota,
-        Collections.min(List.of(WARMUP, load.warmup(quick ? QUICK_WARMUP : WARMUP))),
-        load.connections(),
+        Collections.min(List.of(WARMUP, load.warmup(isQuick() ? QUICK_WARMUP : WARMUP))),
+        load.connections(preset()),
         load.mix(),
-        load.workload(),
+        load.workload(preset()),
         Flags.integer("--rounds", rounds, 1, MAX_ROUNDS),
         (baseline || noBaseline) ? (Boolean) baseline : null,
-        quick,
+        isQuick(),
+        !isQuick() && !load.hasLength(),
         staleness,
         !noZones,
         outDirectory(),
         load.timeout());
+  }
+
+  private SweepPreset preset() {
+    return lab ? SweepPreset.LAB : SweepPreset.DEFAULT;
+  }
+
+  private boolean isQuick() {
+    return quick || lab;
   }
 
   /** The plan for the sweep's own cluster. */
@@ -190,6 +209,10 @@ final class SweepFlags {
     }
     String urls = leader != null ? leader : terminal.variables().get("LEADER_URL");
     return urls == null ? null : ClusterOptions.parseUrls(LEADER, urls);
+  }
+
+  boolean isVerbose() {
+    return verbose;
   }
 
   String urlFlag() {

@@ -1,7 +1,10 @@
 package io.quorate.loadgen;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.quorate.charts.json.Json;
 import io.quorate.client.Revision;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.loadgen.load.Workload;
@@ -13,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -93,6 +97,7 @@ public final class FakeNode implements AutoCloseable {
     }
     server.setExecutor(threads);
     server.createContext("/v1/kv/", exchange -> serve(exchange, target(exchange)::keyValue));
+    server.createContext("/v1/kv", exchange -> serve(exchange, this::list));
     server.createContext("/v1/status", exchange -> serve(exchange, target(exchange)::status));
     server.createContext(
         "/v1/convergence", exchange -> serve(exchange, target(exchange)::convergence));
@@ -168,6 +173,26 @@ public final class FakeNode implements AutoCloseable {
     }
     exchange.getResponseHeaders().set("ETag", "\"" + stored.version() + "\"");
     reply(exchange, 200, stored.value());
+  }
+
+  /** Lists the keys after the query's last parameter, in short pages. */
+  private void list(HttpExchange exchange) throws IOException {
+    String after = exchange.getRequestURI().getQuery().replaceAll(".*after=", "");
+    ObjectNode page = Json.MAPPER.createObjectNode().putNull("next");
+    ArrayNode keys = page.putArray("keys");
+    new TreeMap<>(store)
+        .tailMap(after, false).entrySet().stream()
+            .limit(8)
+            .forEach(
+                entry -> {
+                  Revision revision = entry.getValue().version();
+                  keys.addObject()
+                      .put("key", entry.getKey())
+                      .put("epoch", revision.epoch())
+                      .put("version", revision.version());
+                  page.put("next", entry.getKey());
+                });
+    reply(exchange, 200, page.toString());
   }
 
   private void put(HttpExchange exchange, String key) throws IOException {

@@ -3,6 +3,8 @@ package io.quorate.loadgen;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.charts.Mismatches;
+import io.quorate.charts.Sweep;
 import io.quorate.charts.file.SweepFile;
 import io.quorate.charts.json.Json;
 import io.quorate.client.Revision;
@@ -341,6 +343,30 @@ final class SweepCommandTest {
             });
     assertThat(run(List.of("choose", "--from=" + directory.resolve("out")))).isZero();
     assertThat(printed()).contains("choose w=1");
+  }
+
+  @Test
+  void labSetsDefaultsAndCountsTheMismatchesOfEachFollower() throws Exception {
+    commands.second.hold(9, new Revision(2, 1), new byte[] {'x'});
+
+    assertThat(
+            run(
+                List.of(
+                    "--lab",
+                    "--url=" + leader.url(),
+                    "--seed=11",
+                    NO_WARMUP,
+                    "--out=" + directory)))
+        .isOne();
+
+    Sweep sweep = SweepFile.read(directory.resolve("sweep.json"));
+    assertThat(sweep.results())
+        .hasSize(2)
+        .allMatch(result -> result.count() == 100 && result.connections() == 10);
+    List<Mismatches.Follower> followers =
+        List.of(new Mismatches.Follower("f", 0, 0), new Mismatches.Follower("f", 1, 1));
+    assertThat(sweep.mismatches())
+        .containsExactly(new Mismatches(1, 10, followers), new Mismatches(2, 10, followers));
   }
 
   @Test

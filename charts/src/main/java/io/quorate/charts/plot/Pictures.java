@@ -59,8 +59,13 @@ public final class Pictures {
    * The writes that show best what a quorum costs: those of the lightest load that was measured.
    */
   public static List<Sweep.Result> lightestWrites(Sweep sweep) {
+    return lightest(sweep, Sweep.Operation.WRITE);
+  }
+
+  /** The results with a latency, of the lightest load that has this operation. */
+  public static List<Sweep.Result> lightest(Sweep sweep, Sweep.Operation operation) {
     for (Sweep.Load load : List.of(Sweep.Load.LIGHT, Sweep.Load.OPEN, Sweep.Load.LOADED)) {
-      List<Sweep.Result> results = measured(sweep, load, Sweep.Operation.WRITE);
+      List<Sweep.Result> results = measured(sweep, load, operation);
       if (!results.isEmpty()) {
         return results.stream().filter(result -> result.latency() != null).toList();
       }

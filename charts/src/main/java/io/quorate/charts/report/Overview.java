@@ -76,11 +76,11 @@ final class Overview {
         Overlaps.sentence(writes, Statistic.MEAN));
     figure(
         chart("95th percentile, ms", latency(sweep, Statistic.P95), Numbers::brief),
-        "One write in twenty takes longer.",
+        "One write in twenty takes longer." + caveat(writes, Statistic.P95),
         Overlaps.sentence(writes, Statistic.P95));
     figure(
         chart("99th percentile, ms", latency(sweep, Statistic.P99), Numbers::brief),
-        "One write in a hundred takes longer.",
+        "One write in a hundred takes longer." + caveat(writes, Statistic.P99),
         Overlaps.sentence(writes, Statistic.P99));
     figure(
         chart("Throughput", throughput(loaded), Numbers::grouped),
@@ -91,6 +91,12 @@ final class Overview {
         "How many reads at a random follower miss a write that has just been acknowledged.",
         StalenessTable.caveat(sweep));
     html.close("div");
+  }
+
+  private static String caveat(List<Sweep.Result> writes, Statistic statistic) {
+    return writes.stream().anyMatch(result -> statistic.isUnreliableWith(result.count()))
+        ? " Here these are fewer than " + Sweep.MIN_SAMPLES_BEYOND + " writes: unreliable."
+        : "";
   }
 
   private String context() {

@@ -110,9 +110,9 @@ final class ReportPage {
         (proof.converged() ? "Converged: " : "Not converged: ")
             + String.format(
                 Locale.ROOT,
-                "%s keys read from each of %s nodes and compared.",
-                Numbers.grouped(proof.keys()),
-                Numbers.grouped(proof.nodes())),
+                "%s read from %s and compared.",
+                Numbers.count(proof.keys(), "key"),
+                proof.nodes() == 1 ? "1 node" : "each of " + proof.nodes() + " nodes"),
         "class",
         proof.converged() ? "good" : "warning");
     html.open("ul");

@@ -196,14 +196,14 @@ public final class QuorumAdvisor {
         "  lose "
             + requirements.lose()
             + ": each confirmed write is on the leader and "
-            + chosen.quorum()
-            + " followers, and "
+            + Numbers.count(chosen.quorum(), "follower")
+            + ", and "
             + Math.max(followers - minQuorum() + 1, (followers + 1) / 2 + 1)
             + " of "
             + (followers + 1)
             + " nodes elect the next leader; writes continue with up to "
-            + (followers - chosen.quorum())
-            + " followers lost");
+            + Numbers.count(followers - chosen.quorum(), "follower")
+            + " lost");
     if (requirements.staleShare() != null) {
       lines.add(
           "  stale: "
@@ -256,8 +256,8 @@ public final class QuorumAdvisor {
           "  --p99: w="
               + safe.quorum()
               + " tolerates the loss of "
-              + requirements.lose()
-              + " nodes, with a p99 of "
+              + Numbers.count(requirements.lose(), "node")
+              + ", with a p99 of "
               + Numbers.ms(p99(safe))
               + " ms");
     }

@@ -60,6 +60,9 @@ final class SweepIT {
     assertThat(files(".hgrm")).as("light, loaded, and light without delay").hasSize(3 * 2);
     assertThat(out.resolve("report.html")).isNotEmptyFile();
     assertThat(files(".svg")).isNotEmpty();
+    assertThat(out.resolve("cost.png")).isNotEmptyFile();
+    assertThat(sweep.path("mismatches").findValuesAsText("after_settling"))
+        .containsExactly("0", "0", "0", "0");
     assertResults(sweep.path("results"));
     assertCompletions(sweep.path("completions"));
     for (JsonNode quorum : sweep.path("reordering").path("quorums")) {
@@ -137,6 +140,30 @@ final class SweepIT {
       assertThat(result.path("errors").asInt()).as("%s", result).isZero();
     }
     return results;
+  }
+
+  @Test
+  void loadedPassIsExtendedUnlessItsLengthIsGiven() throws Exception {
+    Process sweep =
+        Command.start(
+            new ProcessBuilder(
+                    Jars.java(),
+                    "-jar",
+                    Jars.LOADGEN.toString(),
+                    "--followers=1",
+                    "--max-delay-ms=0",
+                    "--warmup-limit=1s",
+                    "--out=" + out)
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD));
+
+    assertThat(sweep.waitFor(3, TimeUnit.MINUTES)).as("the sweep exits").isTrue();
+    assertThat(sweep.exitValue()).isZero();
+    JsonNode results =
+        new ObjectMapper().readTree(out.resolve("sweep.json").toFile()).path("results");
+    assertThat(results.at("/0/count").asInt()).as("light").isEqualTo(10_000);
+    assertThat(results.at("/1/count").asInt()).as("loaded").isGreaterThan(10_000);
+    assertThat(results.at("/1/complete").asBoolean()).isTrue();
   }
 
   @Test

@@ -4,7 +4,6 @@ import java.io.Console;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 
 /**
  * The progress of a command: on a terminal one line that changes in place, elsewhere a line every
@@ -13,10 +12,7 @@ import java.util.regex.Pattern;
 public final class ProgressLine {
   private static final Duration LIVE_INTERVAL = Duration.ofMillis(200);
   private static final Duration PLAIN_INTERVAL = Duration.ofSeconds(5);
-  private static final String ERASE_LINE = "\r\u001b[K";
-
-  private static final Pattern COLUMNS = Pattern.compile("[1-9]\\d{1,3}");
-  private static final int DEFAULT_COLUMNS = 80;
+  public static final String ERASE_LINE = "\r\u001b[K";
 
   private final PrintStream out;
   private final boolean live;
@@ -25,7 +21,7 @@ public final class ProgressLine {
   private boolean lineVisible;
 
   public ProgressLine(PrintStream out, boolean live) {
-    this(out, live, columns());
+    this(out, live, live ? TerminalWidth.columns() : Integer.MAX_VALUE);
   }
 
   /**
@@ -35,11 +31,6 @@ public final class ProgressLine {
     this.out = out;
     this.live = live;
     this.columns = columns;
-  }
-
-  private static int columns() {
-    String set = System.getenv("COLUMNS");
-    return set != null && COLUMNS.matcher(set).matches() ? Integer.parseInt(set) : DEFAULT_COLUMNS;
   }
 
   /** Shows the line, unless the last one was shown only just before. */
@@ -74,7 +65,7 @@ public final class ProgressLine {
   @SuppressWarnings("SystemConsoleNull")
   public static boolean onTerminal() {
     Console console = System.console();
-    if (console == null) {
+    if (console == null || "dumb".equals(System.getenv("TERM"))) {
       return false;
     }
     try {

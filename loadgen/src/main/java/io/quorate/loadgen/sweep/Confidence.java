@@ -43,7 +43,9 @@ final class Confidence {
       return null;
     }
     double margin =
-        Math.max(margin(Block::sumNanos, Block::count), independentMargin(all.getStdDeviation()));
+        Math.max(
+            margin(blocks, Block::sumNanos, Block::count),
+            independentMargin(all.getStdDeviation()));
     return around(all.getMean(), margin).times(1 / NANOS_PER_MICRO);
   }
 
@@ -59,7 +61,7 @@ final class Confidence {
     double share = percentile / 100;
     double margin =
         Math.max(
-            margin(block -> block.countAtMost(nanos), Block::count),
+            margin(blocks, block -> block.countAtMost(nanos), Block::count),
             independentMargin(Math.sqrt(share * (1 - share))));
     return new Interval(
         all.getValueAtPercentile(100 * Math.max(0, share - margin)) / NANOS_PER_MICRO,
@@ -67,20 +69,21 @@ final class Confidence {
   }
 
   /** Requests per second; null with fewer than two blocks. */
-  @Nullable Interval ofThroughput() {
-    double seconds = sum(Block::seconds);
+  static @Nullable Interval ofThroughput(List<Block> blocks) {
+    double seconds = sum(blocks, Block::seconds);
     return blocks.size() < 2 || seconds == 0
         ? null
-        : around(sum(Block::count) / seconds, margin(Block::count, Block::seconds));
+        : around(sum(blocks, Block::count) / seconds, margin(blocks, Block::count, Block::seconds));
   }
 
   /** The margin of the ratio of two sums over the blocks; 0 with one block. */
-  private double margin(ToDoubleFunction<Block> numerator, ToDoubleFunction<Block> denominator) {
+  private static double margin(
+      List<Block> blocks, ToDoubleFunction<Block> numerator, ToDoubleFunction<Block> denominator) {
     if (blocks.size() < 2) {
       return 0;
     }
-    double total = sum(denominator);
-    double ratio = sum(numerator) / total;
+    double total = sum(blocks, denominator);
+    double ratio = sum(blocks, numerator) / total;
     double[] deviations =
         blocks.stream()
             .mapToDouble(
@@ -107,7 +110,7 @@ final class Confidence {
     return student(degrees) * deviation / Math.sqrt((double) degrees);
   }
 
-  private double sum(ToDoubleFunction<Block> figure) {
+  private static double sum(List<Block> blocks, ToDoubleFunction<Block> figure) {
     return blocks.stream().mapToDouble(figure).sum();
   }
 

@@ -33,17 +33,22 @@ final class InterleavedLoad {
    */
   private static final Duration COMMIT_PAUSE = Duration.ofMillis(50);
 
+  private final SweepPlan plan;
   private final SweepSettings settings;
   private final LoadRunner runner;
   private final LeaderObserver observer;
   private final SweepReport report;
   private final Sweep.Load load;
   private final int cycles;
+  private final Extension extension;
   private final Map<Pass, PassBlocks> passes = new LinkedHashMap<>();
   private final long startNanos = System.nanoTime();
 
   /** How many blocks have ended, of all passes. */
   private int ended;
+
+  /** When the last cycle of the quota began. */
+  private long extendedNanos;
 
   InterleavedLoad(
       SweepPlan plan,
@@ -51,12 +56,14 @@ final class InterleavedLoad {
       LoadRunner runner,
       LeaderObserver observer,
       SweepReport report) {
+    this.plan = plan;
     this.settings = plan.settings();
     this.runner = runner;
     this.observer = observer;
     this.report = report;
     this.load = passes.get(0).load();
     this.cycles = plan.blocks(load);
+    this.extension = plan.extension(load);
     passes.forEach(
         pass ->
             this.passes.put(
@@ -72,7 +79,14 @@ final class InterleavedLoad {
     observer.begin(load);
     String cutShort = null;
     long savedNanos = startNanos;
-    for (int cycle = 0; cycle < cycles && cutShort == null; cycle++) {
+    boolean last = false;
+    for (int cycle = 0; !last && cutShort == null; cycle++) {
+      if (cycle == cycles - 1) {
+        extendedNanos = System.nanoTime();
+      } else if (cycle == cycles) {
+        runner.output().step(EnumNames.of(load), extension.minSeconds());
+      }
+      last = cycle >= cycles - 1 && !isExtended();
       if (System.nanoTime() - savedNanos > SAVE_INTERVAL.toNanos()) {
         report.save(outcomes());
         savedNanos = System.nanoTime();
@@ -80,21 +94,38 @@ final class InterleavedLoad {
       for (Pass pass : Pass.shuffled(List.copyOf(passes.keySet()), order)) {
         PassBlocks blocks = Objects.requireNonNull(passes.get(pass));
         if (cutShort == null && blocks.cutShort() == null) {
-          cutShort = block(traffic, blocks, settings.quota().part(cycle, cycles));
+          if (cycle < cycles) {
+            runner.output().step(EnumNames.of(load), plan.blockSeconds(pass));
+          }
+          cutShort = block(traffic, blocks, settings.quota().part(cycle % cycles, cycles), last);
         }
       }
     }
     for (PassBlocks blocks : passes.values()) {
       runner.recordFailures(blocks.pass().label(), blocks.recording());
       if (!blocks.isEmpty()) {
-        runner.print(blocks.describe(settings.rounds(), settings.quota()));
+        runner.output().details().print(blocks.describe(settings.rounds(), settings.quota()));
       }
     }
     report.add(outcomes());
     return cutShort;
   }
 
-  private @Nullable String block(Traffic traffic, PassBlocks blocks, Quota quota) {
+  /**
+   * Whether a further cycle follows the one that begins. More load would not save a failed sweep.
+   */
+  private boolean isExtended() {
+    return passes.values().stream()
+            .allMatch(blocks -> blocks.cutShort() == null && blocks.recording().failed() == 0)
+        && extension.continues(
+            extendedSeconds(), passes.values().stream().map(PassBlocks::writes).toList());
+  }
+
+  private double extendedSeconds() {
+    return (System.nanoTime() - extendedNanos) / 1e9;
+  }
+
+  private @Nullable String block(Traffic traffic, PassBlocks blocks, Quota quota, boolean last) {
     Pass pass = blocks.pass();
     String failure = runner.setDelay(pass.delay());
     if (failure == null && observer.isBelowMinimum(pass.quorum())) {
@@ -124,7 +155,11 @@ final class InterleavedLoad {
     if (cutShort != null && !overloaded) {
       return cutShort;
     }
-    observer.endBlock(pass);
+    if (last && plan.countsMismatches(pass)) {
+      observer.mismatches().count(pass.quorum(), () -> observer.endBlock(pass));
+    } else {
+      observer.endBlock(pass);
+    }
     return null;
   }
 
@@ -149,6 +184,14 @@ final class InterleavedLoad {
 
   private String progress() {
     int all = cycles * passes.size();
+    if (ended >= all) {
+      return String.format(
+          Locale.ROOT,
+          "%s: block %d, at most %.0f s left",
+          EnumNames.of(load),
+          ended + 1,
+          Math.max(0, extension.maxSeconds() - extendedSeconds()));
+    }
     double seconds = (System.nanoTime() - startNanos) / 1e9;
     return String.format(Locale.ROOT, "%s: block %d of %d", EnumNames.of(load), ended + 1, all)
         + (ended < passes.size()

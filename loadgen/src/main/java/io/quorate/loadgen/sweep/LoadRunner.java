@@ -13,7 +13,6 @@ import io.quorate.loadgen.load.ArrivalSchedule;
 import io.quorate.loadgen.load.Mix;
 import io.quorate.loadgen.load.Pass;
 import io.quorate.loadgen.load.PassRecording;
-import io.quorate.loadgen.load.ProgressLine;
 import io.quorate.loadgen.load.Quota;
 import io.quorate.loadgen.load.ResumableSchedule;
 import io.quorate.loadgen.load.RunMonitor;
@@ -44,7 +43,7 @@ final class LoadRunner {
   private final boolean hasZones;
   private final WriteLog log;
   private final @Nullable LocalCluster ownCluster;
-  private final ProgressLine progress;
+  private final SweepOutput output;
   private final RunMonitor monitor;
   private final InjectedDelay delay;
   private final SplittableRandom arrivalSeeds;
@@ -55,7 +54,8 @@ final class LoadRunner {
       SweepTarget target,
       SweepSettings settings,
       WriteLog log,
-      CommandContext context) {
+      SweepOutput output) {
+    CommandContext context = output.context();
     this.client = client;
     this.leader = target.leader().url();
     this.followers = target.followers();
@@ -67,11 +67,11 @@ final class LoadRunner {
     this.ownCluster = own;
     LeaderChangeDetector leadership =
         new LeaderChangeDetector(new LeaderSearch(client, context.stop()), target.leader());
-    progress = new ProgressLine(context.out(), context.terminal());
+    this.output = output;
     monitor =
         new RunMonitor(
             context.stop(),
-            progress,
+            output.details(),
             () -> own == null ? null : own.exitMessage(),
             leadership::change,
             settings.timeout().multipliedBy(SILENT_TIMEOUTS).plus(RESPONSE_SLACK));
@@ -168,13 +168,13 @@ final class LoadRunner {
     if (failure == null || (ownCluster != null && monitor.cutShort() != null)) {
       return true;
     }
-    print("THE INJECTED DELAY WAS NOT RESTORED: " + failure);
-    print("  this command restores it: " + delay.restoreCommand());
+    output.print("THE INJECTED DELAY WAS NOT RESTORED: " + failure);
+    output.print("  this command restores it: " + delay.restoreCommand());
     return false;
   }
 
-  void print(String line) {
-    progress.print(line);
+  SweepOutput output() {
+    return output;
   }
 
   void recordFailures(String label, PassRecording recording) {

@@ -27,6 +27,11 @@ final class PassBlocks {
 
   private final List<Block> writes = new ArrayList<>();
   private final List<Block> reads = new ArrayList<>();
+
+  /** The latencies of the blocks that have ended. */
+  private final Histogram earlierWrites = new Histogram(Recording.SIGNIFICANT_DIGITS);
+
+  private final Histogram earlierReads = new Histogram(Recording.SIGNIFICANT_DIGITS);
   private double seconds;
   private int blocksAtRate;
   private long startedMillis;
@@ -61,17 +66,23 @@ final class PassBlocks {
     if (writes.isEmpty()) {
       startedMillis = System.currentTimeMillis() - Math.round(result.seconds() * 1e3);
     }
-    addBlock(writes, recording.writes(), result.seconds());
-    addBlock(reads, recording.reads(), result.seconds());
+    writes.add(since(earlierWrites, recording.writes(), result.seconds()));
+    reads.add(since(earlierReads, recording.reads(), result.seconds()));
     seconds += result.seconds();
     blocksAtRate += Boolean.TRUE.equals(result.rateReached()) ? 1 : 0;
     cutShort = result.cutShort();
   }
 
-  private static void addBlock(List<Block> blocks, Recording recording, double seconds) {
+  /** What the recording has beyond {@code earlier}, to which it is then added. */
+  private static Block since(Histogram earlier, Recording recording, double seconds) {
     Histogram added = recording.histogram().copy();
-    added.subtract(Block.merge(blocks));
-    blocks.add(new Block(added, seconds));
+    added.subtract(earlier);
+    earlier.add(added);
+    return new Block(added, seconds);
+  }
+
+  List<Block> writes() {
+    return List.copyOf(writes);
   }
 
   boolean isEmpty() {
@@ -104,16 +115,17 @@ final class PassBlocks {
         new PassOutcome.Measured(List.copyOf(reads), recording.reads().failed()),
         new Block(recording.late().histogram(), seconds),
         rateReached(),
-        cutShort == null && writes.size() == planned,
+        cutShort == null && writes.size() >= planned,
         startedMillis);
   }
 
   /** The result in one line. */
   String describe(int rounds, Quota quota) {
     String round = rounds == 1 ? "" : " " + pass.round() + "/" + rounds;
+    long ended = recording.writes().ended();
     String done =
         quota.isCounted()
-            ? String.format(Locale.ROOT, "%,d of %,d", recording.writes().ended(), quota.writes())
+            ? String.format(Locale.ROOT, "%,d of %,d", ended, Math.max(ended, quota.writes()))
             : String.format(Locale.ROOT, "%.0f of %.0f s", seconds, quota.nanos() / 1e9);
     return RunLine.of(pass.label() + round, done + "  ", recording, seconds)
         + (Boolean.FALSE.equals(rateReached()) ? "  RATE NOT REACHED" : "")

@@ -78,6 +78,10 @@ public final class SweepDirectory implements AutoCloseable {
     }
   }
 
+  Path page() {
+    return path.resolve(Report.PAGE);
+  }
+
   public Path nodeLogs() {
     return path.resolve("nodes");
   }

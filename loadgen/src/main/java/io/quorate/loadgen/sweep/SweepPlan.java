@@ -43,7 +43,8 @@ public record SweepPlan(
 
   private static final double FSYNC_SECONDS = 0.001;
   private static final double MAX_WRITES_PER_SECOND = 15_000;
-  private static final double START_AND_REPORT_SECONDS = 8;
+  static final double START_SECONDS = 4;
+  static final double REPORT_SECONDS = 4;
 
   /** Whether there are passes without injected delay. */
   public boolean hasBaseline() {
@@ -57,6 +58,17 @@ public record SweepPlan(
 
   List<Pass> passes(Sweep.Load load, int round) {
     return Pass.of(load, quorums, round, hasBaseline(), crossesZones());
+  }
+
+  /**
+   * Whether the followers are compared with the leader at the end of this pass: once for each
+   * quorum.
+   */
+  boolean countsMismatches(Pass pass) {
+    return pass.load() != Sweep.Load.LIGHT
+        && pass.delay() == Sweep.Delay.INJECTED
+        && pass.zones() == 1
+        && pass.round() == settings.rounds();
   }
 
   /** Into how many blocks each pass of this load is divided. */
@@ -96,8 +108,29 @@ public record SweepPlan(
         pass.delay() == Sweep.Delay.NONE ? topology.withoutInjectedDelay() : topology);
   }
 
+  /** For how much longer than their quota the passes of this load may run, in each round. */
+  Extension extension(Sweep.Load load) {
+    return settings.extendsLoaded() && load == Sweep.Load.LOADED && blocks(load) > 1
+        ? Extension.of(secondsWithinQuota(), passes(load, 1).size(), settings.rounds())
+        : Extension.NONE;
+  }
+
   /** The expected duration of the whole sweep. */
   public double expectedSeconds() {
+    return secondsWithinQuota()
+        + settings.rounds()
+            * settings.loads().stream().mapToDouble(load -> extension(load).minSeconds()).sum();
+  }
+
+  /** The expected duration of one block, until the followers have caught up. */
+  double blockSeconds(Pass pass) {
+    return seconds(pass) / blocks(pass.load())
+        + (pass.delay() == Sweep.Delay.INJECTED && pass.zones() == 1
+            ? catchUpSeconds(pass.quorum())
+            : 0);
+  }
+
+  private double secondsWithinQuota() {
     double warmUps = settings.openingWarmup().toMillis() / 1e3;
     for (Sweep.Load load : settings.loads()) {
       warmUps += settings.rounds() * settings.warmup().toMillis() / 1e3;
@@ -106,7 +139,7 @@ public record SweepPlan(
               * blocks(load)
               * quorums.stream().mapToDouble(this::catchUpSeconds).sum();
     }
-    return START_AND_REPORT_SECONDS + warmUps + measuredSeconds();
+    return START_SECONDS + REPORT_SECONDS + warmUps + measuredSeconds();
   }
 
   /** The part of the expected duration that grows with the quota. */
@@ -136,7 +169,7 @@ public record SweepPlan(
         requests / MAX_WRITES_PER_SECOND);
   }
 
-  private double stalenessSeconds(int quorum) {
+  double stalenessSeconds(int quorum) {
     Quota quota = settings.quota();
     double each =
         latencySeconds(new Pass(Sweep.Load.LIGHT, Sweep.Delay.INJECTED, quorum, 1, 1))
@@ -160,6 +193,11 @@ public record SweepPlan(
     return new Prediction(quorum, 1, topology).at(Statistic.MEAN) / 1e6;
   }
 
+  /** Whether the sweep is long, and a flag would shorten it. */
+  boolean canHurry() {
+    return expectedSeconds() > 300 && settings.loads().contains(Sweep.Load.LIGHT);
+  }
+
   /** The line that tells the user how long to wait. */
   public String describeDuration() {
     double seconds = expectedSeconds();
@@ -171,9 +209,9 @@ public record SweepPlan(
     } else {
       time = Math.round(seconds / 3600) + " hours";
     }
-    boolean canHurry = seconds > 300 && settings.loads().contains(Sweep.Load.LIGHT);
+
     return "this sweep should take about "
         + time
-        + (canHurry ? "; --quick or fewer --writes take less" : "");
+        + (canHurry() ? "; --quick or fewer --writes take less" : "");
   }
 }

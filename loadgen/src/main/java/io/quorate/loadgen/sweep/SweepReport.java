@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * and marked as incomplete until the end, so the results survive if our process is killed.
  */
 final class SweepReport {
+  private final SweepOutput output;
   private final PrintStream out;
   private final SweepDirectory directory;
   private final List<String> command;
@@ -38,13 +39,14 @@ final class SweepReport {
    * @param command the command line
    */
   SweepReport(
-      PrintStream out,
+      SweepOutput output,
       SweepDirectory directory,
       List<String> command,
       SweepPlan plan,
       SweepTarget target,
       LeaderObserver observer) {
-    this.out = out;
+    this.output = output;
+    this.out = output.context().out();
     this.directory = directory;
     this.command = command;
     this.plan = plan;
@@ -56,6 +58,9 @@ final class SweepReport {
 
   /** Prints what is about to be measured. */
   void printHeader() {
+    if (output.isBrief()) {
+      return;
+    }
     Sweep.Settings settings = SettingsText.of(plan, target);
     out.println(
         "leader "
@@ -112,6 +117,10 @@ final class SweepReport {
       List<String> failures)
       throws CommandException {
     Sweep sweep = sweep(cutShort == null, staleness, proof);
+    if (output.isBrief()) {
+      endBriefly(sweep, cutShort, failures);
+      return;
+    }
     out.println();
     for (List<String> table :
         List.of(
@@ -138,6 +147,18 @@ final class SweepReport {
     out.println("results in " + directory);
     Overlaps.lines(sweep).forEach(out::println);
     Headline.of(sweep).lines().forEach(out::println);
+  }
+
+  /** The bar stays while the files are written. The results are printed even if that fails. */
+  private void endBriefly(Sweep sweep, @Nullable String cutShort, List<String> failures)
+      throws CommandException {
+    try {
+      directory.writeReport(sweep);
+    } finally {
+      output.close();
+      BriefSummary.lines(sweep, cutShort, failures, output.columns()).forEach(output::printWrapped);
+    }
+    output.print("report: " + directory.page());
   }
 
   private List<String> predictionBasis(Topology topology) {
@@ -177,7 +198,7 @@ final class SweepReport {
         observer.completions().links(),
         staleness,
         observer.reordering(),
-        List.of(),
+        observer.mismatches().mismatches(),
         proof);
   }
 }

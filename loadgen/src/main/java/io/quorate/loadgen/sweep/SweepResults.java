@@ -97,7 +97,7 @@ final class SweepResults {
         Figures.spectrum(total),
         rounds.size(),
         blocks.size(),
-        open ? null : new Confidence(blocks, total).ofThroughput(),
+        open ? null : Confidence.ofThroughput(blocks),
         rounds.size() == settings.rounds() && rounds.stream().allMatch(PassOutcome::complete),
         SweepDirectory.histogramFile(name),
         name);

@@ -47,16 +47,16 @@ public final class SweepRun {
       Workload workload,
       SweepDirectory directory,
       List<String> command,
-      CommandContext context) {
+      SweepOutput output) {
     this.client = client;
     this.target = target;
     this.plan = plan;
     this.settings = plan.settings();
-    this.context = context;
+    this.context = output.context();
     log = new WriteLog(workload);
-    runner = new LoadRunner(client, target, settings, log, context);
-    observer = new LeaderObserver(client, target, plan.topology(), context.stop());
-    report = new SweepReport(context.out(), directory, command, plan, target, observer);
+    runner = new LoadRunner(client, target, settings, log, output);
+    observer = new LeaderObserver(client, target, plan.topology(), log, context.stop());
+    report = new SweepReport(output, directory, command, plan, target, observer);
   }
 
   /**
@@ -74,9 +74,10 @@ public final class SweepRun {
       restored = runner.restoreDelay();
       if (target.ownCluster() == null) {
         LoweredMinimum.raise(client, target.leader(), context);
-        Optional.ofNullable(FreeKeys.remaining(log)).ifPresent(runner::print);
+        Optional.ofNullable(FreeKeys.remaining(log)).ifPresent(runner.output()::printWrapped);
       }
     }
+    runner.output().step("proof and report", SweepPlan.REPORT_SECONDS);
     Sweep.Proof proof =
         cutShort == null
             ? new ReplicaVerifier(client, log)
@@ -94,7 +95,7 @@ public final class SweepRun {
 
   /** Returns why the sweep stopped early, or null if it did not. */
   private @Nullable String measure() throws CommandException {
-    WarmUp warmUp = new WarmUp(plan, runner);
+    WarmUp warmUp = new WarmUp(plan, runner, observer);
     Random order = new Random(settings.workload().seed());
     String cutShort = warmUp.preload();
     cutShort = cutShort == null ? warmUp.open() : cutShort;
@@ -130,6 +131,7 @@ public final class SweepRun {
 
   private @Nullable String measureStaleness(int quorum) {
     String label = "staleness w=" + quorum;
+    runner.output().step(label, plan.stalenessSeconds(quorum));
     PassRecording recording = new PassRecording();
     try (StalenessLoad load = runner.stalenessLoad(quorum, recording)) {
       String cutShort =

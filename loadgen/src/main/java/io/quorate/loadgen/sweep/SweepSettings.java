@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param connections of the loaded passes, or of the open ones
  * @param baseline whether there are passes without injected delay; null: only on our own cluster
  * @param quick whether to leave out the light passes
+ * @param extendsLoaded whether the loaded passes may exceed the quota; see {@link Extension}
  * @param staleness whether to measure how stale followers are
  * @param zones whether to measure the cost of a second zone, if there is one
  * @param timeout how long the leader may take to confirm a write
@@ -46,6 +47,7 @@ public record SweepSettings(
     int rounds,
     @Nullable Boolean baseline,
     boolean quick,
+    boolean extendsLoaded,
     boolean staleness,
     boolean zones,
     Path out,

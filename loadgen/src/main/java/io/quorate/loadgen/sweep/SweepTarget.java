@@ -1,10 +1,12 @@
 package io.quorate.loadgen.sweep;
 
 import io.quorate.client.http.NodeUrl;
+import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.LeaderSearch;
 import io.quorate.loadgen.client.NodeStatus;
 import io.quorate.loadgen.cluster.LinkDelays;
 import io.quorate.loadgen.cluster.LocalCluster;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +25,18 @@ public record SweepTarget(
     @Nullable LocalCluster ownCluster,
     List<NodeUrl> unreachable,
     RoundTripTracker roundTrips) {
+
+  /** The leader, then the followers whose keys can be read. */
+  List<ListedReplica> replicas(HttpClient client, String prefix) {
+    List<ListedReplica> replicas = new ArrayList<>();
+    replicas.add(new ListedReplica(client, leader.url(), "leader", prefix));
+    for (NodeStatus.Follower follower : leader.status().streamingFollowers()) {
+      if (!unreachable.contains(follower.url())) {
+        replicas.add(new ListedReplica(client, follower.url(), follower.id(), prefix));
+      }
+    }
+    return replicas;
+  }
 
   List<NodeUrl> followers() {
     return leader.status().followers().stream().map(NodeStatus.Follower::url).toList();

@@ -28,8 +28,10 @@ final class WarmUp {
   private final SweepPlan plan;
   private final SweepSettings settings;
   private final LoadRunner runner;
+  private final LeaderObserver observer;
 
-  WarmUp(SweepPlan plan, LoadRunner runner) {
+  WarmUp(SweepPlan plan, LoadRunner runner, LeaderObserver observer) {
+    this.observer = observer;
     this.plan = plan;
     this.settings = plan.settings();
     this.runner = runner;
@@ -61,6 +63,7 @@ final class WarmUp {
    * too few writes, so our own cluster gets short ones meanwhile.
    */
   @Nullable String open() {
+    observer.mismatches().warmUp();
     boolean full = settings.opensAtFullSpeed();
     Sweep.Load load = full ? Sweep.Load.LOADED : Sweep.Load.OPEN;
     boolean shortens =
@@ -84,6 +87,7 @@ final class WarmUp {
 
   private @Nullable String run(
       Traffic traffic, List<Pass> passes, Duration length, String label, boolean shortensDelay) {
+    runner.output().step(label, length.toMillis() / 1e3);
     PassRecording recording = new PassRecording();
     // The turns share a schedule, but none inherits a backlog.
     ResumableSchedule schedule = runner.schedule(passes.get(0), length.plus(settings.timeout()));
@@ -108,6 +112,10 @@ final class WarmUp {
                 label,
                 seconds ->
                     RunLine.ofUnmeasured(label, recording, (System.nanoTime() - startNanos) / 1e9));
+      }
+      // The requests between blocks would otherwise be compiled during the first measured ones.
+      if (cutShort == null && !shortensDelay && !pass.isOpen()) {
+        observer.begin(pass.load());
       }
     }
     runner.recordFailures(label, recording);

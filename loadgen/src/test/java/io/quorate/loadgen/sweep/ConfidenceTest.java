@@ -11,6 +11,8 @@ import java.util.function.Function;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * The intervals hold the true figure about 95 times in 100, even if the machine's speed differs
@@ -60,12 +62,11 @@ final class ConfidenceTest {
     assertThat(covered(10, 5e4, false, Confidence::ofMean, 1_000)).isBetween(180L, 198L);
     assertThat(covered(10, 5e4, false, confidence -> confidence.ofPercentile(50), 1_000))
         .isBetween(180L, 198L);
-    assertThat(covered(10, 5e4, false, Confidence::ofThroughput, 1_000)).isBetween(180L, 198L);
   }
 
-  /** Taking these blocks as independent would cover the truth in three trials of five. */
-  @Test
-  void throughputIntervalHoldsWhenTheSpeedDriftsAcrossBlocks() {
+  @ParameterizedTest
+  @CsvSource({"10, 0", "150, 0.7"})
+  void throughputIntervalHoldsAlsoIfNeighbouringBlocksAreCorrelated(int count, double correlation) {
     Random random = new Random(56);
     Histogram oneWrite = new Histogram(1);
     oneWrite.recordValue(1);
@@ -73,12 +74,11 @@ final class ConfidenceTest {
     for (int trial = 0; trial < TRIALS; trial++) {
       List<Block> blocks = new ArrayList<>();
       double drift = 0;
-      for (int block = 0; block < 150; block++) {
-        drift = 0.7 * drift + 0.1 * random.nextGaussian();
+      for (int block = 0; block < count; block++) {
+        drift = correlation * drift + 0.1 * random.nextGaussian();
         blocks.add(new Block(oneWrite, 1 + drift));
       }
-      Interval interval =
-          Objects.requireNonNull(new Confidence(blocks, Block.merge(blocks)).ofThroughput());
+      Interval interval = Objects.requireNonNull(Confidence.ofThroughput(blocks));
       covered += interval.overlaps(new Interval(1, 1)) ? 1 : 0;
     }
     assertThat(covered).isBetween(180, 198);
@@ -95,6 +95,6 @@ final class ConfidenceTest {
 
     assertThat(covered(1, 0, false, confidence -> confidence.ofPercentile(50), 1_000))
         .isBetween(180L, 198L);
-    assertThat(new Confidence(one, Block.merge(one)).ofThroughput()).isNull();
+    assertThat(Confidence.ofThroughput(one)).isNull();
   }
 }
