@@ -1,11 +1,14 @@
 package io.quorate.client;
 
 import java.io.OutputStream;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The calls of a {@link QuorateClient}, returning futures. Thread-safe.
@@ -57,7 +60,27 @@ public final class AsyncClient {
   }
 
   public CompletableFuture<Long> increment(String key, long amount, Quorum quorum) {
-    return dispatcher.submitJob(List.of(key), () -> client.increment(key, amount, quorum));
+    return dispatcher.submit(
+        () -> calls.add(key, amount, quorum), () -> client.incrementByUpdate(key, amount, quorum));
+  }
+
+  /**
+   * The function may write any key, so it runs after the thread's earlier writes, and before its
+   * later ones.
+   */
+  public <T extends @Nullable Object> CompletableFuture<T> transact(
+      Function<Transaction, T> function, Quorum quorum) {
+    return dispatcher.submitJob(/* keys= */ null, () -> client.transact(function, quorum));
+  }
+
+  public CompletableFuture<BatchResult> execute(List<Operation> operations, Quorum quorum) {
+    return dispatcher.submit(() -> calls.execute(operations, quorum));
+  }
+
+  public CompletableFuture<Map<String, KeyValue>> getAll(Collection<String> keys) {
+    return keys.isEmpty()
+        ? CompletableFuture.completedFuture(Map.of())
+        : dispatcher.submit(() -> calls.getAll(keys));
   }
 
   public CompletableFuture<Optional<KeyValue>> get(String key) {

@@ -62,6 +62,10 @@ final class Attempts {
     return router.acceptsSequences();
   }
 
+  boolean clusterAcceptsTransactions() {
+    return router.acceptsTransactions();
+  }
+
   Route route() {
     return Objects.requireNonNull(route);
   }

@@ -2,9 +2,13 @@ package io.quorate.client;
 
 import io.quorate.client.http.JsonObject;
 import io.quorate.client.http.Request;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 
 /** Builds the calls that the blocking and the asynchronous API share. Thread-safe. */
 final class Calls {
@@ -23,18 +27,80 @@ final class Calls {
   }
 
   private WriteCall<WriteResult> write(Request request, List<Operation> operations, Quorum quorum) {
+    return write(request, operations, quorum, response -> WriteResult.of(observe(response)));
+  }
+
+  private <T> WriteCall<T> write(
+      Request request,
+      List<Operation> operations,
+      Quorum quorum,
+      Function<DecodedResponse, T> result) {
     return new WriteCall<>(
-        request,
-        ResponseShape.WRITE,
-        operations,
-        quorum,
-        keys,
-        idempotent,
-        json -> WriteResult.of(observe(json)));
+        request, ResponseShape.WRITE, operations, quorum, keys, idempotent, result);
   }
 
   WriteCall<WriteResult> batch(List<Operation> operations, Quorum quorum) {
+    if (onlyReads(operations)) {
+      throw new IllegalArgumentException("this batch writes nothing; pass it to execute");
+    }
     return write(Operation.toRequest(operations), List.copyOf(operations), quorum);
+  }
+
+  Call<BatchResult> execute(List<Operation> operations, Quorum quorum) {
+    List<Operation> items = List.copyOf(operations);
+    return anyBatch(
+        Operation.toRequest(items),
+        items,
+        quorum,
+        response -> new BatchResult(items, response.json()));
+  }
+
+  Call<String> executeJson(String items, Quorum quorum) {
+    Request request =
+        Request.of("POST", "/v1/batch").withBody(items.getBytes(StandardCharsets.UTF_8));
+    return anyBatch(request, Operation.outline(items), quorum, response -> response.raw().text());
+  }
+
+  Call<Map<String, KeyValue>> getAll(Collection<String> wanted) {
+    List<Operation> gets = wanted.stream().distinct().map(Operation::get).toList();
+    return anyBatch(
+        Operation.toRequest(gets),
+        gets,
+        Quorum.DEFAULT,
+        response -> new BatchResult(gets, response.json()).found());
+  }
+
+  Call<Long> add(String key, long amount, Quorum quorum) {
+    List<Operation> add = List.of(Operation.add(key, amount));
+    return write(
+            Operation.toRequest(add),
+            add,
+            quorum,
+            response -> new BatchResult(add, observe(response)).sum(0))
+        .onlyWithTransactions();
+  }
+
+  /** A batch that only reads is retried like any read, and never has an unknown outcome. */
+  private <T> Call<T> anyBatch(
+      Request request, List<Operation> items, Quorum quorum, Function<DecodedResponse, T> convert) {
+    Function<DecodedResponse, T> result =
+        response -> {
+          if (response.status() == 412) {
+            throw new ConditionFailedException(
+                response.describe(), (int) response.json().getLong("item", 1) - 1);
+          }
+          for (JsonObject item : observe(response).getObjects("results")) {
+            advanceTo(Revision.parse(item.getString("revision", "0.0")));
+          }
+          return convert.apply(response);
+        };
+    return onlyReads(items)
+        ? new ReadCall<>(Lane.ofBatchRead(request), request, ResponseShape.BATCH_READ, result)
+        : write(request, items, quorum, result);
+  }
+
+  private static boolean onlyReads(List<Operation> items) {
+    return !items.isEmpty() && items.stream().noneMatch(Operation::isWrite);
   }
 
   /** One step of deleting a prefix. */
@@ -76,7 +142,8 @@ final class Calls {
     return response.status() == 404 ? Optional.empty() : Optional.of(response.result());
   }
 
-  private JsonObject observe(JsonObject json) {
+  private JsonObject observe(DecodedResponse response) {
+    JsonObject json = response.result();
     advanceTo(Revision.of(json));
     return json;
   }

@@ -16,6 +16,9 @@ record DecodedResponse(Response raw, JsonObject json, boolean fromNode) {
   /** A proxy's statuses that every further attempt would get, too. */
   private static final Set<Integer> PROXY_REFUSALS = Set.of(400, 401, 403, 407, 413, 414, 431);
 
+  static final String TRANSACTIONS_UNSUPPORTED =
+      "check, get and add in a batch need release 1.1 or later; upgrade all nodes";
+
   int status() {
     return raw.status();
   }
@@ -40,6 +43,10 @@ record DecodedResponse(Response raw, JsonObject json, boolean fromNode) {
   String describe() {
     if (Quorum.refusesZones(raw)) {
       return Quorum.ZONES_UNSUPPORTED;
+    }
+    if (status() == 400
+        && json.getString("detail", "").matches(".*op=(check|get|add): op takes put or delete.*")) {
+      return TRANSACTIONS_UNSUPPORTED;
     }
     return fromNode ? raw.describe() : "not a node's response to this request: " + raw.describe();
   }

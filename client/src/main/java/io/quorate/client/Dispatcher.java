@@ -121,6 +121,13 @@ final class Dispatcher {
 
   /** Starts a call. Invalid arguments fail the future, too. */
   <T> CompletableFuture<T> submit(Supplier<Call<T>> factory) {
+    return submit(factory, null);
+  }
+
+  /**
+   * Starts a call. If that is rejected, any fallback runs as a job, in the same place in the order.
+   */
+  <T> CompletableFuture<T> submit(Supplier<Call<T>> factory, @Nullable Callable<T> fallback) {
     Call<T> call;
     try {
       call = factory.get();
@@ -128,7 +135,16 @@ final class Dispatcher {
       return CompletableFuture.failedFuture(invalid);
     }
     return start(
-        call.keys(), call.bytes(), (running, origin) -> new CallTask<>(running, call, origin));
+        call.keys(),
+        call.bytes(),
+        (running, origin) -> {
+          Task<T> task = new CallTask<>(running, call, origin);
+          if (fallback != null) {
+            int depth = JobTask.callerDepth();
+            task.fallback = () -> new JobTask<>(task, fallback, depth);
+          }
+          return task;
+        });
   }
 
   /**

@@ -113,7 +113,9 @@ public final class FencedLock implements AutoCloseable {
         WriteResult result = calls.batch(batch);
         revision =
             new Revision(
-                result.revision().epoch(), result.revision().version() - operations.size());
+                result.revision().epoch(),
+                result.revision().version()
+                    - operations.stream().filter(Operation::isWrite).count());
         validity.extend(sentNanos);
         return result;
       } catch (ConditionFailedException failed) {

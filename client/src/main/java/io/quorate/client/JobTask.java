@@ -21,7 +21,7 @@ final class JobTask<T> extends Task<T> {
   private static final ThreadLocal<Integer> DEPTH = ThreadLocal.withInitial(() -> 0);
 
   private final Callable<T> job;
-  private final int depth = callerDepth();
+  private final int depth;
 
   /** Null unless the job is running. Guarded by this. */
   private @Nullable Thread thread;
@@ -29,6 +29,14 @@ final class JobTask<T> extends Task<T> {
   JobTask(Scheduler scheduler, Callable<T> job, Origin origin) {
     super(scheduler, Lane.ofJob(callerDepth()), origin);
     this.job = job;
+    this.depth = callerDepth();
+  }
+
+  /** The fallback of a task that was submitted at this {@link #callerDepth}. */
+  JobTask(Task<T> replaced, Callable<T> job, int depth) {
+    super(replaced, Lane.ofJob(depth));
+    this.job = job;
+    this.depth = depth;
   }
 
   /** In how many jobs and callbacks a call from the current thread is nested. */

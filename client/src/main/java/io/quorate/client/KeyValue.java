@@ -29,13 +29,17 @@ public final class KeyValue {
   }
 
   KeyValue(JsonObject json) {
+    this(json, Revision.of(json));
+  }
+
+  KeyValue(JsonObject json, Revision revision) {
     String text = json.getString("value");
     this.key = json.getString("key", "");
     this.value =
         text == null
             ? Base64.getDecoder().decode(json.getString("value_base64", ""))
             : text.getBytes(StandardCharsets.UTF_8);
-    this.revision = Revision.of(json);
+    this.revision = revision;
     this.expiresAtMillis = json.getLong("expires_at_ms", 0);
     this.lease = json.getString("lease");
   }

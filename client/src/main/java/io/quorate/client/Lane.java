@@ -22,6 +22,11 @@ record Lane(String name, boolean pipelined) {
     return new Lane("jobs at depth " + depth, false);
   }
 
+  /** A batch that only reads may wait for pending writes of its keys, unlike a single read. */
+  static Lane ofBatchRead(Request request) {
+    return new Lane("batch reads", request.body().length <= MAX_PIPELINED_BYTES);
+  }
+
   /** A write waits for its body to be sent, for its condition to be decided, and for its quorum. */
   static Lane ofWrite(Request request, boolean conditional, Quorum quorum) {
     boolean small = request.body().length <= MAX_PIPELINED_BYTES;

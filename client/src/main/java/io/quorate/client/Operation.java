@@ -2,6 +2,7 @@ package io.quorate.client;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.quorate.client.http.JsonObject;
 import io.quorate.client.http.Request;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -9,9 +10,10 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
- * A put, delete or renewal of one key, with its options. Immutable.
+ * A write of one key with its options, or a check or read of one in a batch. Immutable.
  *
  * <pre>
  * {@code client.write(Operation.put("key", "value").ttl(Duration.ofMinutes(5)).ifAbsent(), Quorum.ALL);}
@@ -21,14 +23,19 @@ public final class Operation {
   private static final JsonFactory JSON = new JsonFactory();
   private static final String ANY = "*";
 
-  private enum Kind {
+  enum Kind {
     PUT,
     DELETE,
-    PATCH
+    PATCH,
+    ADD,
+    CHECK,
+    GET
   }
 
   private final Kind kind;
   private final String key;
+
+  /** For an add, the amount in decimal. */
   private final byte[] value;
 
   /** As the API takes it; empty for none, like the next field. */
@@ -80,6 +87,47 @@ public final class Operation {
     return new Operation(Kind.PATCH, key, new byte[0], "", ANY, false).ttl(ttl);
   }
 
+  /**
+   * Adds to a 64-bit decimal integer. An absent key counts as 0. Keeps the time to live, unless
+   * given one.
+   */
+  public static Operation add(String key, long amount) {
+    return new Operation(
+        Kind.ADD, key, Long.toString(amount).getBytes(StandardCharsets.US_ASCII), "", "", false);
+  }
+
+  /**
+   * A condition of a batch, without a write: that the key exists, unless given another condition.
+   */
+  public static Operation check(String key) {
+    return new Operation(Kind.CHECK, key, new byte[0], "", ANY, false);
+  }
+
+  /** Reads a key as it is before the batch, see {@link BatchResult#value}. */
+  public static Operation get(String key) {
+    return new Operation(Kind.GET, key, new byte[0], "", "", false);
+  }
+
+  /**
+   * What ordering and retries need to know about the items of a JSON batch; none if it is
+   * malformed.
+   */
+  static List<Operation> outline(String items) {
+    byte[] wrapped = ("{\"items\":" + items + "}").getBytes(StandardCharsets.UTF_8);
+    return JsonObject.parse(wrapped).getObjects("items").stream().map(Operation::outline).toList();
+  }
+
+  private static Operation outline(JsonObject item) {
+    Kind kind =
+        switch (item.getString("op", "")) {
+          case "check" -> Kind.CHECK;
+          case "get" -> Kind.GET;
+          default -> Kind.PUT;
+        };
+    return new Operation(
+        kind, item.getString("key", ""), new byte[0], "", item.getString("if_match", ANY), false);
+  }
+
   /** The value is deleted after this time. */
   public Operation ttl(Duration time) {
     if (time.toMillis() <= 0) {
@@ -129,9 +177,40 @@ public final class Operation {
     return key;
   }
 
+  Kind kind() {
+    return kind;
+  }
+
+  /** Whether the operation gets a version. */
+  boolean isWrite() {
+    return kind != Kind.CHECK && kind != Kind.GET;
+  }
+
+  boolean hasCondition() {
+    return absent || !match.isEmpty();
+  }
+
+  boolean hasLease() {
+    return !lease.isEmpty();
+  }
+
+  /** What a read finds after this put or delete. */
+  Optional<KeyValue> writtenValue() {
+    return kind == Kind.PUT
+        ? Optional.of(new KeyValue(key, value, Revision.NONE))
+        : Optional.empty();
+  }
+
+  /** One write with the effect of an earlier one followed by this one. */
+  Operation replacing(Operation earlier) {
+    return ttl.equals("keep")
+        ? new Operation(kind, key, value, earlier.ttl, match, absent, earlier.lease)
+        : this;
+  }
+
   /** Whether the operation depends on the current state of its key. */
   boolean isConditional() {
-    return absent || !match.isEmpty() || ttl.equals("keep") || !lease.isEmpty();
+    return hasCondition() || ttl.equals("keep") || hasLease() || kind == Kind.ADD;
   }
 
   /** Whether the condition can never hold again once it has failed. */
@@ -140,6 +219,12 @@ public final class Operation {
   }
 
   Request toRequest() {
+    if (!isWrite()) {
+      throw new IllegalArgumentException("a check or get writes nothing; pass it to execute");
+    }
+    if (kind == Kind.ADD) {
+      return toRequest(List.of(this));
+    }
     Request request = Request.ofKey(kind.name(), key).withBody(value);
     if (!ttl.isEmpty()) {
       request = request.withParameter("ttl", ttl);
@@ -177,6 +262,9 @@ public final class Operation {
     json.writeStringField("key", key);
     if (kind == Kind.PUT) {
       json.writeBinaryField("value_base64", value);
+    } else if (kind == Kind.ADD) {
+      json.writeFieldName("amount");
+      json.writeNumber(new String(value, StandardCharsets.US_ASCII));
     }
     if (!ttl.isEmpty()) {
       json.writeStringField("ttl", ttl);

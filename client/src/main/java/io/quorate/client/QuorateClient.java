@@ -9,12 +9,15 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A client of one cluster. Thread-safe: create one, and share it.
@@ -108,9 +111,44 @@ public final class QuorateClient implements AutoCloseable {
     return batch(operations, Quorum.DEFAULT);
   }
 
-  /** Applies all operations or none: up to 1,000, each for a different key. */
+  /**
+   * Applies all operations or none: up to 1,000, which write each key at most once. For the results
+   * of gets and adds, use {@link #execute}.
+   */
   public WriteResult batch(List<Operation> operations, Quorum quorum) {
     return dispatcher.run(calls.batch(operations, quorum));
+  }
+
+  public BatchResult execute(List<Operation> operations) {
+    return execute(operations, Quorum.DEFAULT);
+  }
+
+  /** As {@link #batch}, with the values of gets and the sums of adds. The batch need not write. */
+  public BatchResult execute(List<Operation> operations, Quorum quorum) {
+    return dispatcher.run(calls.execute(operations, quorum));
+  }
+
+  /** As {@link #execute}, with the request and the response in the JSON of {@code /v1/batch}. */
+  public String executeJson(String items, Quorum quorum) {
+    return dispatcher.run(calls.executeJson(items, quorum));
+  }
+
+  public <T extends @Nullable Object> T transact(Function<Transaction, T> function) {
+    return transact(function, Quorum.DEFAULT);
+  }
+
+  /**
+   * Runs a function as a strictly serializable transaction of up to 1,000 keys, and returns its
+   * result, which may be null. If the function throws, nothing is written.
+   *
+   * @param function called again whenever a key that it has read has changed, so it should have no
+   *     other effects. Such an attempt may see keys from different moments; its result or exception
+   *     is discarded
+   * @throws ConditionFailedException if there were conflicts until the timeout, or a put's lease
+   *     does not exist
+   */
+  public <T extends @Nullable Object> T transact(Function<Transaction, T> function, Quorum quorum) {
+    return Transaction.run(this, function, quorum);
   }
 
   public long deletePrefix(String prefix) {
@@ -181,6 +219,18 @@ public final class QuorateClient implements AutoCloseable {
    * @throws ArithmeticException if the sum is not
    */
   public long increment(String key, long amount, Quorum quorum) {
+    try {
+      return dispatcher.run(calls.add(key, amount, quorum));
+    } catch (RejectedException notAdded) {
+      return incrementByUpdate(key, amount, quorum);
+    }
+  }
+
+  /**
+   * Also works with nodes of release 1.0, and with a number that {@code add} refuses, such as one
+   * followed by a newline.
+   */
+  long incrementByUpdate(String key, long amount, Quorum quorum) {
     byte[] sum =
         update(
             key,
@@ -196,6 +246,14 @@ public final class QuorateClient implements AutoCloseable {
   /** The newest confirmed value. Linearizable. */
   public Optional<KeyValue> get(String key) {
     return dispatcher.run(calls.get(key));
+  }
+
+  /**
+   * Reads up to 1,000 keys at one moment. The map has them in the given order, and omits absent
+   * ones.
+   */
+  public Map<String, KeyValue> getAll(Collection<String> keys) {
+    return keys.isEmpty() ? Map.of() : dispatcher.run(calls.getAll(keys));
   }
 
   /**

@@ -14,6 +14,11 @@ record ReadCall<T>(
     Lane lane, Request request, ResponseShape shape, Function<DecodedResponse, T> result)
     implements Call<T> {
   @Override
+  public int bytes() {
+    return request.body().length;
+  }
+
+  @Override
   public Request request(Attempts attempts) {
     return request;
   }

@@ -11,6 +11,7 @@ import java.util.Set;
 enum ResponseShape {
   WRITE,
   PREFIX_DELETE,
+  BATCH_READ,
   VALUE,
   KEY_PAGE,
   VALUE_PAGE,
@@ -35,6 +36,7 @@ enum ResponseShape {
           hasNext(json)
               && (json.getLong("deleted", -1) == 0
                   || (json.getLong("deleted", -1) > 0 && isAcknowledged(json)));
+      case BATCH_READ -> json.isArray("writes") && !json.getObjects("results").isEmpty();
       case VALUE -> isEntry(json, true);
       case KEY_PAGE, VALUE_PAGE ->
           hasNext(json)
@@ -59,7 +61,7 @@ enum ResponseShape {
       case WRITE, PREFIX_DELETE -> OUTCOMES.contains(json.getString("outcome", ""));
       case VALUE -> response.status() != 404 || detail.contains("no such key");
       case WRITE_STATUS -> response.status() != 404 || detail.contains(" was never ");
-      case KEY_PAGE, VALUE_PAGE, WATCH_START, STREAM -> true;
+      case BATCH_READ, KEY_PAGE, VALUE_PAGE, WATCH_START, STREAM -> true;
     };
   }
 

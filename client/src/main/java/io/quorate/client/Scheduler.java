@@ -151,20 +151,19 @@ final class Scheduler {
 
   /** Ends a task with a value or a failure, and starts those that have waited for it. */
   <T> void finish(Task<T> task, @Nullable T value, @Nullable Throwable failure) {
+    if (task.fallback != null && failure instanceof RejectedException) {
+      leaveLane(task, true, System.nanoTime());
+      admit(task.fallback.get());
+      startReady();
+      return;
+    }
     boolean served =
         !(failure instanceof UnavailableException || failure instanceof UnknownOutcomeException);
     long progressNanos = served ? System.nanoTime() : task.startNanos;
     if (task.order != null) {
       task.order.leave(progressNanos, this::admit);
     }
-    if (task.origin != Task.Origin.BLOCKING) {
-      LaneState lane = stateOf(task.lane);
-      lane.running--;
-      if (served) {
-        lane.progressNanos = progressNanos;
-      }
-      fill(lane);
-    }
+    leaveLane(task, served, progressNanos);
     onTaskEnded.run();
     switch (task.origin) {
       case BLOCKING -> task.complete(value, failure);
@@ -184,6 +183,17 @@ final class Scheduler {
       }
     }
     startReady();
+  }
+
+  private void leaveLane(Task<?> task, boolean served, long progressNanos) {
+    if (task.origin != Task.Origin.BLOCKING) {
+      LaneState lane = stateOf(task.lane);
+      lane.running--;
+      if (served) {
+        lane.progressNanos = progressNanos;
+      }
+      fill(lane);
+    }
   }
 
   private void deliver() {

@@ -1,6 +1,7 @@
 package io.quorate.client;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +19,7 @@ abstract sealed class Task<T> permits CallTask, JobTask {
   }
 
   /** If the application completes or cancels this future, nothing more is sent. */
-  final CompletableFuture<T> result = new CompletableFuture<>();
+  final CompletableFuture<T> result;
 
   final Scheduler scheduler;
   final Lane lane;
@@ -30,6 +31,9 @@ abstract sealed class Task<T> permits CallTask, JobTask {
   /** Returns the task's share of the memory budget. */
   Runnable release = () -> {};
 
+  /** Creates the task that replaces this one if the cluster rejects it. Usually null. */
+  @Nullable Supplier<Task<T>> fallback;
+
   /** When the timeout began to run. */
   long startNanos;
 
@@ -37,6 +41,18 @@ abstract sealed class Task<T> permits CallTask, JobTask {
     this.scheduler = scheduler;
     this.lane = lane;
     this.origin = origin;
+    this.result = new CompletableFuture<>();
+  }
+
+  /** Takes over a task's result, its place in the order and its share of the budget. */
+  Task(Task<T> replaced, Lane lane) {
+    this.scheduler = replaced.scheduler;
+    this.lane = lane;
+    this.origin = replaced.origin;
+    this.result = replaced.result;
+    this.order = replaced.order;
+    this.release = replaced.release;
+    this.startNanos = replaced.startNanos;
   }
 
   /** Starts the task, which eventually calls {@link Scheduler#finish} once. */

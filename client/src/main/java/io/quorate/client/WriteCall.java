@@ -23,7 +23,7 @@ final class WriteCall<T> implements Call<T> {
   private final List<Operation> operations;
   private final Lane lane;
   private final IdempotencyKeys keys;
-  private final Function<JsonObject, T> result;
+  private final Function<DecodedResponse, T> result;
 
   /** The best kind of idempotency key that is left to try. */
   private KeyKind kind;
@@ -35,6 +35,8 @@ final class WriteCall<T> implements Call<T> {
 
   /** Whether the write's own condition makes it safe to repeat without an idempotency key. */
   private boolean guarded;
+
+  private boolean needsTransactions;
 
   /** Whether an earlier attempt has been applied, or may still be. */
   private boolean inDoubt;
@@ -48,7 +50,7 @@ final class WriteCall<T> implements Call<T> {
    * Prepares the write.
    *
    * @param operations those in the request; none if it deletes a prefix
-   * @param result converts the body of the confirmation
+   * @param result converts the confirmation
    */
   WriteCall(
       Request request,
@@ -57,7 +59,7 @@ final class WriteCall<T> implements Call<T> {
       Quorum quorum,
       IdempotencyKeys keys,
       boolean idempotent,
-      Function<JsonObject, T> result) {
+      Function<DecodedResponse, T> result) {
     this.request = quorum.applyTo(request);
     this.shape = shape;
     this.operations = operations;
@@ -77,6 +79,15 @@ final class WriteCall<T> implements Call<T> {
 
   WriteCall<T> withoutKey() {
     kind = KeyKind.NONE;
+    return this;
+  }
+
+  /**
+   * Rejects the write without a request unless the cluster has reported that it supports
+   * transactions. An older leader's refusal could be lost, and the doubt would rule out a fallback.
+   */
+  WriteCall<T> onlyWithTransactions() {
+    needsTransactions = true;
     return this;
   }
 
@@ -112,6 +123,9 @@ final class WriteCall<T> implements Call<T> {
 
   @Override
   public Request request(Attempts attempts) {
+    if (needsTransactions && !inDoubt && !attempts.clusterAcceptsTransactions()) {
+      throw new RejectedException(409, DecodedResponse.TRANSACTIONS_UNSUPPORTED);
+    }
     if (idempotencyKey == null && kind == KeyKind.SEQUENCED) {
       idempotencyKey = attempts.clusterAcceptsSequences() ? keys.nextSequenced(slot) : null;
       kind = idempotencyKey == null ? KeyKind.RANDOM : kind;
@@ -136,7 +150,7 @@ final class WriteCall<T> implements Call<T> {
       if (Quorum.ignoresZones(raw)) {
         throw unknown(Quorum.ZONES_UNSUPPORTED);
       }
-      return result.apply(json);
+      return result.apply(response);
     }
     boolean refused = response.fromNode() && json.getString("outcome", "").equals("not_applied");
     if (refused && handleRefusedKey(response, attempts)) {

@@ -5,7 +5,7 @@ import io.quorate.client.http.JsonObject;
 /**
  * A confirmed write.
  *
- * @param revision of the write; in a batch, of its last operation
+ * @param revision of the write; in a batch, of its last write
  * @param acks how many followers had the write when it was confirmed
  * @param required the quorum that applied
  */

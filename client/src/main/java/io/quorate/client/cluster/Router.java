@@ -86,6 +86,9 @@ public final class Router {
   /** Written under this. */
   private volatile boolean acceptsSequences;
 
+  /** Written under this. */
+  private volatile boolean acceptsTransactions;
+
   public Router(Transport transport, List<NodeUrl> nodes) {
     this.transport = transport;
     this.given = nodes.stream().map(Candidate::given).toList();
@@ -109,6 +112,11 @@ public final class Router {
   /** Whether the cluster has reported that it accepts sequenced writes. */
   public boolean acceptsSequences() {
     return acceptsSequences;
+  }
+
+  /** Whether the cluster has reported that it accepts check, get and add in batches. */
+  public boolean acceptsTransactions() {
+    return acceptsTransactions;
   }
 
   /** The leader if the client can reach it, or else another node. */
@@ -149,6 +157,8 @@ public final class Router {
     acceptsSequences =
         node.status().getBoolean("sequenced_writes", false)
             || (acceptsSequences && !route.leader());
+    acceptsTransactions =
+        node.status().getBoolean("transactions", false) || (acceptsTransactions && !route.leader());
     boolean wasProvisional = toLeader.getAndSet(route) != null && provisional;
     provisional = !route.leader() || (!acceptsSequences && node.status().has("sequenced_writes"));
     long backoffNanos = wasProvisional ? 2 * refreshNanos : FIRST_REFRESH.toNanos();

@@ -1,0 +1,190 @@
+package io.quorate.client;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One attempt of {@link QuorateClient#transact}. It remembers its reads, and holds its writes back
+ * until the commit. Not thread-safe, and valid only until the function returns.
+ */
+public final class Transaction {
+  private final QuorateClient client;
+
+  /** What the cluster had when each key was first read. */
+  private final Map<String, Optional<KeyValue>> reads = new LinkedHashMap<>();
+
+  private final Map<String, Operation> writes = new LinkedHashMap<>();
+  private int readRequests;
+  private boolean ended;
+
+  private Transaction(QuorateClient client) {
+    this.client = client;
+  }
+
+  /**
+   * Reads a key, which must then stay unchanged, or absent, for the transaction to commit. A value
+   * that this transaction has written has the revision {@link Revision#NONE}.
+   */
+  public Optional<KeyValue> get(String key) {
+    checkOpen();
+    Operation written = writes.get(key);
+    if (written != null) {
+      return written.writtenValue();
+    }
+    return reads.computeIfAbsent(
+        key,
+        unread -> {
+          readRequests++;
+          return client.get(unread);
+        });
+  }
+
+  /** As {@link #get} for several keys, in one request. The map omits absent keys. */
+  public Map<String, KeyValue> getAll(Collection<String> keys) {
+    checkOpen();
+    List<String> unread =
+        keys.stream().filter(key -> !reads.containsKey(key) && !writes.containsKey(key)).toList();
+    if (!unread.isEmpty()) {
+      readRequests++;
+      Map<String, KeyValue> fetched = client.getAll(unread);
+      unread.forEach(key -> reads.put(key, Optional.ofNullable(fetched.get(key))));
+    }
+    Map<String, KeyValue> found = new LinkedHashMap<>();
+    keys.forEach(key -> get(key).ifPresent(entry -> found.put(key, entry)));
+    return Collections.unmodifiableMap(found);
+  }
+
+  public void put(String key, String value) {
+    write(Operation.put(key, value));
+  }
+
+  public void put(String key, byte[] value) {
+    write(Operation.put(key, value));
+  }
+
+  public void delete(String key) {
+    write(Operation.delete(key));
+  }
+
+  /**
+   * Adds a delete, or a put with any time to live or lease. It replaces earlier writes of its key.
+   */
+  public void write(Operation operation) {
+    checkOpen();
+    Operation.Kind kind = operation.kind();
+    if ((kind != Operation.Kind.PUT && kind != Operation.Kind.DELETE) || operation.hasCondition()) {
+      throw new IllegalArgumentException(
+          "a transaction takes puts and deletes without conditions; read the key instead");
+    }
+    writes.merge(operation.key(), operation, (earlier, later) -> later.replacing(earlier));
+  }
+
+  private void checkOpen() {
+    if (ended) {
+      throw new IllegalStateException("the transaction has ended; use it only within its function");
+    }
+  }
+
+  static <T extends @Nullable Object> T run(
+      QuorateClient client, Function<Transaction, T> function, Quorum quorum) {
+    Retries retries = new Retries(client.timeout());
+    while (true) {
+      try {
+        return new Transaction(client).attempt(function, quorum);
+      } catch (ConflictException conflict) {
+        if (!retries.pause()) {
+          throw Thread.currentThread().isInterrupted()
+              ? UnavailableException.interrupted()
+              : new ConditionFailedException(
+                  "the transaction had conflicts until its timeout, last on the key "
+                      + conflict.key,
+                  0);
+        }
+      }
+    }
+  }
+
+  private <T extends @Nullable Object> T attempt(Function<Transaction, T> function, Quorum quorum)
+      throws ConflictException {
+    T result;
+    try {
+      result = function.apply(this);
+    } catch (QuorateException failedCall) {
+      throw failedCall;
+    } catch (Exception | AssertionError thrown) {
+      // Reads from different moments may have shown the function a state that never existed.
+      writes.clear();
+      try {
+        commit(quorum);
+      } catch (QuorateException unverified) {
+        unverified.addSuppressed(thrown);
+        throw unverified;
+      }
+      throw thrown;
+    } finally {
+      ended = true;
+    }
+    commit(quorum);
+    return result;
+  }
+
+  private void commit(Quorum quorum) throws ConflictException {
+    if (writes.isEmpty() && readRequests <= 1) {
+      return; // One request shows one moment.
+    }
+    List<Operation> batch = toBatch();
+    try {
+      if (!batch.isEmpty()) {
+        client.execute(batch, quorum);
+      }
+    } catch (ConditionFailedException failed) {
+      Operation operation = batch.get(failed.index());
+      if (operation.hasCondition()) {
+        throw new ConflictException(operation.key());
+      }
+      throw failed; // A lease is missing, which no retry would change.
+    }
+  }
+
+  /** Turns each read into a condition on the key's write, or else into a check. */
+  private List<Operation> toBatch() {
+    List<Operation> batch = new ArrayList<>();
+    Map<String, Operation> unconditional = new LinkedHashMap<>(writes);
+    reads.forEach(
+        (key, read) -> {
+          Operation item = writes.get(key);
+          // A separate check distinguishes a conflict from a missing lease.
+          if (item == null || item.hasLease()) {
+            item = Operation.check(key);
+          } else {
+            unconditional.remove(key);
+          }
+          batch.add(read.isEmpty() ? item.ifAbsent() : item.ifMatch(read.get().revision()));
+        });
+    // A refusal names the first failed item. Only a changed revision proves that an attempt whose
+    // response was lost can never be applied, so those conditions go first.
+    batch.sort(Comparator.comparing(item -> !item.failsForGood()));
+    batch.addAll(unconditional.values());
+    return batch;
+  }
+
+  /** A key has changed since it was read. */
+  private static final class ConflictException extends Exception {
+    private static final long serialVersionUID = 1;
+
+    final String key;
+
+    ConflictException(String key) {
+      super(key, null, false, false);
+      this.key = key;
+    }
+  }
+}
