@@ -49,14 +49,22 @@ final class Formats {
   static void writeEntry(JsonGenerator json, KeyValue entry, boolean withValue) throws IOException {
     json.writeStringField("key", entry.key());
     if (withValue) {
-      String text = utf8(entry.value());
-      if (text == null) {
-        json.writeBinaryField("value_base64", entry.value());
-      } else {
-        json.writeStringField("value", text);
-      }
+      writeValue(json, entry.value());
     }
     writeRevision(json, entry.revision());
+    writeLifetime(json, entry);
+  }
+
+  static void writeValue(JsonGenerator json, byte[] value) throws IOException {
+    String text = utf8(value);
+    if (text == null) {
+      json.writeBinaryField("value_base64", value);
+    } else {
+      json.writeStringField("value", text);
+    }
+  }
+
+  static void writeLifetime(JsonGenerator json, KeyValue entry) throws IOException {
     if (entry.expiresAt().isPresent()) {
       json.writeNumberField("expires_at_ms", entry.expiresAt().get().toEpochMilli());
     }

@@ -15,9 +15,6 @@ import picocli.CommandLine.Parameters;
 
 @Command(description = "Writes a value, and prints its revision.")
 final class PutCommand extends WriteCommand {
-  /** No node accepts more, whatever its {@code MAX_VALUE_BYTES}. */
-  private static final int MAX_INPUT_BYTES = 16 << 20;
-
   @Parameters(index = "0", paramLabel = "KEY", description = "1 to 512 bytes of text")
   private String key = "";
 
@@ -73,19 +70,5 @@ final class PutCommand extends WriteCommand {
       put = put.ifMatch(match);
     }
     return print(terminal, key, client.write(absent ? put.ifAbsent() : put, quorum.get()));
-  }
-
-  private static byte[] readInput(Terminal terminal) throws CommandException {
-    byte[] bytes;
-    try {
-      bytes = terminal.in().readNBytes(MAX_INPUT_BYTES + 1);
-    } catch (IOException unreadable) {
-      throw CommandException.badUsage(
-          "standard input cannot be read: " + unreadable.getMessage() + "; pass a file or VALUE");
-    }
-    if (bytes.length > MAX_INPUT_BYTES) {
-      throw CommandException.badUsage("standard input has more than 16 MiB; split the value");
-    }
-    return bytes;
   }
 }

@@ -2,6 +2,7 @@ package io.quorate.cli;
 
 import io.quorate.client.WriteResult;
 import io.quorate.command.ClientCommand;
+import io.quorate.command.CommandException;
 import io.quorate.command.ExitStatus;
 import io.quorate.command.Terminal;
 import java.io.IOException;
@@ -9,12 +10,31 @@ import picocli.CommandLine.Mixin;
 
 /** A command that writes. */
 abstract class WriteCommand extends ClientCommand {
+  /** No node accepts more, whatever its {@code MAX_VALUE_BYTES}. */
+  private static final int MAX_INPUT_BYTES = 16 << 20;
+
   @Mixin WriteQuorumOptions quorum = new WriteQuorumOptions();
 
   /** A write is applied before its result is printed. */
   @Override
   public int statusWithoutOutput(boolean brokenPipe) {
     return brokenPipe ? ExitStatus.OK : ExitStatus.UNKNOWN_OUTCOME;
+  }
+
+  static byte[] readInput(Terminal terminal) throws CommandException {
+    byte[] bytes;
+    try {
+      bytes = terminal.in().readNBytes(MAX_INPUT_BYTES + 1);
+    } catch (IOException unreadable) {
+      throw CommandException.badUsage(
+          "standard input cannot be read: "
+              + unreadable.getMessage()
+              + "; redirect it from a file");
+    }
+    if (bytes.length > MAX_INPUT_BYTES) {
+      throw CommandException.badUsage("standard input has more than 16 MiB; split it");
+    }
+    return bytes;
   }
 
   /** Prints the revision of a write. */

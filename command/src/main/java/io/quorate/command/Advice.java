@@ -9,7 +9,7 @@ import io.quorate.client.http.Diagnosis;
 public final class Advice {
   private Advice() {}
 
-  static String on(QuorateException failure) {
+  public static String on(QuorateException failure) {
     if (failure instanceof RejectedException rejected && rejected.status() == 401) {
       return on(Diagnosis.UNAUTHORIZED);
     }

@@ -1,0 +1,32 @@
+package io.quorate.cli;
+
+import io.quorate.cli.importer.TextInput;
+import io.quorate.client.QuorateClient;
+import io.quorate.command.CommandException;
+import io.quorate.command.ExitStatus;
+import io.quorate.command.Terminal;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.StringWriter;
+import picocli.CommandLine.Command;
+
+@Command(
+    description =
+        "Runs the JSON batch on standard input as one transaction. Prints the response as JSON."
+            + " A batch is an array of items, such as [{\"op\":\"add\",\"key\":\"n\",\"amount\":5}], whose op is put, delete, check, get or add.")
+final class BatchCommand extends WriteCommand {
+  @Override
+  protected int run(QuorateClient client, Terminal terminal) throws CommandException, IOException {
+    StringWriter text = new StringWriter();
+    TextInput.open(new ByteArrayInputStream(readInput(terminal))).transferTo(text);
+    String items = text.toString();
+    if (items.isBlank()) {
+      throw CommandException.badUsage("standard input is empty; pass a JSON array of items");
+    }
+    if (TextInput.toUtf8(items) == null) {
+      throw CommandException.badUsage("standard input is not valid Unicode; save it as UTF-8");
+    }
+    terminal.println(client.executeJson(items, quorum.get()).strip());
+    return ExitStatus.OK;
+  }
+}

@@ -1,0 +1,60 @@
+package io.quorate.cli;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonFactoryBuilder;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.StreamWriteFeature;
+import com.fasterxml.jackson.core.json.JsonWriteFeature;
+import io.quorate.client.KeyValue;
+import io.quorate.client.QuorateClient;
+import io.quorate.client.QuorateException;
+import io.quorate.command.ClientCommand;
+import io.quorate.command.ExitStatus;
+import io.quorate.command.Terminal;
+import java.io.IOException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    description =
+        "Prints keys with their values and expiry times as JSON Lines, for import. While writes go on,"
+            + " the lines show different moments; backup saves a single one.")
+final class ExportCommand extends ClientCommand {
+  private static final JsonFactory JSON =
+      new JsonFactoryBuilder()
+          // PowerShell decodes redirected output in the console's code page, which only ASCII
+          // survives.
+          .enable(JsonWriteFeature.ESCAPE_NON_ASCII)
+          .disable(StreamWriteFeature.AUTO_CLOSE_TARGET)
+          .rootValueSeparator("")
+          .build();
+
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "PREFIX",
+      description = "what the keys begin with (default: all keys)")
+  private String prefix = "";
+
+  @Override
+  protected int run(QuorateClient client, Terminal terminal) throws IOException {
+    try (JsonGenerator out = JSON.createGenerator(terminal.out())) {
+      try {
+        for (KeyValue entry : client.list(prefix)) {
+          out.writeStartObject();
+          out.writeStringField("key", entry.key());
+          Formats.writeValue(out, entry.value());
+          Formats.writeLifetime(out, entry);
+          out.writeEndObject();
+          out.writeRaw('\n');
+        }
+      } catch (QuorateException failed) {
+        // A pipe hides the exit status. This line makes an import refuse the partial output.
+        if (out.getOutputContext().getEntryCount() > 0) {
+          out.writeRaw("{\"incomplete\":true}\n");
+        }
+        throw failed;
+      }
+    }
+    return ExitStatus.OK;
+  }
+}

@@ -1,0 +1,108 @@
+package io.quorate.cli;
+
+import io.quorate.cli.importer.DumpFormat;
+import io.quorate.cli.importer.DumpParser;
+import io.quorate.cli.importer.Importer;
+import io.quorate.cli.importer.Spool;
+import io.quorate.cli.importer.Tally;
+import io.quorate.client.QuorateClient;
+import io.quorate.command.CommandException;
+import io.quorate.command.Durations;
+import io.quorate.command.ExitStatus;
+import io.quorate.command.Terminal;
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    description =
+        "Checks a JSON file, and then writes its keys. Reads the output of export, list --json --values,"
+            + " etcdctl get -w json and consul kv export, or one object of keys and values.")
+final class ImportCommand extends WriteCommand {
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "FILE",
+      description = "in UTF-8 or UTF-16 (default, or -: standard input)")
+  private String file = "-";
+
+  @Option(names = "--dry-run", description = "check and count, but write nothing")
+  private boolean dryRun;
+
+  @Option(names = "--if-absent", description = "skip the keys that exist")
+  private boolean ifAbsent;
+
+  @Option(
+      names = "--format",
+      paramLabel = "FORMAT",
+      description = "quorate, etcd, consul or object (default: detected)")
+  private @Nullable DumpFormat format;
+
+  @Option(
+      names = "--etcd-leases",
+      paramLabel = "TIME",
+      description =
+          "a time to live for keys that had a lease in etcd, such as 5m; or skip (default: they never expire)")
+  private @Nullable String etcdLeases;
+
+  @Option(
+      names = "--skip-invalid-keys",
+      description = "skip keys that are not 1 to 512 bytes of UTF-8, instead of refusing the file")
+  private boolean skipInvalidKeys;
+
+  @Override
+  protected int run(QuorateClient client, Terminal terminal) throws CommandException, IOException {
+    Tally tally = new Tally(terminal.err(), System::nanoTime);
+    String temporary =
+        Objects.requireNonNullElse(
+            terminal.variable("TMPDIR"), System.getProperty("java.io.tmpdir"));
+    try (Spool spool = new Spool(Path.of(temporary))) {
+      read(terminal, spool, tally);
+      new Importer(client, quorum.get(), ifAbsent, dryRun, tally).run(spool);
+    } catch (UncheckedIOException failed) {
+      throw CommandException.failed(
+          "cannot keep a temporary copy of the input in "
+              + temporary
+              + "; set TMPDIR to a writable directory with enough space");
+    }
+    tally.printWarnings();
+    json.print(
+        terminal,
+        tally.summary(dryRun),
+        out -> {
+          tally.writeFields(out);
+          out.writeBooleanField("dry_run", dryRun);
+        });
+    return ExitStatus.OK;
+  }
+
+  private void read(Terminal terminal, Spool spool, Tally tally) throws CommandException {
+    var settings = new DumpParser.Settings(format, etcdLeaseTtl(), skipInvalidKeys);
+    boolean piped = file.equals("-");
+    // Unlike Files.newInputStream, FileInputStream never seeks, which would fail on a named pipe.
+    try (InputStream input = piped ? terminal.in() : new FileInputStream(file)) {
+      DumpParser.parse(input, settings, spool, tally);
+    } catch (CommandException invalid) {
+      throw CommandException.badUsage((piped ? "standard input" : file) + ": " + invalid.line());
+    } catch (IOException unreadable) {
+      throw CommandException.badUsage(
+          "the input cannot be read: " + unreadable.getMessage() + "; name a readable file");
+    }
+  }
+
+  private @Nullable Duration etcdLeaseTtl() throws CommandException {
+    if (etcdLeases == null) {
+      return null;
+    }
+    return etcdLeases.equals("skip")
+        ? Duration.ZERO
+        : Durations.parse("--etcd-leases", etcdLeases, DumpParser.MAX_TTL);
+  }
+}

@@ -1,0 +1,139 @@
+package io.quorate.cli.importer;
+
+import io.quorate.client.ConditionFailedException;
+import io.quorate.client.Operation;
+import io.quorate.client.QuorateClient;
+import io.quorate.client.Quorum;
+import io.quorate.client.RejectedException;
+import io.quorate.client.Revision;
+import io.quorate.client.UnknownOutcomeException;
+import io.quorate.command.Advice;
+import io.quorate.command.CommandException;
+import io.quorate.command.ExitStatus;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Writes entries with distinct keys in batches that the cluster accepts. */
+final class BatchWriter {
+  private static final int MAX_ITEMS = 1_000;
+  private static final int ITEM_OVERHEAD_BYTES = 90;
+
+  private final QuorateClient client;
+  private final Quorum quorum;
+  private final boolean ifAbsent;
+  private final Tally tally;
+  private final List<DumpEntry> pending = new ArrayList<>();
+  private int pendingBytes;
+
+  /** Shrinks when a node or a proxy refuses a batch as too large. */
+  private int maxBytes = 256 << 10;
+
+  BatchWriter(QuorateClient client, Quorum quorum, boolean ifAbsent, Tally tally) {
+    this.client = client;
+    this.quorum = quorum;
+    this.ifAbsent = ifAbsent;
+    this.tally = tally;
+  }
+
+  void add(DumpEntry entry) throws CommandException {
+    if (pendingBytes + itemBytes(entry) > maxBytes) {
+      flush();
+    }
+    pending.add(entry);
+    pendingBytes += itemBytes(entry);
+    if (pending.size() == MAX_ITEMS || pendingBytes >= maxBytes) {
+      flush();
+    }
+  }
+
+  /** An estimate of the entry's size in a request. */
+  private static int itemBytes(DumpEntry entry) {
+    return ITEM_OVERHEAD_BYTES
+        + entry.key().length
+        + entry.lease().length()
+        + entry.value().length / 3 * 4;
+  }
+
+  void flush() throws CommandException {
+    write(pending);
+    pending.clear();
+    pendingBytes = 0;
+  }
+
+  private void write(List<DumpEntry> entries) throws CommandException {
+    long now = System.currentTimeMillis();
+    List<DumpEntry> live = new ArrayList<>(entries);
+    live.removeIf(entry -> entry.expiresAtMillis() <= now);
+    tally.add(Tally.Count.EXPIRED, entries.size() - live.size());
+    List<Operation> puts = live.stream().map(entry -> toPut(entry, now)).toList();
+    try {
+      if (puts.size() == 1) {
+        // The largest values fit only without JSON and Base64.
+        client.write(puts.get(0), quorum);
+      } else if (!puts.isEmpty()) {
+        client.batch(puts, quorum);
+      }
+      tally.add(Tally.Count.IMPORTED, puts.size());
+    } catch (ConditionFailedException failed) {
+      DumpEntry skipped = live.remove(failed.index());
+      boolean orphaned =
+          skipped.isLeased() && (!ifAbsent || client.get(skipped.keyText()).isEmpty());
+      tally.add(orphaned ? Tally.Count.ORPHANED : Tally.Count.EXISTING, 1);
+      writeHalves(live);
+    } catch (RejectedException rejected) {
+      if (live.size() == 1) {
+        throw refusal(live.get(0), rejected);
+      }
+      if (rejected.status() == 413) {
+        maxBytes = Math.min(maxBytes, live.stream().mapToInt(BatchWriter::itemBytes).sum() / 2);
+      }
+      writeHalves(live);
+    }
+  }
+
+  /**
+   * Halving isolates a refused entry, and avoids resending all others for each failed condition.
+   */
+  private void writeHalves(List<DumpEntry> entries) throws CommandException {
+    write(entries.subList(0, entries.size() / 2));
+    write(entries.subList(entries.size() / 2, entries.size()));
+  }
+
+  private Operation toPut(DumpEntry entry, long nowMillis) {
+    Operation put = Operation.put(entry.keyText(), entry.value());
+    if (entry.isLeased()) {
+      put = put.lease(entry.lease());
+    } else if (entry.expiresAtMillis() != DumpEntry.NEVER) {
+      put = put.ttl(Duration.ofMillis(entry.expiresAtMillis() - nowMillis));
+    }
+    return ifAbsent ? put.ifAbsent() : put;
+  }
+
+  /**
+   * Has the cluster check an entry's size, the quorum and the caller's rights. Writes nothing,
+   * because no key has the revision in the condition.
+   */
+  void probe(DumpEntry entry) throws CommandException {
+    Operation put =
+        Operation.put(entry.keyText(), entry.value())
+            .ifMatch(new Revision(1, 999_999_999_999_999_999L));
+    try {
+      client.write(entry.isLeased() ? put.lease(entry.lease()) : put, quorum);
+    } catch (ConditionFailedException expected) {
+      // The cluster has no other objection.
+    } catch (RejectedException rejected) {
+      throw refusal(entry, rejected);
+    } catch (UnknownOutcomeException noResponse) {
+      throw CommandException.failed(
+          entry.describe()
+              + ": the cluster has not responded to a check of this entry, and nothing was imported; check the cluster, or raise --timeout");
+    }
+  }
+
+  private static CommandException refusal(DumpEntry entry, RejectedException rejected) {
+    String where = rejected.status() == 401 ? "" : entry.describe() + ": ";
+    return new CommandException(
+        ExitStatus.of(rejected), where + rejected.getMessage() + Advice.on(rejected));
+  }
+}

@@ -1,0 +1,28 @@
+package io.quorate.cli.importer;
+
+import java.nio.charset.StandardCharsets;
+
+/**
+ * A key to import.
+ *
+ * @param key valid UTF-8
+ * @param expiresAtMillis by this machine's clock, or {@link #NEVER}
+ * @param lease the key of its lease; empty for none
+ * @param line where the entry is in the input
+ */
+@SuppressWarnings("ArrayRecordComponent") // never compared
+record DumpEntry(byte[] key, byte[] value, long expiresAtMillis, String lease, int line) {
+  static final long NEVER = Long.MAX_VALUE;
+
+  String keyText() {
+    return new String(key, StandardCharsets.UTF_8);
+  }
+
+  boolean isLeased() {
+    return !lease.isEmpty();
+  }
+
+  String describe() {
+    return "line " + line + ", key '" + keyText() + "'";
+  }
+}

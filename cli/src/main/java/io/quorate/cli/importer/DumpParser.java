@@ -1,0 +1,268 @@
+package io.quorate.cli.importer;
+
+import com.fasterxml.jackson.core.JsonLocation;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import io.quorate.command.CommandException;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.HashSet;
+import java.util.Locale;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Checks input in any {@link DumpFormat}, and adds its entries to a spool one at a time. */
+public final class DumpParser {
+  private static final int MAX_KEY_BYTES = 512;
+  public static final Duration MAX_TTL = Duration.ofDays(36_500);
+  private static final byte[] EMPTY = {};
+
+  /**
+   * How to read the input.
+   *
+   * @param format null to detect it
+   * @param etcdLeaseTtl for keys with an etcd lease; zero to skip them, null to keep them for good
+   */
+  public record Settings(
+      @Nullable DumpFormat format, @Nullable Duration etcdLeaseTtl, boolean skipInvalidKeys) {}
+
+  /** The fields of one entry, as far as they have been read. */
+  private static final class Draft {
+    final JsonLocation start;
+    byte @Nullable [] key;
+    byte @Nullable [] value;
+    long expiresAtMillis = DumpEntry.NEVER;
+    String lease = "";
+
+    Draft(JsonLocation start) {
+      this.start = start;
+    }
+  }
+
+  private interface FieldReader {
+    void read(String name, Draft entry) throws IOException, CommandException;
+  }
+
+  private final JsonInput in;
+  private final Settings settings;
+  private final Spool spool;
+  private final Tally tally;
+  private long entries;
+  private boolean hasValues;
+
+  private DumpParser(JsonInput in, Settings settings, Spool spool, Tally tally) {
+    this.in = in;
+    this.settings = settings;
+    this.spool = spool;
+    this.tally = tally;
+  }
+
+  /** Reads the input to its end, or to its first error. */
+  public static void parse(InputStream input, Settings settings, Spool spool, Tally tally)
+      throws IOException, CommandException {
+    BufferedReader text = TextInput.open(input);
+    DumpFormat format = settings.format() == null ? DumpFormat.detect(text) : settings.format();
+    JsonInput in = new JsonInput(text);
+    DumpParser parser = new DumpParser(in, settings, spool, tally);
+    try {
+      switch (format) {
+        case QUORATE -> parser.readEntries(parser::readOwnField, null);
+        case CONSUL -> parser.readEntries(parser::readConsulField, EMPTY);
+        case ETCD -> parser.readEtcdResponses();
+        case OBJECT -> parser.readPlainObject();
+      }
+    } catch (JsonProcessingException invalid) {
+      throw in.syntaxError(invalid);
+    }
+  }
+
+  /** Reads to the end of the current array, or of the input. */
+  private void readEntries(FieldReader fields, byte @Nullable [] defaultValue)
+      throws IOException, CommandException {
+    while (in.nextElement()) {
+      if (in.is(JsonToken.START_ARRAY)) {
+        readEntries(fields, defaultValue);
+        continue;
+      }
+      in.require(JsonToken.START_OBJECT, "an object with a key and a value");
+      Draft entry = new Draft(in.location());
+      Set<String> seen = new HashSet<>();
+      while (in.nextField()) {
+        // PowerShell and Consul's HTTP API capitalize the names.
+        String name = in.name().toLowerCase(Locale.ROOT);
+        if (!seen.add(name)) {
+          throw in.error("the field '" + name + "' is repeated; give each key its own object");
+        }
+        if (!in.is(JsonToken.VALUE_NULL)) {
+          fields.read(name, entry);
+        }
+      }
+      hasValues |= entry.value != null;
+      entry.value = entry.value == null ? defaultValue : entry.value;
+      add(entry);
+    }
+  }
+
+  private void readOwnField(String name, Draft entry) throws IOException, CommandException {
+    switch (name) {
+      case "key" -> entry.key = in.utf8(in.text());
+      case "value", "value_base64" -> {
+        if (entry.value != null) {
+          throw in.error("value and value_base64 exclude each other; give one of them");
+        }
+        entry.value = name.equals("value") ? in.value() : in.base64();
+      }
+      case "expires_at_ms" -> entry.expiresAtMillis = readExpiry();
+      case "lease" -> {
+        entry.lease = in.text();
+        if (keyProblem(in.utf8(entry.lease)) != null) {
+          throw in.error("lease takes a key of 1 to 512 bytes");
+        }
+      }
+      case "revision", "epoch", "version" -> in.skip();
+      case "incomplete" -> throw in.error("the export failed at this point; run it again");
+      default ->
+          throw in.error(
+              "unknown field '"
+                  + in.name()
+                  + "'; use key, value, value_base64, expires_at_ms or lease, or --format object if each field is a key");
+    }
+  }
+
+  private long readExpiry() throws IOException, CommandException {
+    String text = in.text();
+    try {
+      long millis = new BigDecimal(text).longValueExact();
+      if (millis > 0 && millis - System.currentTimeMillis() <= MAX_TTL.toMillis()) {
+        return millis;
+      }
+    } catch (NumberFormatException | ArithmeticException notAnInteger) {
+      // Reported below.
+    }
+    throw in.error(
+        "expires_at_ms takes milliseconds since 1970, at most 100 years from now; omit it for no expiry");
+  }
+
+  private void readConsulField(String name, Draft entry) throws IOException, CommandException {
+    switch (name) {
+      case "key" -> entry.key = in.utf8(in.text());
+      case "value" -> entry.value = in.base64();
+      case "flags" -> tally.add(Tally.Count.DROPPED_FLAGS, in.text().equals("0") ? 0 : 1);
+      default -> in.skip();
+    }
+  }
+
+  private void readEtcdResponses() throws IOException, CommandException {
+    boolean more = false;
+    while (in.nextElement()) {
+      in.require(JsonToken.START_OBJECT, "the output of etcdctl get -w json");
+      more = false;
+      while (in.nextField()) {
+        switch (in.name()) {
+          case "kvs" -> {
+            in.require(JsonToken.START_ARRAY, "an array of keys");
+            readEntries(this::readEtcdField, EMPTY);
+          }
+          case "more" -> more = in.is(JsonToken.VALUE_TRUE);
+          case "header", "count" -> in.skip();
+          default ->
+              throw in.error(
+                  "etcdctl get -w json has no field '" + in.name() + "'; give another --format");
+        }
+      }
+    }
+    // etcd omits an empty value, so only the whole file shows that all values were left out.
+    if (settings.format() == null && (more || (entries > 1 && !hasValues))) {
+      throw CommandException.badUsage(
+          (more
+                  ? "etcd has more keys; run etcdctl without --limit"
+                  : "no key has a value; run etcdctl without --keys-only")
+              + ", or give --format etcd to import this as it is");
+    }
+  }
+
+  private void readEtcdField(String name, Draft entry) throws IOException, CommandException {
+    switch (name) {
+      case "key" -> entry.key = in.base64();
+      case "value" -> entry.value = in.base64();
+      case "lease" -> {
+        if (in.text().equals("0")) {
+          return;
+        }
+        Duration ttl = settings.etcdLeaseTtl();
+        if (ttl == null) {
+          tally.add(Tally.Count.DROPPED_LEASES, 1);
+        } else {
+          entry.expiresAtMillis = ttl.isZero() ? 0 : System.currentTimeMillis() + ttl.toMillis();
+        }
+      }
+      default -> in.skip();
+    }
+  }
+
+  private void readPlainObject() throws IOException, CommandException {
+    if (!in.nextElement()) {
+      return;
+    }
+    in.require(JsonToken.START_OBJECT, "a JSON object; import --help lists the formats");
+    JsonLocation start = in.location();
+    while (in.nextField()) {
+      if (in.is(JsonToken.VALUE_NULL)) {
+        throw in.error("'" + in.name() + "' is null; give it a value, or remove it");
+      }
+      Draft entry = new Draft(in.location());
+      entry.key = in.utf8(in.name());
+      entry.value = in.value();
+      add(entry);
+    }
+    if (in.nextElement()) {
+      throw JsonInput.error(
+          start,
+          "this object lacks the field key or value, and more JSON follows on line "
+              + in.location().getLineNr()
+              + "; give each object both fields, or merge all into one");
+    }
+  }
+
+  private void add(Draft entry) throws CommandException {
+    if (entry.key == null) {
+      throw JsonInput.error(entry.start, "the entry has no key; add the field key");
+    }
+    if (entry.value == null) {
+      throw JsonInput.error(
+          entry.start, "the entry has no value; add one, or use export or list --json --values");
+    }
+    if (!entry.lease.isEmpty() && entry.expiresAtMillis != DumpEntry.NEVER) {
+      throw JsonInput.error(
+          entry.start, "lease and expires_at_ms exclude each other; give one of them");
+    }
+    String problem = keyProblem(entry.key);
+    if (problem == null) {
+      spool.add(
+          new DumpEntry(
+              entry.key, entry.value, entry.expiresAtMillis, entry.lease, entry.start.getLineNr()));
+    } else if (settings.skipInvalidKeys()) {
+      tally.add(Tally.Count.INVALID, 1);
+    } else {
+      throw JsonInput.error(entry.start, problem + "; rename it, or give --skip-invalid-keys");
+    }
+    entries++;
+    tally.onChecked();
+  }
+
+  private static @Nullable String keyProblem(byte[] key) {
+    if (key.length == 0 || key.length > MAX_KEY_BYTES) {
+      return "the key has " + key.length + " bytes instead of 1 to " + MAX_KEY_BYTES;
+    }
+    return Arrays.equals(
+            key, new String(key, StandardCharsets.UTF_8).getBytes(StandardCharsets.UTF_8))
+        ? null
+        : "the key " + Base64.getEncoder().encodeToString(key) + " (Base64) is not UTF-8";
+  }
+}

@@ -1,0 +1,57 @@
+package io.quorate.cli.importer;
+
+import io.quorate.client.KeyValue;
+import io.quorate.client.Page;
+import io.quorate.client.QuorateClient;
+import io.quorate.client.RejectedException;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Looks up ascending keys in the cluster, a page of its listing at a time. */
+final class ExistingKeys {
+  private static final int PAGE_KEYS = 1_000;
+
+  private final QuorateClient client;
+  private final String prefix;
+
+  /** Invariant: has all existing keys above the last one looked up, through {@link #pageEnd}. */
+  private Set<String> page = Set.of();
+
+  /** Null if the page is the last. */
+  private byte @Nullable [] pageEnd = {};
+
+  private boolean mayList = true;
+
+  /** Prepares to look up keys from {@code first} through {@code last}. */
+  ExistingKeys(QuorateClient client, String first, String last) {
+    this.client = client;
+    int[] codePoints = first.codePoints().toArray();
+    int common = Arrays.mismatch(codePoints, last.codePoints().toArray());
+    this.prefix = common < 0 ? first : new String(codePoints, 0, common);
+  }
+
+  boolean contains(DumpEntry entry) {
+    String key = entry.keyText();
+    if (pageEnd == null || Arrays.compareUnsigned(entry.key(), pageEnd) <= 0) {
+      return page.contains(key);
+    }
+    if (mayList) {
+      listAfter(key);
+    }
+    return client.get(key).isPresent();
+  }
+
+  private void listAfter(String key) {
+    try {
+      Page listed = client.page(prefix, key, PAGE_KEYS, false);
+      page = listed.entries().stream().map(KeyValue::key).collect(Collectors.toSet());
+      pageEnd = listed.next().map(next -> next.getBytes(StandardCharsets.UTF_8)).orElse(null);
+    } catch (RejectedException forbidden) {
+      // A token for several prefixes may read each key, but not list their common prefix.
+      mayList = false;
+    }
+  }
+}

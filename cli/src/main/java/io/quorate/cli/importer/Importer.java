@@ -1,0 +1,107 @@
+package io.quorate.cli.importer;
+
+import io.quorate.client.QuorateClient;
+import io.quorate.client.QuorateException;
+import io.quorate.client.Quorum;
+import io.quorate.command.CommandException;
+import io.quorate.command.ExitStatus;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Checks a spool against the cluster, and then writes it. */
+public final class Importer {
+  /** Finds the entries that the cluster is most likely to refuse. */
+  private static final class Survey implements Spool.Visitor {
+    @Nullable DumpEntry first;
+    @Nullable DumpEntry last;
+    @Nullable DumpEntry largest;
+    @Nullable DumpEntry leased;
+    long keys;
+
+    @Override
+    public void visit(DumpEntry entry) {
+      keys++;
+      first = first == null ? entry : first;
+      last = entry;
+      largest = largest == null || entry.value().length > largest.value().length ? entry : largest;
+      leased = entry.isLeased() ? entry : leased;
+    }
+
+    List<DumpEntry> samples() {
+      return Stream.of(first, last, largest, leased).filter(Objects::nonNull).distinct().toList();
+    }
+  }
+
+  private final QuorateClient client;
+  private final boolean ifAbsent;
+  private final boolean dryRun;
+  private final Tally tally;
+  private final BatchWriter writer;
+  private long processed;
+
+  public Importer(
+      QuorateClient client, Quorum quorum, boolean ifAbsent, boolean dryRun, Tally tally) {
+    this.client = client;
+    this.ifAbsent = ifAbsent;
+    this.dryRun = dryRun;
+    this.tally = tally;
+    this.writer = new BatchWriter(client, quorum, ifAbsent, tally);
+  }
+
+  public void run(Spool spool) throws CommandException {
+    Survey survey = new Survey();
+    spool.forEach(survey);
+    tally.add(Tally.Count.REPEATED, spool.added() - survey.keys);
+    for (DumpEntry sample : survey.samples()) {
+      writer.probe(sample);
+    }
+    try {
+      // A lease has to exist before its keys.
+      write(spool, survey, entry -> !entry.isLeased());
+      if (survey.leased != null) {
+        write(spool, survey, DumpEntry::isLeased);
+      }
+    } catch (CommandException | QuorateException | UncheckedIOException failed) {
+      long imported = tally.get(Tally.Count.IMPORTED);
+      if (dryRun || imported == 0) {
+        throw failed;
+      }
+      throw new CommandException(
+          ExitStatus.UNKNOWN_OUTCOME,
+          "stopped after "
+              + Tally.keys(imported)
+              + ": "
+              + failed.getMessage()
+              + "; the import can be repeated");
+    }
+  }
+
+  private void write(Spool spool, Survey survey, Predicate<DumpEntry> selected)
+      throws CommandException {
+    if (survey.first == null || survey.last == null) {
+      return;
+    }
+    ExistingKeys existing = new ExistingKeys(client, survey.first.keyText(), survey.last.keyText());
+    spool.forEach(
+        entry -> {
+          if (!selected.test(entry)) {
+            return;
+          }
+          if (entry.expiresAtMillis() <= System.currentTimeMillis()) {
+            tally.add(Tally.Count.EXPIRED, 1);
+          } else if (ifAbsent && existing.contains(entry)) {
+            tally.add(Tally.Count.EXISTING, 1);
+          } else if (dryRun) {
+            tally.add(Tally.Count.IMPORTED, 1);
+          } else {
+            writer.add(entry);
+          }
+          tally.onProcessed(++processed, survey.keys);
+        });
+    writer.flush();
+  }
+}

@@ -1,0 +1,156 @@
+package io.quorate.cli.importer;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonFactoryBuilder;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonLocation;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import io.quorate.command.CommandException;
+import java.io.IOException;
+import java.io.Reader;
+import java.io.StringWriter;
+import java.util.Base64;
+import java.util.Objects;
+
+/** Reads keys and values from a stream of JSON tokens. Each error names its line and column. */
+final class JsonInput {
+  /** No node accepts more, whatever its {@code MAX_VALUE_BYTES}. */
+  private static final int MAX_VALUE_BYTES = 16 << 20;
+
+  private static final String TOO_LARGE = "the value has more than 16 MiB; split it";
+
+  private static final JsonFactory JSON =
+      new JsonFactoryBuilder()
+          // The names of a plain object are keys, which must not accumulate in a symbol table.
+          .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+          .streamReadConstraints(
+              StreamReadConstraints.builder().maxStringLength(MAX_VALUE_BYTES / 3 * 4 + 4).build())
+          .build();
+
+  private final JsonParser json;
+
+  JsonInput(Reader text) throws IOException {
+    this.json = JSON.createParser(text);
+  }
+
+  /** Moves to the next value. Returns false at the end of the enclosing array, or of the input. */
+  boolean nextElement() throws IOException {
+    return json.nextToken() != null && !is(JsonToken.END_ARRAY);
+  }
+
+  /** Moves to the value of the next field. Returns false at the end of the object. */
+  boolean nextField() throws IOException {
+    return json.nextValue() != JsonToken.END_OBJECT;
+  }
+
+  String name() throws IOException {
+    return json.currentName();
+  }
+
+  boolean is(JsonToken token) {
+    return json.hasToken(token);
+  }
+
+  void require(JsonToken token, String expected) throws CommandException {
+    if (!is(token)) {
+      throw error("expected " + expected);
+    }
+  }
+
+  void skip() throws IOException {
+    json.skipChildren();
+  }
+
+  /** A string's content, or a number or Boolean as it is spelled. */
+  String text() throws IOException, CommandException {
+    if (json.currentToken().isStructStart()) {
+      throw error("'" + name() + "' takes a string or a number");
+    }
+    return json.getText();
+  }
+
+  byte[] utf8(String text) throws CommandException {
+    byte[] bytes = TextInput.toUtf8(text);
+    if (bytes == null) {
+      throw error("the text is not valid Unicode; save the file as UTF-8");
+    }
+    return limited(bytes);
+  }
+
+  byte[] base64() throws IOException, CommandException {
+    try {
+      return limited(Base64.getDecoder().decode(text()));
+    } catch (IllegalArgumentException invalid) {
+      throw error("'" + name() + "' is not Base64; encode it as in RFC 4648, section 4");
+    }
+  }
+
+  private byte[] limited(byte[] value) throws CommandException {
+    if (value.length > MAX_VALUE_BYTES) {
+      throw error(TOO_LARGE);
+    }
+    return value;
+  }
+
+  /** A string's content, or any other value as compact JSON. Numbers keep their spelling. */
+  byte[] value() throws IOException, CommandException {
+    if (!json.currentToken().isStructStart()) {
+      return utf8(json.getText());
+    }
+    StringWriter copy = new StringWriter();
+    try (JsonGenerator out = JSON.createGenerator(copy)) {
+      out.copyCurrentEvent(json);
+      while (!out.getOutputContext().inRoot()) {
+        if (json.nextToken().isNumeric()) {
+          out.writeNumber(json.getText());
+        } else {
+          out.copyCurrentEvent(json);
+        }
+        if (copy.getBuffer().length() > MAX_VALUE_BYTES) {
+          throw error(TOO_LARGE);
+        }
+      }
+    }
+    return utf8(copy.toString());
+  }
+
+  JsonLocation location() {
+    return json.currentTokenLocation();
+  }
+
+  CommandException error(String problem) {
+    return error(location(), problem);
+  }
+
+  static CommandException error(JsonLocation at, String problem) {
+    return CommandException.badUsage(
+        "line " + at.getLineNr() + ", column " + at.getColumnNr() + ": " + problem);
+  }
+
+  CommandException syntaxError(JsonProcessingException cause) {
+    String message = cause.getOriginalMessage();
+    if (cause instanceof StreamConstraintsException) {
+      return error(
+          message.startsWith("String")
+              ? TOO_LARGE
+              : "a name or number is too long, or the nesting too deep");
+    }
+    JsonLocation at = Objects.requireNonNullElse(cause.getLocation(), json.currentLocation());
+    if (message.contains("end-of-input")) {
+      return error(at, "the input ends within a JSON value; export or copy it again");
+    }
+    // Jackson goes on to name its own settings.
+    String problem =
+        message.replaceFirst(
+            "(?s)( \\(for |: enable | \\(not recognized|: was expecting \\().*", "");
+    return error(
+        at,
+        "invalid JSON: "
+            + problem
+            + (json.getParsingContext().inRoot() ? "; import --help lists the formats" : ""));
+  }
+}

@@ -1,0 +1,215 @@
+package io.quorate.cli.importer;
+
+import io.quorate.command.CommandException;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds the checked entries, and returns the last one of each key in byte order. The input is thus
+ * read only once: it may be a pipe, and cannot change between the check and the writes.
+ *
+ * <p>This is an external merge sort. Each megabyte of entries becomes a sorted run in one temporary
+ * file, whose failures are thrown as {@link UncheckedIOException}. A run is a sequence of:
+ *
+ * <pre>
+ * key length (2 bytes), key, value length (4), value, expiry (8), lease (writeUTF), line (4)
+ * </pre>
+ */
+public final class Spool implements AutoCloseable {
+  private static final int RUN_BYTES = 1 << 20;
+  private static final int ENTRY_OVERHEAD_BYTES = 128;
+  private static final int READ_BUFFER_BYTES = 2 << 10;
+
+  interface Visitor {
+    void visit(DumpEntry entry) throws CommandException;
+  }
+
+  private record Run(long offset, int entries) {}
+
+  private final Path directory;
+  private final List<Run> runs = new ArrayList<>();
+  private final Map<byte[], DumpEntry> buffered = new TreeMap<>(Arrays::compareUnsigned);
+  private long bufferedBytes;
+  private long added;
+
+  /** Null while all entries are in memory. */
+  private @Nullable FileChannel file;
+
+  public Spool(Path directory) {
+    this.directory = directory;
+  }
+
+  void add(DumpEntry entry) {
+    if (bufferedBytes >= RUN_BYTES) {
+      spill();
+    }
+    buffered.put(entry.key(), entry);
+    bufferedBytes +=
+        ENTRY_OVERHEAD_BYTES
+            + entry.key().length
+            + entry.value().length
+            + 2L * entry.lease().length();
+    added++;
+  }
+
+  /** The number of entries, including those that a later one has replaced. */
+  long added() {
+    return added;
+  }
+
+  private void spill() {
+    try {
+      if (file == null) {
+        // On Unix this unlinks the file at once, so not even a killed process leaves data behind.
+        file =
+            FileChannel.open(
+                Files.createTempFile(directory, "quorate-import", null),
+                StandardOpenOption.READ,
+                StandardOpenOption.WRITE,
+                StandardOpenOption.DELETE_ON_CLOSE);
+      }
+      runs.add(new Run(file.position(), buffered.size()));
+      var out = new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(file)));
+      for (DumpEntry entry : buffered.values()) {
+        out.writeShort(entry.key().length);
+        out.write(entry.key());
+        out.writeInt(entry.value().length);
+        out.write(entry.value());
+        out.writeLong(entry.expiresAtMillis());
+        out.writeUTF(entry.lease());
+        out.writeInt(entry.line());
+      }
+      out.flush();
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
+    buffered.clear();
+    bufferedBytes = 0;
+  }
+
+  void forEach(Visitor visitor) throws CommandException {
+    if (file == null) {
+      for (DumpEntry entry : buffered.values()) {
+        visitor.visit(entry);
+      }
+      return;
+    }
+    spill();
+    try {
+      merge(file, visitor);
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
+  }
+
+  private void merge(FileChannel source, Visitor visitor) throws IOException, CommandException {
+    // Of equal keys, that of the latest run comes first.
+    Queue<RunReader> readers =
+        new PriorityQueue<>(
+            Comparator.<RunReader, byte[]>comparing(reader -> reader.key, Arrays::compareUnsigned)
+                .thenComparingLong(reader -> -reader.run.offset()));
+    for (Run run : runs) {
+      RunReader reader = new RunReader(source, run);
+      if (reader.nextKey()) {
+        readers.add(reader);
+      }
+    }
+    byte[] previous = {};
+    while (!readers.isEmpty()) {
+      RunReader reader = readers.remove();
+      DumpEntry entry = reader.readEntry();
+      if (!Arrays.equals(entry.key(), previous)) {
+        visitor.visit(entry);
+      }
+      previous = entry.key();
+      if (reader.nextKey()) {
+        readers.add(reader);
+      }
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    if (file != null) {
+      file.close();
+    }
+  }
+
+  /** Holds only the next key of a run, so that a merge has one value in memory at a time. */
+  private static final class RunReader {
+    final Run run;
+    byte[] key = {};
+    private final DataInputStream in;
+    private int keysRead;
+
+    RunReader(FileChannel file, Run run) {
+      this.run = run;
+      this.in =
+          new DataInputStream(
+              new BufferedInputStream(new PositionedStream(file, run.offset()), READ_BUFFER_BYTES));
+    }
+
+    boolean nextKey() throws IOException {
+      if (keysRead == run.entries()) {
+        return false;
+      }
+      keysRead++;
+      key = readBytes(in.readUnsignedShort());
+      return true;
+    }
+
+    DumpEntry readEntry() throws IOException {
+      return new DumpEntry(key, readBytes(in.readInt()), in.readLong(), in.readUTF(), in.readInt());
+    }
+
+    private byte[] readBytes(int length) throws IOException {
+      byte[] bytes = new byte[length];
+      in.readFully(bytes);
+      return bytes;
+    }
+  }
+
+  /** Reads a shared file from a position of its own. */
+  private static final class PositionedStream extends InputStream {
+    private final FileChannel file;
+    private long position;
+
+    PositionedStream(FileChannel file, long position) {
+      this.file = file;
+      this.position = position;
+    }
+
+    @Override
+    public int read(byte[] bytes, int offset, int length) throws IOException {
+      int count = file.read(ByteBuffer.wrap(bytes, offset, length), position);
+      position += Math.max(0, count);
+      return count;
+    }
+
+    @Override
+    public int read() throws IOException {
+      byte[] one = new byte[1];
+      return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+    }
+  }
+}

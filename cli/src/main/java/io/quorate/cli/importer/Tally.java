@@ -1,0 +1,115 @@
+package io.quorate.cli.importer;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.util.EnumMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.StringJoiner;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/** Counts what happens to the entries, and reports the progress and the result. */
+public final class Tally {
+  private static final long PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  /** In lower case, the names are the fields of the JSON result. */
+  enum Count {
+    IMPORTED(""),
+    EXISTING("already in the cluster"),
+    EXPIRED("expired"),
+    ORPHANED("whose lease does not exist"),
+    REPEATED("repeated later in the input"),
+    INVALID("with an invalid key"),
+    DROPPED_LEASES(""),
+    DROPPED_FLAGS("");
+
+    /** Empty unless such entries are skipped. */
+    private final String skipReason;
+
+    Count(String skipReason) {
+      this.skipReason = skipReason;
+    }
+  }
+
+  private final Map<Count, Long> counts = new EnumMap<>(Count.class);
+  private final PrintStream err;
+  private final LongSupplier nanoClock;
+  private long reportedNanos;
+  private long checked;
+
+  public Tally(PrintStream err, LongSupplier nanoClock) {
+    this.err = err;
+    this.nanoClock = nanoClock;
+    this.reportedNanos = nanoClock.getAsLong();
+  }
+
+  void add(Count count, long entries) {
+    counts.merge(count, entries, Long::sum);
+  }
+
+  long get(Count count) {
+    return counts.getOrDefault(count, 0L);
+  }
+
+  void onChecked() {
+    checked++;
+    if (isProgressDue()) {
+      err.println("checked " + keys(checked));
+    }
+  }
+
+  void onProcessed(long done, long total) {
+    if (isProgressDue()) {
+      err.println("processed " + done + " of " + keys(total) + " (" + 100 * done / total + "%)");
+    }
+  }
+
+  private boolean isProgressDue() {
+    long now = nanoClock.getAsLong();
+    if (now - reportedNanos < PROGRESS_NANOS) {
+      return false;
+    }
+    reportedNanos = now;
+    return true;
+  }
+
+  /** Names what the input has and the cluster will lack. */
+  public void printWarnings() {
+    if (get(Count.DROPPED_LEASES) > 0) {
+      err.println(
+          "warning: "
+              + keys(get(Count.DROPPED_LEASES))
+              + " had a lease in etcd, and will not expire here; --etcd-leases takes a time to live, or skip");
+    }
+    if (get(Count.DROPPED_FLAGS) > 0) {
+      err.println(
+          "warning: "
+              + keys(get(Count.DROPPED_FLAGS))
+              + " had flags in Consul, which are not imported");
+    }
+  }
+
+  public String summary(boolean dryRun) {
+    StringJoiner skipped =
+        new StringJoiner(", ", dryRun ? "; would skip " : "; skipped ", "").setEmptyValue("");
+    counts.forEach(
+        (count, entries) -> {
+          if (entries > 0 && !count.skipReason.isEmpty()) {
+            skipped.add(entries + " " + count.skipReason);
+          }
+        });
+    return (dryRun ? "would import " : "imported ") + keys(get(Count.IMPORTED)) + skipped;
+  }
+
+  public void writeFields(JsonGenerator json) throws IOException {
+    for (Count count : Count.values()) {
+      json.writeNumberField(count.name().toLowerCase(Locale.ROOT), get(count));
+    }
+  }
+
+  static String keys(long count) {
+    return count + (count == 1 ? " key" : " keys");
+  }
+}
