@@ -25,6 +25,15 @@ public record Interval(double low, double high) {
     return List.of(low, high);
   }
 
+  public double middle() {
+    return (low + high) / 2;
+  }
+
+  /** Half of the width. */
+  public double margin() {
+    return (high - low) / 2;
+  }
+
   public boolean overlaps(Interval other) {
     return low <= other.high && other.low <= high;
   }

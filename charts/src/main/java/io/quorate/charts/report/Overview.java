@@ -85,7 +85,7 @@ final class Overview {
     figure(
         chart("Throughput", throughput(loaded), Numbers::grouped),
         "Confirmed writes a second under load.",
-        Overlaps.sentence(loaded, Sweep.Result::perSecondInterval));
+        Overlaps.ofThroughput(loaded));
     figure(
         chart("Staleness", staleness(), Numbers::percent),
         "How many reads at a random follower miss a write that has just been acknowledged.",

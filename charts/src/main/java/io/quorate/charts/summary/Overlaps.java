@@ -7,6 +7,7 @@ import io.quorate.charts.plot.Pictures;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -26,8 +27,7 @@ public final class Overlaps {
     List<String> lines = new ArrayList<>();
     sentence(writes, Statistic.P50).ifPresent(sentence -> lines.add("median: " + sentence));
     sentence(writes, Statistic.P99).ifPresent(sentence -> lines.add("p99: " + sentence));
-    sentence(loaded, Sweep.Result::perSecondInterval)
-        .ifPresent(sentence -> lines.add("throughput: " + sentence));
+    ofThroughput(loaded).ifPresent(sentence -> lines.add("throughput: " + sentence));
     return lines;
   }
 
@@ -40,20 +40,33 @@ public final class Overlaps {
           return latency == null || !latency.has(statistic)
               ? null
               : latency.of(statistic).interval();
-        });
+        },
+        Interval::overlaps);
   }
 
   /**
-   * The sentence about results that are in the order of their quorums; empty if no intervals
-   * overlap.
+   * The sentence about throughputs. Their intervals are symmetric, so a difference has a margin of
+   * its own, which is less than the sum of the two. It errs on the wide side, because interleaved
+   * passes share their drift.
    */
-  public static Optional<String> sentence(
-      List<Sweep.Result> results, Function<Sweep.Result, @Nullable Interval> interval) {
+  public static Optional<String> ofThroughput(List<Sweep.Result> results) {
+    return sentence(
+        results,
+        Sweep.Result::perSecondInterval,
+        (one, other) ->
+            Math.abs(one.middle() - other.middle()) <= Math.hypot(one.margin(), other.margin()));
+  }
+
+  /** The sentence about results in the order of their quorums; empty if no neighbours are alike. */
+  private static Optional<String> sentence(
+      List<Sweep.Result> results,
+      Function<Sweep.Result, @Nullable Interval> interval,
+      BiPredicate<Interval, Interval> alike) {
     List<String> pairs = new ArrayList<>();
     for (int at = 1; at < results.size(); at++) {
       Interval before = interval.apply(results.get(at - 1));
       Interval after = interval.apply(results.get(at));
-      if (before != null && after != null && before.overlaps(after)) {
+      if (before != null && after != null && alike.test(before, after)) {
         pairs.add("w=" + results.get(at - 1).quorum() + " from w=" + results.get(at).quorum());
       }
     }

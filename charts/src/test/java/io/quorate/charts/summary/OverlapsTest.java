@@ -22,4 +22,13 @@ final class OverlapsTest {
     assertThat(Overlaps.lines(Sweeps.withIntervals(LINKS, 0.001))).isEmpty();
     assertThat(Overlaps.lines(Sweeps.complete())).isEmpty();
   }
+
+  /** The throughputs at w=4 and w=5 are 14.5 % apart, so their intervals overlap in both sweeps. */
+  @Test
+  void throughputsAreToldApartByTheMarginOfTheirDifference() {
+    assertThat(Overlaps.lines(Sweeps.withIntervals(Sweeps.twoContinents(), 0.09)))
+        .noneMatch(line -> line.startsWith("throughput"));
+    assertThat(Overlaps.lines(Sweeps.withIntervals(Sweeps.twoContinents(), 0.11)))
+        .contains("throughput: This run cannot tell w=4 from w=5.");
+  }
 }

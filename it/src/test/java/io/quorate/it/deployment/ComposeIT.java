@@ -243,6 +243,7 @@ final class ComposeIT {
       assertThat(result.path("errors").asInt()).as("%s", result).isZero();
     }
     assertThat(Files.readString(reports.get(0).resolve("report.html"))).contains("</html>");
+    assertThat(reports.get(0).resolve("cost.png")).isNotEmptyFile();
     assertThat(leader().status().path("max_delay_ms").asDouble()).isEqualTo(1.0);
     Object owner = Files.getAttribute(project().directory(), "unix:uid");
     try (Stream<Path> files = Files.walk(out)) {

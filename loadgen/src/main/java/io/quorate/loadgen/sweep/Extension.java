@@ -40,7 +40,6 @@ record Extension(double minSeconds, double maxSeconds) {
   }
 
   private static boolean isNarrow(@Nullable Interval interval) {
-    return interval != null
-        && interval.high() - interval.low() <= MARGIN * (interval.high() + interval.low());
+    return interval != null && interval.margin() <= MARGIN * interval.middle();
   }
 }
