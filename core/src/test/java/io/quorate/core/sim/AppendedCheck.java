@@ -62,6 +62,7 @@ final class AppendedCheck {
     } else {
       appended(find(node, mutations, required), ledger, mutations, writes);
     }
+    oracle.serial.appended(writes.get(writes.size() - 1));
     writes.forEach(ledger::add);
     world.trace(() -> node + ": appended " + writes);
   }
@@ -70,9 +71,8 @@ final class AppendedCheck {
       ClientRequest request, Ledger ledger, List<Mutation> mutations, List<ClientWrite> writes) {
     ClientWrite last = writes.get(writes.size() - 1);
     Receipt receipt = mutations.get(mutations.size() - 1).attributes().receipt();
-    for (int i = 0; i < writes.size(); i++) {
-      conditions.appended(ledger, writes.get(i), request.changes.get(i).condition());
-    }
+    request.changes.forEach(change -> conditions.appended(ledger, last, change));
+    oracle.serial.requested(last, request.changes);
     writes.forEach(write -> write.skipsLog = request.skipsLog);
     expiries.appended(ledger, request, writes);
     if (request.idempotency != null && request.idempotency.id() instanceof Sequence sequence) {

@@ -69,6 +69,7 @@ final class AtomicityCheck {
           && entry.version() > above
           && entry.version() <= ledger.appended()) {
         require(where, ledger.get(entry.version()), entries);
+        oracle.serial.held(where, ledger.get(entry.version()).last(), entries);
       }
     }
   }
@@ -82,10 +83,12 @@ final class AtomicityCheck {
     for (int key = 0; key < oracle.keys.size(); key++) {
       Entry entry = begun.inherited(key);
       if (entry != null && entry.epoch() >= sinceEpoch) {
-        require(
-            begun.leadership + " at its start",
-            oracle.require(key, entry, "the inherited state"),
-            begun::inherited);
+        String where = begun.leadership + " at its start";
+        ClientWrite write = oracle.require(key, entry, "the inherited state");
+        require(where, write, begun::inherited);
+        if (!begun.unclean) {
+          oracle.serial.inherited(where, write.last(), begun::inherited);
+        }
       }
     }
   }

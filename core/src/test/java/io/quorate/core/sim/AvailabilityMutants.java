@@ -200,8 +200,8 @@ final class AvailabilityMutants {
             "a single node does not wait for its log",
             Invariant.PERSISTED_FIRST,
             "AppendedWrites.java",
-            "append(write, request.skipsLog());",
-            "append(write, request.skipsLog() || voterMask == 0);"),
+            "request.skipsLog());",
+            "request.skipsLog() || voterMask == 0);"),
         Mutant.of(
             "a condition sees an expired value",
             Invariant.EXPIRY,

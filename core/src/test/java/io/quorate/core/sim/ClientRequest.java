@@ -11,12 +11,18 @@ import io.quorate.core.leader.WriteRequest;
 import io.quorate.core.sim.InvariantViolation.Invariant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A write request, as its client sees it. A retry is a separate request. */
 final class ClientRequest implements Waiter {
 
   final List<Change> changes;
+
+  /** The changes that write. */
+  final List<Change> writes;
+
+  boolean replayed;
 
   /** The idempotency key and payload hash; null if the request is never retried. */
   final WriteRequest.@Nullable Idempotency idempotency;
@@ -64,6 +70,7 @@ final class ClientRequest implements Waiter {
     this.node = node;
     this.boot = node.boot();
     this.changes = changes;
+    this.writes = changes.stream().filter(Change::writes).toList();
     this.idempotency = once;
     this.required = required;
     this.skipsLog =
@@ -82,7 +89,7 @@ final class ClientRequest implements Waiter {
 
   /** Whether the mutations of one write match this request. */
   boolean matches(List<Mutation> mutations, int quorum, @Nullable Receipt receipt) {
-    if (quorum != required || mutations.size() != changes.size()) {
+    if (quorum != required || mutations.size() != writes.size()) {
       return false;
     }
     if (idempotency == null || receipt == null) {
@@ -94,15 +101,20 @@ final class ClientRequest implements Waiter {
   }
 
   private boolean matches(List<Mutation> mutations) {
-    for (int i = 0; i < changes.size(); i++) {
-      Change change = changes.get(i);
+    for (int i = 0; i < writes.size(); i++) {
+      Change change = writes.get(i);
       Mutation mutation = mutations.get(i);
       if (!change.key().equals(mutation.key())
-          || !Arrays.equals(change.value(), mutation.value())) {
+          || (!change.isAdd() && !Arrays.equals(change.value(), mutation.value()))) {
         return false;
       }
     }
     return true;
+  }
+
+  @Override
+  public void onDuplicate() {
+    replayed = true;
   }
 
   @Override
@@ -124,6 +136,9 @@ final class ClientRequest implements Waiter {
           Invariant.RESPONSES, this + " completed with the wrong revision " + revision);
     }
     oracle.onCompleted(this, newOutcome);
+    if (newOutcome == Outcome.CONFIRMED) {
+      oracle.serial.responded(this, Objects.requireNonNull(appended), write.results());
+    }
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.quorate.core.sim;
 
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Revision;
+import io.quorate.core.data.Sequence;
 import io.quorate.core.store.Entry;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -52,6 +53,14 @@ final class ClientWrite {
   /** Whether the write was reported to its client as unconfirmed at the deadline. */
   boolean reportedUnconfirmed;
 
+  // These describe the complete write, and are set on its last mutation.
+  final List<SerializabilityCheck.Read> reads = new ArrayList<>();
+  boolean hasResults;
+  boolean executed;
+
+  /** The ID in the mutation's receipt, if that is a sequence. */
+  final @Nullable Sequence sequence;
+
   private ClientWrite(
       Ledger ledger, int key, Mutation mutation, int required, List<ClientWrite> together) {
     this.ledger = ledger;
@@ -62,6 +71,7 @@ final class ClientWrite {
     this.expiresAtMillis = mutation.attributes().expiresAtMillis();
     this.isExpiry = mutation.attributes().expiry();
     this.batch = together;
+    this.sequence = mutation.attributes().sequence();
     this.appendedNanos = ledger.leader.nowNanos();
   }
 
@@ -84,6 +94,14 @@ final class ClientWrite {
   /** Whether the write must survive every clean change of leadership once it is confirmed. */
   boolean isPromised() {
     return required > 0 || (!skipsLog && ledger.members.config().size() == 1);
+  }
+
+  boolean isTransaction() {
+    return batch.size() > 1 || last().hasResults;
+  }
+
+  boolean involves(int other) {
+    return key == other || reads.stream().anyMatch(read -> read.key() == other);
   }
 
   boolean isDelete() {

@@ -116,6 +116,10 @@ final class Clients {
         random.nextInt(6) == 0
             ? new WriteRequest.Idempotency("r" + requests, new Receipt.Fingerprint(requests, 0))
             : world.sequenceClients.draw(requests, node.node().clusterMillis(node.nowNanos()));
+    if (idempotency == null && changes.stream().anyMatch(Change::hasResult)) {
+      idempotency =
+          world.transactionClients.drawId(requests, node.node().clusterMillis(node.nowNanos()));
+    }
     ClientRequest request =
         new ClientRequest(world, node, changes, idempotency, drawQuorum(), drawDeadline(node));
     send(node, request);
@@ -192,7 +196,7 @@ final class Clients {
     for (int i = 0; i < count; i++) {
       changes.add(drawChange(node, (first + i) % all, count == 1 ? 80 : 8));
     }
-    return changes;
+    return world.transactionClients.adapt(node.node().store(), changes);
   }
 
   private Change drawChange(SimNode node, int key, int maxPadding) {

@@ -6,13 +6,11 @@ import io.quorate.core.leader.Condition;
 import io.quorate.core.sim.InvariantViolation.Invariant;
 import io.quorate.core.store.EntityTags;
 import io.quorate.core.store.Entry;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Checks conditional writes. A write gets a version only if its condition holds for the newest
- * appended write of its key. A condition fails only once the write that violates it is confirmed,
- * or superseded by a confirmed one.
+ * appended write of its key. A condition fails only once the write that violates it is confirmed.
  */
 final class ConditionCheck {
 
@@ -23,13 +21,14 @@ final class ConditionCheck {
   }
 
   /** Checks a write before it is added to the ledger. */
-  void appended(Ledger ledger, ClientWrite write, Condition condition) {
+  void appended(Ledger ledger, ClientWrite write, Change change) {
+    Condition condition = change.condition();
     if (condition.equals(Condition.NONE)) {
       return;
     }
     oracle.events().record(SimEvent.CONDITION_HELD);
-    oracle.expiries.requireNotExpired(ledger, write);
-    Revision newest = newest(ledger, write.key);
+
+    Revision newest = newest(ledger, oracle.keys.indexOf(change.key()));
     if (!holds(condition, newest)) {
       throw new InvariantViolation(
           Invariant.CONDITIONS, write + " appended on " + condition + ", its key was at " + newest);
@@ -81,15 +80,10 @@ final class ConditionCheck {
     if (!holds(condition, inherited(ledger, key))) {
       return true;
     }
-    List<ClientWrite> ofKey = ledger.ofKey(key);
-    boolean certain = false;
-    for (int index = ofKey.size() - 1; index >= 0; index--) {
-      ClientWrite seen = ofKey.get(index);
-      certain |= oracle.mayBeVisible(seen);
-      if (certain && !holds(condition, seen.isDelete() ? null : seen.revision)) {
-        return true;
-      }
-    }
-    return false;
+    return ledger.ofKey(key).stream()
+        .anyMatch(
+            seen ->
+                !holds(condition, seen.isDelete() ? null : seen.revision)
+                    && oracle.mayBeVisible(seen));
   }
 }

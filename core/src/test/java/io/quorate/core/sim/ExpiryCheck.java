@@ -40,8 +40,12 @@ final class ExpiryCheck {
   /** Checks that the values of a client's write expire after the requested time to live. */
   void appended(Ledger ledger, ClientRequest request, List<ClientWrite> writes) {
     for (int i = 0; i < writes.size(); i++) {
-      Change change = request.changes.get(i);
+      Change change = request.writes.get(i);
       ClientWrite write = writes.get(i);
+      if (change.ttlMillis() == Change.KEEP_TTL) {
+        requireKept(ledger, write);
+        continue;
+      }
       boolean expires = write.expiresAtMillis != 0;
       if (expires != change.ttlMillis() > 0
           || (expires && !ledger.isNow(write.expiresAtMillis - change.ttlMillis()))) {
@@ -50,6 +54,14 @@ final class ExpiryCheck {
       }
       write.expectedExpiryMillis = expires ? nowMillis() + change.ttlMillis() : 0;
     }
+  }
+
+  private void requireKept(Ledger ledger, ClientWrite write) {
+    ClientWrite before = newest(ledger, write.key);
+    if (write.expiresAtMillis != (before == null ? 0 : before.expiresAtMillis)) {
+      throw new InvariantViolation(Invariant.EXPIRY, write + " does not expire like " + before);
+    }
+    write.expectedExpiryMillis = before == null ? 0 : before.expectedExpiryMillis;
   }
 
   /** Checks a delete that the leader appended without a request. */
@@ -74,9 +86,9 @@ final class ExpiryCheck {
     oracle.events().record(inherited ? SimEvent.INHERITED_VALUE_EXPIRED : SimEvent.EXPIRED);
   }
 
-  /** Checks that the value which a conditional write replaces has not expired. */
-  void requireNotExpired(Ledger ledger, ClientWrite conditional) {
-    ClientWrite seen = newest(ledger, conditional.key);
+  /** Checks that a value which a write reads has not expired. */
+  void requireNotExpired(Ledger ledger, ClientWrite conditional, int key) {
+    ClientWrite seen = newest(ledger, key);
     if (seen != null && seen.expiresAtMillis != 0 && seen.expiresAtMillis < ledger.millis() - 1) {
       throw new InvariantViolation(
           Invariant.EXPIRY,
@@ -84,7 +96,7 @@ final class ExpiryCheck {
     }
   }
 
-  private @Nullable ClientWrite newest(Ledger ledger, int key) {
+  @Nullable ClientWrite newest(Ledger ledger, int key) {
     ClientWrite newest = ledger.newest(key);
     Entry inherited = ledger.inherited(key);
     return newest != null || inherited == null

@@ -31,6 +31,18 @@ final class InvariantViolation extends AssertionError {
     EXPIRY,
     /** A batch is visible completely or not at all. */
     BATCH_ATOMICITY,
+    /** The order in which writes become visible is that of a serial execution. */
+    SERIALIZABLE,
+    /** No write survives an election without the writes that it has read. */
+    SOURCES_SURVIVE,
+    /** Checks, gets and adds return what a serial execution does, and retries the same sums. */
+    RESULTS,
+    /** Transfers never change the total of the accounts. */
+    TOTAL_OF_TRANSFERS,
+    /** Two transactions that each check what the other writes do not both take effect. */
+    NO_WRITE_SKEW,
+    /** A counter includes no add twice. */
+    COUNTED_ONCE,
     /** A write with an idempotency key is applied once. */
     IDEMPOTENCY,
     /** A sequenced write is applied at most once, even after its slot is dropped. */

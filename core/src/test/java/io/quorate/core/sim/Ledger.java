@@ -218,10 +218,10 @@ final class Ledger {
 
   /** Whether the write's confirmation may have waited for that of another write. */
   boolean mayHaveWaited(ClientWrite write) {
-    return write.batch.size() > 1
-        || ofKey(write.key).stream()
-            .anyMatch(
-                other -> other.batch.size() > 1 && other.revision.version() > confirmedThrough);
+    return write.isTransaction()
+        || byVersion.stream()
+            .skip(confirmedThrough - base)
+            .anyMatch(other -> other.isTransaction() && other.involves(write.key));
   }
 
   ClientWrite get(long version) {

@@ -50,6 +50,7 @@ final class Oracle {
   final AtomicityCheck atomicity = new AtomicityCheck(this);
   final IdempotencyCheck idempotency;
   final SequenceCheck sequences;
+  final SerializabilityCheck serial;
   final MembershipCheck members = new MembershipCheck();
   final MinimumCheck minimum;
   final SettingsCheck settings;
@@ -71,6 +72,7 @@ final class Oracle {
     this.leases = new LeaseCheck(world);
     this.expiries = new ExpiryCheck(world, this);
     this.idempotency = new IdempotencyCheck(world, this);
+    this.serial = new SerializabilityCheck(world, this);
     this.sequences = new SequenceCheck(world);
     this.appended = new AppendedCheck(world, this, conditions, expiries);
     for (int key = 0; key < world.plan.keys(); key++) {
@@ -109,6 +111,7 @@ final class Oracle {
       checkLeader(node.leader(), ledger);
       if (ledger.served) {
         atomicity.confirmed(node.leader(), ledger);
+        serial.observe(node.leader(), ledger);
       }
     } else {
       observeLastPolicy(node);
@@ -338,7 +341,9 @@ final class Oracle {
           case SEQUENCE_SUPERSEDED -> SimEvent.SEQUENCE_SUPERSEDED;
           case SEQUENCE_EXPIRED -> SimEvent.SEQUENCE_EXPIRED;
           case SEQUENCE_AHEAD -> SimEvent.SEQUENCE_AHEAD;
-          case NOT_A_NUMBER, OVERFLOW, RESULTS_TOO_LARGE, UNSUPPORTED ->
+          case NOT_A_NUMBER -> SimEvent.REFUSED_NOT_A_NUMBER;
+          case OVERFLOW -> SimEvent.REFUSED_OVERFLOW;
+          case RESULTS_TOO_LARGE, UNSUPPORTED ->
               throw new InvariantViolation(Invariant.RESPONSES, request + ": " + refusal);
           case SEQUENCE_UNSUPPORTED ->
               throw new InvariantViolation(Invariant.SEQUENCES, request + ": " + refusal);
@@ -448,6 +453,7 @@ final class Oracle {
       return;
     }
     reads.check(ledger, key, entry);
+    serial.readBatch(node, ledger);
   }
 
   /** The write that created the entry, in any leadership; throws if there is none. */

@@ -38,7 +38,7 @@ final class ReplicationMutants {
             "conditions are ignored",
             Invariant.CONDITIONS,
             "AppendedWrites.java",
-            "if (change.condition().isNone()) {",
+            "if (!change.reads()) {",
             "if (change != null) {"),
         Mutant.of(
             "a condition is checked against the confirmed entry",
@@ -56,8 +56,11 @@ final class ReplicationMutants {
             "a condition fails when an older write of the key is confirmed",
             Invariant.CONDITIONS,
             "UnmetConditions.java",
-            "if (unmet.seenVersion > mutation.version()) {",
-            "if (unmet.seenVersion < 0) {"),
+            List.of(
+                "unmet.seenVersion > mutation.version()",
+                "false",
+                "unmet.seenVersion == mutation.version()",
+                "unmet.seenVersion >= mutation.version()")),
         Mutant.of(
             "a reader is released when its version is seen but not applied",
             Invariant.READ_YOUR_WRITES,

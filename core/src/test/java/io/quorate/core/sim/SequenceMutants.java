@@ -93,7 +93,7 @@ final class SequenceMutants {
             "sequenced receipts exceed their limit",
             Invariant.LIMITS,
             "ClientSlots.java",
-            "while (bySlot.size() > limit)",
-            "while (bySlot.size() > limit + 1)"));
+            "while (bySlot.size() + extraSlots > limit)",
+            "while (bySlot.size() + extraSlots > limit + 1)"));
   }
 }

@@ -18,6 +18,7 @@ final class SimWorld {
   final SimNetwork network;
   final Oracle oracle;
   final SequenceClients sequenceClients;
+  final TransactionClients transactionClients;
   final List<SimNode> nodes = new ArrayList<>();
   private final boolean traced;
 
@@ -34,6 +35,7 @@ final class SimWorld {
     this.network = new SimNetwork(timeline, randomFor("network"), plan, tally);
     this.sequenceClients = new SequenceClients(randomFor("sequences"));
     this.oracle = new Oracle(this);
+    this.transactionClients = new TransactionClients(this);
     trace(plan::toString);
     trace(zones::toString);
     for (int index = 0; index < plan.totalNodes(); index++) {

@@ -68,6 +68,7 @@ final class Simulation {
   private void outage() {
     SimNode leader = Objects.requireNonNull(world.leader());
     Membership members = Objects.requireNonNull(leader.node().state().membership());
+    world.transactionClients.runsApplications = false; // an outage writes any key
     new Outage(world, clients, operator, leader, votersOf(members)).run();
   }
 

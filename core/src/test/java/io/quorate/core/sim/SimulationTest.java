@@ -99,6 +99,7 @@ final class SimulationTest {
                 FeedMutants.all(),
                 ReadMutants.all(),
                 SequenceMutants.all(),
+                TransactionMutants.all(),
                 WriteMutants.all(),
                 ZoneMutants.all())
             .flatMap(List::stream)

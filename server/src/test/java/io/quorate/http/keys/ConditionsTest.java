@@ -180,6 +180,9 @@ final class ConditionsTest {
     assertThat(wire.response().status()).isEqualTo(504);
     assertThat(wire.another().call("GET", KEY).status()).isEqualTo(404);
     leader.deliver(0, 2);
+    assertThat(wire.another().call("GET", KEY).status()).as("not sent alone").isEqualTo(404);
+    leader.deliver(0, 1);
+    leader.deliver(0, 2);
     assertThat(wire.another().call("GET", KEY).text()).isEqualTo("next");
   }
 

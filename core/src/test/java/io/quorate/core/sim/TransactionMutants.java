@@ -1,0 +1,130 @@
+package io.quorate.core.sim;
+
+import io.quorate.core.sim.InvariantViolation.Invariant;
+import io.quorate.mutant.Mutant;
+import java.util.List;
+
+/** Mutants of the rules that make batches serializable. */
+final class TransactionMutants {
+  private TransactionMutants() {}
+
+  static List<Mutant> all() {
+    return List.of(
+        Mutant.of(
+            "transaction: a dependent write is sent at once",
+            Invariant.TOTAL_OF_TRANSFERS,
+            "CatchUp.java",
+            "writes.barriers().of(write) > follower.acknowledged.through()",
+            "false"),
+        Mutant.of(
+            "transaction: an add travels without the one before",
+            Invariant.COUNTED_ONCE,
+            "Barriers.java",
+            "afterReading(entry, write));",
+            "changes.size() == 1 && change.isAdd() ? 0 : afterReading(entry, write));"),
+        Mutant.of(
+            "transaction: a group skips a missing version",
+            Invariant.SOURCES_SURVIVE,
+            "DependentWrites.java",
+            "write.get(0).version() == covered + 1) { covered = acknowledged.endOfRun(covered",
+            "true) { covered = acknowledged.endOfRun(write.get(0).version() - 1"),
+        Mutant.of(
+            "transaction: a group is split",
+            Invariant.SOURCES_SURVIVE,
+            "CatchUp.java",
+            "outbox.append(follower.index, processOf(follower), group);",
+            "for (int i = 0; i < group.size(); ) outbox.append(follower.index,"
+                + " processOf(follower), group.subList(i,"
+                + " i += 1 + group.get(i).attributes().mutationsAfter()));"),
+        Mutant.of(
+            "transaction: a source with w=0 counts as safe",
+            Invariant.SOURCES_SURVIVE,
+            "Barriers.java",
+            "Math.min(version, newestWithoutQuorum)",
+            "0"),
+        Mutant.of(
+            "transaction: a write with w=0 is resent without its barrier",
+            Invariant.SOURCES_SURVIVE,
+            "Barriers.java",
+            "backlog.markDependent(write.version());",
+            ""),
+        Mutant.of(
+            "transaction: a snapshot has a write without its source",
+            Invariant.SOURCES_SURVIVE,
+            "Replicator.java",
+            "follower.onRead(write.reads());",
+            ""),
+        Mutant.of(
+            "transaction: visible before what it read",
+            Invariant.NO_WRITE_SKEW,
+            "VisibilityOrder.java",
+            "transactions.isEmpty() ? null : blocker(write)",
+            "write.mutations().size() == 1 ? null : blocker(write)"),
+        Mutant.of(
+            "transaction: a pending source is ignored",
+            Invariant.SERIALIZABLE,
+            "VisibilityOrder.java",
+            "write.isTransaction() ? pendingSource(write) : null",
+            "null"),
+        Mutant.of(
+            "transaction: overtaken on a key that it read",
+            Invariant.SERIALIZABLE,
+            "VisibilityOrder.java",
+            "action.accept(read.key());",
+            ""),
+        Mutant.of(
+            "transaction: a blind batch is overtaken",
+            Invariant.SERIALIZABLE,
+            "Write.java",
+            "mutations.size() > 1 ||",
+            "(mutations.size() > 1 && !reads.all().isEmpty()) ||"),
+        Mutant.of(
+            "transaction: a stuck write is shown out of order",
+            Invariant.SERIALIZABLE,
+            "AppendedWrites.java",
+            "streamingZones) && isNextInOrder(write)",
+            "streamingZones) && pending.get(write.version()) != null"),
+        Mutant.of(
+            "transaction: a blocked write is forgotten",
+            Invariant.CONVERGENCE,
+            "VisibilityOrder.java",
+            "unblocked.addAll(waiting);",
+            ""),
+        Mutant.of(
+            "transaction: a read-only batch sees pending writes",
+            Invariant.RESULTS,
+            "ReadOnlyBatch.java",
+            "store::confirmed",
+            "store::newest"),
+        Mutant.of(
+            "transaction: a read-only batch sees expired values",
+            Invariant.EXPIRY,
+            "ReadOnlyBatch.java",
+            "!expired.isEmpty()",
+            "false"),
+        Mutant.of(
+            "transaction: a get beside a write misses pending writes",
+            Invariant.RESULTS,
+            "Leader.java",
+            "store()::newest",
+            "store()::confirmed"),
+        Mutant.of(
+            "transaction: the sums are not replicated",
+            Invariant.RESULTS,
+            "AttributeCodec.java",
+            "sums == 0 ?",
+            "true ?"),
+        Mutant.of(
+            "transaction: a counter wraps around",
+            Invariant.RESULTS,
+            "Operation.java",
+            "return amount > 0 ?",
+            "return true ? false : amount > 0 ?"),
+        Mutant.of(
+            "transaction: a condition fails for a write that may be lost",
+            Invariant.CONDITIONS,
+            "UnmetConditions.java",
+            "unmet.seenVersion == mutation.version()",
+            "true"));
+  }
+}
