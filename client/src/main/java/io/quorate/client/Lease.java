@@ -163,12 +163,15 @@ public final class Lease implements AutoCloseable {
   public void close() {
     boolean alive = isAlive();
     validity.end();
-    try {
-      while (alive && !tryDelete()) {
-        alive = refresh(dispatcher.run(calls.get(key)));
-      }
-    } catch (QuorateException unreachable) {
-      // The time to live ends the lease.
+    if (alive) {
+      Cleanup.run(this::revoke);
+    }
+  }
+
+  private void revoke() {
+    boolean own = true;
+    while (own && !tryDelete()) {
+      own = refresh(dispatcher.run(calls.get(key)));
     }
   }
 

@@ -25,6 +25,7 @@ import io.quorate.http.forward.Forwarding;
 import io.quorate.http.forward.LocalOrLeader;
 import io.quorate.http.keys.BatchWrite;
 import io.quorate.http.keys.FollowerKeyList;
+import io.quorate.http.keys.FollowerPut;
 import io.quorate.http.keys.FollowerRead;
 import io.quorate.http.keys.LeaderKeyList;
 import io.quorate.http.keys.LeaderRead;
@@ -159,7 +160,13 @@ final class RouteTable {
             Paths.KEY_LIST,
             Permission.READ_KEYS,
             reconfiguring ? toLeader : new FollowerKeyList(follower, toLeader))
-        .withBody(HttpMethod.PUT, Paths.KEYS, Permission.WRITE_KEY, toLeader, maxBodyBytes, bodies)
+        .withBody(
+            HttpMethod.PUT,
+            Paths.KEYS,
+            Permission.WRITE_KEY,
+            new FollowerPut(follower, toLeader),
+            maxBodyBytes,
+            bodies)
         .on(HttpMethod.DELETE, Paths.KEYS, Permission.WRITE_KEY, toLeader)
         .on(HttpMethod.PATCH, Paths.KEYS, Permission.WRITE_KEY, toLeader)
         .on(HttpMethod.DELETE, Paths.KEY_LIST, Permission.WRITE_KEYS, toLeader)

@@ -9,6 +9,7 @@ import io.quorate.replication.api.Measures;
 import io.quorate.replication.api.NodeServices;
 import io.quorate.replication.api.NodeStatus;
 import io.quorate.replication.api.Role;
+import io.quorate.replication.format.Formats;
 import io.quorate.replication.format.LeaderInfo;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -82,6 +83,13 @@ final class FollowerFacade implements FollowerReplica, PublishedRole {
   @Override
   public boolean isRemoved() {
     return removed;
+  }
+
+  @Override
+  public boolean leaderLacksLeases() {
+    return !reconfiguring
+        && leaderUrl().isPresent()
+        && driver.requests().leaderFormat() < Formats.FIRST_WITH_SEQUENCES;
   }
 
   @Override

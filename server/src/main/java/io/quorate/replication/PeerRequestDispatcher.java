@@ -52,6 +52,9 @@ final class PeerRequestDispatcher {
   /** The leader that last made contact; null before the first. Written by the loop. */
   private volatile @Nullable LeaderInfo leader;
 
+  /** The message format of that leader. */
+  private volatile int leaderFormat = Formats.SUPPORTED.newest();
+
   /** The last cluster header, as text and parsed. Cached because nearly all requests repeat it. */
   private String lastHeaderText = "";
 
@@ -231,7 +234,7 @@ final class PeerRequestDispatcher {
   }
 
   private void heartbeat(
-      HeartbeatMessage message, @Nullable ClusterHeader sender, Consumer<Reply> onReply, long now) {
+      HeartbeatMessage message, @Nullable ClusterHeader sender, Responder onReply, long now) {
     LeaderInfo leaderInfo = message.leaderInfo().with(leader);
     Leadership leadership = message.heartbeat().leadership();
     core.onHeartbeat(message.heartbeat(), leaderInfo.address(), leaderInfo.members(), onReply, now);
@@ -243,6 +246,7 @@ final class PeerRequestDispatcher {
     boolean followed = !core.role().isLeader() && core.state().votedFor().equals(leadership);
     if (followed && leadership.epoch() > 0) {
       core.state().setMembersSupportSequences(message.membersSupportSequences());
+      leaderFormat = onReply.format;
       recordLeader(leaderInfo);
       if (catchUp != null) {
         catchUp.onHeartbeat(message.heartbeat(), core.state(), now);
@@ -283,6 +287,10 @@ final class PeerRequestDispatcher {
   /** The leader that last made contact; null before the first. Any thread may call. */
   @Nullable LeaderInfo leader() {
     return leader;
+  }
+
+  int leaderFormat() {
+    return leaderFormat;
   }
 
   /** Encodes the core's reply, which may come only once the log has persisted the data. */

@@ -32,6 +32,8 @@ import java.util.function.BooleanSupplier;
 /** A follower that has caught up and holds one key, {@code k} = {@code v} at 1.1. */
 public final class TestFollower implements FollowerReplica {
 
+  public boolean leaderLacksLeases;
+
   private static final Leadership LEADERSHIP = new Leadership(1, 42);
 
   private final Node follower = Cores.follower(new ProcessIdentity(1, 1));
@@ -147,5 +149,10 @@ public final class TestFollower implements FollowerReplica {
   @Override
   public Optional<String> notReadyReason() {
     return Optional.empty();
+  }
+
+  @Override
+  public boolean leaderLacksLeases() {
+    return leaderLacksLeases;
   }
 }

@@ -65,7 +65,11 @@ public record Refusal(
 
   /** Whether the refusal reports a key's state, as a confirmed read does. */
   public boolean reportsState() {
-    return kind == Kind.CONDITION_UNMET || kind == Kind.NOT_A_NUMBER || kind == Kind.OVERFLOW;
+    return kind == Kind.CONDITION_UNMET
+        || kind == Kind.NOT_A_NUMBER
+        || kind == Kind.OVERFLOW
+        || kind == Kind.NO_SUCH_LEASE
+        || kind == Kind.LEASE_CONFLICT;
   }
 
   /** A copy that names the change whose condition failed, counted from 1. */
@@ -99,6 +103,15 @@ public record Refusal(
     OVERFLOW,
     /** The values that a batch gets exceed their limit. */
     RESULTS_TOO_LARGE,
+    /** The lease to which a value is attached does not exist. */
+    NO_SUCH_LEASE,
+    /**
+     * The write would leave keys with a lease that is full or has no time to live, or renews such a
+     * key.
+     */
+    LEASE_CONFLICT,
+    /** The leases that the write deletes have too many keys together. */
+    TOO_MANY_LEASED_KEYS,
     /** Not all members are known to support the request. */
     UNSUPPORTED,
     /** The idempotency key belongs to an earlier write with different content. */

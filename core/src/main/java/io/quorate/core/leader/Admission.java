@@ -46,10 +46,12 @@ final class Admission {
     return refusal == null ? checkReceiptLimit(request) : refusal;
   }
 
-  /** Why the delete of an expired value is refused; null if it is admitted. */
-  @Nullable Refusal refusal(int required, long nowNanos) {
+  /** Why the delete of this many expired values is refused; null if it is admitted. */
+  @Nullable Refusal refusal(int keys, int required, long nowNanos) {
     Refusal refusal = checkQuorumAndLoad(required, nowNanos);
-    return refusal == null && disk.freeBytes() <= LARGEST_DELETE_BYTES ? fullDisk() : refusal;
+    return refusal == null && disk.freeBytes() <= keys * LARGEST_DELETE_BYTES
+        ? fullDisk()
+        : refusal;
   }
 
   private @Nullable Refusal checkQuorumAndLoad(int required, long nowNanos) {
@@ -116,7 +118,8 @@ final class Admission {
             Refusal.Kind.TOO_FEW_CONNECTED, needs + "the connected nodes are in only " + connected);
   }
 
-  private @Nullable Refusal checkCapacity(WriteRequest request) {
+  /** Why the write does not fit on the disk or in the store; null if it does. */
+  @Nullable Refusal checkCapacity(WriteRequest request) {
     long overheadBytes = (long) MutationCodec.MAX_OVERHEAD_BYTES * request.changes().size();
     if (disk.freeBytes() <= request.sizeBytes() + overheadBytes) {
       return fullDisk();
@@ -132,7 +135,8 @@ final class Admission {
       growthBytes +=
           value == null
               ? Math.max(0, store.growthBytes(change.key(), 0, false))
-              : store.growthBytes(change.key(), value.length, change.ttlMillis() != 0);
+              : store.growthBytes(change.key(), value.length, change.ttlMillis() != 0)
+                  + Store.leaseBytes(change.lease());
     }
     return growthBytes > 0 && store.sizeBytes() + growthBytes > limits.storeBytes()
         ? new Refusal(Refusal.Kind.STORE_FULL, fullStore(store))

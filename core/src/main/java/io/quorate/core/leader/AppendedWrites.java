@@ -1,6 +1,5 @@
 package io.quorate.core.leader;
 
-import io.quorate.core.data.Attributes;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Receipt;
@@ -12,6 +11,7 @@ import io.quorate.core.store.Entry;
 import io.quorate.core.store.Store;
 import io.quorate.core.view.WriteView;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +32,7 @@ final class AppendedWrites {
   private final UnderReplicatedWrites underReplicated = new UnderReplicatedWrites();
   private final VisibilityOrder order = new VisibilityOrder(pending);
   private final Barriers barriers;
+  private final Detachments detachments;
   private final UnmetConditions unmet;
   private final Deduplicator deduplicator;
   private final DuplicateRequests duplicates = new DuplicateRequests();
@@ -51,7 +52,7 @@ final class AppendedWrites {
   /** An upper bound of {@link Write#minimum} over the pending writes. */
   private int awaitedMinimum;
 
-  /** How many pending writes delete an expired value. */
+  /** How many expired values the pending writes delete. */
   private int pendingExpiries;
 
   /** All versions that this leader assigns are above this one. */
@@ -68,7 +69,8 @@ final class AppendedWrites {
     this.store = state.store();
     this.backlog = state.history().backlog();
     this.startVersion = state.lastVersion();
-    this.barriers = new Barriers(state, pending);
+    this.detachments = new Detachments(store);
+    this.barriers = new Barriers(state, pending, detachments);
     this.unmet = new UnmetConditions(store);
     this.deduplicator = new Deduplicator(state);
     this.completions = new QuorumCompletionCounts(followers.size());
@@ -104,7 +106,7 @@ final class AppendedWrites {
       return true;
     }
     if (newest == null || !isPending(newest)) {
-      request.waiter().refused(refusal.forChange(changeNumber));
+      request.waiter().refused(refusal.forChange(change.reportedNumber(changeNumber)));
     } else {
       unmet.add(request, changeNumber, newest.version(), refusal);
     }
@@ -184,25 +186,24 @@ final class AppendedWrites {
   }
 
   /**
-   * Appends the delete of an expired value.
+   * Appends the delete of expired values, as one write.
    *
+   * @param lease the lease that they belong to, or the only key
    * @param required the delete's quorum
    */
-  Write appendExpiry(Key key, int required, long deadlineNanos) {
-    var attributes = new Attributes(required, 0, true, 0, null, false);
-    Mutation delete = new Mutation(key, null, epoch(), backlog.last() + 1, attributes);
-    Write write = new Write(List.of(delete), required, deadlineNanos, Waiter.NONE);
-    pendingExpiries++;
-    append(
-        write,
-        List.of(Change.of(Operation.Basic.DEPEND, key, Condition.NONE)),
-        Results.NONE,
-        false);
+  Write appendExpiry(Key lease, List<Key> keys, int required, long deadlineNanos) {
+    List<Mutation> deletes = Mutations.expiring(keys, required, epoch(), backlog.last() + 1);
+    Write write = new Write(deletes, required, deadlineNanos, Waiter.NONE);
+    pendingExpiries += keys.size();
+    List<Change> read = new ArrayList<>(Change.dependingOn(keys));
+    read.addAll(Change.dependingOn(detachments.from(lease)));
+    append(write, read, Results.NONE, false);
     return write;
   }
 
   private void append(Write write, List<Change> changes, Results results, boolean skipsLog) {
     write.setReads(barriers.read(write, changes, results));
+    detachments.onAppending(write);
     state.append(write.mutations(), write.writeQuorum());
     pending.add(write);
     barriers.onAppended(write);
@@ -279,7 +280,7 @@ final class AppendedWrites {
   private void makeVisible(Write write) {
     pending.remove(write);
     order.onVisible(write);
-    pendingExpiries -= write.isExpiry() ? 1 : 0;
+    pendingExpiries -= write.isExpiry() ? write.mutations().size() : 0;
     List<Mutation> mutations = write.mutations();
     if (mutations.size() == 1) {
       store.confirm(mutations.get(0));
@@ -287,6 +288,7 @@ final class AppendedWrites {
       store.confirmBatch(mutations);
     }
     for (Mutation mutation : mutations) {
+      detachments.onVisible(mutation);
       unmet.onConfirmed(mutation);
       confirmListener.accept(mutation);
     }
@@ -404,6 +406,10 @@ final class AppendedWrites {
 
   Store store() {
     return store;
+  }
+
+  Detachments detachments() {
+    return detachments;
   }
 
   Barriers barriers() {

@@ -17,14 +17,16 @@ final class Barriers {
   private final NodeState state;
   private final Backlog backlog;
   private final PendingWrites pending;
+  private final Detachments detachments;
 
   /** The newest version with a quorum of 0. Such a write can be lost although it is confirmed. */
   private long newestWithoutQuorum;
 
-  Barriers(NodeState state, PendingWrites pending) {
+  Barriers(NodeState state, PendingWrites pending, Detachments detachments) {
     this.state = state;
     this.backlog = state.history().backlog();
     this.pending = pending;
+    this.detachments = detachments;
   }
 
   /** Records what the changes of a write read. Call it just before the write is stored. */
@@ -33,6 +35,7 @@ final class Barriers {
     long barrier = 0;
     for (int i = 0; i < changes.size(); i++) {
       Change change = changes.get(i);
+      barrier = Math.max(barrier, detachments.barrier(change));
       if (change.reads()) {
         Entry entry = state.store().newest(change.key());
         reads = reads == null ? new ArrayList<>(changes.size()) : reads;
@@ -41,7 +44,9 @@ final class Barriers {
         barrier = Math.max(barrier, afterReading(entry, write));
       }
     }
-    return reads == null ? Reads.NONE : new Reads(reads, barrier, results);
+    return reads == null && barrier == 0
+        ? Reads.NONE
+        : new Reads(reads == null ? List.of() : reads, barrier, results);
   }
 
   private long afterReading(@Nullable Entry entry, Write write) {

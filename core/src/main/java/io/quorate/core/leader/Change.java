@@ -1,8 +1,11 @@
 package io.quorate.core.leader;
 
+import io.quorate.core.data.AttributeCodec;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.store.Entry;
+import java.util.Collection;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +24,7 @@ public record Change(
     long ttlMillis,
     @Nullable Key lease,
     Operation operation) {
-  /** The new value expires when the current one would have. */
+  /** The new value expires when the current one would have, or has the same lease. */
   public static final long KEEP_TTL = -1;
 
   /** A put, delete or renewal. */
@@ -33,6 +36,10 @@ public record Change(
   public static Change of(Operation operation, Key key, Condition condition) {
     return new Change(
         key, null, condition, operation instanceof Operation.Add ? KEEP_TTL : 0, null, operation);
+  }
+
+  static List<Change> dependingOn(Collection<Key> keys) {
+    return keys.stream().map(key -> of(Operation.Basic.DEPEND, key, Condition.NONE)).toList();
   }
 
   /** Whether the change results in a mutation. */
@@ -64,7 +71,17 @@ public record Change(
     if (!condition.holds(entry)) {
       return Condition.unmetAt(entry);
     }
+    if (operation instanceof Operation.RequireLease) {
+      return KeyLeases.checkIsLease(key, entry);
+    }
     return operation instanceof Operation.Add add ? add.refusal(entry) : null;
+  }
+
+  /** The number of the client's change that a refusal of this one, at this position, names. */
+  int reportedNumber(int position) {
+    return operation instanceof Operation.RequireLease required
+        ? required.changeNumber()
+        : position;
   }
 
   /**
@@ -82,29 +99,31 @@ public record Change(
   /** The plain put that this change amounts to. An expired value has no time to live to keep. */
   Change resolve(@Nullable Entry newest, long timeMillis) {
     if (isRenewal()) {
-      return newest == null ? this : resolved(newest.value(), ttlMillis);
+      return newest == null ? this : resolved(newest.value(), ttlMillis, newest.lease());
     }
     byte[] newValue = operation instanceof Operation.Add add ? add.applyTo(newest) : value;
     if (ttlMillis != KEEP_TTL) {
-      return isAdd() ? resolved(newValue, ttlMillis) : this;
+      return isAdd() ? resolved(newValue, ttlMillis, lease) : this;
     }
     long expiresAtMillis = newest == null ? 0 : newest.expiresAtMillis();
     long leftMillis = expiresAtMillis == 0 ? 0 : Math.max(0, expiresAtMillis - timeMillis);
-    return resolved(newValue, leftMillis);
+    return resolved(newValue, leftMillis, newest == null ? null : newest.lease());
   }
 
-  private Change resolved(byte @Nullable [] newValue, long newTtlMillis) {
+  private Change resolved(byte @Nullable [] newValue, long newTtlMillis, @Nullable Key newLease) {
     return new Change(
         key,
         newValue,
         condition,
         newTtlMillis,
-        lease,
+        newLease,
         isAdd() ? operation : Operation.Basic.UPDATE);
   }
 
-  /** Bytes of the key and the value. */
+  /** Bytes of the key, the value and the lease. */
   long sizeBytes() {
-    return key.bytes().length + (value == null ? 0L : value.length);
+    return key.bytes().length
+        + (value == null ? 0L : value.length)
+        + AttributeCodec.leaseBytes(lease);
   }
 }

@@ -6,12 +6,15 @@ import io.quorate.core.state.ClusterClock;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.store.Entry;
 import io.quorate.core.store.Store;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deletes expired values with replicated writes. Owned by {@link Leader}, which calls it only while
- * it serves.
+ * Deletes expired values, and the keys of expired leases, with replicated writes. Owned by {@link
+ * Leader}, which calls it only while it serves.
  */
 final class Expirer {
   /**
@@ -23,6 +26,11 @@ final class Expirer {
   /** Scheduled deletes take at most one in this many of the writes that may wait. */
   private static final int WAITING_WRITES_PER_DELETE = 4;
 
+  /** A full lease and its keys. */
+  private static final int MAX_PER_WRITE = KeyLeases.MAX_KEYS + 1;
+
+  private static final int MAX_SEARCHED_PER_CALL = 1_000;
+
   private final Store store;
   private final AppendedWrites writes;
   private final Followers followers;
@@ -31,6 +39,11 @@ final class Expirer {
   private final ClusterClock clock;
   private final LeaderLimits limits;
   private final Consumer<Write> replicate;
+
+  /**
+   * The search for inherited keys without a lease continues after this lease; null once it is done.
+   */
+  private @Nullable Key searchedThrough = Key.of("");
 
   Expirer(
       AppendedWrites writes,
@@ -61,20 +74,37 @@ final class Expirer {
 
   /** Deletes the values that expired first, and leaves the rest for later calls. */
   void deleteDue(long nowNanos) {
+    deleteOrphans(nowNanos);
     int maxKeys = Math.max(0, maxPending() - writes.pendingExpiries());
     for (Key key : store.expiries().due(clock.millis(nowNanos), maxKeys)) {
-      deleteIfExpired(key, nowNanos);
+      if (writes.pendingExpiries() < maxPending()) {
+        deleteIfExpired(key, nowNanos);
+      }
+    }
+  }
+
+  /** A key outlasts its lease if an election loses a write with a quorum of 0, or is forced. */
+  private void deleteOrphans(long nowNanos) {
+    for (int i = 0; searchedThrough != null && i < MAX_SEARCHED_PER_CALL; i++) {
+      Key lease = store.leases().leaseAfter(searchedThrough);
+      if (lease != null
+          && (writes.pendingExpiries() >= maxPending() || expire(lease, nowNanos) != null)) {
+        return;
+      }
+      searchedThrough = lease;
     }
   }
 
   /**
-   * Deletes the expired values that the request would read.
+   * Deletes the expired values that the request would read, and the expired leases that it would
+   * revive.
    *
    * @return why one of them cannot be deleted now; null if none is left
    */
   @Nullable Refusal deleteBeforeConditions(WriteRequest request, long nowNanos) {
     for (Change change : request.changes()) {
-      Refusal refusal = change.reads() ? deleteIfExpired(change.key(), nowNanos) : null;
+      boolean affected = change.reads() || store.leases().count(change.key()) > 0;
+      Refusal refusal = affected ? deleteIfExpired(change.key(), nowNanos) : null;
       if (refusal != null) {
         return refusal;
       }
@@ -83,19 +113,46 @@ final class Expirer {
   }
 
   /**
-   * Deletes the key's newest value if it has expired.
+   * Deletes the key's newest value if that or its lease has expired.
    *
    * @return why the delete is refused; else null
    */
   @Nullable Refusal deleteIfExpired(Key key, long nowNanos) {
-    if (!(store.newest(key) instanceof Entry.Expiring value)
-        || value.expiresAtMillis() > clock.millis(nowNanos)) {
+    Key lease = store.leaseOf(key);
+    Refusal refusal = lease == null ? null : expire(lease, nowNanos);
+    return refusal == null ? expire(key, nowNanos) : refusal;
+  }
+
+  /**
+   * Unless the key has time left to live, deletes the keys attached to it, and its expired value.
+   */
+  private @Nullable Refusal expire(Key key, long nowNanos) {
+    Entry value = store.newest(key);
+    if (value instanceof Entry.Expiring && value.expiresAtMillis() > clock.millis(nowNanos)) {
       return null;
     }
-    int required = quorumFor(value);
-    Refusal refusal = admission.refusal(required, nowNanos);
+    List<Key> keys = new ArrayList<>(store.leases().keys(key));
+    if (value instanceof Entry.Expiring) {
+      keys.add(key);
+    }
+    // Only after a forced promotion can a lease have more keys than one write takes.
+    Refusal refusal = null;
+    for (int from = 0; refusal == null && from < keys.size(); from += MAX_PER_WRITE) {
+      refusal =
+          delete(key, keys.subList(from, Math.min(keys.size(), from + MAX_PER_WRITE)), nowNanos);
+    }
+    return refusal;
+  }
+
+  private @Nullable Refusal delete(Key lease, List<Key> keys, long nowNanos) {
+    int required = 0;
+    for (Key key : keys) {
+      required = Math.max(required, quorumFor(Objects.requireNonNull(store.newest(key))));
+    }
+    Refusal refusal = admission.refusal(keys.size(), required, nowNanos);
     if (refusal == null) {
-      replicate.accept(writes.appendExpiry(key, required, nowNanos + limits.linkTimeoutNanos()));
+      replicate.accept(
+          writes.appendExpiry(lease, keys, required, nowNanos + limits.linkTimeoutNanos()));
     }
     return refusal;
   }
@@ -104,7 +161,7 @@ final class Expirer {
    * The quorum of the value's own write, as far as followers are streaming, and at least the
    * minimum.
    */
-  private int quorumFor(Entry.Expiring value) {
+  private int quorumFor(Entry value) {
     int reachable = Math.min(value.required(), followers.streaming());
     // A value from a single node's backup has a quorum of 0, although its write was promised.
     boolean restored = value.epoch() < writes.state().clusterIdentity().get().firstEpoch();

@@ -55,6 +55,7 @@ public final class Leader {
   private final QuorumContact contact;
   private final QuorumTracker quorums;
   private final Expirer expirer;
+  private final KeyLeases keyLeases;
   private final Replicator replicator;
   private final Admission admission;
   private final HeldRefusals refusals;
@@ -163,6 +164,7 @@ public final class Leader {
     this.admission = new Admission(state.disk(), limits, minimum, writes, followers);
     this.refusals = new HeldRefusals(limits.waitingWrites());
     this.zonedRetries = new ZonedRetries(writes, followers, limits.waitingWrites());
+    this.keyLeases = new KeyLeases(state.store(), writes.detachments());
     this.expirer =
         new Expirer(writes, followers, minimum, admission, clock, limits, this::replicate);
   }
@@ -201,12 +203,17 @@ public final class Leader {
       request.waiter().refused(Results.UNSUPPORTED);
       return;
     }
-    boolean conditional = request.anyChange(Change::reads);
+    boolean attaches = KeyLeases.attaches(request);
+    if (attaches && !state.membersAreCurrent()) {
+      request.waiter().refused(KeyLeases.UNSUPPORTED);
+      return;
+    }
+    boolean conditional = attaches || request.anyChange(Change::reads);
     if (conditional || request.anyChange(change -> change.ttlMillis() != 0)) {
       clock.countSleep(nowNanos);
     }
     long timeMillis = clock.millis(nowNanos);
-    WriteRequest resolved = request.resolve(store(), timeMillis);
+    WriteRequest resolved = resolve(request, timeMillis);
     long resolvedAt = writes.lastVersion();
     Refusal refusal = writes.deduplicator().refusal(resolved, timeMillis);
     if (refusal == null) {
@@ -220,14 +227,35 @@ public final class Leader {
       return;
     }
     if (writes.lastVersion() != resolvedAt) {
-      resolved = request.resolve(store(), timeMillis); // an expired counter starts again at 0
+      resolved = resolve(request, timeMillis); // an expired counter starts again at 0
     }
     if (conditional && !holdsLease(nowNanos)) {
       resolved = refusals.guard(resolved);
     }
     if (writes.checkConditions(resolved)) {
-      append(resolved, timeMillis, nowNanos);
+      if (keyLeases.concern(resolved)) {
+        appendWithLeases(resolved, timeMillis, nowNanos);
+      } else {
+        append(resolved, timeMillis, nowNanos);
+      }
     }
+  }
+
+  private WriteRequest resolve(WriteRequest request, long timeMillis) {
+    return KeyLeases.requireLeases(request.resolve(store(), timeMillis));
+  }
+
+  private void appendWithLeases(WriteRequest resolved, long timeMillis, long nowNanos) {
+    Refusal refusal = keyLeases.refusal(resolved);
+    if (refusal == null) {
+      WriteRequest expanded = keyLeases.expand(resolved);
+      refusal = admission.checkCapacity(expanded);
+      if (refusal == null) {
+        append(expanded, timeMillis, nowNanos);
+        return;
+      }
+    }
+    resolved.waiter().refused(refusal);
   }
 
   private void append(WriteRequest resolved, long timeMillis, long nowNanos) {

@@ -1,6 +1,7 @@
 package io.quorate.core.leader;
 
 import io.quorate.core.data.Attributes;
+import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Receipt;
 import java.util.ArrayList;
@@ -45,6 +46,16 @@ final class Mutations {
     return mutations;
   }
 
+  /** The deletes of these expired values, as one write. */
+  static List<Mutation> expiring(List<Key> keys, int required, long epoch, long firstVersion) {
+    List<Mutation> deletes = new ArrayList<>(keys.size());
+    for (int i = 0; i < keys.size(); i++) {
+      var attributes = new Attributes(required, 0, true, keys.size() - 1 - i, null, false);
+      deletes.add(new Mutation(keys.get(i), null, epoch, firstVersion + i, attributes));
+    }
+    return deletes;
+  }
+
   private static Mutation of(
       Change change,
       long epoch,
@@ -54,12 +65,13 @@ final class Mutations {
       @Nullable Receipt receipt,
       long timeMillis) {
     long ttlMillis = change.ttlMillis();
-    if (ttlMillis == 0 && mutationsAfter == 0 && receipt == null) {
+    if (ttlMillis == 0 && mutationsAfter == 0 && receipt == null && change.lease() == null) {
       return new Mutation(change.key(), change.value(), epoch, version);
     }
     long expiresAtMillis = ttlMillis == 0 ? 0 : timeMillis + ttlMillis;
     var attributes =
-        new Attributes(required, expiresAtMillis, false, mutationsAfter, receipt, false);
+        new Attributes(
+            required, expiresAtMillis, false, mutationsAfter, receipt, false, change.lease());
     return new Mutation(change.key(), change.value(), epoch, version, attributes);
   }
 }

@@ -13,7 +13,10 @@ public sealed interface Operation {
   enum Basic implements Operation {
     /** A put, delete or renewal. */
     WRITE,
-    /** A put that has taken its value or time to live from the key's entry. */
+    /**
+     * A put that has taken its value or time to live from the key's entry, or a delete because of
+     * its lease.
+     */
     UPDATE,
     /** Only tests the condition. */
     CHECK,
@@ -22,6 +25,13 @@ public sealed interface Operation {
     /** Relies on the key's entry. Unlike after a check, later writes of the key do not wait. */
     DEPEND
   }
+
+  /**
+   * As {@link Basic#DEPEND}, and requires that the key is a lease.
+   *
+   * @param changeNumber of the first change that attaches a value to it, counted from 1
+   */
+  record RequireLease(int changeNumber) implements Operation {}
 
   /** Adds to a 64-bit counter, which is stored as decimal text. An absent key counts as 0. */
   record Add(long amount) implements Operation {

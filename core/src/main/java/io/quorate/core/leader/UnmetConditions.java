@@ -39,7 +39,7 @@ final class UnmetConditions {
       Change failed = request.changes().get(changeNumber - 1);
       this.change = Change.of(failed.operation(), failed.key(), failed.condition());
       this.seenRefusal = seenRefusal;
-      this.changeNumber = changeNumber;
+      this.changeNumber = failed.reportedNumber(changeNumber);
       this.seenVersion = seenVersion;
       this.waiter = request.waiter();
       this.deadline = deadlines.add(request.deadlineNanos(), this);

@@ -80,6 +80,10 @@ final class Slot implements Comparable<Slot> {
     return state instanceof Entry entry ? entry.version() : version;
   }
 
+  @Nullable Key lease() {
+    return state instanceof Entry entry ? entry.lease() : null;
+  }
+
   /**
    * Whether the mutation replaces a packed value of its own epoch and length, and neither expires.
    * Only the owner may call this.

@@ -572,6 +572,12 @@ public final class Store {
     return expiries;
   }
 
+  /** The lease of the key's newest value, without copying that. Only the owner calls it. */
+  public @Nullable Key leaseOf(Key key) {
+    Slot slot = leases.isEmpty() ? null : slots.get(key);
+    return slot == null ? null : slot.lease();
+  }
+
   /** The keys of each lease. Only the owner uses it. */
   public LeaseIndex leases() {
     return leases;

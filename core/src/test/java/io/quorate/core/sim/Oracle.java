@@ -347,6 +347,7 @@ final class Oracle {
               throw new InvariantViolation(Invariant.RESPONSES, request + ": " + refusal);
           case SEQUENCE_UNSUPPORTED ->
               throw new InvariantViolation(Invariant.SEQUENCES, request + ": " + refusal);
+          case NO_SUCH_LEASE, LEASE_CONFLICT, TOO_MANY_LEASED_KEYS -> SimEvent.CONDITION_UNMET;
           case MOVED -> SimEvent.MOVED;
         });
     if (refusal.kind() == Refusal.Kind.CONDITION_UNMET) {

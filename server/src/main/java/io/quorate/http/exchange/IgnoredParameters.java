@@ -17,7 +17,7 @@ public final class IgnoredParameters {
 
   /** The parameters of a write of one key. */
   public static final List<String> WRITE =
-      List.of("w", "zones", "timeout", "ttl", "if_match", "if_none_match", "cas");
+      List.of("w", "zones", "timeout", "ttl", "lease", "if_match", "if_none_match", "cas");
 
   /** The parameters of a batch. */
   public static final List<String> BATCH = List.of("w", "zones", "timeout");

@@ -28,9 +28,9 @@ import org.jspecify.annotations.Nullable;
  * Parses one item of a batch.
  *
  * <pre>
- *  {"op": "put", "key": text, "value": text or "value_base64": text}    may have ttl
+ *  {"op": "put", "key": text, "value": text or "value_base64": text}    may have ttl or lease
  *  {"op": "delete", "key": text}
- *  {"op": "add", "key": text, "amount": integer}                        may have ttl
+ *  {"op": "add", "key": text, "amount": integer}                        may have ttl or lease
  *  {"op": "get", "key": text}
  *  {"op": "check", "key": text}                                         must have a condition
  *  all may have if_match, if_none_match: "*", a revision as "1.42", or a list of revisions
@@ -59,6 +59,7 @@ final class BatchItemParser {
   private @Nullable EntityTags match;
   private @Nullable EntityTags noneMatch;
   private long ttlMillis;
+  private @Nullable Key lease;
   private OptionalLong amount = OptionalLong.empty();
 
   private BatchItemParser(byte[] body, ValidationErrors errors) {
@@ -91,15 +92,16 @@ final class BatchItemParser {
           case "check" -> Operation.Basic.CHECK;
           default -> Operation.Basic.WRITE;
         };
-    boolean keepsTtl = op.equals("add") && ttlMillis == 0;
+    boolean keepsTtl = op.equals("add") && ttlMillis == 0 && lease == null;
     return new Change(
-        key, value, condition(), keepsTtl ? Change.KEEP_TTL : ttlMillis, null, operation);
+        key, value, condition(), keepsTtl ? Change.KEEP_TTL : ttlMillis, lease, operation);
   }
 
   private void validate() {
     if (key.equals(PercentEncoding.NO_KEY)) {
       errors.badRequest("key is missing");
     }
+    LeaseParameter.validate(lease, key, ttlMillis, errors);
     if (op.isEmpty()) {
       errors.badRequest("op is missing; op takes " + EXPECTED_OPS);
     } else if (op.equals("put") && value == null) {
@@ -108,6 +110,8 @@ final class BatchItemParser {
       unexpected("value");
     } else if (!op.equals("put") && !op.equals("add") && ttlMillis != 0) {
       unexpected("ttl");
+    } else if (!op.equals("put") && !op.equals("add") && lease != null) {
+      unexpected("lease");
     } else if (!op.equals("add") && amount.isPresent()) {
       unexpected("amount");
     } else if (op.equals("add") && amount.isEmpty()) {
@@ -139,7 +143,7 @@ final class BatchItemParser {
       case "amount" -> readAmount(parser);
       case "if_match" -> match = readTags(parser, name, false);
       case "if_none_match" -> noneMatch = readTags(parser, name, true);
-      case "op", "key", "value", "value_base64", "ttl" -> {
+      case "op", "key", "value", "value_base64", "ttl", "lease" -> {
         if (parser.currentToken() != JsonToken.VALUE_STRING) {
           errors.badRequest(name + " takes a string");
           return;
@@ -156,7 +160,7 @@ final class BatchItemParser {
           errors.badRequest(
               PercentEncoding.excerpt(name)
                   + " is not a field of an item; the fields are op, key, value, value_base64, ttl,"
-                  + " amount, if_match and if_none_match");
+                  + " lease, amount, if_match and if_none_match");
     }
   }
 
@@ -168,7 +172,8 @@ final class BatchItemParser {
           errors.invalid("op", text, EXPECTED_OPS);
         }
       }
-      case "key" -> readKey(text);
+      case "key" -> key = readKey(name, text);
+      case "lease" -> lease = readKey(name, text);
       case "ttl" -> ttlMillis = Parameters.ttlMillis(text, errors);
       case "value" -> setValue(utf8(text), UNPAIRED_SURROGATE);
       default -> setValue(base64(text.getBytes(StandardCharsets.UTF_8)), NOT_BASE64);
@@ -183,15 +188,16 @@ final class BatchItemParser {
     }
   }
 
-  private void readKey(String text) {
+  private Key readKey(String name, String text) {
     byte[] bytes = utf8(text);
     if (bytes == null) {
-      errors.badRequest("key has half of a surrogate pair; a key is 1 to 512 bytes of UTF-8");
+      errors.badRequest(name + " has half of a surrogate pair; a key is 1 to 512 bytes of UTF-8");
     } else if (bytes.length == 0 || bytes.length > Key.MAX_BYTES) {
-      errors.badRequest("key has " + bytes.length + " bytes; a key is 1 to 512 bytes of UTF-8");
+      errors.badRequest(name + " has " + bytes.length + " bytes; a key is 1 to 512 bytes of UTF-8");
     } else {
-      key = new Key(bytes);
+      return new Key(bytes);
     }
+    return PercentEncoding.NO_KEY;
   }
 
   private void setValue(byte @Nullable [] bytes, String errorIfNull) {

@@ -43,7 +43,11 @@ public final class BatchWrite implements Action {
       exchange.refuse(errors);
       return;
     }
-    if (!changes.stream().allMatch(change -> exchange.login().covers(change.key()))) {
+    if (!changes.stream()
+        .allMatch(
+            change ->
+                exchange.login().covers(change.key())
+                    && LeaseParameter.isCovered(exchange, change.lease()))) {
       exchange.respond(AccessControl.outsidePrefix(exchange));
       return;
     }
@@ -71,6 +75,9 @@ public final class BatchWrite implements Action {
   }
 
   private WriteOptions parseHead(Exchange exchange, ValidationErrors errors) {
+    if (exchange.query().has(LeaseParameter.NAME)) {
+      errors.badRequest("in a batch, lease is a field of each item");
+    }
     UnsupportedConditions.refuseAll(
         exchange, "in a batch, use if_match and if_none_match of the items", errors);
     return WriteOptions.of(exchange, leader, errors);

@@ -32,6 +32,9 @@ final class IdempotencyKey {
 
   private static final long MULTIPLIER = 0x9e3779b97f4a7c15L;
 
+  /** Precedes a lease in a digest, and differs from every {@link #kind}. */
+  private static final byte WITH_LEASE = -1;
+
   private final RequestId id;
   private final long timeMillis;
 
@@ -124,6 +127,10 @@ final class IdempotencyKey {
       shape = shape * MULTIPLIER + change.key().bytes().length;
       shape = shape * MULTIPLIER + (value == null ? -1 : value.length);
       shape = shape * MULTIPLIER + change.ttlMillis();
+      Key lease = change.lease();
+      if (lease != null) {
+        content.update(lease.bytes());
+      }
       if (change.hasResult()) {
         shape = (shape * MULTIPLIER + kind(change)) * MULTIPLIER + amount(change);
       }
@@ -135,6 +142,11 @@ final class IdempotencyKey {
     MessageDigest digest = Secrets.sha256();
     for (Change change : changes) {
       add(digest, change.key().bytes());
+      Key lease = change.lease();
+      if (lease != null) {
+        digest.update(WITH_LEASE);
+        add(digest, lease.bytes());
+      }
       byte[] value = change.value();
       digest.update((byte) kind(change));
       if (change.isAdd()) {

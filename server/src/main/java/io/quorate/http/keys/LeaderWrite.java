@@ -5,12 +5,13 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.quorate.core.data.Key;
 import io.quorate.core.leader.Change;
 import io.quorate.core.leader.Condition;
+import io.quorate.core.leader.Operation;
 import io.quorate.core.store.EntityTags;
+import io.quorate.http.access.AccessControl;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.exchange.Response;
-import io.quorate.http.text.Parameters;
 import io.quorate.http.text.PercentEncoding;
 import io.quorate.http.text.Query;
 import io.quorate.http.text.ValidationErrors;
@@ -22,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 public final class LeaderWrite implements Action {
 
   /** The parsed head of a write. */
-  private record WriteHead(Key key, Condition condition, long ttlMillis, WriteOptions options) {}
+  private record WriteHead(
+      Key key, Condition condition, long ttlMillis, @Nullable Key lease, WriteOptions options) {}
 
   /** Other stores delete a whole folder with these. Ignoring them would leave its keys in place. */
   private static final List<String> RECURSION_PARAMETERS = List.of("recurse", "recursive");
@@ -51,6 +53,8 @@ public final class LeaderWrite implements Action {
     WriteHead head = parseHead(exchange, errors);
     if (errors.any()) {
       exchange.refuse(errors);
+    } else if (!LeaseParameter.isCovered(exchange, head.lease())) {
+      exchange.respond(AccessControl.outsidePrefix(exchange));
     } else {
       write(exchange, head);
     }
@@ -67,7 +71,9 @@ public final class LeaderWrite implements Action {
           condition.noneMatch() == null ? WriteResponses.absentIsNotFound(keyFormat) : keyFormat;
       condition = new Condition(EntityTags.ANY, condition.noneMatch());
     }
-    Change change = new Change(head.key(), value, condition, head.ttlMillis());
+    Change change =
+        new Change(
+            head.key(), value, condition, head.ttlMillis(), head.lease(), Operation.Basic.WRITE);
     long now = exchange.startNanos(System.nanoTime());
     WriteResponder.ResponseFormat format = head.options().responses(keyFormat);
     WriteResponder responder = new WriteResponder(exchange, format, counts, now, redispatch);
@@ -93,14 +99,16 @@ public final class LeaderWrite implements Action {
     Key key = exchange.key(errors);
     WriteOptions options = WriteOptions.of(exchange, leader, errors);
     Condition condition = Conditions.of(exchange, errors);
-    long ttlMillis = Parameters.ttlMillis(exchange.query(), errors);
+    Key lease = LeaseParameter.of(exchange, errors);
+    long ttlMillis = LeaseParameter.ttlMillis(exchange.query(), lease, errors);
+    LeaseParameter.validate(lease, key, ttlMillis, errors);
     if (exchange.method().equals(HttpMethod.DELETE)) {
       validateDelete(exchange.query(), ttlMillis, errors);
     } else if (!put && (ttlMillis <= 0 || exchange.announcesBody())) {
       errors.badRequest(
           "a PATCH of a key renews its time to live, and takes a ttl such as 30s and no body");
     }
-    return new WriteHead(key, condition, ttlMillis, options);
+    return new WriteHead(key, condition, ttlMillis, lease, options);
   }
 
   private static void validateDelete(Query query, long ttlMillis, ValidationErrors errors) {

@@ -66,6 +66,9 @@ public final class PrefixDelete implements Action {
     if (prefix.bytes().length == 0) {
       errors.badRequest("prefix is missing or empty; it takes what the keys to delete begin with");
     }
+    if (exchange.query().has(LeaseParameter.NAME)) {
+      errors.badRequest("a delete by prefix takes no lease; to delete its keys, delete the lease");
+    }
     UnsupportedConditions.refuseAll(
         exchange, "use If-Match on a single key, or if_match in the items of a batch", errors);
     if (errors.any()) {
@@ -91,21 +94,32 @@ public final class PrefixDelete implements Action {
   }
 
   private void delete(Exchange exchange, KeyListRequest read, WriteOptions options, KeyPage page) {
+    delete(
+        exchange,
+        read,
+        options,
+        page.items().stream().map(KeyPage.Item::key).toList(),
+        page.next());
+  }
+
+  private void delete(
+      Exchange exchange,
+      KeyListRequest read,
+      WriteOptions options,
+      List<Key> found,
+      @Nullable Key next) {
 
     var idempotency =
         IdempotencyKey.withDigest(options.idempotencyKey(), read.prefix(), read.after());
-    if (page.items().isEmpty() && idempotency == null) {
-      exchange.respond(Response.json(nothingDeleted(page.next())));
+    if (found.isEmpty() && idempotency == null) {
+      exchange.respond(Response.json(nothingDeleted(next)));
       return;
     }
-    List<Key> keys =
-        page.items().isEmpty()
-            ? List.of(encodeEmptyPage(read.prefix(), page.next()))
-            : page.items().stream().map(KeyPage.Item::key).toList();
+    List<Key> keys = found.isEmpty() ? List.of(encodeEmptyPage(read.prefix(), next)) : found;
     List<Change> changes =
         keys.stream().map(key -> new Change(key, null, Condition.NONE, 0)).toList();
     long now = exchange.startNanos(System.nanoTime());
-    Responder responder = new Responder(exchange, options, read.prefix(), page, now);
+    Responder responder = new Responder(exchange, options, read, found, next, now);
 
     leader.write(
         new WriteRequest(
@@ -116,6 +130,18 @@ public final class PrefixDelete implements Action {
             now + options.timeoutNanos(),
             responder,
             options.zones()));
+  }
+
+  /** Shortens a page whose leases have too many keys for one write. */
+  private void deleteHalf(
+      Exchange exchange,
+      KeyListRequest read,
+      WriteOptions options,
+      List<Key> found,
+      long startNanos) {
+    exchange.markWaitStart(startNanos);
+    List<Key> half = found.subList(0, found.size() / 2);
+    delete(exchange, read, options, half, half.get(half.size() - 1));
   }
 
   private static Key encodeEmptyPage(Key prefix, @Nullable Key next) {
@@ -152,15 +178,31 @@ public final class PrefixDelete implements Action {
   /** Responds for the deleted page, or for the page that an earlier copy of the request deleted. */
   private final class Responder implements Waiter, WriteResponder.ResponseFormat {
     private final Key prefix;
-    private final int keys;
+
     private final @Nullable Key next;
     private final WriteResponder responder;
+
+    /** Null if the page cannot be split. */
+    private final @Nullable Runnable retryWithHalf;
+
     private boolean replayed;
 
-    Responder(Exchange exchange, WriteOptions options, Key prefix, KeyPage page, long startNanos) {
-      this.prefix = prefix;
-      this.keys = page.items().size();
-      this.next = page.next();
+    Responder(
+        Exchange exchange,
+        WriteOptions options,
+        KeyListRequest read,
+        List<Key> found,
+        @Nullable Key next,
+        long startNanos) {
+      this.prefix = read.prefix();
+      this.retryWithHalf =
+          found.size() < 2
+              ? null
+              : () ->
+                  exchange
+                      .loop()
+                      .execute(() -> deleteHalf(exchange, read, options, found, startNanos));
+      this.next = next;
       this.responder =
           new WriteResponder(exchange, options.responses(this), counts, startNanos, redispatch);
     }
@@ -178,7 +220,11 @@ public final class PrefixDelete implements Action {
 
     @Override
     public void refused(Refusal refusal) {
-      responder.refused(refusal);
+      if (refusal.kind() == Refusal.Kind.TOO_MANY_LEASED_KEYS && retryWithHalf != null) {
+        retryWithHalf.run();
+      } else {
+        responder.refused(refusal);
+      }
     }
 
     @Override
@@ -201,7 +247,7 @@ public final class PrefixDelete implements Action {
             // A receipt does not say whether its page was the last one.
             writeProgress(
                 json,
-                receipt == null ? keys : receipt.mutationCount(),
+                receipt == null ? write.mutations().size() : receipt.mutationCount(),
                 replayed ? write.last().key() : next);
             json.writeNumberField("epoch", write.last().epoch());
             json.writeNumberField("version", write.version());

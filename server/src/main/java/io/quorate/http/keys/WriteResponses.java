@@ -93,9 +93,10 @@ final class WriteResponses {
               refusal.location() == null
                   ? HttpResponseStatus.SERVICE_UNAVAILABLE
                   : HttpResponseStatus.TEMPORARY_REDIRECT;
-          case CONDITION_UNMET -> HttpResponseStatus.PRECONDITION_FAILED;
-          case NOT_A_NUMBER, OVERFLOW, UNSUPPORTED -> HttpResponseStatus.CONFLICT;
-          case RESULTS_TOO_LARGE -> HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE;
+          case CONDITION_UNMET, NO_SUCH_LEASE -> HttpResponseStatus.PRECONDITION_FAILED;
+          case NOT_A_NUMBER, OVERFLOW, UNSUPPORTED, LEASE_CONFLICT -> HttpResponseStatus.CONFLICT;
+          case RESULTS_TOO_LARGE, TOO_MANY_LEASED_KEYS ->
+              HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE;
           case OTHER_PAYLOAD -> HttpResponseStatus.UNPROCESSABLE_ENTITY;
           case SEQUENCE_SUPERSEDED, SEQUENCE_EXPIRED, SEQUENCE_AHEAD, SEQUENCE_UNSUPPORTED ->
               HttpResponseStatus.CONFLICT;
@@ -113,6 +114,7 @@ final class WriteResponses {
     switch (refusal.kind()) {
       case NOT_A_NUMBER -> problem.text("counter", "not_a_number");
       case OVERFLOW -> problem.text("counter", "overflow");
+      case NO_SUCH_LEASE -> problem.flag("no_such_lease");
       case UNSUPPORTED -> problem.flag("unsupported");
       case TOO_MANY_RECEIPTS -> problem.flag("too_many_idempotency_keys");
       case SEQUENCE_SUPERSEDED -> problem.text("sequence", "superseded");
@@ -144,8 +146,8 @@ final class WriteResponses {
       case NOT_LEADING -> RequestOutcome.NOT_LEADING;
       case TOO_FEW_CONNECTED -> RequestOutcome.TOO_FEW_CONNECTED;
       case TOO_MANY_WAITING, TOO_MANY_RECEIPTS -> RequestOutcome.TOO_MANY_WAITING;
-      case NOT_A_NUMBER, OVERFLOW, UNSUPPORTED -> RequestOutcome.CONFLICT;
-      case RESULTS_TOO_LARGE -> RequestOutcome.TOO_LARGE;
+      case NOT_A_NUMBER, OVERFLOW, UNSUPPORTED, LEASE_CONFLICT -> RequestOutcome.CONFLICT;
+      case RESULTS_TOO_LARGE, TOO_MANY_LEASED_KEYS -> RequestOutcome.TOO_LARGE;
       case OTHER_PAYLOAD -> RequestOutcome.BAD_REQUEST;
       case SEQUENCE_SUPERSEDED -> RequestOutcome.SEQUENCE_SUPERSEDED;
       case SEQUENCE_EXPIRED -> RequestOutcome.SEQUENCE_EXPIRED;
@@ -153,7 +155,7 @@ final class WriteResponses {
       case SEQUENCE_UNSUPPORTED -> RequestOutcome.SEQUENCE_UNSUPPORTED;
       case STORE_FULL -> RequestOutcome.STORE_FULL;
       case DISK_FULL -> RequestOutcome.DISK_FULL;
-      case CONDITION_UNMET -> RequestOutcome.CONDITION_UNMET;
+      case CONDITION_UNMET, NO_SUCH_LEASE -> RequestOutcome.CONDITION_UNMET;
       case CONDITION_UNCERTAIN -> RequestOutcome.CONDITION_UNCERTAIN;
     };
   }

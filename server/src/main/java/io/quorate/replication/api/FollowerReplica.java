@@ -21,6 +21,9 @@ public interface FollowerReplica extends Replica {
    */
   boolean isReconfiguring();
 
+  /** Whether this node follows a leader whose release has no leases of keys. */
+  boolean leaderLacksLeases();
+
   /** The URL that the leader advertises to clients; empty when none is known. */
   default Optional<String> leaderUrl() {
     return node().leaderSearch().found().map(LeaderAddress::clientUrl);

@@ -247,6 +247,18 @@ final class RolesTest {
     assertThat(call(wire, "read", "GET", "/v1/kv/some/d", "").status()).isEqualTo(404);
   }
 
+  @Test
+  void prefixAlsoBoundsTheLease() {
+    Wire wire = secured();
+    call(wire, "write", "PUT", "/v1/kv/other?w=0&ttl=1h", "");
+    call(wire, "write", "PUT", "/v1/kv/some/lease?w=0&ttl=1h", "");
+    assertThat(call(wire, "writes-some", "PUT", "/v1/kv/some/a?w=0&lease=some/lease", "").status())
+        .isEqualTo(200);
+    assertBound(call(wire, "writes-some", "PUT", "/v1/kv/some/a?w=0&lease=other", ""));
+    String batch = "[{'op':'put','key':'some/a','value':'','lease':'other'}]".replace('\'', '"');
+    assertBound(call(wire, "writes-some", "POST", "/v1/batch?w=0", batch));
+  }
+
   private static void assertBound(ReceivedResponse refused) {
     assertThat(refused.status()).isEqualTo(403);
     assertThat(refused.text()).contains("may only use keys that begin with some/");

@@ -1,0 +1,75 @@
+package io.quorate.core.leader;
+
+import io.quorate.core.data.Key;
+import io.quorate.core.data.Mutation;
+import io.quorate.core.store.Store;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * The writes that have taken keys from their leases, and may still be lost. The store's index no
+ * longer has these keys, but confirmed reads and the next leader may still find them attached.
+ * Owned by {@link AppendedWrites}.
+ */
+final class Detachments {
+
+  private final Store store;
+
+  /** For each lease, the keys that pending mutations detach, by version. No map is empty. */
+  private final Map<Key, Map<Long, Key>> byLease = new HashMap<>();
+
+  private final Map<Long, Key> leaseByVersion = new HashMap<>();
+
+  /** The newest version that detached a key with a quorum of 0. */
+  private long newestWithoutQuorum;
+
+  Detachments(Store store) {
+    this.store = store;
+  }
+
+  /** Call this just before the write is stored. */
+  void onAppending(Write write) {
+    for (int i = 0; i < write.mutations().size(); i++) {
+      Mutation mutation = write.mutations().get(i);
+      Key lease = store.leaseOf(mutation.key());
+      if (lease != null && !Objects.equals(lease, mutation.attributes().lease())) {
+        byLease
+            .computeIfAbsent(lease, first -> new HashMap<>())
+            .put(mutation.version(), mutation.key());
+        leaseByVersion.put(mutation.version(), lease);
+        if (write.writeQuorum() == 0) {
+          newestWithoutQuorum = write.version();
+        }
+      }
+    }
+  }
+
+  void onVisible(Mutation mutation) {
+    Key lease = byLease.isEmpty() ? null : leaseByVersion.remove(mutation.version());
+    if (lease != null) {
+      Map<Long, Key> keys = Objects.requireNonNull(byLease.get(lease));
+      keys.remove(mutation.version());
+      if (keys.isEmpty()) {
+        byLease.remove(lease);
+      }
+    }
+  }
+
+  /** The keys that pending writes detach from this lease. */
+  Collection<Key> from(Key lease) {
+    Map<Long, Key> keys = byLease.isEmpty() ? null : byLease.get(lease);
+    return keys == null ? List.of() : keys.values();
+  }
+
+  /**
+   * The {@linkplain Barriers barrier} of a change that may create or fill a lease. A detachment
+   * with a quorum of 0 can be lost although it is visible, and its key must not return into that
+   * lease.
+   */
+  long barrier(Change change) {
+    return change.ttlMillis() != 0 || change.lease() != null ? newestWithoutQuorum : 0;
+  }
+}
