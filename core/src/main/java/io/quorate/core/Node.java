@@ -40,6 +40,7 @@ import io.quorate.core.role.RoleManager;
 import io.quorate.core.role.RoleState;
 import io.quorate.core.role.RoleState.CandidateRole;
 import io.quorate.core.role.RoleState.LeaderRole;
+import io.quorate.core.role.WaitingWrite;
 import io.quorate.core.role.WriteGate;
 import io.quorate.core.state.ClusterClock;
 import io.quorate.core.state.NodeSettings;
@@ -109,7 +110,7 @@ public final class Node {
     follower.setVoteListener(roles::reportVote);
     this.notifier = new CommitNotifier(state, follower, roles, waits);
     this.guard = new ClusterIdGuard(settings, state, roles, persistence);
-    this.gate = new WriteGate(roles, slot, follower, settings.limits());
+    this.gate = new WriteGate(roles, slot, follower, state, clock, settings.limits());
     this.switchover = new Switchover(roles, state, slot, outbox, settings.limits());
     MembershipRules rules = new MembershipRules(settings.durable(), settings.initialMinimum());
     this.change = new MembershipChange(state, roles, slot, switchover, rules, settings.limits());
@@ -143,6 +144,28 @@ public final class Node {
       failStop.fail(bug);
       throw bug;
     }
+  }
+
+  /** Proposes a write once its conditions hold, after the waiting writes that came before it. */
+  public void enqueue(WaitingWrite write, long nowNanos) {
+    step(nowNanos, () -> gate.queue().add(write, nowNanos));
+  }
+
+  /**
+   * Refuses a waiting write, unless its turn has come.
+   *
+   * @param abandoned whether its client will never get the outcome. A lock that the write has taken
+   *     is then released
+   */
+  public void withdraw(WaitingWrite write, boolean abandoned, long nowNanos) {
+    step(
+        nowNanos,
+        abandoned ? () -> gate.queue().abandon(write) : () -> gate.queue().withdraw(write));
+  }
+
+  /** The places that waiting writes take in their queue. */
+  public int queuedWrites() {
+    return gate.queue().places();
   }
 
   /**
@@ -180,6 +203,7 @@ public final class Node {
     change.advance(nowNanos);
     quorums.advance(nowNanos);
     gate.release(nowNanos);
+    gate.queue().advance(nowNanos);
     notifier.notifyWaiters();
   }
 
@@ -198,6 +222,7 @@ public final class Node {
             change.tick(nowNanos);
             preferredZone.tick(
                 slot.isOccupied() || change.isInProgress() || quorums.isInProgress(), nowNanos);
+            gate.queue().tick(nowNanos);
             gate.deleteExpired(nowNanos);
             advance(nowNanos);
             notifier.expire(nowNanos);
@@ -505,6 +530,7 @@ public final class Node {
           roles.stop();
           quorums.advance(Long.MAX_VALUE);
           gate.expire(Long.MAX_VALUE);
+          gate.queue().stop();
           notifier.expire(Long.MAX_VALUE);
         });
   }

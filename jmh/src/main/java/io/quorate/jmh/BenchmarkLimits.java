@@ -18,6 +18,7 @@ public final class BenchmarkLimits {
         /* storeBytes= */ 1L << 30,
         /* backlogBytes= */ 1L << 20,
         /* waitingWrites= */ 1024,
+        /* queuedWrites= */ 1024,
         /* pendingBytes= */ 1L << 24,
         /* overdueWrites= */ 16,
         /* windowVersions= */ 1024,

@@ -13,6 +13,7 @@ import io.quorate.core.leader.WriteRequest;
 import io.quorate.core.membership.ClusterChangeOutcome;
 import io.quorate.core.membership.QuorumChange;
 import io.quorate.core.message.Reply;
+import io.quorate.core.role.WaitingWrite;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.ServingState;
 import io.quorate.core.store.Store;
@@ -157,6 +158,16 @@ public final class LoopbackLeader implements LeaderReplica {
   @Override
   public void write(WriteRequest request) {
     fixture.leader().propose(request, System.nanoTime());
+  }
+
+  @Override
+  public void enqueue(WaitingWrite write) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public void withdraw(WaitingWrite write, boolean abandoned) {
+    throw new UnsupportedOperationException();
   }
 
   @Override

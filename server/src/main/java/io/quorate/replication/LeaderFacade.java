@@ -13,6 +13,7 @@ import io.quorate.core.leader.WriteRequest;
 import io.quorate.core.membership.ClusterChangeOutcome;
 import io.quorate.core.membership.QuorumChange;
 import io.quorate.core.role.RoleState.LeaderRole;
+import io.quorate.core.role.WaitingWrite;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.ReadLease;
 import io.quorate.core.state.ServingState;
@@ -39,6 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -192,6 +194,29 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
       put(request, System.nanoTime());
     } else {
       loop.execute(() -> put(request, System.nanoTime()));
+    }
+  }
+
+  @Override
+  public void enqueue(WaitingWrite write) {
+    step(() -> driver.core().enqueue(write, System.nanoTime()));
+  }
+
+  @Override
+  public void withdraw(WaitingWrite write, boolean abandoned) {
+    try {
+      step(() -> driver.core().withdraw(write, abandoned, System.nanoTime()));
+    } catch (RejectedExecutionException stopped) {
+      // Connections may close after the core's loop has ended, and the queue with it.
+    }
+  }
+
+  /** Keeps the same order as {@link #write}, which spells this out to save an allocation. */
+  private void step(Runnable call) {
+    if (loop.inEventLoop() && !driver.core().failStop().isInStep()) {
+      call.run();
+    } else {
+      loop.execute(call);
     }
   }
 

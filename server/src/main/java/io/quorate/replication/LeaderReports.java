@@ -132,6 +132,7 @@ final class LeaderReports {
     Measures.OfLeader ofLeader =
         new Measures.OfLeader(
             leader.status().load(),
+            driver.core().queuedWrites(),
             versionTimes.lagNanos(leader.confirmedVersion(), nowNanos),
             followers);
     return new Measures(status(settings, nowNanos), driver.persistence().measures(), ofLeader);

@@ -17,6 +17,7 @@ import io.quorate.core.membership.ClusterChangeOutcome;
 import io.quorate.core.membership.QuorumChange;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.SnapshotChunk;
+import io.quorate.core.role.WaitingWrite;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.ServingState;
@@ -417,7 +418,17 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
             STATUS,
             null,
             new Measures.OfLeader(
-                leader.status().load(), 2_000_000_000L, List.of(follower, follower))));
+                leader.status().load(), 0, 2_000_000_000L, List.of(follower, follower))));
+  }
+
+  @Override
+  public void enqueue(WaitingWrite write) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public void withdraw(WaitingWrite write, boolean abandoned) {
+    throw new UnsupportedOperationException();
   }
 
   @Override

@@ -37,6 +37,7 @@ final class AppendedWrites {
   private final Deduplicator deduplicator;
   private final DuplicateRequests duplicates = new DuplicateRequests();
   private Consumer<Mutation> confirmListener = mutation -> {};
+  private Consumer<Key> appendListener = key -> {};
   private final QuorumCompletionCounts completions;
   private final LeaderLimits limits;
   private final Zones zones;
@@ -208,6 +209,9 @@ final class AppendedWrites {
     pending.add(write);
     barriers.onAppended(write);
     order.onAppended(write);
+    for (int i = 0; i < write.mutations().size(); i++) {
+      appendListener.accept(write.mutations().get(i).key());
+    }
     write.appendedAt(skipsLog ? 0 : state.disk().position());
     if (!write.isPersisted(persistedPosition)) {
       unpersisted.add(write);
@@ -333,6 +337,10 @@ final class AppendedWrites {
   /** Sets the listener that is called with each confirmed mutation. */
   void onConfirmed(Consumer<Mutation> listener) {
     confirmListener = listener;
+  }
+
+  void setAppendListener(Consumer<Key> listener) {
+    appendListener = listener;
   }
 
   /** Times out the requests whose deadline has passed. */

@@ -17,7 +17,7 @@ public record Condition(@Nullable EntityTags match, @Nullable EntityTags noneMat
   /** Always holds. */
   public static final Condition NONE = new Condition(null, null);
 
-  boolean isNone() {
+  public boolean isNone() {
     return match == null && noneMatch == null;
   }
 
@@ -36,7 +36,7 @@ public record Condition(@Nullable EntityTags match, @Nullable EntityTags noneMat
     return noneMatch == null || !matchesAny(noneMatch, entry);
   }
 
-  boolean holds(@Nullable Entry entry) {
+  public boolean holds(@Nullable Entry entry) {
     return matches(entry) && matchesNone(entry);
   }
 

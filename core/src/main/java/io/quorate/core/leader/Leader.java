@@ -377,6 +377,17 @@ public final class Leader {
     writes.onConfirmed(listener);
   }
 
+  /** Sets the listener that is called with the key of each appended mutation. */
+  public void setAppendListener(Consumer<Key> listener) {
+    writes.setAppendListener(listener);
+  }
+
+  /** Whether an earlier write has the request's idempotency key. */
+  public boolean isRetry(WriteRequest request) {
+    WriteRequest.Idempotency idempotency = request.idempotency();
+    return idempotency != null && writes.deduplicator().original(idempotency.id()) != null;
+  }
+
   /** A leadership of a later epoch that a follower has voted for; null if none is known. */
   public @Nullable Leadership newerLeadership() {
     return replicator.newerLeadership();

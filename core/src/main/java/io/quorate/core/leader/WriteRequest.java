@@ -78,6 +78,11 @@ public record WriteRequest(
         changes, idempotency, writeQuorum, skipsLog, deadlineNanos, other, zones);
   }
 
+  public WriteRequest withWaiter(Waiter other, long otherDeadlineNanos) {
+    return new WriteRequest(
+        changes, idempotency, writeQuorum, skipsLog, otherDeadlineNanos, other, zones);
+  }
+
   WriteRequest withChanges(List<Change> others) {
     return new WriteRequest(
         others, idempotency, writeQuorum, skipsLog, deadlineNanos, waiter, zones);

@@ -7,7 +7,9 @@ import io.quorate.core.follower.LeaderAddress;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.leader.WriteRequest;
 import io.quorate.core.role.RoleState.LeaderRole;
+import io.quorate.core.state.ClusterClock;
 import io.quorate.core.state.LeaderLimits;
+import io.quorate.core.state.NodeState;
 import io.quorate.core.state.ServingState;
 import org.jspecify.annotations.Nullable;
 
@@ -22,21 +24,42 @@ public final class WriteGate {
   private final ClusterChangeSlot slot;
   private final Follower follower;
   private final HeldWrites held;
+  private final WaitQueue queue;
 
   /** Whether held writes are being released. Writes that arrive meanwhile queue behind them. */
   private boolean releasing;
 
   public WriteGate(
-      RoleManager roles, ClusterChangeSlot slot, Follower follower, LeaderLimits limits) {
+      RoleManager roles,
+      ClusterChangeSlot slot,
+      Follower follower,
+      NodeState state,
+      ClusterClock clock,
+      LeaderLimits limits) {
     this.roles = roles;
     this.slot = slot;
     this.follower = follower;
     this.held = new HeldWrites(limits);
+    this.queue = new WaitQueue(this, state, clock, limits);
+  }
+
+  /** The writes that wait for their condition. */
+  public WaitQueue queue() {
+    return queue;
+  }
+
+  /** This node's leader role while it accepts writes; else null. */
+  @Nullable Leader openLeader() {
+    return roles.current() instanceof LeaderRole leading
+            && leading.isServing()
+            && !slot.isOccupied()
+        ? leading.leader()
+        : null;
   }
 
   public void propose(WriteRequest request, long nowNanos) {
     release(nowNanos);
-    if (releasing || mustWait(request.writeQuorum(), request.zones(), nowNanos)) {
+    if (releasing || mustWait(request, nowNanos)) {
       held.hold(request);
     } else {
       dispatch(request, nowNanos);
@@ -47,6 +70,7 @@ public final class WriteGate {
   private void dispatch(WriteRequest request, long nowNanos) {
     LeaderAddress address = leaderAddress();
     if (roles.current() instanceof LeaderRole leading) {
+      queue.serveBefore(request, nowNanos);
       leading.leader().propose(request, nowNanos);
     } else if (address != null) {
       request.waiter().refused(Refusal.moved(address.clientUrl()));
@@ -56,6 +80,10 @@ public final class WriteGate {
           .waiter()
           .refused(new Refusal(Refusal.Kind.NOT_LEADING, roles.servingState().describe()));
     }
+  }
+
+  boolean mustWait(WriteRequest request, long nowNanos) {
+    return mustWait(request.writeQuorum(), request.zones(), nowNanos);
   }
 
   private boolean mustWait(int writeQuorum, int zones, long nowNanos) {
@@ -97,9 +125,7 @@ public final class WriteGate {
     }
     releasing = true;
     try {
-      held.release(
-          write -> mustWait(write.writeQuorum(), write.zones(), nowNanos),
-          write -> dispatch(write, nowNanos));
+      held.release(write -> mustWait(write, nowNanos), write -> dispatch(write, nowNanos));
     } finally {
       releasing = false;
     }
@@ -127,6 +153,10 @@ public final class WriteGate {
     if (!held.isEmpty()) {
       held.expire(nowNanos, describeWait());
     }
+  }
+
+  Refusal notLeading() {
+    return new Refusal(Refusal.Kind.NOT_LEADING, describeWait());
   }
 
   private String describeWait() {

@@ -8,6 +8,7 @@ import io.quorate.core.store.Store;
  * @param storeBytes approximate limit of the store; puts that would exceed it are refused
  * @param backlogBytes the newest mutations kept for lagging followers
  * @param waitingWrites the maximum number of writes that wait for their quorum
+ * @param queuedWrites the maximum number of writes that wait for their condition
  * @param pendingBytes the maximum bytes of unconfirmed writes
  * @param overdueWrites the maximum number of writes past their deadline; above it, writes that the
  *     streaming followers cannot confirm are refused
@@ -26,6 +27,7 @@ public record LeaderLimits(
     long storeBytes,
     long backlogBytes,
     int waitingWrites,
+    int queuedWrites,
     long pendingBytes,
     int overdueWrites,
     int windowVersions,

@@ -73,6 +73,8 @@ final class AppendedCheck {
     Receipt receipt = mutations.get(mutations.size() - 1).attributes().receipt();
     request.changes.forEach(change -> conditions.appended(ledger, last, change));
     oracle.serial.requested(last, request.changes);
+    
+    oracle.waits.appended(ledger, request);
     writes.forEach(write -> write.skipsLog = request.skipsLog);
     expiries.appended(ledger, request, writes);
     if (request.idempotency != null && request.idempotency.id() instanceof Sequence sequence) {

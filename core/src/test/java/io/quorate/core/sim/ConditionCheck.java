@@ -35,7 +35,7 @@ final class ConditionCheck {
     }
   }
 
-  private static @Nullable Revision newest(Ledger ledger, int key) {
+  static @Nullable Revision newest(Ledger ledger, int key) {
     ClientWrite newest = ledger.newest(key);
     if (newest != null) {
       return newest.isDelete() ? null : newest.revision;

@@ -27,6 +27,10 @@ final class InvariantViolation extends AssertionError {
      * A conditional write is applied only if its condition holds, and fails only if it does not.
      */
     CONDITIONS,
+    /** A waiting write is applied as soon as its conditions hold, and in order of arrival. */
+    WAIT_ORDER,
+    /** A waiting write whose client has disconnected leaves no key behind. */
+    ABANDONED_WAITS,
     /** A value expires after its time to live and not before, regardless of wall clocks. */
     EXPIRY,
     /** A batch is visible completely or not at all. */

@@ -56,6 +56,7 @@ final class Oracle {
   final SettingsCheck settings;
   final LeaseCheck leases;
   final ZoneCheck zones;
+  final WaitCheck waits;
   private final AppendedCheck appended;
   final ReadYourWritesCheck readYourWrites;
 
@@ -69,6 +70,7 @@ final class Oracle {
     this.minimum = new MinimumCheck(world);
     this.settings = new SettingsCheck(world);
     this.zones = new ZoneCheck(world);
+    this.waits = new WaitCheck(world);
     this.leases = new LeaseCheck(world);
     this.expiries = new ExpiryCheck(world, this);
     this.idempotency = new IdempotencyCheck(world, this);
@@ -104,6 +106,7 @@ final class Oracle {
     observeLeadership(node);
     observeAppended(node);
     node.monitor().check();
+    waits.observe(node);
     Ledger ledger = ledgerOf(node);
     if (ledger != null) {
       observeServing(node, ledger);

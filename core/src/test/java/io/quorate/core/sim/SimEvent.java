@@ -62,6 +62,8 @@ enum SimEvent {
   KEPT_LEADER("leader stayed although no other could serve"),
   RELEASED("timed-out write became visible without its quorum"),
   WRITE_HELD("write waited until its leader served"),
+  WAITER_SERVED("waiting write proposed in its turn"),
+  GRANT_REVOKED("waiting write revoked after a disconnect"),
   CONDITION_HELD("conditional write appended"),
   CONDITION_UNMET("write refused: its condition did not hold"),
   CONDITION_UNCERTAIN("write refused: not known in time whether its condition held"),

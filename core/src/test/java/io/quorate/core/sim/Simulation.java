@@ -31,6 +31,7 @@ final class Simulation {
   private final SimWorld world;
   private final Clients clients;
   private final Operator operator;
+  private final WaitWorkload waiters;
   private final Faults faults;
   private final WatchCheck watches;
 
@@ -40,6 +41,7 @@ final class Simulation {
     this.watches = new WatchCheck(world);
     this.operator = new Operator(world);
     this.faults = new Faults(world, operator);
+    this.waiters = new WaitWorkload(world);
   }
 
   /**
@@ -51,6 +53,7 @@ final class Simulation {
   long run() {
     storm();
     clients.stop();
+    waiters.stop();
     world.trace(() -> "the storm is over");
     faults.stop();
     world.oracle.zones.destroyZone(AFTERMATH_NANOS);
@@ -119,6 +122,9 @@ final class Simulation {
     }
     if (clients.outstandingRequests() > 0) {
       return clients.outstandingRequests() + " requests have no response";
+    }
+    if (world.oracle.waits.anyQueued() || node.node().queuedWrites() > 0) {
+      return "writes still wait for their conditions";
     }
     Leader leader = node.leader();
     Membership members = Objects.requireNonNull(node.node().state().membership());

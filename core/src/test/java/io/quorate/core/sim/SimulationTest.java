@@ -100,6 +100,7 @@ final class SimulationTest {
                 ReadMutants.all(),
                 SequenceMutants.all(),
                 TransactionMutants.all(),
+                WaitMutants.all(),
                 WriteMutants.all(),
                 ZoneMutants.all())
             .flatMap(List::stream)

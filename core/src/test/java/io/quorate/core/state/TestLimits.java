@@ -23,6 +23,7 @@ public final class TestLimits {
         storeBytes,
         backlogBytes,
         waitingWrites,
+        /* queuedWrites= */ waitingWrites,
         pendingBytes,
         overdueWrites,
         windowVersions,

@@ -167,6 +167,10 @@ final class NodeMetrics {
             Sample.of(load.overdue(), "state", "overdue")));
     families.gauge("quorate_pending_bytes", "Size of the unconfirmed writes.", load.pendingBytes());
     families.gauge(
+        "quorate_queued_writes",
+        "Writes that wait for their condition, once for each key with a condition.",
+        leader.queuedWrites());
+    families.gauge(
         "quorate_backlog_bytes",
         "Size of the most recent writes, kept for followers that are behind.",
         load.backlogBytes());

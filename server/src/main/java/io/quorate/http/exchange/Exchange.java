@@ -48,7 +48,7 @@ public final class Exchange {
   private final FastPathRequest.@Nullable Form form;
 
   private final byte @Nullable [] fastPathKey;
-  private final Query fastPathQuery;
+  private Query fastPathQuery;
   private final boolean keepAlive;
   private final long declaredLength;
   private final Login login;
@@ -174,6 +174,20 @@ public final class Exchange {
 
   public Query query() {
     return form == null ? target().query() : fastPathQuery;
+  }
+
+  /** Replaces the query, for a request that goes on at another node. */
+  public void setQuery(Query query) {
+    target = target().with(query.text());
+    fastPathQuery = query;
+  }
+
+  /** Whether this is a write that may wait for its condition. */
+  public boolean isWaitingWrite() {
+    return query().has("wait")
+        && isWrite()
+        && isKeyValueRequest()
+        && !target().path().equals(Paths.KEY_LIST);
   }
 
   /** Returns the key that follows {@link Paths#KEYS} in the path. */
@@ -372,6 +386,26 @@ public final class Exchange {
   /** Sets the callback for when the request is abandoned. Call on the connection's event loop. */
   public void whenDropped(Runnable dropped) {
     onDrop = dropped;
+  }
+
+  /** As {@link #whenDropped(Runnable)}, with a callback for {@link #endWait}. */
+  public void whenDropped(Runnable dropped, Runnable waitEnded) {
+    onDrop = new WaitCallbacks(dropped, waitEnded);
+  }
+
+  /** Both callbacks share one field, which keeps other exchanges small. */
+  private record WaitCallbacks(Runnable dropped, Runnable waitEnded) implements Runnable {
+    @Override
+    public void run() {
+      dropped.run();
+    }
+  }
+
+  /** Makes a waiting write respond soon, because this node stops. */
+  public void endWait() {
+    if (response == null && onDrop instanceof WaitCallbacks callbacks) {
+      callbacks.waitEnded().run();
+    }
   }
 
   /** Abandons the request, because the response can no longer be delivered. */

@@ -17,10 +17,14 @@ public final class IgnoredParameters {
 
   /** The parameters of a write of one key. */
   public static final List<String> WRITE =
-      List.of("w", "zones", "timeout", "ttl", "lease", "if_match", "if_none_match", "cas");
+      List.of("w", "zones", "timeout", "ttl", "lease", "if_match", "if_none_match", "cas",
+          "wait",
+          "poll",
+          "ticket");
 
   /** The parameters of a batch. */
-  public static final List<String> BATCH = List.of("w", "zones", "timeout");
+  public static final List<String> BATCH =
+      List.of("w", "zones", "timeout", "wait", "poll", "ticket");
 
   private static final List<String> PREFIX_DELETE =
       List.of("w", "zones", "timeout", "prefix", "after");

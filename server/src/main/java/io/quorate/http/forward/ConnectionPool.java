@@ -45,6 +45,10 @@ final class ConnectionPool {
     serve();
   }
 
+  boolean isExhausted() {
+    return acquired == capacity;
+  }
+
   boolean hasWaiters() {
     return !waiting.isEmpty();
   }

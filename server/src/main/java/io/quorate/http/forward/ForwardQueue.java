@@ -1,11 +1,13 @@
 package io.quorate.http.forward;
 
 import io.netty.channel.EventLoop;
+import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.access.TlsFailure;
 import io.quorate.core.follower.LeaderAddress;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.BodyBudget;
 import io.quorate.http.exchange.Exchange;
+import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.Response;
 import io.quorate.http.keys.RedirectToLeader;
 import io.quorate.replication.api.FollowerReplica;
@@ -105,7 +107,11 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
    * @param local executes the request in its turn; null to forward it
    */
   void add(Exchange exchange, BodyBudget bodies, @Nullable Action local) {
-    exchange.whenDropped(this::drop);
+    if (lane == LeaderConnections.Lane.WAIT) {
+      exchange.whenDropped(this::drop, this::endWait);
+    } else {
+      exchange.whenDropped(this::drop);
+    }
     ForwardedRequest request =
         new ForwardedRequest(exchange, follower.defaultTimeoutNanos(), bodies, local);
     // A write that this node held while it was the leader gets here after later ones.
@@ -157,10 +163,16 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
   private void findLeader(ForwardedRequest first) {
     Optional<LeaderAddress> found = search.found();
     String url = found.map(LeaderAddress::peerUrl).orElse(null);
+    boolean waits = lane == LeaderConnections.Lane.WAIT;
     if (url != null
-        && lane == LeaderConnections.Lane.DATA
+        && (waits || lane == LeaderConnections.Lane.DATA)
         && first.exchange().followsPendingWrite()) {
       retryLater("has not completed an earlier write of this connection");
+    } else if (url != null && waits && connections.isExhausted(loop, url, lane)) {
+      String reason = "too many writes wait through this node; send them to the leader";
+      Problem full = Problem.of(HttpResponseStatus.TOO_MANY_REQUESTS, reason);
+      unsent.remove().decline(exchange -> exchange.refuse(full), url, reason);
+      end();
     } else if (url != null) {
       connect(url);
     } else if (found.isPresent() && waitsForUrl++ < MAX_WAITS_FOR_URL) {
@@ -281,8 +293,9 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
       }
     } else if (sent.element().hasStalled(open.silenceNanos(now), leaderUrl.equals(current), now)) {
       open.fail("did not respond in time");
-    } else if (abandon && sent.stream().allMatch(ForwardedRequest::mayResend)) {
+    } else if (abandon && sent.stream().allMatch(each -> each.mayResend() || each.waits())) {
       // Only the former leader knows the outcome of a request that cannot be resent.
+      // A waiting write is better off at the new one than learning that at the end of its wait.
       open.fail("no longer leads");
     }
   }
@@ -300,6 +313,7 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
       giveUpOvertakenBy(request);
       request.complete(leaderUrl, response);
     } else {
+      request.keepTicket(response);
       response.release();
       retryReason = reason;
       returned.add(request);
@@ -352,6 +366,15 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
       (filter.test(request) ? taken : from).add(request);
     }
     return taken;
+  }
+
+  /** Ends a waiting write, which the leader withdraws when its connection closes. */
+  private void endWait() {
+    sent.forEach(ForwardedRequest::onResponseLost);
+    for (ArrayDeque<ForwardedRequest> requests : List.of(returned, sent, unsent)) {
+      giveUp(requests, any -> true, "the node that forwards to it is stopping");
+    }
+    drop();
   }
 
   /** Handles a client disconnect. The leader still executes whatever it has received. */

@@ -20,7 +20,7 @@ public final class ForwardQueues {
     this.connections = connections;
   }
 
-  /** Returns the queue for a request. Streams and administrative requests each get their own. */
+  /** Returns the queue for a request. Only plain reads and writes share one. */
   ForwardQueue queueFor(Exchange exchange, FollowerReplica follower) {
     LeaderConnections.Lane lane = lane(exchange);
     if (lane != LeaderConnections.Lane.DATA) {
@@ -39,6 +39,9 @@ public final class ForwardQueues {
   }
 
   private static LeaderConnections.Lane lane(Exchange exchange) {
+    if (exchange.isWaitingWrite()) {
+      return LeaderConnections.Lane.WAIT;
+    }
     String path = exchange.target().path();
     if (path.equals(Paths.FIGURES) || path.equals(Paths.SNAPSHOT)) {
       return LeaderConnections.Lane.STREAM;

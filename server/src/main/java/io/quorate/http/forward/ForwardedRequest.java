@@ -13,11 +13,13 @@ import io.quorate.http.exchange.Response;
 import io.quorate.http.text.Parameters;
 import io.quorate.http.text.Query;
 import io.quorate.http.text.ValidationErrors;
+import io.quorate.http.text.WaitParameters;
 import io.quorate.replication.api.NodeServices;
-import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +45,9 @@ final class ForwardedRequest {
   /** The slowest upload to a leader that reports no progress, such as one of release 1.0. */
   private static final long MIN_BYTES_PER_SECOND = 16 << 10;
 
+  private static final Pattern REDIRECT_TICKET =
+      Pattern.compile("(?m)^location: .*&ticket=([0-9]{1,18})$");
+
   private final Exchange exchange;
   private final BodyBudget bodies;
   private final long startNanos;
@@ -50,6 +55,9 @@ final class ForwardedRequest {
 
   /** Executes the request if it arrived after this node became the leader; else null. */
   private final @Nullable Action local;
+
+  /** Null unless the request is a valid waiting write. */
+  private @Nullable WaitParameters wait;
 
   private byte[] body;
   private long sentNanos;
@@ -78,7 +86,30 @@ final class ForwardedRequest {
     // The leader rejects an invalid timeout, so errors are ignored here.
     this.timeoutNanos =
         Parameters.timeoutNanos(exchange.query(), defaultTimeoutNanos, new ValidationErrors());
-    this.deadlineNanos = startNanos + timeoutNanos;
+    this.wait = exchange.isWaitingWrite() ? parseWait(exchange.query()) : null;
+    this.deadlineNanos = startNanos + waitNanos() + timeoutNanos;
+  }
+
+  private static @Nullable WaitParameters parseWait(Query query) {
+    ValidationErrors errors = new ValidationErrors();
+    WaitParameters parsed = WaitParameters.of(query, errors);
+    return errors.any() ? null : parsed;
+  }
+
+  private long waitNanos() {
+    return wait == null ? 0 : wait.pollNanos();
+  }
+
+  boolean waits() {
+    return wait != null;
+  }
+
+  /** Takes a waiting write's place at a former leader along to the next attempt. */
+  void keepTicket(Response redirect) {
+    Matcher ticket = REDIRECT_TICKET.matcher(redirect.fields());
+    if (wait != null && ticket.find()) {
+      wait = wait.withTicket(Long.parseLong(ticket.group(1)));
+    }
   }
 
   Exchange exchange() {
@@ -116,7 +147,7 @@ final class ForwardedRequest {
   /** Builds the request of an attempt that begins now. */
   FullHttpRequest beginAttempt(String host) {
     sentNanos = System.nanoTime();
-    timeoutNanos = waited ? Math.max(0, remainingNanos()) : timeoutNanos;
+    timeoutNanos = waited ? Math.max(0, Math.min(timeoutNanos, remainingNanos())) : timeoutNanos;
     FullHttpRequest request = ForwardedHeaders.request(exchange, target(), host, body);
     if (body.length > SMALL_BODY_BYTES) {
       request.headers().set(HttpHeaderNames.CONNECTION, NodeServices.PROGRESS);
@@ -124,19 +155,15 @@ final class ForwardedRequest {
     return request;
   }
 
-  /** Returns the path and query, with the timeout reduced to the remaining time. */
+  /** Returns the path and query, with the timeout and the wait reduced to the remaining time. */
   private String target() {
     if (!waited) {
       return exchange.target().at("");
     }
-    StringBuilder query = new StringBuilder();
-    for (String pair : exchange.query().text().split("&", -1)) {
-      if (!pair.isEmpty() && !new Query(pair).namesExcept(List.of("timeout")).isEmpty()) {
-        query.append(pair).append('&');
-      }
-    }
-    long leftMillis = Math.max(1, TimeUnit.NANOSECONDS.toMillis(remainingNanos()));
-    return exchange.target().with(query + "timeout=" + leftMillis + "ms").at("");
+    Query query =
+        wait == null ? exchange.query() : wait.resume(exchange.query(), sentNanos - startNanos);
+    long leftMillis = Math.max(1, TimeUnit.NANOSECONDS.toMillis(timeoutNanos));
+    return exchange.target().with(query.with("timeout", leftMillis + "ms").text()).at("");
   }
 
   /**
@@ -152,7 +179,8 @@ final class ForwardedRequest {
         stillLeads && silenceNanos >= sinceSentNanos
             ? TimeUnit.SECONDS.toNanos(body.length) / MIN_BYTES_PER_SECOND
             : 0;
-    return Math.min(silenceNanos, sinceSentNanos) > uploadNanos + timeoutNanos + graceNanos();
+    return Math.min(silenceNanos, sinceSentNanos)
+        > uploadNanos + waitNanos() + timeoutNanos + graceNanos();
   }
 
   long graceNanos() {

@@ -40,6 +40,8 @@ public final class LeaderConnections {
     DATA,
     /** Unbounded streams, and snapshots. */
     STREAM,
+    /** Writes that wait for their condition. Each has a connection to itself. */
+    WAIT,
     /** The requests of administrators and of this node itself. */
     CONTROL
   }
@@ -86,11 +88,19 @@ public final class LeaderConnections {
       String url,
       Lane lane,
       BiConsumer<@Nullable LeaderConnectionHandler, @Nullable Throwable> callback) {
+    acquire(keyOf(loop, url, lane), callback);
+  }
+
+  /** Whether {@link #acquire} would wait for a connection that is in use. Call on the loop. */
+  boolean isExhausted(EventLoop loop, String url, Lane lane) {
+    return pool(keyOf(loop, url, lane)).isExhausted();
+  }
+
+  private PoolKey keyOf(EventLoop loop, String url, Lane lane) {
     Long plainUntil = plainUntilNanos.get(url);
     boolean plain = plainUntil != null && plainUntil - System.nanoTime() > 0;
-    acquire(
-        new PoolKey(loop, url, lane, mustEncrypt(url) || (credentials.triesToEncrypt() && !plain)),
-        callback);
+    return new PoolKey(
+        loop, url, lane, mustEncrypt(url) || (credentials.triesToEncrypt() && !plain));
   }
 
   private boolean mustEncrypt(String url) {

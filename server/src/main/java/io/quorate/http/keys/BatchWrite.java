@@ -52,13 +52,18 @@ public final class BatchWrite implements Action {
       return;
     }
     var responses = new BatchResponses(changes, leader.store());
-    if (responses.isReadOnly()) {
+    if (responses.isReadOnly() && !exchange.isWaitingWrite()) {
       new BatchRead(exchange, leader, changes, responses).start();
       return;
     }
     Response forbidden = AccessControl.missingRole(exchange, Role.WRITE);
     if (forbidden != null) {
       exchange.respond(forbidden);
+      return;
+    }
+    if (exchange.isWaitingWrite()) {
+      WaitingRequest.submit(
+          exchange, changes, options, options.responses(responses), leader, counts, redispatch);
       return;
     }
     long now = exchange.startNanos(System.nanoTime());

@@ -76,6 +76,11 @@ public final class LeaderWrite implements Action {
             head.key(), value, condition, head.ttlMillis(), head.lease(), Operation.Basic.WRITE);
     long now = exchange.startNanos(System.nanoTime());
     WriteResponder.ResponseFormat format = head.options().responses(keyFormat);
+    if (exchange.isWaitingWrite()) {
+      WaitingRequest.submit(
+          exchange, List.of(change), head.options(), format, leader, counts, redispatch);
+      return;
+    }
     WriteResponder responder = new WriteResponder(exchange, format, counts, now, redispatch);
     leader.write(head.options().request(List.of(change), now, responder));
   }

@@ -44,7 +44,7 @@ final class WriteResponder implements Waiter {
   private final Exchange exchange;
   private final ResponseFormat format;
   private final HttpCounts counts;
-  private final long startNanos;
+  private long startNanos;
 
   /**
    * Dispatches the request again if this node has lost leadership; null if clients are redirected.
@@ -78,6 +78,11 @@ final class WriteResponder implements Waiter {
       exchange.markWaitStart(startNanos);
       currentRole.handle(exchange);
     };
+  }
+
+  /** Keeps the wait for a condition out of the latency of writes. */
+  void measureFrom(long nowNanos) {
+    startNanos = nowNanos;
   }
 
   @Override

@@ -104,6 +104,17 @@ public final class Query {
     return others;
   }
 
+  /** A copy in which the parameter has only this value, which must be encoded. */
+  public Query with(String name, String value) {
+    StringBuilder copy = new StringBuilder();
+    for (int pair = 0; pair < ends.length; pair++) {
+      if (nameEnds[pair] > start(pair) && !hasName(pair, name)) {
+        copy.append(text, start(pair), ends[pair]).append('&');
+      }
+    }
+    return new Query(copy + name + '=' + value);
+  }
+
   /** The first pair with this name from pair {@code from} on; -1 if there is none. */
   private int find(String name, int from) {
     for (int pair = from; pair < ends.length; pair++) {

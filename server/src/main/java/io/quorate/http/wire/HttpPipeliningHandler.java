@@ -184,6 +184,11 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
       inputShutdown = true;
       writer.onInputShutdown();
       closeAfterLast();
+      if (!pending.waitingWrites().isEmpty()) {
+        // TCP cannot tell a half-close from a client that is gone, and which must get no lock.
+        pending.drop();
+        hangUp();
+      }
     }
     ctx.fireUserEventTriggered(event);
   }
@@ -208,6 +213,7 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
   public void stop() {
     closeAfterLast();
     writer.finishParts();
+    pending.waitingWrites().forEach(Exchange::endWait);
   }
 
   /** Stops accepting requests, and closes the connection after the last pending response. */

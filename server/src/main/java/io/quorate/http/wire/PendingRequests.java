@@ -3,6 +3,7 @@ package io.quorate.http.wire;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Response;
 import java.util.ArrayDeque;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,11 +62,19 @@ final class PendingRequests {
     heldBytes += response.retainedBytes();
   }
 
-  /** Whether a write of keys that precedes this request has no response yet. */
+  /**
+   * Whether a write of keys that precedes this request has no response yet. Waiting writes may be
+   * overtaken.
+   */
   boolean hasWriteBefore(Exchange exchange) {
     return queue.stream()
         .takeWhile(each -> !each.equals(exchange))
+        .filter(each -> !each.isWaitingWrite())
         .anyMatch(each -> each.response() == null && each.isWrite() && each.isKeyValueRequest());
+  }
+
+  List<Exchange> waitingWrites() {
+    return queue.stream().filter(Exchange::isWaitingWrite).toList();
   }
 
   /** Returns the oldest request, or null. */
@@ -83,9 +92,11 @@ final class PendingRequests {
   void drop() {
     for (Exchange dropped : queue) {
       Response response = dropped.response();
-      if (response == null) {
+      // The unsent response of a waiting write may be the grant of a lock.
+      if (response == null || dropped.isWaitingWrite()) {
         dropped.drop();
-      } else {
+      }
+      if (response != null) {
         response.release();
       }
     }

@@ -40,6 +40,12 @@ public final class HttpVariables {
         .with(origins(environment));
   }
 
+  /** Waiters get only half of a node's capacity, so that a holder can still release its lock. */
+  static int queuedWrites(Environment environment) throws InvalidVariableException {
+    HttpOptions http = http(environment);
+    return Math.min(http.maxConnections(), http.maxRequests()) / 2;
+  }
+
   static int configuredConnections(Environment environment) throws InvalidVariableException {
     return (int) environment.number(Variable.MAX_CONNECTIONS, 1, 1_000_000);
   }

@@ -366,10 +366,12 @@ public record NodeConfig(
     int valueBytes = budget.valueBytes(DiskVariables.valueBytes(environment));
     long linkTimeout =
         TimeUnit.MILLISECONDS.toNanos(environment.number(Variable.LINK_TIMEOUT_MS, 50, 600_000));
+    int waitingWrites = (int) environment.number(Variable.MAX_WAITING_WRITES, 1, 1 << 24);
     return new LeaderLimits(
         environment.bytes(Variable.MAX_STORE_BYTES, budget.storeBytes(valueBytes)),
         environment.bytes(Variable.BACKLOG_BYTES, Math.min(64L << 20, heapBytes / 8)),
-        (int) environment.number(Variable.MAX_WAITING_WRITES, 1, 1 << 24),
+        waitingWrites,
+        Math.min(waitingWrites, HttpVariables.queuedWrites(environment)),
         environment.bytes(Variable.MAX_PENDING_BYTES, Math.min(256L << 20, heapBytes / 8)),
         (int) environment.number(Variable.MAX_UNCONFIRMED_WRITES, 1, 1 << 24),
         WINDOW_VERSIONS,

@@ -5,6 +5,7 @@ import io.quorate.core.data.Revision;
 import io.quorate.core.leader.WriteRequest;
 import io.quorate.core.membership.ClusterChangeOutcome;
 import io.quorate.core.membership.QuorumChange;
+import io.quorate.core.role.WaitingWrite;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.ServingState;
 import io.quorate.core.view.ArrivalCounts;
@@ -120,6 +121,12 @@ public interface LeaderReplica extends Replica {
 
   /** Runs a function on the node's event loop, which excludes writes meanwhile. */
   <T> CompletionStage<T> readState(Function<NodeState, T> read);
+
+  /** As {@link #write}, once the conditions hold. */
+  void enqueue(WaitingWrite write);
+
+  /** As {@code Node.withdraw}. Also works after this leadership has ended. */
+  void withdraw(WaitingWrite write, boolean abandoned);
 
   /**
    * Up to 200 writes a second, sampled after the first {@code after}; none if that is negative.

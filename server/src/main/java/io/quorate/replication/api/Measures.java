@@ -28,7 +28,8 @@ public record Measures(NodeStatus status, @Nullable OfLog log, @Nullable OfLeade
    *     0 when there is none
    * @param followers in the order of the status
    */
-  public record OfLeader(LeaderLoad load, long confirmationLagNanos, List<OfFollower> followers) {}
+  public record OfLeader(
+      LeaderLoad load, int queuedWrites, long confirmationLagNanos, List<OfFollower> followers) {}
 
   /**
    * Measurements of a follower, as its leader knows them.

@@ -1,0 +1,107 @@
+package io.quorate.core.sim;
+
+import io.quorate.core.data.Receipt;
+import io.quorate.core.leader.Change;
+import io.quorate.core.leader.Condition;
+import io.quorate.core.leader.WriteRequest;
+import io.quorate.core.role.WaitingWrite;
+import io.quorate.core.store.EntityTags;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * In one seed out of five, clients wait for one or both of the first two keys, as for locks. They
+ * poll and disconnect at random. Expiries and the other clients' deletes release the locks.
+ */
+final class WaitWorkload {
+
+  private static final Condition ABSENT = new Condition(null, EntityTags.ANY);
+  private static final long RESERVE_NANOS = 4 * Plan.MILLI;
+
+  private final SimWorld world;
+  private final SplittableRandom random;
+  private long arrivals;
+  private boolean stopped;
+
+  WaitWorkload(SimWorld world) {
+    this.world = world;
+    this.random = world.randomFor("waiters");
+    if (random.nextInt(5) == 0) {
+      world.timeline.after(Plan.MILLI, this::next);
+    }
+  }
+
+  void stop() {
+    stopped = true;
+  }
+
+  private void next() {
+    if (!stopped) {
+      SimNode leader = world.leader();
+      SimNode node = leader == null || random.nextInt(10) == 0 ? world.anyNode(random) : leader;
+      node.run(() -> arrive(node));
+      world.timeline.after(1 + random.nextLong(8 * Plan.MILLI), this::next);
+    }
+  }
+
+  private void arrive(SimNode node) {
+    long arrival = ++arrivals;
+    byte[] value = ("waiter " + arrival).getBytes(StandardCharsets.UTF_8);
+    IntStream keys = random.nextInt(5) == 0 ? IntStream.of(0, 1) : IntStream.of(random.nextInt(2));
+    long ttlMillis = random.nextLong(1, 30);
+    List<Change> changes =
+        keys.mapToObj(key -> new Change(world.oracle.keys.get(key), value, ABSENT, ttlMillis))
+            .toList();
+    WriteRequest.@Nullable Idempotency idempotency =
+        random.nextInt(5) == 0
+            ? new WriteRequest.Idempotency("w" + arrival, new Receipt.Fingerprint(arrival, 1))
+            : null;
+    int quorum = random.nextInt(world.plan.followers() + 1);
+    var request = new ClientRequest(world, node, changes, idempotency, quorum, node.nowNanos());
+    send(request, arrival, 0, node.nowNanos() + random.nextLong(150 * Plan.MILLI));
+  }
+
+  private void send(ClientRequest request, long arrival, long ticket, long endNanos) {
+    SimNode node = request.node;
+    long pollEndNanos = node.nowNanos() + random.nextLong(80 * Plan.MILLI);
+    var options =
+        new WaitingWrite.Options(
+            ticket, endNanos, pollEndNanos, RESERVE_NANOS, random.nextLong(1, 40) * Plan.MILLI);
+    var client = new WaitingClient(request, options, arrival, this::pollAgain);
+    node.node().enqueue(client.write, node.nowNanos());
+    if (random.nextInt(4) == 0) {
+      later(client, 30 * Plan.MILLI, () -> disconnect(client));
+    }
+  }
+
+  private void pollAgain(WaitingClient client) {
+    later(
+        client,
+        2 * RESERVE_NANOS,
+        () -> {
+          client.reservedBy = null;
+          send(client.request, client.arrival, client.ticket, client.options.endNanos());
+        });
+  }
+
+  private void disconnect(WaitingClient client) {
+    client.abandoned = true;
+    client.reservedBy = null;
+    SimNode node = client.request.node;
+    node.node().withdraw(client.write, /* abandoned= */ true, node.nowNanos());
+    world.oracle.waits.add(client);
+  }
+
+  private void later(WaitingClient client, long maxNanos, Runnable step) {
+    Runnable guarded =
+        () -> {
+          if (!stopped && !client.abandoned && client.isProcessAlive()) {
+            step.run();
+          }
+        };
+    world.timeline.after(random.nextLong(maxNanos), () -> client.request.node.run(guarded));
+  }
+}

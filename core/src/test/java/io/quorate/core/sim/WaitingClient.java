@@ -1,0 +1,111 @@
+package io.quorate.core.sim;
+
+import io.quorate.core.data.Refusal;
+import io.quorate.core.leader.Change;
+import io.quorate.core.leader.Condition;
+import io.quorate.core.leader.Waiter;
+import io.quorate.core.leader.Write;
+import io.quorate.core.role.WaitingWrite;
+import io.quorate.core.store.EntityTags;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** One request of a client that waits to create keys. Each poll is a separate request. */
+final class WaitingClient implements Waiter, WaitingWrite.Listener {
+
+  final ClientRequest request;
+  final WaitingWrite.Options options;
+  final WaitingWrite write;
+
+  /** Counts the clients in the order of their first request. */
+  final long arrival;
+
+  private final WaitCheck check;
+  private final Consumer<WaitingClient> pollAgain;
+
+  long ticket;
+  boolean queued;
+  boolean abandoned;
+  boolean revoked;
+
+  /** The leadership that keeps this place until {@link #reservedUntilNanos}; null if none does. */
+  @Nullable Ledger reservedBy;
+
+  long reservedUntilNanos;
+
+  WaitingClient(
+      ClientRequest request,
+      WaitingWrite.Options options,
+      long arrival,
+      Consumer<WaitingClient> pollAgain) {
+    this.request = request;
+    this.options = options;
+    this.arrival = arrival;
+    this.pollAgain = pollAgain;
+    this.check = request.node.world().oracle.waits;
+    this.write = new WaitingWrite(request.toWriteRequest().withWaiter(this, 0), options, this);
+  }
+
+  boolean isProcessAlive() {
+    return request.node.isRunning() && request.node.boot() == request.boot;
+  }
+
+  @Override
+  public void onQueued(long assigned) {
+    ticket = assigned;
+    queued = true;
+    check.add(this);
+  }
+
+  @Override
+  public void onProposed(long nowNanos) {
+    queued = false;
+    check.proposed(this, nowNanos);
+    request.node.pendingRequests.add(request);
+  }
+
+  @Override
+  public void onPollEnded() {
+    queued = false;
+    reservedBy = request.node.world().oracle.ledgerOf(request.node);
+    reservedUntilNanos = request.node.nowNanos() + options.reserveNanos();
+    pollAgain.accept(this);
+  }
+
+  /** Announces the deletes that the oracle will accept. */
+  @Override
+  public Waiter onRevoking() {
+    check.revoking(this);
+    revoked = true;
+    SimNode node = request.node;
+    List<Change> deletes = new ArrayList<>();
+    for (ClientWrite put : Objects.requireNonNull(request.appended).batch) {
+      var unchanged = new Condition(new EntityTags(false, List.of(put.revision)), null);
+      deletes.add(new Change(node.world().oracle.keys.get(put.key), null, unchanged, 0));
+    }
+    var revocation =
+        new ClientRequest(node.world(), node, deletes, null, request.required, node.nowNanos());
+    node.pendingRequests.add(revocation);
+    return revocation;
+  }
+
+  @Override
+  public void completed(Write applied, Outcome outcome) {
+    request.completed(applied, outcome);
+  }
+
+  @Override
+  public void refused(Refusal refusal) {
+    queued = false;
+    check.refused(this, refusal);
+    request.refused(refusal);
+  }
+
+  @Override
+  public String toString() {
+    return "waiter " + arrival + " " + request;
+  }
+}

@@ -1,0 +1,182 @@
+package io.quorate.http.keys;
+
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.quorate.core.data.Refusal;
+import io.quorate.core.leader.Change;
+import io.quorate.core.leader.Waiter;
+import io.quorate.core.leader.Write;
+import io.quorate.core.role.WaitingWrite;
+import io.quorate.http.exchange.Action;
+import io.quorate.http.exchange.Exchange;
+import io.quorate.http.exchange.HttpCounts;
+import io.quorate.http.exchange.Problem;
+import io.quorate.http.text.ValidationErrors;
+import io.quorate.http.text.WaitParameters;
+import io.quorate.replication.api.LeaderReplica;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Connects a write that waits for its condition with its HTTP request. The core calls it on the
+ * leader's event loop. Refusals move to the connection's loop, because they use the query.
+ */
+final class WaitingRequest implements Waiter, WaitingWrite.Listener {
+
+  /** How long a place is kept between polls. A free lock stays unused for at most this long. */
+  private static final long RESERVE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  private final Exchange exchange;
+  private final WriteResponder.ResponseFormat format;
+  private final @Nullable Action redispatch;
+  private final WriteResponder responder;
+  private final long startNanos;
+  private final byte[] body;
+
+  /** Gets its ticket before any outcome. */
+  private WaitParameters parameters;
+
+  /** Owned by the connection's event loop. */
+  private boolean dropped;
+
+  private WaitingRequest(
+      Exchange exchange,
+      WaitParameters parameters,
+      WriteResponder.ResponseFormat format,
+      HttpCounts counts,
+      @Nullable Action redispatch) {
+    this.exchange = exchange;
+    this.parameters = parameters;
+    this.format = format;
+    this.redispatch = redispatch;
+    this.body = exchange.body();
+    this.startNanos = exchange.startNanos(System.nanoTime());
+    this.responder = new WriteResponder(exchange, format, counts, startNanos, null);
+  }
+
+  /**
+   * Queues the changes of a request that {@link Exchange#isWaitingWrite}, or refuses the request.
+   *
+   * @param redispatch dispatches a request again after a role change; null if clients are
+   *     redirected
+   */
+  static void submit(
+      Exchange exchange,
+      List<Change> changes,
+      WriteOptions options,
+      WriteResponder.ResponseFormat format,
+      LeaderReplica leader,
+      HttpCounts counts,
+      @Nullable Action redispatch) {
+    ValidationErrors errors = new ValidationErrors();
+    WaitParameters parameters = Objects.requireNonNull(WaitParameters.of(exchange.query(), errors));
+    if (changes.stream().allMatch(change -> change.condition().isNone())) {
+      errors.badRequest(
+          "wait: this write has no condition to wait for; add one, such as if_none_match=*");
+    } else if (changes.stream().noneMatch(Change::writes)) {
+      errors.badRequest("wait: this batch writes nothing; to wait for a change, watch the keys");
+    }
+    if (errors.any()) {
+      exchange.refuse(errors);
+    } else {
+      new WaitingRequest(exchange, parameters, format, counts, redispatch)
+          .enqueue(changes, options, leader);
+    }
+  }
+
+  private void enqueue(List<Change> changes, WriteOptions options, LeaderReplica leader) {
+    // With an invalid quorum, the write can only be a retry, which has nothing to wait for.
+    long waitNanos = options.badQuorum() == null ? parameters.waitNanos() : 0;
+    var times =
+        new WaitingWrite.Options(
+            parameters.ticket(),
+            startNanos + waitNanos,
+            startNanos + parameters.pollNanos(),
+            RESERVE_NANOS,
+            options.timeoutNanos());
+    var write = new WaitingWrite(options.request(changes, startNanos, this), times, this);
+    Runnable abandon =
+        () -> {
+          dropped = true;
+          leader.withdraw(write, /* abandoned= */ true);
+        };
+    exchange.whenDropped(abandon, () -> leader.withdraw(write, /* abandoned= */ false));
+    leader.enqueue(write);
+  }
+
+  @Override
+  public void onQueued(long ticket) {
+    parameters = parameters.withTicket(ticket);
+  }
+
+  @Override
+  public void onProposed(long nowNanos) {
+    responder.measureFrom(nowNanos);
+  }
+
+  @Override
+  public Waiter onRevoking() {
+    return Waiter.NONE; // if the delete fails, the time to live releases the lock
+  }
+
+  @Override
+  public void onDuplicate() {
+    responder.onDuplicate();
+  }
+
+  @Override
+  public void completed(Write write, Outcome outcome) {
+    responder.completed(write, outcome);
+  }
+
+  @Override
+  public void onPollEnded() {
+    String detail =
+        "the write is still waiting; to keep its place, send it again now with this ticket";
+    onConnection(
+        () -> refuse(Problem.of(HttpResponseStatus.PRECONDITION_FAILED, detail).flag("queued")));
+  }
+
+  @Override
+  public void refused(Refusal refusal) {
+    onConnection(
+        () -> {
+          boolean moved = refusal.kind() == Refusal.Kind.MOVED;
+          if (moved) {
+            exchange.setQuery(parameters.resume(exchange.query(), System.nanoTime() - startNanos));
+          }
+          if (moved && redispatch != null) {
+            exchange.body(body);
+            exchange.markWaitStart(System.nanoTime());
+            redispatch.handle(exchange);
+          } else {
+            refuse(format.refused(refusal, exchange));
+          }
+        });
+  }
+
+  private void refuse(Problem problem) {
+    exchange.refuse(problem.text("ticket", Long.toString(parameters.ticket())));
+  }
+
+  /** Does nothing if the client is gone, so a disconnect counts as no refusal. */
+  private void onConnection(Runnable respond) {
+    Runnable guarded =
+        () -> {
+          try {
+            if (!dropped) {
+              respond.run();
+            }
+          } catch (RuntimeException bug) {
+            exchange.fail(bug);
+          }
+        };
+    try {
+      exchange.loop().execute(guarded);
+    } catch (RejectedExecutionException stopped) {
+      // The connection has closed with its event loop.
+    }
+  }
+}
