@@ -73,7 +73,7 @@ final class AppendedCheck {
     Receipt receipt = mutations.get(mutations.size() - 1).attributes().receipt();
     request.changes.forEach(change -> conditions.appended(ledger, last, change));
     oracle.serial.requested(last, request.changes);
-    
+
     oracle.waits.appended(ledger, request);
     writes.forEach(write -> write.skipsLog = request.skipsLog);
     expiries.appended(ledger, request, writes);
@@ -94,10 +94,15 @@ final class AppendedCheck {
   /** Finds the request for these mutations. Of two equal requests, the older one matches. */
   private static ClientRequest find(SimNode node, List<Mutation> mutations, int required) {
     Receipt receipt = mutations.get(mutations.size() - 1).attributes().receipt();
-    for (ClientRequest request : node.pendingRequests) {
-      if (request.matches(mutations, required, receipt)) {
-        return request;
-      }
+    List<ClientRequest> matching =
+        node.pendingRequests.stream()
+            .filter(request -> request.matches(mutations, required, receipt))
+            .toList();
+    if (!matching.isEmpty()) {
+      return matching.stream()
+          .filter(request -> !node.world().oracle.waits.isOutdatedRevocation(request))
+          .findFirst()
+          .orElse(matching.get(0));
     }
     throw new InvariantViolation(
         Invariant.ONLY_WHAT_WAS_WRITTEN, "no client requested " + mutations);

@@ -49,7 +49,7 @@ final class ConditionCheck {
   }
 
   /** Evaluated independently of the core's own implementation. */
-  private static boolean holds(Condition condition, @Nullable Revision revision) {
+  static boolean holds(Condition condition, @Nullable Revision revision) {
     EntityTags match = condition.match();
     EntityTags noneMatch = condition.noneMatch();
     boolean matches = match == null || containsRevision(match, revision);

@@ -26,6 +26,8 @@ final class WaitCheck {
   /** The keys of the ordinary writes in the current step. */
   private final List<Key> written = new ArrayList<>();
 
+  final Set<ClientRequest> revocations = new LinkedHashSet<>();
+
   WaitCheck(SimWorld world) {
     this.world = world;
   }
@@ -146,6 +148,19 @@ final class WaitCheck {
       throw new InvariantViolation(Invariant.ABANDONED_WAITS, client + " is wrongly revoked");
     }
     world.events.record(SimEvent.GRANT_REVOKED);
+  }
+
+  /** Such a request looks like a client's delete while it awaits its refusal. */
+  boolean isOutdatedRevocation(ClientRequest request) {
+    Ledger ledger = world.oracle.ledgerOf(request.node);
+    return ledger != null
+        && revocations.contains(request)
+        && request.changes.stream()
+            .anyMatch(
+                delete ->
+                    !ConditionCheck.holds(
+                        delete.condition(),
+                        ConditionCheck.newest(ledger, world.oracle.keys.indexOf(delete.key()))));
   }
 
   void refused(WaitingClient client, Refusal refusal) {

@@ -89,6 +89,7 @@ final class WaitingClient implements Waiter, WaitingWrite.Listener {
     var revocation =
         new ClientRequest(node.world(), node, deletes, null, request.required, node.nowNanos());
     node.pendingRequests.add(revocation);
+    check.revocations.add(revocation);
     return revocation;
   }
 

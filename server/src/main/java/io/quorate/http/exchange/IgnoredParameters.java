@@ -17,7 +17,15 @@ public final class IgnoredParameters {
 
   /** The parameters of a write of one key. */
   public static final List<String> WRITE =
-      List.of("w", "zones", "timeout", "ttl", "lease", "if_match", "if_none_match", "cas",
+      List.of(
+          "w",
+          "zones",
+          "timeout",
+          "ttl",
+          "lease",
+          "if_match",
+          "if_none_match",
+          "cas",
           "wait",
           "poll",
           "ticket");
