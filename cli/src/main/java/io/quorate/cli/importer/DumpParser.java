@@ -153,7 +153,7 @@ public final class DumpParser {
     switch (name) {
       case "key" -> entry.key = in.utf8(in.text());
       case "value" -> entry.value = in.base64();
-      case "flags" -> tally.add(Tally.Count.DROPPED_FLAGS, in.text().equals("0") ? 0 : 1);
+      case "flags" -> tally.add(Tally.Count.DROPPED_FLAGS, in.isZero() ? 0 : 1);
       default -> in.skip();
     }
   }
@@ -192,7 +192,7 @@ public final class DumpParser {
       case "key" -> entry.key = in.base64();
       case "value" -> entry.value = in.base64();
       case "lease" -> {
-        if (in.text().equals("0")) {
+        if (in.isZero()) {
           return;
         }
         Duration ttl = settings.etcdLeaseTtl();

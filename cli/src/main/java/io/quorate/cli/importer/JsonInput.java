@@ -15,12 +15,14 @@ import java.io.Reader;
 import java.io.StringWriter;
 import java.util.Base64;
 import java.util.Objects;
+import java.util.regex.Pattern;
 
 /** Reads keys and values from a stream of JSON tokens. Each error names its line and column. */
 final class JsonInput {
   /** No node accepts more, whatever its {@code MAX_VALUE_BYTES}. */
   private static final int MAX_VALUE_BYTES = 16 << 20;
 
+  private static final Pattern ZERO = Pattern.compile("0(\\.0+)?");
   private static final String TOO_LARGE = "the value has more than 16 MiB; split it";
 
   private static final JsonFactory JSON =
@@ -71,6 +73,10 @@ final class JsonInput {
       throw error("'" + name() + "' takes a string or a number");
     }
     return json.getText();
+  }
+
+  boolean isZero() throws IOException, CommandException {
+    return ZERO.matcher(text()).matches();
   }
 
   byte[] utf8(String text) throws CommandException {

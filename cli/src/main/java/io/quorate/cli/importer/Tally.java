@@ -75,8 +75,11 @@ public final class Tally {
     return true;
   }
 
-  /** Names what the input has and the cluster will lack. */
+  /** Names what the user may expect in the cluster, and will not find. */
   public void printWarnings() {
+    if (checked == 0) {
+      err.println("warning: the input has no keys; check that its export has succeeded");
+    }
     if (get(Count.DROPPED_LEASES) > 0) {
       err.println(
           "warning: "

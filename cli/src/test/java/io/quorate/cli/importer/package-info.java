@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.cli.importer;
+
+import org.jspecify.annotations.NullMarked;
