@@ -1,0 +1,81 @@
+package io.quorate.it.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.quorate.it.Nodes;
+import io.quorate.it.support.client.Access;
+import io.quorate.it.support.cluster.ClusterPlan;
+import io.quorate.it.support.util.Command;
+import io.quorate.it.support.util.Jars;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/**
+ * Runs the blocks of docs/recipes.md, and compares their output with the text blocks after them.
+ */
+final class RecipesIT {
+  @RegisterExtension private final Nodes nodes = new Nodes();
+
+  private record Block(String code, String output) {}
+
+  /** The page's blocks in one language, for a new cluster. */
+  private List<Block> blocks(String language) throws IOException {
+    assumeTrue(!Access.isSecured(), "the recipes present no credentials");
+    String page =
+        Files.readString(Path.of("../docs/recipes.md"))
+            .replace("\r\n", "\n")
+            .replace("http://127.0.0.1:8080", nodes.processes(ClusterPlan.of(2)).leader().url());
+    return Pattern.compile("(?s)```" + language + "\n(.*?)```\n(?:```text\n(.*?)```)?")
+        .matcher(page)
+        .results()
+        .map(match -> new Block(match.group(1), Objects.requireNonNullElse(match.group(2), "")))
+        .toList();
+  }
+
+  private static void assertOutput(List<Block> blocks, String... command) {
+    assertThat(Command.output(new ProcessBuilder(command)))
+        .isNotEmpty()
+        .isEqualToNormalizingNewlines(
+            blocks.stream().map(Block::output).collect(Collectors.joining()));
+  }
+
+  @Test
+  void curlRecipesPrintWhatThePageShows() throws IOException {
+    assumeTrue(
+        Command.succeeds(new ProcessBuilder("sh", "-c", "command -v curl && command -v jq")),
+        "curl or jq is not installed");
+    List<Block> blocks = blocks("sh");
+    assertOutput(
+        blocks,
+        "bash",
+        "-euo",
+        "pipefail",
+        "-c",
+        blocks.stream().map(Block::code).collect(Collectors.joining()));
+  }
+
+  @Test
+  void javaRecipesPrintWhatThePageShows() throws IOException {
+    List<Block> blocks = blocks("java");
+    // The first empty line ends the imports.
+    String program =
+        blocks.stream()
+                .map(Block::code)
+                .collect(Collectors.joining())
+                .replaceFirst(
+                    "\n\n",
+                    "\nclass Recipes { public static void main(String[] args) throws Exception {\n")
+            + "}}";
+    Path source = Files.writeString(nodes.directory().resolve("Recipes.java"), program);
+    assertOutput(
+        blocks, Jars.java(), "-cp", System.getProperty("java.class.path"), source.toString());
+  }
+}
