@@ -18,7 +18,15 @@ final class MutationCodecTest {
           new Attributes(2, 0, true, 0, null, false),
           new Attributes(1, 0, false, 999, null, false),
           new Attributes(0, 7, false, 0, RECEIPT, false),
-          new Attributes(0, 0, false, 0, RECEIPT, true));
+          new Attributes(0, 0, false, 0, RECEIPT, true),
+          new Attributes(
+              0,
+              0,
+              false,
+              0,
+              new Receipt(RECEIPT.id(), RECEIPT.fingerprint(), 2, 1, List.of(Long.MIN_VALUE, 7L)),
+              false,
+              Key.of("lease")));
 
   @Test
   void consecutiveMutationsAreReadAsWritten() {

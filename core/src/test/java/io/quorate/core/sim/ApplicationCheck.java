@@ -1,8 +1,10 @@
 package io.quorate.core.sim;
 
+import io.quorate.core.data.Receipt;
 import io.quorate.core.data.Sequence;
 import io.quorate.core.leader.Results;
 import io.quorate.core.sim.InvariantViolation.Invariant;
+import io.quorate.core.store.ClientSlots;
 import io.quorate.core.store.Entry;
 import java.util.HashSet;
 import java.util.List;
@@ -40,16 +42,29 @@ final class ApplicationCheck {
     }
     Entry counter = found.get(TransactionClients.COUNTER).entry();
     if (counter != null && world.plan.durable()) {
-      requireCountedOnce(world.oracle.require(TransactionClients.COUNTER, counter, "an audit"));
+      requireCountedOnce(
+          world.oracle.require(TransactionClients.COUNTER, counter, "an audit"),
+          ledger.leader.node().store().clientSlots());
     }
   }
 
-  /** Follows the adds that led to a count. Only sequences are remembered for ever. */
-  private static void requireCountedOnce(ClientWrite newest) {
+  /**
+   * Follows the adds that led to a count. The leader must recognize the retry of each sequenced
+   * one.
+   */
+  private static void requireCountedOnce(ClientWrite newest, ClientSlots slots) {
     Set<Sequence> counted = new HashSet<>();
     for (ClientWrite add = newest; add != null; add = add.reads.get(0).source()) {
-      if (add.sequence != null && !counted.add(add.sequence)) {
-        throw new InvariantViolation(Invariant.COUNTED_ONCE, newest + " counts " + add + " twice");
+      Receipt receipt = add.receipt;
+      if (receipt != null && receipt.id() instanceof Sequence sequence) {
+        ClientSlots.LastWrite last = slots.find(sequence.slot());
+        boolean recognized =
+            (last != null && last.number() >= sequence.number())
+                || slots.horizonMillis() >= receipt.appendedMillis();
+        if (!counted.add(sequence) || !recognized) {
+          throw new InvariantViolation(
+              Invariant.COUNTED_ONCE, newest + " counts " + add + " twice, or would after a retry");
+        }
       }
     }
   }

@@ -1,8 +1,8 @@
 package io.quorate.core.sim;
 
 import io.quorate.core.data.Mutation;
+import io.quorate.core.data.Receipt;
 import io.quorate.core.data.Revision;
-import io.quorate.core.data.Sequence;
 import io.quorate.core.store.Entry;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -58,8 +58,7 @@ final class ClientWrite {
   boolean hasResults;
   boolean executed;
 
-  /** The ID in the mutation's receipt, if that is a sequence. */
-  final @Nullable Sequence sequence;
+  final @Nullable Receipt receipt;
 
   private ClientWrite(
       Ledger ledger, int key, Mutation mutation, int required, List<ClientWrite> together) {
@@ -71,7 +70,7 @@ final class ClientWrite {
     this.expiresAtMillis = mutation.attributes().expiresAtMillis();
     this.isExpiry = mutation.attributes().expiry();
     this.batch = together;
-    this.sequence = mutation.attributes().sequence();
+    this.receipt = mutation.attributes().receipt();
     this.appendedNanos = ledger.leader.nowNanos();
   }
 

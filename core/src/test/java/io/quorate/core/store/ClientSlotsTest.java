@@ -8,6 +8,7 @@ import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Receipt;
 import io.quorate.core.data.Sequence;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -36,6 +37,28 @@ final class ClientSlotsTest {
     }
     assertThat(slots.copy(0)).extracting(Mutation::version).containsExactlyInAnyOrder(1L, 999L);
     assertThat(slots.evictions()).isZero();
+  }
+
+  @Test
+  void receiptWithManySumsCountsAsSeveralSlots() {
+    slots.setLimit(100);
+    for (int client = 1; client <= 2; client++) {
+      var receipt =
+          new Receipt(
+              new Sequence(slot(client), 1),
+              new Receipt.Fingerprint(0, 0),
+              1_000,
+              client,
+              Collections.nCopies(1_000, 0L));
+      slots.add(
+          new Mutation(
+              Key.of("key"), null, 1, client, new Attributes(1, 0, false, 0, receipt, false)));
+    }
+    assertThat(slots.size()).isEqualTo(1);
+    for (int client = 2; client < 102; client++) {
+      slots.add(write(client, 2, 3, client + 1));
+    }
+    assertThat(slots.size()).isEqualTo(100);
   }
 
   @Test

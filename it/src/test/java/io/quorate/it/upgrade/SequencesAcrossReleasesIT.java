@@ -76,6 +76,7 @@ final class SequencesAcrossReleasesIT {
     cluster = Leadership.promote(cluster, cluster.follower(1)).awaitSettled();
     assertThat(put(cluster.leader()).json().path("sequence").asText()).isEqualTo("unsupported");
     assertThat(reportsSequences(cluster.leader())).isFalse();
+    assertThat(cluster.leader().client().status().path("transactions").asBoolean(true)).isFalse();
     assertThat(cluster.leader().client().get("key", "")).isEmpty();
 
     Releases.change(cluster, last, Release.THIS);

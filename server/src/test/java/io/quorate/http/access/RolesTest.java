@@ -216,6 +216,20 @@ final class RolesTest {
   }
 
   @Test
+  void readerMaySendOnlyBatchesThatReadWithinItsPrefix() {
+    Wire wire = secured();
+    String get = "[{\"op\":\"get\",\"key\":\"some/a\"}]";
+    assertThat(call(wire, "reads-some", "POST", "/v1/batch", get).status()).isEqualTo(200);
+    assertBound(call(wire, "reads-some", "POST", "/v1/batch", get.replace("some/", "")));
+    for (String op : List.of("\"delete\"", "\"add\",\"amount\":0", "\"put\",\"value\":\"\"")) {
+      String writing = get.replace("]", ",{\"key\":\"some/b\",\"op\":" + op + "}]");
+      call(wire, "reads-some", "POST", "/v1/batch", writing).assertNotApplied(403);
+      assertBound(call(wire, "writes-some", "POST", "/v1/batch", writing.replace("some/a", "a")));
+    }
+    assertThat(leader.lastVersion()).isZero();
+  }
+
+  @Test
   void prefixBoundsKeysListsWatchesAndBatchesAlike() {
     Wire wire = secured();
     String item = "{\"op\":\"put\",\"value\":\"v\",\"key\":";
