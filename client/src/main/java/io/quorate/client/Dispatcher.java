@@ -46,6 +46,9 @@ final class Dispatcher {
   /** One for each {@link JobTask#callerDepth} from 1, since the outer calls still hold theirs. */
   private final Semaphore[] nestedBudgets = new Semaphore[JobTask.MAX_DEPTH];
 
+  /** A few renewals at a time do without the loop, whose start could outlast a short lock. */
+  private final Semaphore threadedRenewals = new Semaphore(8);
+
   /** The open calls. The loop ends once the client is closed and this is 0. */
   private final AtomicInteger open = new AtomicInteger();
 
@@ -152,6 +155,11 @@ final class Dispatcher {
    * with the application's calls.
    */
   <T> CompletableFuture<T> submitRenewal(Call<T> call) {
+    if (scheduler == null && threadedRenewals.tryAcquire()) {
+      return CompletableFuture.supplyAsync(
+              () -> caller.run(call, timeout), Callbacks.SHARED::executeFirst)
+          .whenComplete((result, failure) -> threadedRenewals.release());
+    }
     try {
       Task<T> task = new CallTask<>(enter(), call, call.lane().forRenewals(), Task.Origin.NESTED);
       task.scheduler.submit(task);

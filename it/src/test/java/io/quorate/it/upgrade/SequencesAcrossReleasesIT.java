@@ -2,6 +2,9 @@ package io.quorate.it.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.client.Operation;
+import io.quorate.client.QuorateClient;
+import io.quorate.client.Quorum;
 import io.quorate.it.Nodes;
 import io.quorate.it.support.client.Response;
 import io.quorate.it.support.cluster.Cluster;
@@ -68,16 +71,20 @@ final class SequencesAcrossReleasesIT {
   }
 
   @Test
-  void sequencesBeginWhenAllNodesAreUpgradedAndThenExcludeEarlierReleases() throws IOException {
+  void sequencesBeginWhenAllNodesAreUpgradedAndThenExcludeEarlierReleases() throws Exception {
     Cluster cluster = Releases.start(nodes, Release.V1_0, Release.THIS);
     NodeHandle last = cluster.leader();
     assertThat(put(last).detail()).startsWith("Idempotency-Key:");
+    assertLocksWork(last);
 
     cluster = Leadership.promote(cluster, cluster.follower(1)).awaitSettled();
     assertThat(put(cluster.leader()).json().path("sequence").asText()).isEqualTo("unsupported");
     assertThat(reportsSequences(cluster.leader())).isFalse();
     assertThat(cluster.leader().client().status().path("transactions").asBoolean(true)).isFalse();
     assertThat(cluster.leader().client().get("key", "")).isEmpty();
+    Response waiting = cluster.leader().client().put("key", "value", "cas=0&wait=1s", "waits");
+    assertThat(waiting.json().path("unsupported").asBoolean()).isTrue();
+    assertLocksWork(last);
 
     Releases.change(cluster, last, Release.THIS);
     NodeHandle leader = cluster.awaitSettled().leader();
@@ -103,6 +110,17 @@ final class SequencesAcrossReleasesIT {
             assertThat(rest.followerStatus(downgraded).path("problem").asText())
                 .contains("is of an earlier release"));
     assertThat(put(rest.leader()).header("Idempotency-Replayed")).isEqualTo("true");
+  }
+
+  /** Without the leader's queue, a waiter is excluded, and gets the lock once that has expired. */
+  private static void assertLocksWork(NodeHandle node) throws InterruptedException {
+    Duration ttl = Duration.ofMinutes(1);
+    try (QuorateClient client = QuorateClient.connect(node.url())) {
+      client.write(Operation.put("lock", "other").ttl(Duration.ofMillis(300)));
+      client.lock("lock", "mine", ttl);
+      assertThat(client.tryLock("lock", ttl, Duration.ofMillis(50), Quorum.DEFAULT)).isEmpty();
+      assertThat(client.holder("lock")).contains("mine");
+    }
   }
 
   /** The released client comes first on the class path, and this build supplies its libraries. */
