@@ -16,6 +16,23 @@ tests:
             exp_annotations:
               summary: no node accepts writes
               description: "Promote a follower, unless the leader is restarting: POST /v1/promote."
+  - name: a member that stays missing under two leaders
+    interval: 1m
+    input_series:
+      - {series: 'quorate_serving{instance="a"}', values: "1x2 0x5"}
+      - {series: 'quorate_serving{instance="b"}', values: "0x2 1x5"}
+      - {series: 'quorate_follower_connected{instance="a", follower="c"}', values: "0x8"}
+      - {series: 'quorate_follower_connected{instance="b", follower="c"}', values: "0x8"}
+      - {series: 'quorate_follower_connected{instance="b", follower="a"}', values: "1x8"}
+    alert_rule_test:
+      - {eval_time: 4m, alertname: MemberMissing, exp_alerts: []}
+      - eval_time: 6m
+        alertname: MemberMissing
+        exp_alerts:
+          - exp_labels: {severity: warning, follower: c}
+            exp_annotations:
+              summary: c is still a member, and counts as failed
+              description: Start or repair it. If it is gone for good, as after kubectl scale, run quorate members --remove http://c, or helm upgrade with the new replicaCount.
   - name: a lagging follower, and stale metrics from a former leader
     interval: 5s
     input_series:

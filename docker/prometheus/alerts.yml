@@ -32,6 +32,13 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.follower }} is excluded from write quorums; the leader's /v1/status says why"
+      - alert: MemberMissing
+        expr: max by (follower) (quorate_follower_connected and on(instance) quorate_serving == 1) == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.follower }} is still a member, and counts as failed"
+          description: "Start or repair it. If it is gone for good, as after kubectl scale, run quorate members --remove http://{{ $labels.follower }}, or helm upgrade with the new replicaCount."
       - alert: NoFailureTolerated
         expr: quorate_failures_tolerated == 0 and on(instance) quorate_log_bytes and on(instance) count by (instance) (quorate_follower_connected) >= 2
         for: 5m

@@ -31,6 +31,7 @@ final class StatusCommand extends ClientCommand {
       terminal.printJson(out -> writeJson(out, status));
     } else {
       printTable(status, terminal);
+      printMissing(status, terminal);
     }
     if (!status.hasLeader()) {
       throw new CommandException(
@@ -102,6 +103,29 @@ final class StatusCommand extends ClientCommand {
               + Formats.escaped(zone.name())
               + (zone.available() == 0 ? ", which is down" : "")
               + (zone.writableWithout() ? ": writable" : ": not writable"));
+    }
+  }
+
+  /**
+   * A member that was stopped for good, as by {@code kubectl scale}, still counts in every quorum.
+   */
+  private static void printMissing(ClusterStatus status, Terminal terminal) throws IOException {
+    List<String> urls =
+        status.nodes().stream()
+            .filter(node -> node.downtime().isPresent())
+            .map(node -> Formats.escaped(node.url()))
+            .toList();
+    if (urls.isEmpty() || !status.hasLeader()) {
+      return;
+    }
+    terminal.println(
+        "\nMissing members count as failed. Start them, or remove those that are gone for good:");
+    for (String url : urls) {
+      terminal.println("  " + terminal.program() + " members --remove " + url);
+    }
+    if (terminal.variable("KUBERNETES_SERVICE_HOST") != null) {
+      terminal.println(
+          "kubectl scale removes no members; helm upgrade with a lower replicaCount does.");
     }
   }
 

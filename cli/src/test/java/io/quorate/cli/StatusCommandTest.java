@@ -52,7 +52,9 @@ final class StatusCommandTest {
     var terminal = new Terminal(System.in, out, new PrintStream(out, true, UTF_8), variables);
     try {
       assertThat(CommandRunner.run("help", terminal, "status")).isZero();
-      assertThat(out.toString(UTF_8).replaceAll(" +", " ")).endsWith(row + "\n");
+      assertThat(out.toString(UTF_8).replaceAll(" +", " ")).contains(row + "\n");
+      assertThat(out.toString(UTF_8).contains("quorate members --remove "))
+          .isEqualTo(row.startsWith("down"));
       assertThat(CommandRunner.run("help", terminal, "status", "--check")).isEqualTo(exit);
       assertThat(out.toString(UTF_8).contains("degraded: b is ")).isEqualTo(exit == 1);
     } finally {

@@ -140,6 +140,14 @@ public final class HttpChannelInitializer extends ChannelInitializer<Channel> {
     }
   }
 
+  /** Closes a client's connection with its next response. Call on its event loop. */
+  static void drain(Channel connection) {
+    HttpPipeliningHandler pipelining = connection.pipeline().get(HttpPipeliningHandler.class);
+    if (pipelining != null) {
+      pipelining.traffic().startDraining();
+    }
+  }
+
   /** Closes a connection once its pending requests have responses. Call on its event loop. */
   public static void stop(Channel connection) {
     HttpPipeliningHandler pipelining = connection.pipeline().get(HttpPipeliningHandler.class);

@@ -192,6 +192,20 @@ public final class HttpServer {
   }
 
   /**
+   * Closes each current client connection with its next response. May be called from any thread.
+   *
+   * @return completes if all connections close; idle ones and those of a leader stay open
+   */
+  public CompletionStage<Void> drain() {
+    for (Channel connection : connections) {
+      connection.eventLoop().execute(() -> HttpChannelInitializer.drain(connection));
+    }
+    CompletableFuture<Void> drained = new CompletableFuture<>();
+    connections.newCloseFuture().addListener(closed -> drained.complete(null));
+    return drained;
+  }
+
+  /**
    * Stops accepting connections and requests. Pending requests still get their responses, with
    * {@code Connection: close}, and idle connections are closed immediately. May be called once,
    * from any thread.

@@ -19,6 +19,7 @@ import io.quorate.http.exchange.Paths;
 import io.quorate.http.exchange.Permission;
 import io.quorate.http.exchange.Routes;
 import io.quorate.http.forward.AfterForwarded;
+import io.quorate.http.forward.ForwardIfRemoved;
 import io.quorate.http.forward.ForwardOrRedirect;
 import io.quorate.http.forward.ForwardToLeader;
 import io.quorate.http.forward.Forwarding;
@@ -151,15 +152,21 @@ final class RouteTable {
     }
     int maxBodyBytes = options.maxValueBytes();
     BodyBudget bodies = forwarding == null ? null : budgets.clientBodies();
+    Action forward = alwaysForward;
+    UnaryOperator<Action> unlessRemoved =
+        read ->
+            forwarding != null && forwarding.always()
+                ? new ForwardIfRemoved(follower, read, forward)
+                : read;
     return commonRoutes(follower, options, credentials, budgets, alwaysForward)
         .get(
             Paths.KEYS,
             Permission.READ_KEY,
-            reconfiguring ? toLeader : new FollowerRead(follower, toLeader))
+            reconfiguring ? toLeader : unlessRemoved.apply(new FollowerRead(follower, toLeader)))
         .get(
             Paths.KEY_LIST,
             Permission.READ_KEYS,
-            reconfiguring ? toLeader : new FollowerKeyList(follower, toLeader))
+            reconfiguring ? toLeader : unlessRemoved.apply(new FollowerKeyList(follower, toLeader)))
         .withBody(
             HttpMethod.PUT,
             Paths.KEYS,

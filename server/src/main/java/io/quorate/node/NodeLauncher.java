@@ -10,6 +10,7 @@ import io.quorate.node.config.HeapBudget;
 import io.quorate.node.config.InvalidVariableException;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.replication.api.Role;
+import io.quorate.replication.link.NameResolver;
 import java.security.Security;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,6 +36,7 @@ final class NodeLauncher {
     try {
       Environment environment = new Environment(System.getenv());
       NodeConfig config = NodeConfig.read(environment);
+      NameResolver.PLATFORM.fallBackOn(config.fallbackDomain());
       HeapBudget.ofThisNode()
           .warning(DiskVariables.valueBytes(environment), config.limits())
           .ifPresent(LOG::warn);

@@ -69,6 +69,9 @@ final class NodeRuntime {
    */
   private static final long STARTUP_GRACE_MILLIS = 200;
 
+  /** How long the busy clients of a load balancer have to move to other nodes. */
+  private static final long DRAIN_MILLIS = 500;
+
   private static final long QUIET_MILLIS = 50;
   private static final long CLOSE_MILLIS = 2_000;
 
@@ -441,6 +444,11 @@ final class NodeRuntime {
     if (config.transfersLeadershipOnStop()) {
       awaitCompletion(
           driver.transferLeadership().toCompletableFuture(), config.stopTimeout().toMillis());
+    }
+    if (config.forwardsToLeader()) {
+      awaitCompletion(
+          http.drain().toCompletableFuture(),
+          Math.min(DRAIN_MILLIS, config.stopTimeout().toMillis()));
     }
     CompletableFuture<Void> idle = http.stop().toCompletableFuture();
     boolean quiet = awaitCompletion(idle, config.stopTimeout().toMillis());

@@ -4,6 +4,7 @@ import static java.util.Comparator.comparingLong;
 
 import io.netty.channel.EventLoop;
 import io.quorate.core.Node;
+import io.quorate.core.NodeView;
 import io.quorate.core.data.Membership;
 import io.quorate.core.follower.LeaderAddress;
 import io.quorate.core.role.RoleState.LeaderRole;
@@ -14,6 +15,7 @@ import java.util.PriorityQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Tracks the current leader, and the requests that wait for one. */
@@ -28,6 +30,12 @@ final class LeaderTracker implements LeaderSearch {
   /** Deadlines are compared as offsets from this time, because nanoTime values may overflow. */
   private static final long STARTED_NANOS = System.nanoTime();
 
+  /**
+   * How long a removed node remembers its leader. This outlasts a load balancer's health checks and
+   * idle connections. Much later, the address may belong to another cluster.
+   */
+  private static final long REMOVAL_GRACE_NANOS = TimeUnit.MINUTES.toNanos(2);
+
   private final EventLoop loop;
   private final Identity identity;
 
@@ -35,6 +43,13 @@ final class LeaderTracker implements LeaderSearch {
   private volatile @Nullable LeaderAddress found;
 
   private volatile boolean leaderExpected;
+
+  private volatile @Nullable LeaderAddress beforeRemoval;
+
+  /** The latest leader with a peer URL, and when it was last known to lead. Owned by the loop. */
+  private @Nullable LeaderAddress latest;
+
+  private long latestNanos;
 
   /** Ordered by deadline. Owned by the loop. */
   private final PriorityQueue<PendingLookup> waiting =
@@ -49,8 +64,16 @@ final class LeaderTracker implements LeaderSearch {
    * Updates what other threads read, and completes the waits that are finished. Runs on the loop.
    */
   void refresh(Node core, long nowNanos) {
-    leaderExpected = core.view().expectsLeader();
-    found = find(core);
+    NodeView view = core.view();
+    // Written first, so that no reader misses it after seeing that no leader is expected.
+    beforeRemoval = view.removed() && nowNanos - latestNanos < REMOVAL_GRACE_NANOS ? latest : null;
+    leaderExpected = view.expectsLeader();
+    LeaderAddress current = find(core);
+    found = current;
+    if (current != null && current.peerUrl() != null) {
+      latest = current;
+      latestNanos = nowNanos;
+    }
     completeWaits(nowNanos);
   }
 
@@ -79,6 +102,11 @@ final class LeaderTracker implements LeaderSearch {
   @Override
   public Optional<LeaderAddress> found() {
     return Optional.ofNullable(found);
+  }
+
+  @Override
+  public Optional<LeaderAddress> beforeRemoval() {
+    return Optional.ofNullable(beforeRemoval);
   }
 
   @Override

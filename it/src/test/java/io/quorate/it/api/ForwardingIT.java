@@ -3,11 +3,13 @@ package io.quorate.it.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.it.Nodes;
+import io.quorate.it.support.client.NodeClient;
 import io.quorate.it.support.client.Response;
 import io.quorate.it.support.client.WriteResult;
 import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.cluster.NodeHandle;
+import io.quorate.it.support.util.Eventually;
 import io.quorate.it.support.workload.HistoryAssertions;
 import io.quorate.it.support.workload.WriteLoad;
 import io.quorate.loadgen.history.History;
@@ -54,6 +56,27 @@ final class ForwardingIT {
       loads.forEach(WriteLoad::close);
     }
     HistoryAssertions.assertConvergedAndConsistent(current, history);
+  }
+
+  @Test
+  void removedNodeForwardsAndMakesItsClientsReconnect() {
+    Cluster cluster = nodes.processes(plan().everywhere("WRITE_TIMEOUT_MS", "5000"));
+    NodeClient leader = cluster.leader().client();
+    NodeHandle removed = cluster.follower(2);
+    WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 10, 2, 1);
+    try (WriteLoad load = WriteLoad.start(removed.client(), shape, new History())) {
+      load.awaitConfirmed(10);
+      assertThat(leader.changeMembers("remove=" + removed.url()).status()).isEqualTo(200);
+      Eventually.asserted(
+          () -> assertThat(removed.client().readiness().detail()).contains("removed"));
+      load.awaitConfirmed(10);
+      load.stop();
+      assertThat(load.failures()).isEmpty();
+    }
+    assertThat(leader.put("late", "value", "w=1").status()).isEqualTo(200);
+    Response read = removed.client().read("late", "");
+    assertThat(read.status()).as("%s", read).isEqualTo(200);
+    assertThat(read.header("Connection")).isEqualTo("close");
   }
 
   @Test

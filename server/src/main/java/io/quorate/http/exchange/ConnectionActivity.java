@@ -17,6 +17,7 @@ public final class ConnectionActivity {
 
   private long parts;
   private boolean usedByLeader;
+  private boolean draining;
 
   /** Any thread may write. */
   private volatile @Nullable Runnable closeListener;
@@ -37,6 +38,18 @@ public final class ConnectionActivity {
 
   public boolean isUsedByLeader() {
     return usedByLeader;
+  }
+
+  /**
+   * Makes the client reconnect, so that its load balancer selects another node. Closing an idle
+   * connection would race with the next request, so a response announces the close.
+   */
+  public void startDraining() {
+    draining = true;
+  }
+
+  public boolean isDraining() {
+    return draining && !usedByLeader;
   }
 
   /** Adds the size of a peer's request, or subtracts it before the reply. Any thread may call. */

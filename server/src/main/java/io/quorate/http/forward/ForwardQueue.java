@@ -156,12 +156,21 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
     state = state == State.WAITING ? State.READY : state;
   }
 
+  /**
+   * A load balancer sends clients to a removed node until it notices that the node is not ready.
+   */
+  private Optional<LeaderAddress> target() {
+    Optional<LeaderAddress> found = search.found();
+    boolean forKeys = lane == LeaderConnections.Lane.DATA || lane == LeaderConnections.Lane.WAIT;
+    return found.isEmpty() && forKeys ? search.beforeRemoval() : found;
+  }
+
   private @Nullable String currentUrl() {
-    return search.found().map(LeaderAddress::peerUrl).orElse(null);
+    return target().map(LeaderAddress::peerUrl).orElse(null);
   }
 
   private void findLeader(ForwardedRequest first) {
-    Optional<LeaderAddress> found = search.found();
+    Optional<LeaderAddress> found = target();
     String url = found.map(LeaderAddress::peerUrl).orElse(null);
     boolean waits = lane == LeaderConnections.Lane.WAIT;
     if (url != null
@@ -189,7 +198,8 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
 
   private void awaitLeader() {
     Action refusal = exchange -> exchange.respond(RedirectToLeader.noLeader(exchange, follower));
-    take(unsent, each -> !search.expectsLeader() || each.remainingNanos() <= 0)
+    boolean hopeless = !search.expectsLeader() && target().isEmpty();
+    take(unsent, each -> hopeless || each.remainingNanos() <= 0)
         .forEach(each -> each.decline(refusal, leaderUrl, "no leader is known"));
     if (unsent.isEmpty()) {
       end();

@@ -40,6 +40,9 @@ public final class ForwardToLeader implements Action {
       exchange.respond(BodyLimitHandler.overBudget(exchange));
       return;
     }
+    if (follower.isRemoved()) {
+      exchange.traffic().startDraining();
+    }
     queues.queueFor(exchange, follower).add(exchange, bodies, null);
   }
 

@@ -382,7 +382,7 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
           response.closes()
               || !first.keepAlive()
               || (response.parts() != null && !first.supportsChunked())
-              || (closing && pending.isEmpty());
+              || ((closing || traffic.isDraining()) && pending.isEmpty());
       writer.add(ctx, first, response, last);
       if (inputShutdown) {
         writer.onInputShutdown();

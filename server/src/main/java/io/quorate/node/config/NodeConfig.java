@@ -31,6 +31,7 @@ import java.util.concurrent.TimeUnit;
  * @param advertiseUrl where clients reach this node; not used for replication; empty: the node's
  *     URL
  * @param spareFor nodes of the cluster for which this node is a spare; may be empty
+ * @param fallbackDomain where other nodes have a second address; empty: nowhere
  * @param expectsPeers whether a variable says that this node is one of several
  * @param transfersLeadershipOnStop whether this node transfers leadership before it stops
  * @param settings for a leader of {@code followerUrls}; a promoted follower inherits those of the
@@ -56,6 +57,7 @@ public record NodeConfig(
     List<HttpUrl> clusterUrls,
     List<HttpUrl> followerUrls,
     List<HttpUrl> spareFor,
+    String fallbackDomain,
     boolean expectsPeers,
     boolean transfersLeadershipOnStop,
     int minWriteQuorum,
@@ -144,6 +146,7 @@ public record NodeConfig(
         cluster,
         followerUrls,
         spareFor,
+        fallbackDomain(environment),
         expectsPeers,
         isFirst || role == Role.FOLLOWER,
         minWriteQuorum(environment, role, followerUrls.size()),
@@ -185,6 +188,14 @@ public record NodeConfig(
       throw new InvalidVariableException(Variable.SPARE_FOR, environment.text(Variable.SPARE_FOR));
     }
     return urls;
+  }
+
+  private static String fallbackDomain(Environment environment) throws InvalidVariableException {
+    String domain = environment.get(Variable.FALLBACK_DOMAIN).orElse("");
+    if (!domain.matches("([\\w-]++\\.?){0,127}")) {
+      throw new InvalidVariableException(Variable.FALLBACK_DOMAIN, domain);
+    }
+    return domain;
   }
 
   private static Optional<String> nodeId(Environment environment) throws InvalidVariableException {

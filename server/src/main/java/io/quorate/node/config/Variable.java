@@ -38,6 +38,10 @@ public enum Variable {
       "none",
       "up to 64 different http or https URLs without a path, comma-separated; only with DATA_DIR",
       "nodes of a cluster in which this node replaces a failed member"),
+  FALLBACK_DOMAIN(
+      "none",
+      "a domain name, such as default.svc",
+      "where the first label of another node's host name has a second, stable address"),
   WRITE_QUORUM(
       "auto",
       "auto, 0, MIN_WRITE_QUORUM to the number of followers, majority or all",

@@ -10,6 +10,11 @@ public interface LeaderSearch {
   /** The current leader, which may be this node; empty while none is known. */
   Optional<LeaderAddress> found();
 
+  /** The last leader of a node that was recently removed from its cluster; else empty. */
+  default Optional<LeaderAddress> beforeRemoval() {
+    return Optional.empty();
+  }
+
   /** Whether a leader is expected soon, although none is known. */
   boolean expectsLeader();
 

@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,8 +67,20 @@ public final class NameResolver {
       Executors.newCachedThreadPool(new DefaultThreadFactory("resolver", true));
   private final Map<String, Attempt> attempts = new ConcurrentHashMap<>();
 
+  /** Empty if there is none. */
+  private volatile String fallbackDomain = "";
+
   NameResolver(Lookup lookup) {
     this.lookup = lookup;
+  }
+
+  /**
+   * From now on, a name also has the addresses of its first label in this domain, after its own. A
+   * stable address there, such as that of a Kubernetes Service, reaches a node that has moved while
+   * DNS caches still have its old address, or none.
+   */
+  public void fallBackOn(String domain) {
+    fallbackDomain = domain;
   }
 
   /**
@@ -78,6 +91,28 @@ public final class NameResolver {
     if (isAddress(host)) {
       return CompletableFuture.supplyAsync(() -> lookUp(host), Runnable::run);
     }
+    CompletableFuture<List<InetAddress>> own = resolveName(host, timeoutNanos);
+    String domain = fallbackDomain;
+    return domain.isEmpty()
+        ? own
+        : merge(own, resolveName(host.split("\\.", 2)[0] + "." + domain, timeoutNanos));
+  }
+
+  /** Once one lookup has succeeded, the other has little time left. Fails as the first does. */
+  private static CompletionStage<List<InetAddress>> merge(
+      CompletableFuture<List<InetAddress>> first, CompletableFuture<List<InetAddress>> second) {
+    first.thenRun(() -> second.completeOnTimeout(List.of(), MAX_WAIT_NANOS, TimeUnit.NANOSECONDS));
+    second.thenRun(() -> first.completeOnTimeout(List.of(), MAX_WAIT_NANOS, TimeUnit.NANOSECONDS));
+    return first
+        .exceptionally(failure -> List.of())
+        .thenCombine(
+            second.exceptionally(failure -> List.of()),
+            (preferred, others) ->
+                Stream.concat(preferred.stream(), others.stream()).distinct().toList())
+        .thenCompose(all -> all.isEmpty() ? first : CompletableFuture.completedFuture(all));
+  }
+
+  private CompletableFuture<List<InetAddress>> resolveName(String host, long timeoutNanos) {
     Attempt attempt = start(host);
     List<InetAddress> known = attempt.earlier();
     if (known == null) {

@@ -83,6 +83,32 @@ final class NameResolverTest {
   }
 
   @Test
+  void addressInTheFallbackDomainFollowsTheOwnOne() {
+    resolver.fallBackOn("stable");
+    lastOctets.putAll(Map.of("node.pods", (byte) 1, "node.stable", (byte) 2));
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(
+                        resolver.resolve("node.pods", TIMEOUT_NANOS).toCompletableFuture().join())
+                    .map(InetAddress::getHostAddress)
+                    .containsExactly("127.0.0.1", "127.0.0.2"));
+  }
+
+  @Test
+  void eitherNameSufficesWhileTheOtherIsUnknownOrSlow() {
+    resolver.fallBackOn("stable");
+    List.of("a.pods", "b.stable", "c.pods", "d.stable")
+        .forEach(name -> lastOctets.put(name, (byte) 1));
+    slow.addAll(List.of("c.stable", "d.pods"));
+    for (String host : List.of("a.pods", "b.pods", "c.pods", "d.pods")) {
+      assertThat(resolve(host, TimeUnit.DAYS.toNanos(1))).isEqualTo("127.0.0.1");
+    }
+    assertThatThrownBy(() -> resolve("e.pods", TIMEOUT_NANOS))
+        .hasCauseInstanceOf(UnknownHostException.class);
+  }
+
+  @Test
   void newAddressReplacesTheKnownOne() {
     lastOctets.put("node", (byte) 1);
     resolve("node", TIMEOUT_NANOS);
