@@ -17,6 +17,7 @@ spec:
       labels: {app.kubernetes.io/name: quorate}
     spec:
       automountServiceAccountToken: false
+      enableServiceLinks: false
       # A machine that fails must not take two nodes with it. A pod that finds no machine waits for one.
       affinity:
         podAntiAffinity:
@@ -46,12 +47,15 @@ spec:
           env:
             - name: POD_NAME
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
+            - name: POD_NAMESPACE
+              valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
             # Stays the same wherever the pod runs.
             - name: NODE_URL
               value: http://$(POD_NAME).quorate-nodes:8080
             # The initial members. An existing cluster uses its stored membership, so leave this unchanged.
             - name: CLUSTER_URLS
               value: http://quorate-0.quorate-nodes:8080,http://quorate-1.quorate-nodes:8080,http://quorate-2.quorate-nodes:8080
+            - {name: FALLBACK_DOMAIN, value: $(POD_NAMESPACE).svc}
             # Any node accepts any request, so one service is enough.
             - {name: FOLLOWER_WRITES, value: forward}
             - {name: DATA_DIR, value: /var/lib/quorate}
@@ -80,7 +84,7 @@ spec:
           resources:
             # 55 % of the memory is heap. A busy machine gives a node only the CPU that it requests: with too little, the
             # others consider it failed. No CPU limit: a throttled node would distort every percentile.
-            requests: {cpu: "1", memory: 1Gi}
+            requests: {cpu: 500m, memory: 1Gi}
             limits: {memory: 1Gi}
           securityContext:
             readOnlyRootFilesystem: true

@@ -22,3 +22,37 @@ spec:
   selector: {app.kubernetes.io/name: quorate}
   ports:
     - {name: http, port: 8080, targetPort: http}
+---
+# For FALLBACK_DOMAIN: an address for each pod that outlives it, so no DNS cache has a stale one.
+apiVersion: v1
+kind: Service
+metadata:
+  name: quorate-0
+  labels: {app.kubernetes.io/name: quorate}
+spec:
+  publishNotReadyAddresses: true
+  selector: {statefulset.kubernetes.io/pod-name: quorate-0}
+  ports:
+    - {name: http, port: 8080, targetPort: http}
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: quorate-1
+  labels: {app.kubernetes.io/name: quorate}
+spec:
+  publishNotReadyAddresses: true
+  selector: {statefulset.kubernetes.io/pod-name: quorate-1}
+  ports:
+    - {name: http, port: 8080, targetPort: http}
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: quorate-2
+  labels: {app.kubernetes.io/name: quorate}
+spec:
+  publishNotReadyAddresses: true
+  selector: {statefulset.kubernetes.io/pod-name: quorate-2}
+  ports:
+    - {name: http, port: 8080, targetPort: http}

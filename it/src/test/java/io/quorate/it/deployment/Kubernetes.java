@@ -16,10 +16,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.opentest4j.TestAbortedException;
 
 /**
- * A temporary namespace with the shipped manifests, in the cluster that KUBECONFIG points to. The
- * namespace is driven by the kubectl commands that a user types, and deleted on close.
+ * A temporary namespace in the cluster that KUBECONFIG points to. The namespace is driven by the
+ * kubectl commands that a user types, and deleted on close.
  */
 final class Kubernetes implements AutoCloseable {
 
@@ -28,7 +30,11 @@ final class Kubernetes implements AutoCloseable {
 
   private static final Path MANIFESTS = Path.of("..", "kubernetes");
   private static final String KUBECTL = "kubectl";
-  private static final String NAMESPACE = "quorate-it-" + ContainerEngine.RUN;
+
+  /** An image of a node that the machines have or can pull. */
+  static final String IMAGE = System.getProperty("quorate.image", "quorate:latest");
+
+  private static final AtomicInteger NAMESPACES = new AtomicInteger();
 
   /** How long to wait for pods, which may have to pull their image first. */
   static final Duration WAIT_LIMIT = Duration.ofMinutes(10);
@@ -36,20 +42,25 @@ final class Kubernetes implements AutoCloseable {
   /** The same limit as a kubectl flag. */
   static final String TIMEOUT = "--timeout=" + WAIT_LIMIT.toSeconds() + "s";
 
-  private final Path files;
+  private final String namespace =
+      "quorate-it-" + ContainerEngine.RUN + "-" + NAMESPACES.incrementAndGet();
 
-  /**
-   * Creates the namespace.
-   *
-   * @param files an empty directory
-   */
-  Kubernetes(Path files) {
-    this.files = files;
-    run("create", "namespace", NAMESPACE);
+  /** Creates the namespace, or skips the test if there is no cluster. */
+  Kubernetes() {
+    Optional<String> unavailable = unavailableReason();
+    if (unavailable.isPresent()) {
+      System.out.println("the test on Kubernetes is skipped: " + unavailable.get());
+      throw new TestAbortedException(unavailable.get());
+    }
+    run("create", "namespace", namespace);
+  }
+
+  String namespace() {
+    return namespace;
   }
 
   /** The reason why no cluster is available, in one line; empty if one is. */
-  static Optional<String> unavailableReason() {
+  private Optional<String> unavailableReason() {
     String kubeconfig = System.getenv("KUBECONFIG");
     if (kubeconfig == null || kubeconfig.isBlank()) {
       return Optional.of("KUBECONFIG is not set");
@@ -67,9 +78,9 @@ final class Kubernetes implements AutoCloseable {
   /**
    * Applies the manifests, secured if this run is secured.
    *
-   * @param image of the nodes
+   * @param files an empty directory
    */
-  void apply(String image) {
+  void apply(Path files) {
     try {
       for (String folder : List.of("", "closed")) {
         Path copies = Files.createDirectories(files.resolve(folder));
@@ -83,7 +94,7 @@ final class Kubernetes implements AutoCloseable {
         secure(files.resolve("kustomization.yaml"));
       }
       String all =
-          run("kustomize", files.toString()).replace("image: quorate:latest", "image: " + image);
+          run("kustomize", files.toString()).replace("image: quorate:latest", "image: " + IMAGE);
       Path applied = Files.writeString(files.resolve("all.yaml"), forClusterVersion(all));
       run("apply", "--filename", applied.toString());
     } catch (IOException failed) {
@@ -182,7 +193,7 @@ final class Kubernetes implements AutoCloseable {
     await("pod/" + pod.name(), ".metadata.name", "");
   }
 
-  private void await(String object, String path, String... anyOf) {
+  void await(String object, String path, String... anyOf) {
     Eventually.asserted(
         WAIT_LIMIT,
         () -> assertThat(field(object, path)).as("%s of %s", path, object).isIn(List.of(anyOf)));
@@ -199,7 +210,7 @@ final class Kubernetes implements AutoCloseable {
   }
 
   /** Empty if there is no such object or field. */
-  private String field(String object, String path) {
+  String field(String object, String path) {
     return run("get", object, "--ignore-not-found", "--output=jsonpath={" + path + "}");
   }
 
@@ -211,8 +222,13 @@ final class Kubernetes implements AutoCloseable {
   }
 
   /** Builds a kubectl command for the namespace. */
-  static ProcessBuilder command(String... arguments) {
-    List<String> command = new ArrayList<>(List.of(KUBECTL, "--namespace", NAMESPACE));
+  ProcessBuilder command(String... arguments) {
+    return commandOf(KUBECTL, arguments);
+  }
+
+  /** The same for another program that takes the namespace as kubectl does. */
+  ProcessBuilder commandOf(String program, String... arguments) {
+    List<String> command = new ArrayList<>(List.of(program, "--namespace", namespace));
     command.addAll(List.of(arguments));
     return new ProcessBuilder(command);
   }
@@ -220,6 +236,6 @@ final class Kubernetes implements AutoCloseable {
   /** Deletes the namespace and its contents. */
   @Override
   public void close() {
-    run("delete", "namespace", NAMESPACE, "--wait=false");
+    run("delete", "namespace", namespace, "--wait=false");
   }
 }

@@ -1,5 +1,6 @@
 package io.quorate.it.deployment;
 
+import static io.quorate.it.deployment.Kubernetes.IMAGE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.it.support.client.Response;
@@ -14,7 +15,6 @@ import io.quorate.it.support.workload.WriteLoad;
 import io.quorate.loadgen.history.History;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -22,7 +22,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.opentest4j.TestAbortedException;
 
 /**
  * The shipped manifests in the cluster that KUBECONFIG points to, which needs five machines. The
@@ -31,9 +30,6 @@ import org.opentest4j.TestAbortedException;
 @Tag("tls")
 @Tag("soak")
 final class KubernetesIT {
-
-  /** An image of a node that the machines have or can pull. */
-  private static final String IMAGE = System.getProperty("quorate.image", "quorate:latest");
 
   /** The image to which the nodes are updated. */
   private static final String NEXT_IMAGE = System.getProperty("quorate.image.next", IMAGE);
@@ -47,15 +43,11 @@ final class KubernetesIT {
   @Test
   @Timeout(value = 60, unit = TimeUnit.MINUTES)
   void clusterLosesNoConfirmedWriteWhateverHappensToItsPods(@TempDir Path files) {
-    Optional<String> unavailable = Kubernetes.unavailableReason();
-    if (unavailable.isPresent()) {
-      System.out.println("the test on Kubernetes is skipped: " + unavailable.get());
-      throw new TestAbortedException(unavailable.get());
-    }
-    try (Kubernetes kubernetes = new Kubernetes(files)) {
-      kubernetes.apply(IMAGE);
+    try (Kubernetes kubernetes = new Kubernetes()) {
+      kubernetes.apply(files);
       Timed.run("applied until ready", kubernetes::awaitReady);
-      List<Pod> first = IntStream.range(0, INITIAL_NODES).mapToObj(Pod::of).toList();
+      List<Pod> first =
+          IntStream.range(0, INITIAL_NODES).mapToObj(n -> Pod.of(kubernetes, n)).toList();
       try {
         changeUnderLoad(kubernetes, first);
       } finally {
@@ -99,7 +91,8 @@ final class KubernetesIT {
 
   private void scale(
       Kubernetes kubernetes, List<Pod> first, TimedSteps steps, WriteLoad.Shape shape) {
-    List<Pod> more = IntStream.range(INITIAL_NODES, MAX_NODES).mapToObj(Pod::of).toList();
+    List<Pod> more =
+        IntStream.range(INITIAL_NODES, MAX_NODES).mapToObj(n -> Pod.of(kubernetes, n)).toList();
     List<Pod> all = Stream.concat(first.stream(), more.stream()).toList();
     try (ReadLoad readers = ReadLoad.ofAnyLeader(more, shape, history)) {
       steps.run("scaled to five", () -> scaleUp(kubernetes, all));

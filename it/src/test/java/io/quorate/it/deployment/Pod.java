@@ -14,9 +14,9 @@ record Pod(String name, PortForward port) implements NodeAddress, AutoCloseable 
   private static final int NODE_PORT = 8080;
 
   /** The pod with this number, which need not exist yet. */
-  static Pod of(int number) {
+  static Pod of(Kubernetes kubernetes, int number) {
     String name = "quorate-" + number;
-    return new Pod(name, new PortForward(name, NODE_PORT));
+    return new Pod(name, new PortForward(kubernetes, name, NODE_PORT));
   }
 
   /** The pod's volume claim, as a kubectl resource name. */

@@ -28,9 +28,10 @@ final class PortForward implements AutoCloseable {
    * @param pod the pod's name; the pod need not exist yet
    * @param podPort the port that the pod listens on
    */
-  PortForward(String pod, int podPort) {
+  PortForward(Kubernetes kubernetes, String pod, int podPort) {
     command =
-        Kubernetes.command("port-forward", "pod/" + pod, port + ":" + podPort)
+        kubernetes
+            .command("port-forward", "pod/" + pod, port + ":" + podPort)
             .redirectOutput(Redirect.DISCARD);
     Thread supervisor = new Thread(this::supervise, "port-forward-" + pod);
     supervisor.setDaemon(true);

@@ -1,0 +1,158 @@
+package io.quorate.it.deployment;
+
+import static io.quorate.it.deployment.HelmRelease.CHART;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quorate.it.support.util.Command;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.yaml.snakeyaml.Yaml;
+
+/** Lints and renders the Helm chart, without a cluster. */
+final class ChartIT {
+
+  private static final String OPTIONS =
+      "backup.enabled=true,restore.enabled=true,networkPolicy.enabled=true,podMonitor.enabled=true";
+  private static final String EXISTING_SECRETS =
+      "security.enabled=true,security.existingCertificateSecret=quorate-certificate,security.existingTokenSecret=quorate-clients";
+
+  @BeforeAll
+  static void needsHelm() {
+    HelmRelease.assumeHelm();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "--set=replicaCount=3",
+        "--values=" + CHART + "/values-one-machine.yaml",
+        "--set=security.enabled=true," + OPTIONS
+      })
+  void lintPasses(String values) {
+    Command lint = helm("lint", "--strict", CHART, values);
+    assertThat(lint.status()).as(lint.printed()).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void plainManifestsAgreeWithTheChart(boolean secured) throws IOException {
+    Map<String, String> plain = new TreeMap<>();
+    for (String file :
+        List.of("nodes", "services", "disruption-budget", secured ? "closed/nodes" : "nodes")) {
+      plain.putAll(fields(Files.readString(Path.of("..", "kubernetes", file + ".yaml"))));
+    }
+    Map<String, String> chart = render("quorate", secured ? EXISTING_SECRETS : "replicaCount=3");
+    // The selectors of release 1.0 are immutable, and its certificates may lack the advertised
+    // names.
+    String chartOnly =
+        "(Job|Pod|ConfigMap)/.*|.*/(instance|managed-by|chart|namespace|quorate.io/tls)|.*/env/(ADVERTISE_URL|ZONE|QUORATE_TOKEN_FILE)/.*";
+    chart.keySet().removeIf(path -> path.matches(chartOnly));
+    chart.replaceAll(
+        (path, value) ->
+            value.replace("quorate:" + System.getProperty("quorate.version"), "quorate"));
+    assertThat(chart).containsExactlyEntriesOf(plain);
+  }
+
+  @Test
+  void scalingLeavesThePodTemplateAlone() {
+    Map<String, String> three = render("quorate", OPTIONS);
+    Map<String, String> five = render("quorate", OPTIONS + ",replicaCount=5");
+    five.entrySet().removeAll(three.entrySet());
+    assertThat(five.keySet())
+        .filteredOn(path -> path.startsWith("StatefulSet/"))
+        .containsExactly("StatefulSet/quorate/spec/replicas");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"1", "a.b", "a-release-name-of-the-greatest-length-that-helm-takes"})
+  void anyReleaseNameGivesValidNames(String release) {
+    assertThat(render(release, OPTIONS).keySet().stream().map(path -> path.split("/", 3)))
+        .isNotEmpty()
+        .allSatisfy(
+            path ->
+                assertThat(path[1])
+                    .matches("[a-z][-a-z0-9]*[a-z0-9]")
+                    .hasSizeLessThanOrEqualTo(path[0].equals("Job") ? 63 : 52));
+  }
+
+  @Test
+  void alertsAreTheTestedOnesRestrictedToTheRelease() {
+    assertThat(Path.of(CHART, "files", "alerts.yml"))
+        .hasSameBinaryContentAs(Path.of("..", "docker", "prometheus", "alerts.yml"));
+    Map<String, String> expressions = render("quorate", OPTIONS);
+    expressions.keySet().removeIf(path -> !path.endsWith("/expr"));
+    assertThat(expressions.values())
+        .allMatch(expression -> expression.contains("{quorate="))
+        .contains(
+            "up{quorate=\"shop/quorate\", job=\"quorate\"} == 0",
+            "sum(quorate_serving{quorate=\"shop/quorate\"}) > 1");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "replicaCount=2, replicaCount",
+    "replicas=5, replicas",
+    "env.PORT=1, the chart manages",
+    "podDisruptionBudget.maxUnavailable=2, less than half",
+    "security.existingTokenSecret=mine, security.enabled=true",
+    "restore.file=backup, set all three",
+    "backup.keep=0, keep"
+  })
+  void badValuesAreRefused(String values, String message) {
+    Command refused = helm("template", CHART, "--set=" + values);
+    assertThat(refused.status()).isNotZero();
+    assertThat(refused.printed()).contains(message);
+  }
+
+  private static Command helm(String... arguments) {
+    return Command.run(
+        new ProcessBuilder(Stream.concat(Stream.of("helm"), Stream.of(arguments)).toList())
+            .redirectErrorStream(true));
+  }
+
+  private static Map<String, String> render(String release, String values) {
+    return fields(
+        Command.output(
+            new ProcessBuilder(
+                "helm", "template", release, CHART, "--namespace=shop", "--set=" + values)));
+  }
+
+  /** All scalars by kind, name and path. List items go by their names, as in a strategic merge. */
+  private static Map<String, String> fields(String manifests) {
+    Map<String, String> fields = new TreeMap<>();
+    for (Object document : new Yaml().loadAll(manifests)) {
+      JsonNode object = new ObjectMapper().valueToTree(document);
+      flatten(
+          object.path("kind").asText() + "/" + object.at("/metadata/name").asText(),
+          object,
+          fields);
+    }
+    return fields;
+  }
+
+  private static void flatten(String path, JsonNode node, Map<String, String> fields) {
+    if (node.isObject()) {
+      node.properties()
+          .forEach(field -> flatten(path + "/" + field.getKey(), field.getValue(), fields));
+    } else if (node.isArray()) {
+      for (int i = 0; i < node.size(); i++) {
+        flatten(
+            path + "/" + node.get(i).path("name").asText(Integer.toString(i)), node.get(i), fields);
+      }
+    } else {
+      fields.put(path, node.asText());
+    }
+  }
+}

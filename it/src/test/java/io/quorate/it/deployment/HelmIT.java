@@ -1,0 +1,157 @@
+package io.quorate.it.deployment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.it.support.util.Command;
+import io.quorate.it.support.util.Eventually;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/** The chart in the cluster that KUBECONFIG points to. One machine is enough. */
+@Tag("soak")
+@Isolated
+@Timeout(value = 60, unit = TimeUnit.MINUTES)
+final class HelmIT {
+
+  @BeforeAll
+  static void needsHelm() {
+    HelmRelease.assumeHelm();
+  }
+
+  @Test
+  void securedClusterScalesWithoutAFailedWriteAndSurvivesItsPods(@TempDir Path files)
+      throws IOException {
+    try (Kubernetes kubernetes = new Kubernetes();
+        WriterPod writer = new WriterPod()) {
+      HelmRelease release = new HelmRelease(kubernetes, "shop-quorate");
+      release.install("security.enabled=true", "--wait");
+      release.start(writer, files);
+      assertThat(writer.failuresDuring("secured install", release::test)).isEmpty();
+      scale(release, writer);
+      String advertised =
+          kubernetes.run("exec", release.pod(1), "--", "printenv", "ADVERTISE_URL").strip();
+      assertThat(writer.resolves(URI.create(advertised).getHost())).as(advertised).isTrue();
+      assertThat(release.quorate("status --url " + advertised)).contains("3 of 3 nodes");
+
+      assertThat(
+              writer.failuresDuring("rolling update", () -> release.upgrade("env.LOG_FORMAT=json")))
+          .isEmpty();
+      writer.failuresDuring("volume lost", () -> release.loseVolume(0));
+      writer.failuresDuring(
+          "all pods restarted",
+          () -> {
+            kubernetes.run("delete", "pods", "--selector=app.kubernetes.io/name=quorate");
+            release.awaitPods(3);
+          });
+      release.test();
+      WriterPod.assertStored(writer.confirmedKeys(), kubernetes, release.pod(0));
+    }
+  }
+
+  private static void scale(HelmRelease release, WriterPod writer) {
+    Kubernetes kubernetes = release.kubernetes();
+    String uid = kubernetes.field("pod/" + release.pod(2), ".metadata.uid");
+    assertThat(writer.failuresDuring("3 to 5", () -> release.scale(5))).isEmpty();
+    release.quorate("switchover " + release.pod(4) + ":8080");
+    assertThat(writer.failuresDuring("5 to 3, the leader removed", () -> release.scale(3)))
+        .isEmpty();
+    assertThat(writer.failuresDuring("3 to 5, old volumes", () -> release.scale(5))).isEmpty();
+
+    writer.failuresDuring(
+        "kubectl scale, and its remedy",
+        () -> {
+          kubernetes.run("scale", "statefulset/" + release.name(), "--replicas=3");
+          Eventually.asserted(
+              Kubernetes.WAIT_LIMIT,
+              () ->
+                  assertThat(release.quorate("status"))
+                      .containsPattern("--remove \\S+" + release.pod(3))
+                      .containsPattern("--remove \\S+" + release.pod(4))
+                      .contains("replicaCount"));
+          release.scale(3);
+        });
+    // These volumes do not know that their nodes were removed.
+    assertThat(writer.failuresDuring("3 to 5, volumes of members", () -> release.scale(5)))
+        .isEmpty();
+    assertThat(
+            writer.failuresDuring(
+                "rollback to 3",
+                () -> {
+                  release.helm("rollback", release.name(), "--wait");
+                  release.assertSize(3);
+                }))
+        .isEmpty();
+    assertThat(kubernetes.field("pod/" + release.pod(2), ".metadata.uid"))
+        .as("scaling restarts no pod")
+        .isEqualTo(uid);
+  }
+
+  @Test
+  void backupStartsALargerClusterInAnotherNamespace(@TempDir Path files) throws IOException {
+    String backup = files.resolve("backup").toString();
+    List<String> saved;
+    try (Kubernetes kubernetes = new Kubernetes();
+        WriterPod writer = new WriterPod()) {
+      HelmRelease release = new HelmRelease(kubernetes, "quorate");
+      release.install("security.enabled=true,backup.enabled=true,backup.keep=2", "--wait");
+      release.start(writer, files);
+      assertThat(
+              writer.failuresDuring(
+                  "two backups",
+                  () -> List.of("first", "second").forEach(job -> backUp(kubernetes, job))))
+          .isEmpty();
+      saved = writer.confirmedKeys();
+      backUp(kubernetes, "third");
+      assertThat(Command.output(release.plugin("backups", "quorate"))).hasLineCount(2);
+      Command.output(release.plugin("fetch", "quorate", backup));
+    }
+    try (Kubernetes kubernetes = new Kubernetes();
+        WriterPod writer = new WriterPod()) {
+      HelmRelease copy = new HelmRelease(kubernetes, "quorate-copy");
+      copy.install("security.enabled=true,restore.enabled=true,replicaCount=4");
+      String damaged = Files.writeString(files.resolve("damaged"), "no backup").toString();
+      assertThat(Command.succeeds(copy.plugin("restore", copy.name(), damaged))).isFalse();
+      Command.output(copy.plugin("restore", copy.name(), backup));
+      copy.assertSize(4);
+      assertThat(Command.succeeds(copy.plugin("restore", copy.name(), backup))).isFalse();
+      copy.loseVolume(1);
+      WriterPod.assertStored(saved, kubernetes, copy.pod(0));
+      copy.start(writer, files);
+      assertThat(writer.failuresDuring("restored cluster", copy::test)).isEmpty();
+    }
+  }
+
+  private static void backUp(Kubernetes kubernetes, String job) {
+    kubernetes.run("create", "job", job, "--from=cronjob/quorate-backup");
+    kubernetes.await("job/" + job, ".status.succeeded", "1");
+  }
+
+  @Test
+  void runningClusterIsSecuredInTwoStepsAndSwept(@TempDir Path report) {
+    try (Kubernetes kubernetes = new Kubernetes()) {
+      HelmRelease release = new HelmRelease(kubernetes, "quorate");
+      release.install("networkPolicy.enabled=true", "--wait");
+      release.test();
+      assertThat(
+              Command.run(release.upgradeCommand("security.enabled=true").redirectErrorStream(true))
+                  .printed())
+          .contains("first upgrade with");
+      release.upgrade("security.enabled=true,security.tls=optional");
+      release.upgrade("security.tls=required");
+      release.test();
+      Command.output(
+          release.plugin("sweep", "quorate", report.toString(), "--quick", "--writes=200"));
+      assertThat(report).isDirectoryContaining("glob:**.html");
+    }
+  }
+}

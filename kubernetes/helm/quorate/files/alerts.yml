@@ -1,0 +1,111 @@
+# Alert rules. Keep each expression on one line: a test reads them.
+groups:
+  - name: quorate
+    rules:
+      - alert: NodeDown
+        expr: up{job="quorate"} == 0
+        for: 30s
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} does not respond to /metrics"
+      - alert: LeaderMissing
+        expr: sum(quorate_serving) == 0 or absent(quorate_serving)
+        for: 15s
+        labels: {severity: critical}
+        annotations:
+          summary: no node accepts writes
+          description: "Promote a follower, unless the leader is restarting: POST /v1/promote."
+      - alert: SeveralLeaders
+        expr: sum(quorate_serving) > 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $value }} nodes claim to accept writes; all but the newest are cut off from their followers"
+      - alert: LeadershipUnclean
+        expr: quorate_unclean * on(instance) quorate_serving == 1 and on(instance) quorate_log_bytes
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} leads after a forced promotion: confirmed writes may be lost"
+      - alert: FollowerNotConnected
+        expr: quorate_follower_connected == 0 and on(instance) quorate_serving == 1
+        for: 30s
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.follower }} is excluded from write quorums; the leader's /v1/status says why"
+      - alert: MemberMissing
+        expr: max by (follower) (quorate_follower_connected and on(instance) quorate_serving == 1) == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.follower }} is still a member, and counts as failed"
+          description: "Start or repair it. If it is gone for good, as after kubectl scale, run quorate members --remove http://{{ $labels.follower }}, or helm upgrade with the new replicaCount."
+      - alert: NoFailureTolerated
+        expr: quorate_failures_tolerated == 0 and on(instance) quorate_log_bytes and on(instance) count by (instance) (quorate_follower_connected) >= 2
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "one more failure can stop writes; /v1/status of {{ $labels.instance }} says why"
+      - alert: FollowerLags
+        expr: quorate_follower_lag_seconds > 10 and on(instance) quorate_serving == 1
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.follower }} is {{ $value | humanizeDuration }} behind its leader"
+      - alert: WritesRefused
+        expr: sum by (reason) (rate(quorate_refusals_total{request="write", reason!~"bad_request|redirected|too_large|too_slow|unsupported|condition_unmet|unauthenticated|forbidden"}[1m])) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "writes are refused: {{ $labels.reason }}, {{ $value | humanize }} a second"
+      - alert: WritesTimeOut
+        expr: sum(rate(quorate_writes_total{outcome=~"unconfirmed|unknown"}[1m])) > 0.01 * sum(rate(quorate_writes_total[1m]))
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: more than one write in a hundred ends without its quorum
+      - alert: PendingHeldBack
+        expr: quorate_confirmation_lag_seconds > 30 and on(instance) quorate_serving == 1
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "the oldest write without its quorum is {{ $value | humanizeDuration }} old; held_back_by in /v1/status names it"
+      - alert: DiskForceSlow
+        expr: histogram_quantile(0.99, sum by (instance, le) (rate(quorate_log_force_seconds_bucket[5m]))) > 0.1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "one fsync in a hundred on {{ $labels.instance }} takes more than 0.1 s"
+      - alert: DamagedFiles
+        expr: quorate_damaged_directories > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has set damaged files aside; check its disk"
+      - alert: LogDiskFull
+        expr: quorate_log_room_bytes == 0
+        for: 15s
+        labels: {severity: critical}
+        annotations:
+          summary: "the log disk of {{ $labels.instance }} is full"
+      - alert: CertificateExpires
+        expr: quorate_certificate_days_left < 14
+        labels: {severity: warning}
+        annotations:
+          summary: "the certificate of {{ $labels.instance }} expires in {{ $value }} days"
+      - alert: CredentialsStale
+        expr: quorate_credentials_stale == 1
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot reload {{ $labels.files }}; its /v1/status says why"
+      - alert: LoginsRefused
+        expr: sum by (instance) (rate(quorate_refusals_total{reason="unauthenticated"}[1m])) > 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} refuses {{ $value | humanize }} requests a second without valid credentials"
+      - alert: HeapNearlyFull
+        expr: max by (instance) (jvm_memory_pool_collection_used_bytes{job="quorate", pool=~".*(Old|Tenured).*"} / jvm_memory_pool_collection_max_bytes) > 0.9
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "the heap of {{ $labels.instance }} is nearly full: {{ $value | humanizePercentage }} of it was live after its last full collection"

@@ -1,0 +1,54 @@
+# Makes the first REPLICAS pods the members of the cluster. With the argument "shrink", only removes the others.
+# Each step starts from the leader's list, so the script may be interrupted and run again.
+set -euo pipefail
+mode=$1
+
+host() { echo "$NAME-$1.$NAME-nodes"; }
+
+# Prints the ordinal and the role of each member that is a pod of this release, the highest ordinal first.
+list() {
+  timeout 3 bash -c "</dev/tcp/$NAME/8080" 2>/dev/null || { echo "no node is ready" >&2; return 1; }
+  quorate members | tr '}' '\n' |
+    sed -nE "s|.*\"url\":\"https?://$NAME-([0-9]+)\.$NAME-nodes:8080\".*\"role\":\"([a-z]+)\".*|\1 \2|p" | sort -rn
+}
+
+remove_surplus() {
+  local ordinal role
+  # First, because a removed node forwards its last requests to the leader that it knew.
+  ordinal=$(sed -n 's/ leader$//p' <<<"$members")
+  if ((ordinal >= REPLICAS)); then
+    echo "moving the leadership away from $NAME-$ordinal"
+    quorate switchover "http://$(host $((RANDOM % REPLICAS))):8080" || return
+  fi
+  local status=0
+  while read -r ordinal role; do
+    ((ordinal >= REPLICAS)) || continue
+    echo "removing the $role $NAME-$ordinal"
+    quorate members --remove "http://$(host "$ordinal"):8080" || status=1
+  done <<<"$members"
+  return $status
+}
+
+# Never returns to an earlier pod, which the next upgrade may already be removing.
+next=0
+add_missing() {
+  for (( ; next < REPLICAS; next++)); do
+    ! grep -Eqx "$next (leader|follower)" <<<"$members" || continue
+    echo "adding $NAME-$next"
+    quorate members --add "http://$(host $next):8080" || return
+  done
+}
+
+while true; do
+  if members=$(list); then
+    if remove_surplus && { [ "$mode" = shrink ] || add_missing; }; then exit; fi
+  elif [ "$mode" = shrink ] && ! getent hosts "$NAME-$REPLICAS" >/dev/null && ! getent hosts "$(host "$REPLICAS")" >/dev/null; then
+    echo "found no leader, but the upgrade stops no pod for good, and may be the repair"
+    exit
+  fi
+  if [ "$mode" = shrink ] && ((SECONDS > 180)); then
+    echo "cannot shrink to $REPLICAS members, so all pods stay: fix the cause above, and upgrade again" >&2
+    exit 1
+  fi
+  sleep 2
+done

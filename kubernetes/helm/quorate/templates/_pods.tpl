@@ -1,0 +1,93 @@
+{{/* The fields that all pods share. */}}
+{{- define "quorate.pod" -}}
+automountServiceAccountToken: false
+enableServiceLinks: false
+securityContext: {{ toJson .Values.podSecurityContext }}
+{{- range $field, $value := pick .Values "imagePullSecrets" "nodeSelector" "tolerations" "priorityClassName" }}
+{{- if $value }}
+{{ $field }}: {{ toJson $value }}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{/* The fields that all containers share. */}}
+{{- define "quorate.container" -}}
+image: "{{ .Values.image.repository }}:{{ include "quorate.text" (.Values.image.tag | default .Chart.AppVersion) }}"
+imagePullPolicy: {{ .Values.image.pullPolicy }}
+securityContext:
+  readOnlyRootFilesystem: true
+  allowPrivilegeEscalation: false
+  capabilities: {drop: [ALL]}
+{{- end }}
+
+{{/* No Service or disruption budget of the nodes selects these labels. */}}
+{{- define "quorate.toolLabels" -}}
+app.kubernetes.io/name: quorate-tools
+app.kubernetes.io/instance: {{ quote .Release.Name }}
+{{- end }}
+
+{{/*
+The spec of a pod that runs a bash script as the cluster's administrator.
+Takes root and script, and optionally the script's argument, and backups to mount them.
+*/}}
+{{- define "quorate.tool" -}}
+{{- $name := include "quorate.name" .root -}}
+{{- $values := .root.Values -}}
+{{ include "quorate.pod" .root }}
+restartPolicy: Never
+terminationGracePeriodSeconds: 1
+containers:
+  - name: tool
+    {{- include "quorate.container" .root | nindent 4 }}
+    command:
+      - bash
+      - -c
+      - |
+        {{- /* Kubernetes would expand $(NAME), and turns $$ into $. */}}
+        {{- .script | trim | replace "$" "$$" | nindent 8 }}
+    {{- with .argument }}
+    args: [bash, {{ . }}]
+    {{- end }}
+    workingDir: /tmp
+    env:
+      - {name: NAME, value: {{ quote $name }}}
+      - {name: REPLICAS, value: {{ quote $values.replicaCount }}}
+      - {name: QUORATE_URL, value: "{{ include "quorate.scheme" .root }}://{{ $name }}:8080"}
+      {{- if $values.security.enabled }}
+      - {name: QUORATE_CA, value: /access/ca.crt}
+      - {name: QUORATE_TOKEN_FILE, value: /access/token}
+      {{- end }}
+      {{- if .backups }}
+      - {name: KEEP, value: {{ quote $values.backup.keep }}}
+      {{- end }}
+    resources: {{ toJson $values.toolResources }}
+    volumeMounts:
+      - {name: tmp, mountPath: /tmp}
+      {{- if $values.security.enabled }}
+      - {name: access, mountPath: /access, readOnly: true}
+      {{- end }}
+      {{- if .backups }}
+      - {name: backups, mountPath: /backups}
+      {{- end }}
+volumes:
+  - {name: tmp, emptyDir: {}}
+  {{- if $values.security.enabled }}
+  {{- /* Optional, because the hook of the upgrade that creates the secrets runs before they exist. */}}
+  - name: access
+    projected:
+      sources:
+        - secret: {name: {{ include "quorate.certificateSecret" .root | quote }}, optional: true, items: [{key: ca.crt, path: ca.crt}]}
+        - secret: {name: {{ include "quorate.tokenSecret" .root | quote }}, optional: true, items: [{key: admin, path: token}]}
+  {{- end }}
+  {{- if .backups }}
+  - name: backups
+    persistentVolumeClaim: {claimName: {{ $values.backup.existingClaim | default (print $name "-backups") | quote }}}
+  {{- end }}
+{{- end }}
+
+{{/* The same as a Job's template. */}}
+{{- define "quorate.toolTemplate" -}}
+metadata:
+  labels: {{- include "quorate.toolLabels" .root | nindent 4 }}
+spec: {{- include "quorate.tool" . | nindent 2 }}
+{{- end }}

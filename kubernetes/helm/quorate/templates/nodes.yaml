@@ -1,0 +1,159 @@
+{{- $name := include "quorate.name" . }}
+{{- $tls := include "quorate.tls" . }}
+{{- $scheme := include "quorate.scheme" . }}
+{{- $running := lookup "apps/v1" "StatefulSet" .Release.Namespace $name | dig "metadata" "annotations" "quorate.io/tls" $tls }}
+{{- if and (ne $running $tls) (not (has "optional" (list $running $tls))) }}
+{{- fail "security.enabled: nodes with and without TLS cannot reach each other; first upgrade with security.enabled=true,security.tls=optional" }}
+{{- end }}
+{{- if and (or .Values.restore.volume .Values.restore.file) (not (and .Values.restore.enabled .Values.restore.volume .Values.restore.file)) }}
+{{- fail "restore: volume and file need each other, and enabled=true; set all three, or neither volume nor file" }}
+{{- end }}
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  {{- include "quorate.metadata" (list . "") | nindent 2 }}
+  annotations: {quorate.io/tls: {{ quote $tls }}}
+spec:
+  serviceName: {{ $name }}-nodes
+  replicas: {{ .Values.replicaCount }}
+  # A new cluster serves only once its founding members are all up. Updates still go pod by pod.
+  podManagementPolicy: Parallel
+  selector:
+    matchLabels: {{- include "quorate.selector" . | nindent 6 }}
+  # Nothing below depends on replicaCount, so scaling restarts no pod.
+  template:
+    metadata:
+      labels: {{- merge (include "quorate.selector" . | fromYaml) .Values.podLabels | toYaml | nindent 8 }}
+      {{- with .Values.podAnnotations }}
+      annotations: {{ toJson . }}
+      {{- end }}
+    spec:
+      {{- include "quorate.pod" . | nindent 6 }}
+      {{- $nodes := dict "matchLabels" (include "quorate.selector" . | fromYaml) }}
+      {{- $machine := dict "topologyKey" "kubernetes.io/hostname" "labelSelector" $nodes }}
+      affinity:
+        podAntiAffinity:
+          {{- if eq .Values.spread.machines "required" }}
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - {{ toJson $machine }}
+          {{- else }}
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - {weight: 100, podAffinityTerm: {{ toJson $machine }}}
+          {{- end }}
+      topologySpreadConstraints:
+        - maxSkew: 1
+          topologyKey: topology.kubernetes.io/zone
+          whenUnsatisfiable: {{ ternary "DoNotSchedule" "ScheduleAnyway" (eq .Values.spread.zones "required") }}
+          labelSelector: {{ toJson $nodes }}
+      terminationGracePeriodSeconds: 30
+      {{- if .Values.restore.enabled }}
+      initContainers:
+        - name: restore
+          {{- include "quorate.container" . | nindent 10 }}
+          command:
+            - bash
+            - -c
+            - |
+              {{- .Files.Get "files/restore.sh" | trim | replace "$" "$$" | nindent 14 }}
+          env:
+            - {name: NAME, value: {{ quote $name }}}
+            - {name: DATA_DIR, value: /var/lib/quorate}
+            - {name: FILE, value: {{ print "/restore/" (.Values.restore.file | default "snapshot") | quote }}}
+          resources: {{ toJson .Values.resources }}
+          volumeMounts:
+            - {name: data, mountPath: /var/lib/quorate}
+            - {name: restore, mountPath: /restore, readOnly: {{ not (empty .Values.restore.volume) }}}
+      {{- end }}
+      containers:
+        - name: node
+          {{- include "quorate.container" . | nindent 10 }}
+          env:
+            - name: POD_NAME
+              valueFrom: {fieldRef: {fieldPath: metadata.name}}
+            - name: POD_NAMESPACE
+              valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
+            - name: NODE_URL
+              value: http://$(POD_NAME).{{ $name }}-nodes:8080
+            # The founding members. The job in members.yaml adds the others.
+            - name: CLUSTER_URLS
+              value: http://{{ $name }}-0.{{ $name }}-nodes:8080,http://{{ $name }}-1.{{ $name }}-nodes:8080,http://{{ $name }}-2.{{ $name }}-nodes:8080
+            - {name: FALLBACK_DOMAIN, value: $(POD_NAMESPACE).svc}
+            - {name: FOLLOWER_WRITES, value: forward}
+            - {name: DATA_DIR, value: /var/lib/quorate}
+            {{- if not (hasKey .Values.env "ADVERTISE_URL") }}
+            - name: ADVERTISE_URL
+              value: {{ $scheme }}://$(POD_NAME).{{ $name }}-nodes.$(POD_NAMESPACE).svc:8080
+            {{- end }}
+            {{- if not (hasKey .Values.env "ZONE") }}
+            # Empty unless Kubernetes copies this label from the machine.
+            - name: ZONE
+              valueFrom: {fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}
+            {{- end }}
+            {{- if .Values.security.enabled }}
+            - {name: TLS_CERT, value: /access/certificate/tls.crt}
+            - {name: TLS_KEY, value: /access/certificate/tls.key}
+            - {name: TLS_CA, value: /access/certificate/ca.crt}
+            - {name: AUTH_FILE, value: /access/clients/clients}
+            # For kubectl exec. Unlike the node's certificate, a token also works through a follower.
+            - {name: QUORATE_TOKEN_FILE, value: /access/clients/admin}
+            {{- end }}
+            {{- if eq $tls "optional" }}
+            - {name: TLS, value: optional}
+            {{- end }}
+            {{- range $variable, $value := .Values.env }}
+            {{- if regexMatch "^(PORT|ROLE|NODE_(ID|URL)|CLUSTER_URLS|FOLLOWER_(URLS|WRITES)|SPARE_FOR|FALLBACK_DOMAIN|DATA_DIR|TLS.*|AUTH_FILE)$" $variable }}
+            {{- fail (printf "env.%s: the chart manages this variable; remove it" $variable) }}
+            {{- end }}
+            - {name: {{ quote $variable }}, value: {{ include "quorate.text" $value | quote }}}
+            {{- end }}
+          ports:
+            - {name: http, containerPort: 8080}
+          {{- $https := ternary ", scheme: HTTPS" "" .Values.security.enabled }}
+          startupProbe:
+            httpGet: {path: /livez, port: http{{ $https }}}
+            periodSeconds: 1
+            timeoutSeconds: 3
+            failureThreshold: 120
+          livenessProbe:
+            httpGet: {path: /livez, port: http{{ $https }}}
+            periodSeconds: 10
+            timeoutSeconds: 3
+            failureThreshold: 3
+          readinessProbe:
+            httpGet: {path: /readyz, port: http{{ $https }}}
+            periodSeconds: 2
+            timeoutSeconds: 3
+            failureThreshold: 2
+          lifecycle:
+            # The node keeps serving until no service sends it new connections.
+            preStop: {exec: {command: [sleep, "3"]}}
+          resources: {{ toJson .Values.resources }}
+          volumeMounts:
+            - {name: data, mountPath: /var/lib/quorate}
+            {{- if .Values.security.enabled }}
+            - {name: certificate, mountPath: /access/certificate, readOnly: true}
+            - {name: clients, mountPath: /access/clients, readOnly: true}
+            {{- end }}
+      {{- if or .Values.security.enabled .Values.restore.enabled }}
+      volumes:
+        {{- if .Values.security.enabled }}
+        - name: certificate
+          secret: {secretName: {{ include "quorate.certificateSecret" . | quote }}, defaultMode: 0440}
+        - name: clients
+          secret: {secretName: {{ include "quorate.tokenSecret" . | quote }}, defaultMode: 0440}
+        {{- end }}
+        {{- if .Values.restore.enabled }}
+        - name: restore
+          {{- .Values.restore.volume | default (dict "emptyDir" dict) | toYaml | nindent 10 }}
+        {{- end }}
+      {{- end }}
+  volumeClaimTemplates:
+    - metadata:
+        name: data
+        labels: {{- include "quorate.selector" . | nindent 10 }}
+      spec:
+        accessModes: [ReadWriteOnce]
+        resources: {requests: {storage: {{ .Values.persistence.size }}}}
+        {{- with .Values.persistence.storageClass }}
+        storageClassName: {{ quote . }}
+        {{- end }}

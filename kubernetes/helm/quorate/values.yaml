@@ -1,0 +1,111 @@
+# docs/kubernetes.md has the procedures that use these values.
+
+# 3 or more. An upgrade adds and removes members to match. An even number tolerates no more failures than one fewer.
+replicaCount: 3
+
+image:
+  # The target "node" of the Dockerfile, release 1.1 or later.
+  repository: quorate
+  # Default: the chart's appVersion.
+  tag: ""
+  pullPolicy: IfNotPresent
+imagePullSecrets: []
+
+# The prefix of all names. Default: the release's name, followed by -quorate unless it contains that word.
+# Fixed once installed, because it is part of the members' URLs.
+fullnameOverride: ""
+# Only for the names in a generated certificate.
+clusterDomain: cluster.local
+
+# More variables of the nodes, such as {LOG_FORMAT: json}. See docs/configuration.md.
+env: {}
+
+# 55 % of the memory is heap. A busy machine gives a node only the CPU that it requests: with too little, the others
+# consider it failed. No CPU limit: a throttled node would distort every percentile.
+resources:
+  requests: {cpu: 500m, memory: 1Gi}
+  limits: {memory: 1Gi}
+# Of the pods that change the membership, back up, test and sweep.
+toolResources:
+  requests: {cpu: 250m, memory: 128Mi}
+  limits: {memory: 1Gi}
+
+# The volume of each node. Fixed once installed.
+persistence:
+  size: 5Gi
+  # Default: the cluster's default class.
+  storageClass: ""
+
+service:
+  type: ClusterIP
+  annotations: {}
+
+# required or preferred. A pod that cannot be placed as required waits.
+spread:
+  # No two nodes on one machine.
+  machines: required
+  # As many nodes in each zone as in any other, give or take one.
+  zones: preferred
+nodeSelector: {}
+tolerations: []
+priorityClassName: ""
+podAnnotations: {}
+podLabels: {}
+podSecurityContext:
+  runAsNonRoot: true
+  runAsUser: 10001
+  runAsGroup: 10001
+  fsGroup: 10001
+  fsGroupChangePolicy: OnRootMismatch
+  seccompProfile: {type: RuntimeDefault}
+
+podDisruptionBudget:
+  # Less than half of replicaCount, and no more than failures_tolerated in the leader's status.
+  maxUnavailable: 1
+
+security:
+  # TLS, certificates between the nodes, and tokens for clients.
+  enabled: false
+  # optional also accepts plain HTTP. It is the step between an unauthenticated and a secured cluster.
+  tls: required
+  # A secret with tls.crt, tls.key and ca.crt. Default: a generated one.
+  existingCertificateSecret: ""
+  # A secret with clients, the nodes' AUTH_FILE, and two of its tokens: admin and metrics. Default: a generated one.
+  existingTokenSecret: ""
+  # More host names for the generated certificate, such as that of a load balancer.
+  extraNames: []
+  # More lines for the generated AUTH_FILE, as quorate token prints them. They hold hashes, not tokens.
+  clients: []
+
+networkPolicy:
+  enabled: false
+  # Who may connect besides the release's own pods, as NetworkPolicy peers. Include Prometheus. Default: the namespace.
+  from:
+    - podSelector: {}
+
+# Needs the Prometheus Operator.
+podMonitor:
+  enabled: false
+  interval: 15s
+  # The labels by which your Prometheus selects monitors and rules.
+  labels: {}
+  # Also creates a PrometheusRule with the alerts of docs/metrics.md.
+  alerts: true
+
+backup:
+  enabled: false
+  schedule: "0 3 * * *"
+  # How many backups stay. The volume needs space for one more.
+  keep: 7
+  # Default: a new claim of this size and class, which stays when the release is uninstalled.
+  existingClaim: ""
+  size: 5Gi
+  storageClass: ""
+
+restore:
+  # A new cluster starts from a backup. Without a volume, it waits for kubectl-quorate restore.
+  enabled: false
+  # A volume with backups that the first three pods can mount at once, such as {persistentVolumeClaim: {claimName: x}}.
+  volume: {}
+  # The backup's path in that volume.
+  file: ""
