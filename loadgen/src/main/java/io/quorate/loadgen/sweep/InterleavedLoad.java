@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class InterleavedLoad {
 
-  /** How often the results so far are saved. Saving disturbs the next block. */
+  /** How often the results are saved, until an extension begins. Saving disturbs the next block. */
   private static final Duration SAVE_INTERVAL = Duration.ofSeconds(30);
 
   /**
@@ -87,7 +87,7 @@ final class InterleavedLoad {
         runner.output().step(EnumNames.of(load), extension.minSeconds());
       }
       last = cycle >= cycles - 1 && !isExtended();
-      if (System.nanoTime() - savedNanos > SAVE_INTERVAL.toNanos()) {
+      if (cycle < cycles && System.nanoTime() - savedNanos > SAVE_INTERVAL.toNanos()) {
         report.save(outcomes());
         savedNanos = System.nanoTime();
       }
