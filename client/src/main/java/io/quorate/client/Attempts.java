@@ -62,8 +62,11 @@ final class Attempts {
     return router.acceptsSequences();
   }
 
-  boolean clusterAcceptsTransactions() {
-    return router.acceptsTransactions();
+  /**
+   * An operator turns sequences off to keep a downgrade possible, which an implicit add would end.
+   */
+  boolean mayUseTransactions() {
+    return router.acceptsSequences() && router.acceptsTransactions();
   }
 
   Route route() {

@@ -123,7 +123,7 @@ final class WriteCall<T> implements Call<T> {
 
   @Override
   public Request request(Attempts attempts) {
-    if (needsTransactions && !inDoubt && !attempts.clusterAcceptsTransactions()) {
+    if (needsTransactions && !inDoubt && !attempts.mayUseTransactions()) {
       throw new RejectedException(409, DecodedResponse.TRANSACTIONS_UNSUPPORTED);
     }
     if (idempotencyKey == null && kind == KeyKind.SEQUENCED) {

@@ -8,6 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Counters and transactions with older nodes, lost responses and endless conflicts. */
@@ -48,9 +49,9 @@ final class BatchOutcomeTest {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void olderClusterGetsNoAdd(boolean async) {
-    node.status = "'role':'leader'";
+  @CsvSource({"false, false", "true, false", "false, true"})
+  void olderOrDowngradableClusterGetsNoAdd(boolean async, boolean upgraded) {
+    node.status = "'role':'leader'" + (upgraded ? ",'transactions':true" : "");
     node.then(200, VALUE).then(200, FakeNode.WRITTEN);
     assertThat(increment(async)).isEqualTo(5);
     assertThat(node.requests()).map(FakeNode.Received::body).containsExactly("", "5");

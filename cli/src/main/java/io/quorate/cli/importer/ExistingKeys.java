@@ -3,7 +3,6 @@ package io.quorate.cli.importer;
 import io.quorate.client.KeyValue;
 import io.quorate.client.Page;
 import io.quorate.client.QuorateClient;
-import io.quorate.client.RejectedException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Set;
@@ -15,6 +14,8 @@ final class ExistingKeys {
   private static final int PAGE_KEYS = 1_000;
 
   private final QuorateClient client;
+
+  /** Common to all keys, and so within the prefix of a token that may write them. */
   private final String prefix;
 
   /** Invariant: has all existing keys above the last one looked up, through {@link #pageEnd}. */
@@ -22,8 +23,6 @@ final class ExistingKeys {
 
   /** Null if the page is the last. */
   private byte @Nullable [] pageEnd = {};
-
-  private boolean mayList = true;
 
   /** Prepares to look up keys from {@code first} through {@code last}. */
   ExistingKeys(QuorateClient client, String first, String last) {
@@ -38,20 +37,14 @@ final class ExistingKeys {
     if (pageEnd == null || Arrays.compareUnsigned(entry.key(), pageEnd) <= 0) {
       return page.contains(key);
     }
-    if (mayList) {
-      listAfter(key);
-    }
+    // A listing can only begin after a key, so the key itself takes a read.
+    listAfter(key);
     return client.get(key).isPresent();
   }
 
   private void listAfter(String key) {
-    try {
-      Page listed = client.page(prefix, key, PAGE_KEYS, false);
-      page = listed.entries().stream().map(KeyValue::key).collect(Collectors.toSet());
-      pageEnd = listed.next().map(next -> next.getBytes(StandardCharsets.UTF_8)).orElse(null);
-    } catch (RejectedException forbidden) {
-      // A token for several prefixes may read each key, but not list their common prefix.
-      mayList = false;
-    }
+    Page listed = client.page(prefix, key, PAGE_KEYS, false);
+    page = listed.entries().stream().map(KeyValue::key).collect(Collectors.toSet());
+    pageEnd = listed.next().map(next -> next.getBytes(StandardCharsets.UTF_8)).orElse(null);
   }
 }
