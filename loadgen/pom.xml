@@ -48,6 +48,19 @@
     </dependency>
   </dependencies>
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <!-- The playground shows the exercises of the lab sheet. -->
+      <resource>
+        <directory>../docs</directory>
+        <includes>
+          <include>lab.md</include>
+        </includes>
+        <targetPath>io/quorate/loadgen/play</targetPath>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

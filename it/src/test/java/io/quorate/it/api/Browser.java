@@ -1,7 +1,9 @@
 package io.quorate.it.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
+import io.quorate.it.support.util.Eventually;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -111,8 +113,46 @@ final class Browser implements BeforeEachCallback, AfterEachCallback {
     }
   }
 
+  void awaitText(String selector, String text) {
+    Eventually.asserted(() -> assertThat(text(selector)).contains(text));
+  }
+
   void click(String selector) {
-    driver().findElement(By.cssSelector(selector)).click();
+    click(By.cssSelector(selector));
+  }
+
+  /** Scrolls first, because the driver takes an element under the sticky header for visible. */
+  private void click(By locator) {
+    WebElement target = driver().findElement(locator);
+    driver().executeScript("arguments[0].scrollIntoView({block: 'center'})", target);
+    target.click();
+  }
+
+  /** Retries a gesture, because the page may redraw a control between finding and activating it. */
+  static void activate(Runnable gesture) {
+    Eventually.asserted(() -> assertThatCode(gesture::run).doesNotThrowAnyException());
+  }
+
+  void clickButton(String text) {
+    click(By.xpath("//button[.='" + text + "']"));
+  }
+
+  /** Drags the slider with this label until it shows the value, and releases it. */
+  void slide(String label, String value) {
+    WebElement slider =
+        driver().findElement(By.xpath("//label[starts-with(., '" + label + "')]/input"));
+    String script =
+        """
+        const [slider, value] = arguments;
+        for (let step = 0; step <= slider.max; step++) {
+          slider.value = step;
+          slider.dispatchEvent(new Event('input'));
+          if (slider.ariaValueText === value) return slider.dispatchEvent(new Event('change'));
+        }
+        """;
+    assertThat(driver().executeScript(script, slider, value))
+        .as("%s has %s", label, value)
+        .isNotNull();
   }
 
   /** Taps the middle of an element with a finger. */

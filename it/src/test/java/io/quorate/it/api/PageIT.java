@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.it.Nodes;
 import io.quorate.it.support.client.Access;
+import io.quorate.it.support.client.NodeClient;
 import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.cluster.Leadership;
@@ -45,30 +46,30 @@ final class PageIT {
     }
     browser.open(page);
 
-    awaitText("#summary", leader.id() + " leads, and all 3 followers have its writes");
+    browser.awaitText("#summary", leader.id() + " leads, and all 3 followers have its writes");
     browser.click("#settings label:last-of-type input[type=checkbox]");
-    awaitText("#journey-text", "It waits for 2 of 3");
-    awaitText("#cost-text", "writes of the last seconds");
+    browser.awaitText("#journey-text", "It waits for 2 of 3");
+    browser.awaitText("#cost-text", "writes of the last seconds");
 
     browser.type("#settings input[type=range]", Keys.ARROW_RIGHT);
     Eventually.asserted(
         () -> assertThat(Leadership.status(leader).path("write_quorum").asInt()).isEqualTo(3));
-    awaitText("#journey-text", "It waits for 3 of 3");
+    browser.awaitText("#journey-text", "It waits for 3 of 3");
 
     browser.type("#keys input[aria-label=Key]", "<b>key</b>");
     browser.type("#keys textarea", "from the page");
     browser.click("#keys button.main");
-    awaitText("#keys .feedback", "Confirmed by 3 followers");
+    browser.awaitText("#keys .feedback", "Confirmed by 3 followers");
     assertThat(leader.client().value("<b>key</b>", "")).contains("from the page");
 
     for (int width : new int[] {390, 820, 1440}) {
       browser.screenshot(SCREENSHOTS.resolve("page-" + width + "-light.png"), width, "light");
       browser.screenshot(SCREENSHOTS.resolve("page-" + width + "-dark.png"), width, "dark");
     }
-    awaitText("#arrivals table", "out of order");
+    browser.awaitText("#arrivals table", "out of order");
     browser.click("[data-node='" + cluster.follower(1).id() + "']");
     browser.click("[data-act=lead]");
-    awaitText("#summary", cluster.follower(1).id() + " leads");
+    browser.awaitText("#summary", cluster.follower(1).id() + " leads");
     assertThat(browser.consoleErrors()).isEmpty();
   }
 
@@ -84,15 +85,75 @@ final class PageIT {
     Eventually.asserted(
         () -> assertThat(watched.client().status().path("watchers").asInt()).isPositive());
     cluster.leader().client().put("before", "v", "w=all");
-    awaitText(events, "before");
+    browser.awaitText(events, "before");
 
     watched.kill();
     cluster.leader().client().put("meanwhile", "v", "w=1");
     watched.start();
-    awaitText(events, "meanwhile");
+    browser.awaitText(events, "meanwhile");
   }
 
-  private void awaitText(String selector, String text) {
-    Eventually.asserted(() -> assertThat(browser.text(selector)).contains(text));
+  @Test
+  @Timeout(180)
+  void editingKeepsExpiryAndBytesAndDetectsOtherWriters() throws IOException {
+    Cluster cluster = nodes.processes(ClusterPlan.withDisks(1));
+    cluster.awaitStreaming();
+    NodeClient client = cluster.leader().client();
+    client.put("a", "first", "ttl=1h");
+    client.put("crlf", "1\r\n2", "");
+    client.put("lease", "", "ttl=1h");
+    client.put("attached", "v", "lease=lease");
+    for (int key = 10; key < 70; key++) {
+      client.put("k" + key, "v", "");
+    }
+    browser.open(cluster.follower(1).client().url() + "/");
+    browser.awaitText("#summary", "its follower has its writes");
+    browser.awaitText(".keys", "crlf 4 B never");
+    browser.clickButton("More");
+    browser.awaitText(".keys", "k69");
+
+    edit("a", "which expires");
+    browser.type("#keys textarea", " edited");
+    client.put("a", "theirs", "ttl=keep");
+    edit("Write", "Not written: the key has changed");
+    assertThat(client.value("a", "")).contains("theirs");
+    browser.screenshot(SCREENSHOTS.resolve("keys-390.png"), 390, "dark");
+    browser.screenshot(SCREENSHOTS.resolve("keys-1400.png"), 1400, "light");
+    edit("Overwrite it", "Confirmed by 1 follower as");
+    assertThat(client.value("a", "")).contains("first edited");
+    edit("Read", "which expires");
+
+    edit("Delete", "Delete “a”?");
+    client.put("a", "newer", "");
+    edit("Delete it", "Not deleted");
+    edit("Delete", "It has changed since you read it");
+    assertThat(client.value("a", "")).contains("newer");
+    edit("Delete it", "Deleted");
+    assertThat(client.value("a", "")).isEmpty();
+
+    rewrite("lease");
+    rewrite("attached");
+    edit("Read", "expires with lease lease");
+    rewrite("crlf");
+    assertThat(client.value("crlf", "")).contains("1\r\n2");
+    browser.open(client.url() + "/");
+    browser.evaluate("fetch('v1/kv/binary', {method: 'PUT', body: Uint8Array.of(255, 0, 13)})");
+    browser.clickButton("List");
+    rewrite("binary");
+    assertThat(
+            browser.evaluate("fetch('v1/kv?prefix=binary&values=true').then(page => page.text())"))
+        .contains("\"value_base64\":\"/wAN\"");
+    assertThat(browser.consoleErrors()).isEmpty();
+  }
+
+  /** Opens a key from the list, and writes it unchanged. */
+  private void rewrite(String key) {
+    edit(key, "Read revision");
+    edit("Write", "Confirmed");
+  }
+
+  private void edit(String button, String feedback) {
+    Browser.activate(() -> browser.clickButton(button));
+    browser.awaitText("#keys .feedback", feedback);
   }
 }

@@ -1,11 +1,9 @@
 package io.quorate.loadgen.play;
 
 import io.quorate.charts.Topology;
-import io.quorate.client.http.Threads;
 import io.quorate.command.CommandException;
 import io.quorate.loadgen.client.CommandContext;
 import io.quorate.loadgen.client.HttpClient;
-import io.quorate.loadgen.client.StopSignal;
 import io.quorate.loadgen.cluster.DelayRange;
 import io.quorate.loadgen.cluster.LocalCluster;
 import io.quorate.loadgen.cluster.ScratchDirectory;
@@ -51,22 +49,21 @@ public final class Play {
       Playground playground = new Playground(cluster, client);
       TopologyKeeper.apply(cluster, topology, client, context.stop())
           .keep(playground::runningNodes);
-      SessionChecker checker = new SessionChecker(playground::forced);
-      try (PlayClients clients = new PlayClients(client, playground, checker::round);
-          PlayServer server = serve(port, playground, checker)) {
-        clients.start();
+      CheckedTraffic traffic = new CheckedTraffic(client, playground, context.stop());
+      PlayReset reset = new PlayReset(cluster, playground, traffic, client, context.stop());
+      try (PlayServer server = serve(port, playground, traffic, reset)) {
+        traffic.start();
         context.out().println("the page is at " + server.url());
         context.out().println("Ctrl-C stops the playground");
         if (opensBrowser) {
           open(server.url());
         }
-        // The checker may be blocked on unresponsive nodes.
-        Threads.daemon("checker", () -> runChecker(checker, clients, context.stop())).start();
         while (!context.stop().await(POLL)) {
-          playground.reapplyCuts();
+          playground.syncLinks();
           server.publish();
         }
       } finally {
+        traffic.stop();
         playground.resumeAll();
       }
       return 0;
@@ -75,16 +72,11 @@ public final class Play {
     }
   }
 
-  private static void runChecker(SessionChecker checker, PlayClients clients, StopSignal stop) {
-    while (!stop.await(POLL)) {
-      checker.poll(clients);
-    }
-  }
-
-  private static PlayServer serve(int port, Playground playground, SessionChecker checker)
+  private static PlayServer serve(
+      int port, Playground playground, CheckedTraffic traffic, PlayReset reset)
       throws CommandException {
     try {
-      PlayServer server = new PlayServer(port, playground, checker::verdict);
+      PlayServer server = new PlayServer(port, playground, traffic::verdict, reset);
       server.start();
       return server;
     } catch (IOException inUse) {

@@ -54,6 +54,7 @@ final class PlayServer implements AutoCloseable {
 
   private final Playground playground;
   private final Supplier<SessionChecker.Verdict> verdict;
+  private final PlayReset reset;
   private final SessionLog log = new SessionLog();
   private final EventStream figures = new EventStream();
   private final EventStream plays = new EventStream();
@@ -63,10 +64,12 @@ final class PlayServer implements AutoCloseable {
   private final Transport transport = new Transport(Credentials.NONE);
   private final HttpServer server;
 
-  PlayServer(int port, Playground playground, Supplier<SessionChecker.Verdict> verdict)
+  PlayServer(
+      int port, Playground playground, Supplier<SessionChecker.Verdict> verdict, PlayReset reset)
       throws IOException {
     this.playground = playground;
     this.verdict = verdict;
+    this.reset = reset;
     this.figuresReader =
         new FiguresReader(
             transport,
@@ -107,6 +110,10 @@ final class PlayServer implements AutoCloseable {
         figures.serve(exchange);
       } else if (path.equals("/play/events")) {
         plays.serve(exchange);
+      } else if (path.equals("/play/lab.md")) {
+        List<Integer> ports =
+            playground.nodes().stream().map(node -> node.url().port()).sorted().toList();
+        respond(exchange, OK, "text/markdown; charset=utf-8", PageFiles.labSheet(ports));
       } else if (path.equals("/play/session.html")) {
         exchange
             .getResponseHeaders()
@@ -149,14 +156,17 @@ final class PlayServer implements AutoCloseable {
   }
 
   /**
-   * {@code nodes/NAME/ACTION}, {@code links/ONE/OTHER/cut} or {@code links/ONE/OTHER/mend}, where
-   * OTHER may be {@code all}.
+   * {@code reset}, {@code nodes/NAME/ACTION}, {@code links/ONE/OTHER/cut} or {@code
+   * links/ONE/OTHER/mend}, where OTHER may be {@code all}.
    */
   private void act(HttpExchange exchange, String[] segments) throws IOException {
     String problem = "there is nothing here";
     try {
       if (!exchange.getRequestMethod().equals("POST")) {
         problem = "send a POST";
+      } else if (segments.length == 1 && segments[0].equals("reset")) {
+        reset.run();
+        problem = "";
       } else if (segments.length == 3 && segments[0].equals("nodes")) {
         String rejection = playground.act(segments[1], segments[2]);
         problem = rejection == null ? "" : rejection;
@@ -185,7 +195,7 @@ final class PlayServer implements AutoCloseable {
     Request request =
         Request.of(exchange.getRequestMethod(), requested.toASCIIString())
             .withBody(exchange.getRequestBody().readNBytes(MAX_BODY_BYTES));
-    for (String field : List.of("Accept", "Last-Event-ID")) {
+    for (String field : List.of("Accept", "Last-Event-ID", "If-Match", "If-None-Match")) {
       String value = exchange.getRequestHeaders().getFirst(field);
       request = value == null ? request : request.withHeader(field, value);
     }

@@ -37,7 +37,7 @@ final class Playground {
     STOPPED
   }
 
-  /** A node as the page shows it. */
+  /** A node. Its name is for the routes; users see only its address, which is also its id. */
   record NodeInfo(String name, NodeUrl url, State state, List<String> cutFrom) {
     NodeInfo {
       cutFrom = List.copyOf(cutFrom);
@@ -67,6 +67,17 @@ final class Playground {
 
   /** Epochs that began without enough votes, and when each was detected. */
   private final Map<String, Long> forced = new LinkedHashMap<>();
+
+  /**
+   * Links whose repair has not reached both ends, as when one is paused. Disjoint from the cuts.
+   */
+  private final Set<Cut> repairs = new HashSet<>();
+
+  /** Held while link states are sent, so that an older state cannot overtake a newer one. */
+  private final Object sending = new Object();
+
+  /** Whether ending the faults may not be enough to get a clean cluster with a leader. */
+  private boolean damaged;
 
   Playground(LocalCluster cluster, HttpClient client) {
     this.cluster = cluster;
@@ -114,6 +125,7 @@ final class Playground {
   /** Records that the leader of this epoch reports a forced promotion. */
   synchronized void recordForcedPromotion(String epoch) {
     if (forced.putIfAbsent(epoch, System.nanoTime()) == null) {
+      damaged = true;
       recordEvent("epoch " + epoch + ": forced promotion");
     }
   }
@@ -128,16 +140,13 @@ final class Playground {
    * @return why the action was rejected; null on success
    */
   synchronized @Nullable String act(String name, String action) throws CommandException {
-    NodeProcess node =
-        cluster.nodes().stream().filter(one -> one.name().equals(name)).findFirst().orElse(null);
-    if (node == null) {
-      return "there is no node " + name;
-    }
+    NodeProcess node = node(name);
+    String id = url(node).authority();
     State state = state(node);
     switch (action) {
       case "pause" -> {
         if (state != State.RUNS) {
-          return name + " is not running";
+          return id + " is not running";
         }
         signal("STOP", node);
         paused.add(name);
@@ -152,23 +161,60 @@ final class Playground {
       }
       case "start" -> {
         if (state != State.STOPPED) {
-          return name + " is already running";
+          return id + " is already running";
         }
         cluster.restart(node);
       }
       case "empty" -> {
-        node.kill();
-        paused.remove(name);
-        ScratchDirectory.delete(
-            Path.of(Objects.requireNonNull(cluster.variables(node).get("DATA_DIR"))));
+        damaged = true;
+        wipe(node);
         cluster.restart(node);
       }
       default -> {
         return "unknown action " + action + "; use pause, resume, kill, start or empty";
       }
     }
-    recordEvent(name + ": " + action);
+    recordEvent(id + ": " + action);
     return null;
+  }
+
+  private NodeProcess node(String name) throws CommandException {
+    return cluster.nodes().stream()
+        .filter(node -> node.name().equals(name))
+        .findFirst()
+        .orElseThrow(() -> CommandException.failed("there is no node " + name));
+  }
+
+  private void wipe(NodeProcess node) throws CommandException {
+    node.kill();
+    paused.remove(node.name());
+    ScratchDirectory.delete(
+        Path.of(Objects.requireNonNull(cluster.variables(node).get("DATA_DIR"))));
+  }
+
+  /** Makes the next {@link #undoFaults} start a new cluster. */
+  synchronized void markDamaged() {
+    damaged = true;
+  }
+
+  /** Runs all nodes and repairs all links. A damaged cluster is replaced by an empty one. */
+  synchronized void undoFaults() throws CommandException {
+    if (damaged) {
+      for (NodeProcess node : cluster.nodes()) {
+        wipe(node);
+      }
+      damaged = false;
+    }
+    resumeAll();
+    for (NodeProcess node : cluster.nodes()) {
+      if (state(node) == State.STOPPED) {
+        cluster.restart(node);
+      }
+    }
+    repairs.addAll(cuts);
+    cuts.clear();
+    events.clear();
+    forced.clear();
   }
 
   private static void signal(String signal, NodeProcess node) throws CommandException {
@@ -184,10 +230,13 @@ final class Playground {
    *
    * @param other may be {@code all}
    */
-  void link(String one, String other, boolean cut) {
-    List<Cut> changed;
+  void link(String one, String other, boolean cut) throws CommandException {
     synchronized (this) {
-      changed =
+      String ends =
+          url(node(one)).authority()
+              + " to "
+              + (other.equals("all") ? other : url(node(other)).authority());
+      List<Cut> changed =
           cluster.nodes().stream()
               .map(NodeProcess::name)
               .filter(name -> !name.equals(one) && (other.equals("all") || other.equals(name)))
@@ -195,44 +244,56 @@ final class Playground {
               .toList();
       if (cut) {
         cuts.addAll(changed);
+        changed.forEach(repairs::remove);
       } else {
         changed.forEach(cuts::remove);
+        repairs.addAll(changed);
       }
-      recordEvent((cut ? "link cut: " : "link repaired: ") + one + " to " + other);
+      recordEvent((cut ? "link cut: " : "link repaired: ") + ends);
     }
-    changed.forEach(link -> sendLinkState(link, cut));
+    syncLinks();
   }
 
-  /** Reapplies all cuts, because a restarted node has forgotten its own. */
-  void reapplyCuts() {
-    List<Cut> kept;
-    synchronized (this) {
-      kept = List.copyOf(cuts);
+  /** Sends the pending repairs, and all cuts, because a restarted node has forgotten its own. */
+  void syncLinks() {
+    synchronized (sending) {
+      List<Cut> toCut;
+      List<Cut> toRepair;
+      synchronized (this) {
+        toCut = List.copyOf(cuts);
+        toRepair = List.copyOf(repairs);
+      }
+      toCut.forEach(link -> sendLinkState(link, true));
+      for (Cut link : toRepair) {
+        if (sendLinkState(link, false)) {
+          synchronized (this) {
+            repairs.remove(link);
+          }
+        }
+      }
     }
-    kept.forEach(cut -> sendLinkState(cut, true));
   }
 
-  /** Updates both ends of a link. */
-  private void sendLinkState(Cut link, boolean cut) {
+  /** Updates both ends of a link. Returns whether both have responded. */
+  private boolean sendLinkState(Cut link, boolean cut) {
     Map<String, NodeInfo> byName =
         nodes().stream().collect(Collectors.toMap(NodeInfo::name, node -> node));
     NodeInfo one = Objects.requireNonNull(byName.get(link.one()));
     NodeInfo other = Objects.requireNonNull(byName.get(link.other()));
-    sendLinkState(one, other, cut);
-    sendLinkState(other, one, cut);
+    boolean first = sendLinkState(one, other, cut);
+    return sendLinkState(other, one, cut) && first;
   }
 
-  private void sendLinkState(NodeInfo from, NodeInfo to, boolean cut) {
-    if (from.state() == State.RUNS) {
-      String target = "/v1/test/link?cut=" + cut + "&to=" + to.url();
-      client.execute(from.url(), Request.of("POST", target), RESPONSE_TIMEOUT);
-    }
+  private boolean sendLinkState(NodeInfo from, NodeInfo to, boolean cut) {
+    Request request = Request.of("POST", "/v1/test/link?cut=" + cut + "&to=" + to.url());
+    return from.state() == State.RUNS
+        && client.execute(from.url(), request, RESPONSE_TIMEOUT).arrived();
   }
 
-  /** Resumes paused nodes, so that they can exit. */
+  /** Resumes paused nodes, which could not even exit. */
   synchronized void resumeAll() throws CommandException {
     for (NodeProcess node : cluster.nodes()) {
-      if (paused.contains(node.name())) {
+      if (paused.remove(node.name())) {
         signal("CONT", node);
       }
     }

@@ -11,9 +11,11 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -89,13 +91,14 @@ final class SessionChecker {
   private final Supplier<List<Long>> forced;
   private Verdict ended = Verdict.NOTHING;
   private long roundSinceNanos = System.nanoTime();
-  private volatile Round round = new Round(1);
+  private volatile Round round;
   private volatile Verdict verdict = Verdict.NOTHING;
 
   /**
    * @param forced when each forced promotion was detected
    */
-  SessionChecker(Supplier<List<Long>> forced) {
+  SessionChecker(int firstRound, Supplier<List<Long>> forced) {
+    this.round = new Round(firstRound);
     this.forced = forced;
   }
 
@@ -158,6 +161,7 @@ final class SessionChecker {
                 findings.add(new Finding(kind, one));
               }
             });
+    keepOnePerLostWrite(findings);
     Collections.reverse(findings);
     long confirmed =
         round.guaranteedHistory().stream()
@@ -166,6 +170,19 @@ final class SessionChecker {
     Map<Kind, Long> found =
         findings.stream().collect(Collectors.groupingBy(Finding::kind, Collectors.counting()));
     return Verdict.NOTHING.with(new Verdict(round.size(), confirmed, found, findings));
+  }
+
+  /**
+   * Several reads may miss the same write. A violation begins with the write, or with a read of it.
+   */
+  private static void keepOnePerLostWrite(List<Finding> findings) {
+    Set<String> writes = new HashSet<>();
+    findings.removeIf(
+        finding -> {
+          Operation first = finding.violation().operations().get(0);
+          boolean isLoss = finding.kind() == Kind.LOST || finding.kind() == Kind.FORCED;
+          return isLoss && !writes.add(first.key() + " " + first.value());
+        });
   }
 
   private static boolean isAround(Violation violation, long nanos) {

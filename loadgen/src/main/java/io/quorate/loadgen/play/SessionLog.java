@@ -28,7 +28,9 @@ final class SessionLog {
           "arrivals.js",
           "quorums.js",
           "settings.js",
+          "editor.js",
           "keys.js",
+          "outage.js",
           "leadership.js",
           "main.js",
           "play.js");

@@ -1,18 +1,19 @@
 // Adds faults to the cluster picture, and shows the checker's verdict.
 
-import { element, inMs, onWidth, shape, shortIds } from './dom.js';
+import { counted, element, inMs, onWidth, setText, shape, textWidth } from './dom.js';
 import { picture, reportAction } from './main.js';
 import { act, followPlay } from './playfeed.js';
 
 const ACTIONS = { runs: [['pause', 'Pause'], ['kill', 'Kill'], ['empty', 'Empty disk']], paused: [['resume', 'Resume'], ['kill', 'Kill']], stopped: [['start', 'Start'], ['empty', 'Start empty']] };
 const BAR = 30;
+const EVENT_LINE = 18;
 
 /** Draws the timeline of a finding. */
 function findingFigure(violation) {
   const { kind, operations, events, what } = violation;
   const caption = {
     stale: 'A local read was stale. Local reads may be; min_version prevents it.',
-    lost: 'A write with w=0 was read and then lost. It had not waited for any follower.',
+    lost: 'A write with w=0 was acknowledged and then lost. It had not waited for any follower.',
     forced: 'A forced promotion lost this write. It had too few votes.',
     broken: `A promise was broken: ${what}`,
   }[kind];
@@ -20,7 +21,7 @@ function findingFigure(violation) {
   const container = element('div', {});
   figure.append(container);
   onWidth(container, width => {
-    const height = operations.length * 2 * BAR + (events.length ? 24 : 0) + 6;
+    const height = operations.length * 2 * BAR + events.length * EVENT_LINE + 6;
     const maxMs = Math.max(1, ...operations.map(one => one.to_ms)) * 1.02;
     const x = ms => (ms / maxMs) * width;
     const svg = shape('svg', { viewBox: `0 0 ${width} ${height}`, height, role: 'img', 'aria-label': caption });
@@ -28,19 +29,30 @@ function findingFigure(violation) {
       const y = row * 2 * BAR;
       const seen = one.value == null ? 'nothing' : `“${one.value}”${one.token ? ` as ${one.token}` : ''}`;
       svg.append(
-        shape('text', { x: 0, y: y + 16 }, `${one.kind === 'write' ? 'wrote' : 'read'} ${seen} at ${one.node}`),
+        shape('text', { x: 0, y: y + 16, class: width < 420 && 'small' }, `${one.kind === 'write' ? 'wrote' : 'read'} ${seen} at ${one.node}`),
         shape('rect', { class: one.kind === 'write' ? 'bar' : 'bar late', x: Math.min(x(one.from_ms), width - 6), y: y + 23, width: Math.max(6, x(one.to_ms) - x(one.from_ms)), height: 12, rx: 4 },
           shape('title', {}, `${inMs(one.from_ms)} to ${inMs(one.to_ms)}`)));
     });
-    events.forEach(event => {
+    events.forEach((event, row) => {
       const at = x(event.at_ms);
-      svg.append(
-        shape('line', { class: 'event', x1: at, x2: at, y1: 0, y2: height - 20 }),
-        shape('text', { class: 'quiet', x: at, y: height - 5, 'text-anchor': at > width / 2 ? 'end' : 'start' }, event.text));
+      const y = operations.length * 2 * BAR + row * EVENT_LINE;
+      svg.prepend(
+        shape('line', { class: 'event', x1: at, x2: at, y1: 0, y2: y }),
+        shape('text', { class: 'quiet', x: Math.max(0, Math.min(at, width - textWidth(event.text, 13))), y: y + 14 }, event.text));
     });
     container.replaceChildren(svg);
   });
   return figure;
+}
+
+/** The checker's headline and its class. The checker misses a lost write that is overwritten before anybody reads it. */
+function verdictOf({ operations, confirmed, broken, forced, lost }) {
+  if (broken > 0) return [`✗ ${broken.toLocaleString('en')} of ${counted(operations, 'operation')} broke a promise`, 'broken'];
+  const kept = `of ${counted(confirmed, 'confirmed write')}, ${forced > 0 ? `a forced promotion lost at least ${forced}` : '0 are lost'}`;
+  if (lost > 0) return [`⚠ At least ${counted(lost, 'write with w=0 is', 'writes with w=0 are')} lost without a promise; ${kept}`, 'lossy'];
+  if (forced > 0) return [`⚠ Lost without a promise: ${kept}`, 'lossy'];
+  if (confirmed === 0) return ['No write has been confirmed yet', 'waiting'];
+  return [`✓ ${counted(operations, 'operation is', 'operations are')} linearizable; ${kept}`, ''];
 }
 
 class Playground {
@@ -59,16 +71,11 @@ class Playground {
   }
 
   show(play) {
-    const { operations, confirmed, broken, forced, lost, stale, shown, nodes } = play;
-    const count = number => number.toLocaleString('en');
-    const summary = broken > 0
-      ? `✗ ${count(broken)} of ${count(operations)} operations broke a promise`
-      : confirmed === 0
-        ? 'No write has been confirmed yet'
-        : `✓ ${count(operations)} operations are linearizable; of ${count(confirmed)} confirmed writes, 0 are lost`;
-    if (this.verdict.textContent !== summary) this.verdict.textContent = summary;
-    this.verdict.className = broken > 0 || confirmed === 0 ? 'verdict broken' : 'verdict';
-    this.details.textContent = `Without a promise: ${count(stale)} local reads were stale, and ${count(lost)} operations show that a write with w=0 was lost${forced ? `, ${count(forced)} that a forced promotion lost one` : ''}.`;
+    const { lost, stale, shown, nodes } = play;
+    const [summary, kind] = verdictOf(play);
+    setText(this.verdict, summary);
+    this.verdict.className = `verdict ${kind}`;
+    this.details.textContent = `Without a promise: ${counted(stale, 'stale local read')}, and ${counted(lost, 'lost write')} with w=0.`;
     const ids = new Map(nodes.map(node => [node.name, node.id]));
     this.nodes = new Map(nodes.map(node => [node.id, { ...node, cutFrom: node.cut_from.map(name => ids.get(name)) }]));
     picture.showFaults(this);
@@ -77,6 +84,12 @@ class Playground {
       this.renderedStories = stories;
       this.stories.replaceChildren(...shown.map(findingFigure));
     }
+  }
+
+  /** What undoes the current faults, such as "start or resume". */
+  remedy() {
+    const verbs = [...this.nodes.values()].flatMap(({ state, cutFrom }) => [{ stopped: 'start', paused: 'resume' }[state], cutFrom.length > 0 && 'reconnect']);
+    return [...new Set(verbs.filter(Boolean))].join(' or ');
   }
 
   /** Cuts the link between two nodes, or repairs it. */
@@ -90,11 +103,10 @@ class Playground {
     const node = this.nodes.get(id);
     if (!node) return [];
     const ids = [...this.nodes.keys()];
-    const names = shortIds(ids);
     const links = (group, verb, cut) => {
       const others = ids.filter(other => other !== id && node.cutFrom.includes(other) === cut);
       const all = { name: `${verb} all`, text: 'all', group, run: () => this.act(`links/${node.name}/all/${verb}`) };
-      const each = others.map(other => ({ name: `${verb} ${other}`, text: names[ids.indexOf(other)], group, run: () => this.toggle(id, other) }));
+      const each = others.map(other => ({ name: `${verb} ${other}`, text: other, group, run: () => this.toggle(id, other) }));
       return others.length > 1 ? [all, ...each] : each;
     };
     return [

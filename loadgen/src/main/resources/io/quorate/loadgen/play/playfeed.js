@@ -10,7 +10,12 @@ export function followPlay(listener) {
   });
 }
 
+/** Resolves to why the action failed; empty on success. */
 export async function act(path) {
-  const response = await fetch(`play/${path}`, { method: 'POST' });
-  return response.ok ? '' : response.text();
+  try {
+    const response = await fetch(`play/${path}`, { method: 'POST' });
+    return response.ok ? '' : await response.text();
+  } catch {
+    return 'The playground does not respond. Run quorate play again.';
+  }
 }

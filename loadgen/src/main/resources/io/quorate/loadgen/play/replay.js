@@ -42,6 +42,10 @@ export async function request(method, path) {
   return { ok: false, status: 0, json: null, problem: 'This is a recording.' };
 }
 
+export function readNewest(path) {
+  return request('GET', path);
+}
+
 export function keyPath(key) {
   return key;
 }

@@ -59,6 +59,17 @@ final class SessionCheckerTest {
   }
 
   @Test
+  void lostWriteCountsOnceHoweverOftenItIsMissed() {
+    write("a", 1, false);
+    read(Kind.CONFIRMED_READ, null, 0);
+    read(Kind.CONFIRMED_READ, null, 0);
+    assertFound(0, 1, 0);
+    write("b", 2, false);
+    read(Kind.CONFIRMED_READ, null, 0);
+    assertFound(0, 2, 0);
+  }
+
+  @Test
   void forcedPromotionMayLoseAConfirmedWrite() {
     write("a", 1, true);
     long forced = System.nanoTime();

@@ -1,6 +1,6 @@
 // How many writes reached the followers out of order at each write quorum, since the page was opened.
 
-import { element } from './dom.js';
+import { counted, element } from './dom.js';
 
 const COUNTS = ['received', 'out_of_order', 'skipped'];
 /** Sorts after every quorum. */
@@ -46,7 +46,7 @@ export class ArrivalsTable {
     const rows = [...this.byQuorum].sort(([one], [other]) => one - other).map(([w, [received, late, skipped]]) =>
       row('td', [w === MIXED ? 'mixed' : `${w}`, count(received), `${count(late)} (${Math.round((100 * late) / received)} %)`, count(skipped)]));
     this.container.replaceChildren(
-      element('p', {}, `If the last arrival won, followers would now disagree with the leader on ${count(keys)} ${keys === 1 ? 'key' : 'keys'}.`),
+      element('p', {}, `If the last arrival won, followers would now disagree with the leader on ${counted(keys, 'key')}.`),
       rows.length ? element('table', {}, row('th', ['w', 'arrivals', 'out of order', 'skipped as older']), ...rows) : '');
   }
 }

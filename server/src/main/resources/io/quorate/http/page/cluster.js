@@ -1,10 +1,12 @@
 // Draws the nodes and their links. Each node opens a menu of actions; in a playground, each link can be cut.
 
-import { onWidth, shape, shortIds } from './dom.js';
+import { onWidth, shape, textWidth } from './dom.js';
 import { Journey } from './journey.js';
 import { NodeMenu } from './menu.js';
 
 const ROW = 58;
+const ZONE_LINE = 16;
+const NAME_SIZES = [15, 13, 12, 11];
 const SCISSORS = 'M-3 2L5 -8M3 2L-5 -8M-2 4.5a2.5 2.5 0 1 0 0 .1M7 4.5a2.5 2.5 0 1 0 0 .1';
 
 /** The space beside the followers in which cuts between two of them are drawn. */
@@ -15,11 +17,15 @@ function stateOf(follower) {
   return follower.last_contact_ms > 1500 || follower.problem ? 'unreachable' : follower.state.replace('probing', 'connecting').replace('_', ' ');
 }
 
-/** The zone behind a node's name. A long one keeps its end, where zones usually differ. */
-function zoneTag({ name, zone }, width) {
-  const fits = Math.floor((width - 46 - 9 * name.length) / 7.5);
-  if (!zone || fits < Math.min(2, zone.length)) return null;
-  return shape('tspan', { class: 'quiet', dx: 6 }, zone.length > fits ? `…${zone.slice(1 - fits)}` : zone);
+/** Elides a text that is too wide: first the end that all its siblings share, then its beginning. */
+function elided(text, siblings, width, size) {
+  const part = (from, to) => `${from > 0 ? '…' : ''}${text.slice(from, to)}${to < text.length ? '…' : ''}`;
+  let [from, to] = [0, text.length];
+  while (to - from > 1 && textWidth(part(from, to), size) > width) {
+    if (siblings.every(sibling => sibling.endsWith(text.slice(to - 1)))) to--;
+    else from++;
+  }
+  return part(from, to);
 }
 
 /** A group of shapes that works like a button. */
@@ -42,6 +48,7 @@ export class ClusterPicture {
     /** The nodes that the last leader reported, itself included. */
     this.reported = new Map();
     this.zones = new Map();
+    this.names = new Map();
     this.faults = null;
     this.svg = container.appendChild(shape('svg', {}));
     this.menu = new NodeMenu(container, id => this.focus(id));
@@ -56,6 +63,7 @@ export class ClusterPicture {
     const followers = status.followers ?? [];
     this.leader = { id: status.id, epoch: status.epoch };
     this.zones = new Map([status, ...followers].map(node => [node.id, node.zone]));
+    this.names = new Map(followers.map(follower => [follower.id, follower.name]));
     this.reported = new Map([[status.id, 'leads'], ...followers.map(follower => [follower.id, stateOf(follower)])]);
     this.update();
     this.journey.queue(writes.findLast(write => write.ack_us.length === followers.length), followers.map(follower => follower.id));
@@ -70,7 +78,7 @@ export class ClusterPicture {
 
   /**
    * Adds a playground's faults.
-   * @param faults has `nodes`, by id, each with `state` and the ids it is `cutFrom`; `actions(id)`; and `toggle(id, id)`
+   * @param faults has `nodes`, by id, each with `state` and the ids it is `cutFrom`; `actions(id)`; `remedy()`; and `toggle(id, id)`
    */
   showFaults(faults) {
     this.faults = faults;
@@ -79,13 +87,12 @@ export class ClusterPicture {
 
   nodes() {
     const ids = [...new Set([...this.reported.keys(), ...(this.faults?.nodes.keys() ?? [])])].sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
-    const names = shortIds(ids);
-    return ids.map((id, index) => {
+    return ids.map(id => {
       const { state: process = 'runs', cutFrom = [] } = this.faults?.nodes.get(id) ?? {};
       const leads = id === this.leader?.id;
       const reported = leads ? `leads, epoch ${this.leader.epoch}` : this.leader ? this.reported.get(id) ?? 'unreachable' : 'has no leader';
       const state = process === 'runs' ? reported : process;
-      return { id, name: names[index], zone: this.zones.get(id), leads, state, gone: process !== 'runs' || state === 'unreachable', cutFrom };
+      return { id, name: this.names.get(id) ?? id, zone: this.zones.get(id), leads, state, gone: process !== 'runs' || state === 'unreachable', cutFrom };
     });
   }
 
@@ -115,11 +122,13 @@ export class ClusterPicture {
     const leader = nodes.find(node => node.leads);
     const rows = nodes.filter(node => !node.leads);
     const width = this.width - (this.faults ? CUT_MARGIN : 0);
-    const box = Math.min(180, (width - 90) / 2);
-    const height = Math.max(2, rows.length) * ROW;
+    const box = Math.min(190, (width - 64) / 2);
+    const zoneLine = nodes.some(node => node.zone) ? ZONE_LINE : 0;
+    const row = ROW + zoneLine;
+    const height = Math.max(2, rows.length) * row;
     const middle = height / 2;
     const svg = shape('svg', { viewBox: `0 0 ${this.width} ${height}`, height, role: 'group', 'aria-label': 'The nodes of the cluster' });
-    const lanes = new Map(rows.map((node, index) => [node.id, { x1: box, y1: middle, x2: width - box, y2: (index + 0.5) * ROW }]));
+    const lanes = new Map(rows.map((node, index) => [node.id, { x1: box, y1: middle, x2: width - box, y2: (index + 0.5) * row }]));
     for (const node of rows) {
       const gone = !leader || leader.gone || node.gone || node.cutFrom.includes(leader.id);
       svg.append(shape('line', { class: gone ? 'link gone' : 'link', ...lanes.get(node.id) }));
@@ -129,15 +138,15 @@ export class ClusterPicture {
         svg.append(shape('path', { class: 'link gone', fill: 'none', d: `M${width} ${from}Q${bulge} ${(from + to) / 2} ${width} ${to}` }));
       }
     }
-    const confirmed = shape('text', { x: 14, y: middle + 28, class: 'good strong' });
-    const frame = { x: 2, y: middle - 42, width: box - 4, height: 84 };
-    svg.append(leader ? this.box(leader, frame).group : shape('g', {},
+    const confirmed = shape('text', { x: 10, y: middle + 28 + zoneLine, class: 'good strong' });
+    const frame = { x: 2, y: middle - 42, width: box - 2, height: 84 + zoneLine };
+    svg.append(leader ? this.box(leader, nodes, frame).group : shape('g', {},
       shape('rect', { class: 'box gone', rx: 10, ...frame }),
       shape('text', { x: 14, y: middle + 5, class: 'strong' }, 'no leader')), confirmed);
     for (const node of rows) {
       const lane = lanes.get(node.id);
       if (leader && this.faults?.nodes.has(node.id)) svg.append(this.scissors(leader, node, lane));
-      Object.assign(lane, this.box(node, { x: width - box, y: lane.y2 - ROW / 2 + 4, width: box - 2, height: ROW - 8 }));
+      Object.assign(lane, this.box(node, nodes, { x: width - box, y: lane.y2 - row / 2 + 4, width: box - 2, height: row - 8 }));
       lane.zone = node.zone;
       lane.dot = shape('circle', { class: 'write', r: 7, visibility: 'hidden' });
       svg.append(lane.group, lane.dot);
@@ -146,15 +155,21 @@ export class ClusterPicture {
     return svg;
   }
 
-  box(node, frame) {
+  box(node, nodes, frame) {
     const rect = shape('rect', { class: `box${node.leads ? ' leads' : ''}${node.gone ? ' gone' : ''}`, rx: 10, ...frame });
-    const state = shape('text', { x: frame.x + 12, y: frame.y + (node.leads ? 46 : 39), class: node.gone ? 'quiet bad' : 'quiet' }, node.state);
-    const shapes = [rect, shape('text', { x: frame.x + 12, y: frame.y + (node.leads ? 26 : 21), class: node.leads && 'strong' }, node.name, zoneTag(node, frame.width)), state];
-    const label = `${node.id}, ${node.zone ? `zone ${node.zone}, ` : ''}${node.state}`;
+    const [x, y, width] = [frame.x + 8, frame.y + (node.leads ? 26 : 20), frame.width - 14];
+    const names = nodes.map(one => one.name);
+    const size = NAME_SIZES.find(px => names.every(name => textWidth(name, px) <= width)) ?? NAME_SIZES.at(-1);
+    const name = shape('text', { x, y }, elided(node.name, names, width, size));
+    name.style.fontSize = `${size}px`;
+    const state = shape('text', { x, y: y + 19, class: node.gone ? 'quiet bad' : 'quiet' }, node.state);
+    const zone = node.zone ? shape('text', { x, y: y + 19 + ZONE_LINE, class: 'quiet' }, elided(`zone ${node.zone}`, nodes.map(one => one.zone ?? ''), width - 14, 13)) : null;
+    const shapes = [shape('title', {}, node.name), rect, name, state, zone];
+    const label = `${node.name}, ${node.zone ? `zone ${node.zone}, ` : ''}${node.state}`;
     if (node.leads && !this.faults) return { group: shape('g', { role: 'img', 'aria-label': label }, ...shapes) };
-    const open = () => this.menu.open(node.id, this.actions(node), frame, node.leads);
+    const open = () => this.menu.open(node, this.actions(node), frame, node.leads);
     const group = control({ 'data-node': node.id, 'aria-haspopup': 'menu', 'aria-label': label }, open,
-      ...shapes, shape('text', { x: frame.x + frame.width - 10, y: frame.y + 21, 'text-anchor': 'end', class: 'strong' }, '⋯'));
+      ...shapes, shape('text', { x: frame.x + frame.width - 6, y: frame.y + frame.height - 4, 'text-anchor': 'end', class: 'strong' }, '⋯'));
     return { group, rect, state };
   }
 

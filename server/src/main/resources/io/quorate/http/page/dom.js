@@ -19,6 +19,15 @@ export function shape(tag, attributes, ...children) {
   return fill(document.createElementNS(SVG, tag), attributes, children);
 }
 
+export function button(text, onclick, kind) {
+  return element('button', { type: 'button', class: kind, onclick }, text);
+}
+
+/** Leaves an unchanged text alone, so that screen readers do not repeat it. */
+export function setText(node, text) {
+  if (node.textContent !== text) node.textContent = text;
+}
+
 export function byId(id) {
   return document.getElementById(id);
 }
@@ -28,6 +37,14 @@ export function onWidth(node, changed) {
   new ResizeObserver(() => changed(node.clientWidth)).observe(node);
 }
 
+const ruler = document.createElement('canvas').getContext('2d');
+
+/** The width of a text in a picture, at this font size. */
+export function textWidth(text, size) {
+  ruler.font = `${size}px system-ui, sans-serif`;
+  return ruler.measureText(text).width;
+}
+
 /** Milliseconds with three significant digits. */
 export function inMs(ms) {
   if (!Number.isFinite(ms)) return '–';
@@ -35,11 +52,20 @@ export function inMs(ms) {
   return `${ms.toFixed(digits)} ms`;
 }
 
-/** Shortens node ids by dropping the host or port that does not distinguish them. */
-export function shortIds(ids) {
-  const parts = ids.map(id => id.split(':'));
-  const sameHost = parts.every(part => part[0] === parts[0][0]);
-  const differentHosts = new Set(parts.map(part => part[0])).size === ids.length;
-  if (ids.length > 1 && sameHost) return ids.map(id => id.slice(id.indexOf(':')));
-  return differentHosts ? parts.map(part => part[0]) : ids;
+/** Such as "1 key" or "1,200 keys". */
+export function counted(number, one, several = `${one}s`) {
+  return `${number.toLocaleString('en')} ${number === 1 ? one : several}`;
+}
+
+export function inBytes(bytes) {
+  if (!Number.isFinite(bytes)) return '–';
+  if (bytes < 1024) return `${bytes} B`;
+  return bytes < 1024 ** 2 ? `${(bytes / 1024).toFixed(1)} KiB` : `${(bytes / 1024 ** 2).toFixed(1)} MiB`;
+}
+
+/** A moment in the browser's time zone, with the date unless that is today. */
+export function inLocalTime(ms) {
+  const date = new Date(ms);
+  const today = date.toDateString() === new Date().toDateString();
+  return today ? `at ${date.toLocaleTimeString('en-GB')}` : `on ${date.toLocaleString('en-GB', { dateStyle: 'medium', timeStyle: 'short' })}`;
 }

@@ -1,87 +1,60 @@
-// Controls to list, read, write and watch keys.
+// Lists and watches keys, below the editor of one key.
 
-import { request, keyPath } from './api.js';
-import { element } from './dom.js';
+import { readNewest } from './api.js';
+import { button, element, inBytes } from './dom.js';
+import { expiryOf, KeyEditor } from './editor.js';
 
-const SHOWN = 6;
+const PAGE_KEYS = 50;
+const MAX_PAGE_KEYS = 1000;
 const SHOWN_VALUE = 60;
 const RETRY_MS = 1000;
 
 export class Keys {
   constructor(container) {
     this.prefix = element('input', { placeholder: 'keys that begin with…', 'aria-label': 'Prefix', oninput: () => this.list() });
-    this.found = element('ul', { class: 'keys' });
-    this.key = element('input', { placeholder: 'key', 'aria-label': 'Key' });
-    this.value = element('textarea', { rows: 2, placeholder: 'value', 'aria-label': 'Value', oninput: () => (this.isBinary = false) });
-    this.feedback = element('p', { class: 'feedback', role: 'status' });
+    this.editor = new KeyEditor(container, () => this.refresh());
+    this.rows = element('tbody', {});
+    this.note = element('p', { class: 'feedback quiet' });
+    this.more = button('More', () => this.list(this.after));
+    this.more.hidden = true;
     this.watched = element('ul', { 'aria-label': 'Confirmed writes' });
     this.watching = element('input', { type: 'checkbox', onchange: () => this.watch() });
-    const button = (text, pressed, main) => element('button', { type: 'button', class: main ? 'main' : false, onclick: pressed }, text);
+    const head = element('tr', {}, ...['key', 'size', 'expires', 'revision'].map(text => element('th', { scope: 'col' }, text)));
     container.append(
-      element('div', { class: 'row' }, element('div', { class: 'wide' }, this.key), button('Read', () => this.read()), button('Delete', () => this.remove())),
-      this.value,
-      element('div', { class: 'row' }, button('Write', () => this.write(), true)),
-      this.feedback,
       element('div', { class: 'row' }, element('div', { class: 'wide' }, this.prefix), button('List', () => this.list())),
-      this.found,
+      element('div', { class: 'keys' }, element('table', {}, element('thead', {}, head), this.rows)),
+      this.note,
+      this.more,
       element('label', { class: 'row' }, this.watching, element('span', {}, 'Watch confirmed writes')),
       this.watched);
   }
 
-  report(text, kind) {
-    this.feedback.textContent = text;
-    this.feedback.className = `feedback ${kind}`;
+  /** Lists the first page of keys, or adds the page after the given key. */
+  async list(after = '', limit = PAGE_KEYS) {
+    this.more.disabled = true;
+    const listing = (this.listing = readNewest('v1/kv', { prefix: this.prefix.value, after, limit, metadata: true }));
+    const { ok, json, problem, local } = await listing;
+    if (listing !== this.listing) return; // a later request has replaced this one
+    if (!after) this.rows.replaceChildren();
+    if (ok) this.rows.append(...json.keys.map(entry => this.row(entry)));
+    this.after = ok ? json.next : after;
+    this.more.hidden = !this.after;
+    this.more.disabled = false;
+    const none = this.rows.children.length === 0 && !this.after;
+    this.note.textContent = !ok ? problem : local ? 'No leader responded, so the list may be stale.' : none ? 'No keys.' : '';
   }
 
-  /** Lists one page of keys, starting after the given key. */
-  async list(after = '') {
-    const query = `limit=${SHOWN}&prefix=${encodeURIComponent(this.prefix.value)}&after=${encodeURIComponent(after)}`;
-    const { ok, json, problem } = await request('GET', `v1/kv?${query}`);
-    if (!ok) {
-      this.report(problem, 'bad');
-      return;
-    }
-    const shown = json.keys.map(({ key, epoch, version }) =>
-      element('li', {}, element('button', { type: 'button', class: 'key', onclick: () => this.choose(key) }, key), element('span', { class: 'quiet' }, `${epoch}.${version}`)));
-    const rest = json.next == null ? [] : [element('li', {}, element('button', { type: 'button', onclick: () => this.list(json.next) }, 'More'))];
-    this.found.replaceChildren(...(shown.length ? shown : [element('li', { class: 'quiet' }, 'no keys')]), ...rest);
+  /** Lists again without dropping the pages that the user has added. */
+  refresh() {
+    this.list('', Math.min(MAX_PAGE_KEYS, Math.max(PAGE_KEYS, this.rows.children.length + 1)));
   }
 
-  choose(key) {
-    this.key.value = key;
-    this.read();
-  }
-
-  async read() {
-    const { ok, status, json, problem } = await request('GET', keyPath(this.key.value));
-    if (ok) {
-      this.isBinary = json.value == null;
-      this.value.value = json.value ?? '';
-      this.report(`Version ${json.epoch}.${json.version}${this.isBinary ? ': binary value' : ''}`, 'good');
-    } else {
-      this.value.value = '';
-      this.report(status === 404 ? 'There is no such key.' : problem, 'bad');
-    }
-  }
-
-  async write() {
-    if (this.isBinary) {
-      this.report('The value is binary. Type a new one to replace it.', 'bad');
-      return;
-    }
-    const { ok, json, problem } = await request('PUT', keyPath(this.key.value), this.value.value);
-    if (ok) {
-      this.report(`Confirmed by ${json.acks} followers as version ${json.epoch}.${json.version}`, 'good');
-      this.list();
-    } else {
-      this.report(problem, 'bad');
-    }
-  }
-
-  async remove() {
-    const { ok, problem } = await request('DELETE', keyPath(this.key.value));
-    this.report(ok ? 'Deleted' : problem, ok ? 'good' : 'bad');
-    this.list();
+  row(entry) {
+    const { key, size, epoch, version } = entry;
+    // A leader of release 1.0 or earlier lists neither size nor expiry.
+    const expiry = size === undefined ? '–' : expiryOf(entry) || 'never';
+    const cells = [button(key, () => this.editor.open(key), 'key'), inBytes(size), expiry, `${epoch}.${version}`];
+    return element('tr', {}, ...cells.map(cell => element('td', {}, cell)));
   }
 
   watch() {

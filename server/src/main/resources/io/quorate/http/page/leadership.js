@@ -1,7 +1,8 @@
 // Controls for promotion and the convergence check.
 
 import { request } from './api.js';
-import { element } from './dom.js';
+import { button, counted, element, setText } from './dom.js';
+import { missingVoters } from './outage.js';
 
 /** How many nodes may fail, and why. Empty if the leader is of a release that does not report it. */
 function toleranceOf({ failures_tolerated: failures, failures_tolerated_reason: reason }) {
@@ -16,12 +17,13 @@ export class Leadership {
     this.tolerance = element('p', { class: 'note' });
     this.text = element('p', { class: 'note' });
     this.promotion = element('button', { type: 'button', hidden: true, onclick: () => this.promote(false) }, 'Promote this node');
+    this.forcing = element('button', { type: 'button', hidden: true, onclick: () => this.confirmForce() }, 'Force a promotion…');
     this.feedback = element('p', { class: 'feedback', role: 'status' });
     this.more = element('div', { class: 'row' });
     container.append(
       this.tolerance,
       this.text,
-      element('div', { class: 'row' }, element('button', { type: 'button', onclick: () => this.compare() }, 'Do all replicas agree?'), this.promotion),
+      element('div', { class: 'row' }, element('button', { type: 'button', onclick: () => this.compare() }, 'Do all replicas agree?'), this.promotion, this.forcing),
       this.feedback,
       this.more);
   }
@@ -39,36 +41,54 @@ export class Leadership {
           ? `A switchover loses no writes; new writes pause briefly. If ${status.id} fails, the others elect a new leader.`
           : 'If one more node fails, too few remain to elect a leader.'
         : `If ${status.id} fails, an operator must promote another node.`;
-    const tolerance = toleranceOf(status);
-    if (this.tolerance.textContent !== tolerance) this.tolerance.textContent = tolerance;
+    setText(this.tolerance, toleranceOf(status));
     if (this.leaderless) this.more.replaceChildren();
     this.leaderless = false;
     this.promotion.hidden = true;
-    if (this.text.textContent !== explanation) this.text.textContent = explanation;
+    this.forcing.hidden = true;
+    setText(this.text, explanation);
   }
 
-  showNone() {
-    if (this.leaderless) return;
+  /** Offers no promotion that the status of this node shows to be hopeless. */
+  showNone(status) {
+    const short = missingVoters(status) > 0;
+    const manual = status.failover === 'manual';
+    // Even a forced leader serves only with the minimum number of followers, which becomes 1 unless it is fixed.
+    const followersToServe = status.min_write_quorum_mode === 'fixed' ? status.min_write_quorum : 1;
+    const outlook = short
+      ? 'A promotion needs as many nodes as an election.'
+      : manual
+        ? 'Failover is manual: if the leader has failed, promote a node. The promotion is refused if too few nodes respond.'
+        : 'The nodes elect one as soon as enough of them are connected.';
     this.leaderless = true;
     this.tolerance.textContent = '';
-    this.text.textContent = 'There is no leader, so writes are unavailable. If the nodes do not elect one, promote a node. This is safe: the promotion is refused if too few nodes respond.';
-    this.promotion.hidden = false;
+    setText(this.text, `Writes are unavailable without a leader. ${outlook}`);
+    setText(this.promotion, `Promote ${status.id}`);
+    this.promotion.hidden = short || !manual;
+    this.forcing.hidden = !short || status.election.reachable <= followersToServe;
+  }
+
+  confirmForce() {
+    this.report('A forced promotion can lose confirmed writes. Keep the missing nodes stopped until they can reach the new leader.', 'bad');
+    this.offerForce();
+  }
+
+  offerForce() {
+    this.more.replaceChildren(button('Promote anyway, and lose the writes that only missing nodes have', () => this.promote(true)));
   }
 
   async promote(force) {
     this.report('Requesting votes…');
     const { ok, json, problem } = await request('POST', `v1/promote?timeout=5s${force ? '&force=true' : ''}`);
     this.report(ok ? `${json.id} leads now, with epoch ${json.epoch}.` : problem, ok ? 'good' : 'bad');
-    if (json?.needed > json?.grants && !force) {
-      this.more.replaceChildren(element('button', { type: 'button', onclick: () => this.promote(true) }, 'Promote anyway, and lose the writes that only missing nodes have'));
-    }
+    if (json?.needed > json?.grants && !force) this.offerForce();
   }
 
   async compare() {
     this.report('Comparing…');
     const { ok, json, problem } = await request('GET', 'v1/convergence?timeout=5s');
     if (!ok) this.report(problem, 'bad');
-    else if (json.converged) this.report(`All replicas agree on ${json.keys.toLocaleString('en')} keys.`, 'good');
+    else if (json.converged) this.report(`All replicas agree on ${counted(json.keys, 'key')}.`, 'good');
     else this.report(json.converged === false ? `They differ: ${json.reason}` : `Not known: ${json.reason}`, 'bad');
   }
 }

@@ -2,11 +2,12 @@
 
 import { request } from './api.js';
 import { ArrivalsTable } from './arrivals.js';
-import { byId } from './dom.js';
+import { byId, counted, setText } from './dom.js';
 import { ClusterPicture } from './cluster.js';
 import { follow } from './feed.js';
 import { Keys } from './keys.js';
 import { Leadership } from './leadership.js';
+import { electionShortfall, writeShortfall } from './outage.js';
 import { QuorumChart } from './quorums.js';
 import { Settings } from './settings.js';
 import { ZoneTable } from './zones.js';
@@ -24,19 +25,42 @@ async function handOver(id) {
 }
 
 export const picture = new ClusterPicture(byId('cluster'), byId('journey-text'), handOver);
+const leadership = new Leadership(byId('leadership'));
 const parts = [
   picture,
   new ArrivalsTable(byId('arrivals')),
   new QuorumChart(byId('cost'), byId('cost-text')),
   new ZoneTable(byId('zones')),
   new Settings(byId('settings')),
-  new Leadership(byId('leadership')),
+  leadership,
 ];
 new Keys(byId('keys')).list();
 
-function setSummary(text) {
-  const summary = byId('summary');
-  if (summary.textContent !== text) summary.textContent = text;
+function setSummary(text, outage = '') {
+  setText(byId('summary'), text);
+  setText(byId('outage'), outage);
+}
+
+/** What brings a missing node back. Only a playground knows why nodes are missing. */
+const remedy = () => picture.faults?.remedy() || 'start or reconnect';
+
+/** A new leader reports a follower by its address until it responds. The page keeps the id that it has seen. */
+const idsByUrl = new Map();
+function nameFollowers({ id, leader_url: url, followers = [] }) {
+  idsByUrl.set(url, id);
+  for (const follower of followers) {
+    if (follower.last_contact_ms != null) idsByUrl.set(follower.url, follower.id);
+    follower.name = idsByUrl.get(follower.url) ?? follower.id;
+  }
+}
+
+function headline({ id, serving, followers = [] }) {
+  if (serving === false) return `${id} is about to lead`;
+  if (followers.length === 0) return `${id} runs alone`;
+  const streaming = followers.filter(follower => follower.state === 'streaming').length;
+  const all = { 1: 'its follower', 2: 'both followers' }[streaming] ?? `all ${streaming} followers`;
+  const some = streaming === 0 ? 'no follower' : `${streaming} of ${counted(followers.length, 'follower')}`;
+  return `${id} leads, and ${streaming === followers.length ? all : some} ${streaming > 1 ? 'have' : 'has'} its writes`;
 }
 
 /** Explains why no figures arrive: there is no leader, or this node cannot reach it. */
@@ -47,21 +71,20 @@ async function explain(silence) {
   const { json } = await request('GET', 'v1/status');
   statusPending = false;
   if (!json) {
-    setSummary('This node does not respond');
-  } else if (json.leader) {
+    setSummary(picture.faults ? 'No node responds' : 'This node does not respond');
+  } else if (json.leader && !json.election) {
     setSummary(`Waiting for data from ${json.leader}`);
+    if (json.failover === 'manual' && json.role === 'follower') leadership.showNone(json);
   } else {
-    setSummary(`No leader for ${Math.round(silence / 1000)} s`);
-    parts.forEach(part => part.showNone?.());
+    setSummary(`No leader for ${Math.round(silence / 1000)} s`, electionShortfall(json, remedy()));
+    parts.forEach(part => part.showNone?.(json));
   }
 }
 
 follow(
   figures => {
-    const followers = figures.status.followers ?? [];
-    const streaming = followers.filter(follower => follower.state === 'streaming').length;
-    const coverage = followers.length === streaming ? `all ${streaming} followers have` : `${streaming} of ${followers.length} followers have`;
-    setSummary(figures.status.serving === false ? `${figures.status.id} is about to lead` : `${figures.status.id} leads, and ${coverage} its writes`);
+    nameFollowers(figures.status);
+    setSummary(headline(figures.status), writeShortfall(figures.status, remedy()));
     parts.forEach(part => part.show(figures));
   },
   silence => explain(silence));

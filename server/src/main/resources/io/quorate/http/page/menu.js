@@ -23,15 +23,15 @@ export class NodeMenu {
    * @param frame the node's place in the picture
    * @param onLeft whether the node is at the left edge
    */
-  open(id, actions, frame, onLeft) {
+  open({ id, name: title }, actions, frame, onLeft) {
     this.id = id;
     const items = actions.flatMap(({ name, text, run, group }, index) => [
       group && group !== actions[index - 1]?.group ? element('p', { class: 'quiet' }, group) : null,
       element('button', { type: 'button', role: 'menuitem', tabindex: -1, 'data-act': name, onclick: () => this.close(run) }, text),
     ]);
     const none = element('button', { type: 'button', role: 'menuitem', 'aria-disabled': 'true', onclick: () => this.close() }, 'Nothing to do now');
-    this.menu.setAttribute('aria-label', id);
-    this.menu.replaceChildren(element('p', { class: 'strong' }, id), ...(actions.length ? items.filter(Boolean) : [none]));
+    this.menu.setAttribute('aria-label', title);
+    this.menu.replaceChildren(element('p', { class: 'strong' }, title), ...(actions.length ? items.filter(Boolean) : [none]));
     this.menu.hidden = false;
     const clamp = (value, max) => `${Math.max(0, Math.min(value, max))}px`;
     const { offsetWidth: width, offsetHeight: height } = this.menu;

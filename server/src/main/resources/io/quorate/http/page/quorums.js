@@ -1,6 +1,6 @@
 // The median and the 99th percentile of each quorum, measured and predicted.
 
-import { element, inMs, onWidth, shape } from './dom.js';
+import { counted, element, inMs, onWidth, shape } from './dom.js';
 import { predicted, quorumTimes } from './prediction.js';
 
 const WINDOW_MS = 30_000;
@@ -56,7 +56,7 @@ export class QuorumChart {
     this.text.textContent =
       this.writes.length === 0
         ? 'Waiting for writes.'
-        : `From ${this.writes.length.toLocaleString('en')} writes of the last seconds, in milliseconds.`;
+        : `From ${counted(this.writes.length, 'write')} of the last seconds, in milliseconds.`;
     this.draw();
   }
 

@@ -36,8 +36,8 @@ function slider(label, max, changed, format) {
 export class Settings {
   constructor(form) {
     this.problem = element('p', { class: 'feedback bad', role: 'alert' });
-    this.quorum = slider('Write quorum w: how many followers a write waits for', 1, w => this.change({ write_quorum: w }), w => `${w} of ${this.quorum?.input.max ?? 1}`);
-    this.automatic = element('input', { type: 'checkbox', onchange: () => this.change({ write_quorum: this.automatic.checked ? 'auto' : this.config.write_quorum }) });
+    this.quorum = slider('Write quorum w: how many followers a write waits for', 1, w => this.change(() => ({ write_quorum: w })), w => `${w} of ${this.quorum?.input.max ?? 1}`);
+    this.automatic = element('input', { type: 'checkbox', onchange: () => this.change(config => ({ write_quorum: this.automatic.checked ? 'auto' : config.write_quorum })) });
     this.automaticRow = element('label', { class: 'row' }, this.automatic, element('span', {}, 'Choose w from the number of nodes'));
     this.links = element('select', { 'aria-label': 'Links', onchange: () => this.showDelays() }, element('option', { value: '' }, 'all links'));
     this.minDelay = slider('Injected delay, from', STEPS.length - 1, () => this.changeDelays(this.minDelay), index => inMs(STEPS[index]));
@@ -57,6 +57,7 @@ export class Settings {
   }
 
   show({ status, config }) {
+    if (this.changing) return; // the controls would jump back
     this.config = config;
     const ids = (status.followers ?? []).map(follower => follower.id);
     this.quorum.input.max = ids.length;
@@ -64,7 +65,7 @@ export class Settings {
     this.automatic.checked = status.write_quorum_mode === 'automatic';
     this.automaticRow.style.display = status.durability.data_dir && ids.length > 0 ? '' : 'none';
     if (ids.join() !== [...this.links.options].slice(1).map(option => option.value).join()) {
-      this.links.replaceChildren(element('option', { value: '' }, 'all links'), ...ids.map(id => element('option', { value: id }, id)));
+      this.links.replaceChildren(element('option', { value: '' }, 'all links'), ...status.followers.map(({ id, name }) => element('option', { value: id }, name)));
     }
     this.showDelays();
   }
@@ -79,16 +80,26 @@ export class Settings {
   /** Applies the moved slider, and pushes the other bound along if the two would cross. */
   changeDelays(moved) {
     const chosen = STEPS[Number(moved.input.value)];
-    const now = this.config.followers?.[this.links.value] ?? this.config;
-    const delays = moved === this.minDelay
-      ? { min_delay_ms: chosen, max_delay_ms: Math.max(chosen, now.max_delay_ms) }
-      : { min_delay_ms: Math.min(chosen, now.min_delay_ms), max_delay_ms: chosen };
-    this.change(this.links.value ? { followers: { [this.links.value]: delays } } : delays);
+    const link = this.links.value;
+    this.change(config => {
+      const now = config.followers?.[link] ?? config;
+      const delays = moved === this.minDelay
+        ? { min_delay_ms: chosen, max_delay_ms: Math.max(chosen, now.max_delay_ms) }
+        : { min_delay_ms: Math.min(chosen, now.min_delay_ms), max_delay_ms: chosen };
+      return link ? { followers: { [link]: delays } } : delays;
+    });
   }
 
-  async change(settings) {
-    const response = await request('PATCH', 'v1/config', JSON.stringify(settings));
-    this.problem.textContent = response.ok ? '' : response.problem;
+  /** Sends changes in order, each derived from the result of the one before, so that one slider cannot undo another. */
+  async change(settingsFor) {
+    const changing = Promise.resolve(this.changing).then(async () => {
+      const { ok, json, problem } = await request('PATCH', 'v1/config', JSON.stringify(settingsFor(this.config ?? {})));
+      if (ok) this.config = json;
+      this.problem.textContent = ok ? '' : problem;
+    });
+    this.changing = changing;
+    await changing;
+    if (this.changing === changing) this.changing = null;
   }
 
   async write() {

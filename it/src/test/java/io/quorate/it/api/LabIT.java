@@ -1,0 +1,227 @@
+package io.quorate.it.api;
+
+import static io.quorate.it.api.PlaygroundPage.node;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.it.support.util.Command;
+import io.quorate.it.support.util.Eventually;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.ResourceLock;
+
+/**
+ * Does the exercises of docs/lab.md in a default playground. Each step quotes its instruction, and
+ * commands are taken from the page, so the sheet cannot change without this test.
+ */
+@ResourceLock(PlaygroundPage.PORTS)
+final class LabIT {
+
+  private static final Path SCREENSHOTS = Path.of("target", "pictures");
+
+  /** Columns of the chart's table. */
+  private static final int MEASURED = 1;
+
+  private static final int PREDICTED = 2;
+
+  @RegisterExtension private final Browser browser = new Browser();
+  @RegisterExtension private final PlaygroundPage page = new PlaygroundPage(browser);
+
+  private interface Exercise {
+    void perform() throws IOException;
+  }
+
+  @Test
+  @Timeout(400)
+  void everyExerciseShowsWhatTheSheetSays() throws IOException {
+    List<Exercise> exercises =
+        List.of(
+            this::thirdFollower,
+            this::slowestLink,
+            this::killTheLeader,
+            this::loseAWrite,
+            this::staleRead,
+            this::splitTheNetwork,
+            this::versions);
+    assertThat(Files.readAllLines(Path.of("..", "docs", "lab.md")))
+        .filteredOn(line -> line.matches("## \\d+\\. .*"))
+        .hasSameSizeAs(exercises);
+    page.open();
+    String leader = page.leader();
+    String settings = page.settings();
+    for (int number = 1; number <= exercises.size(); number++) {
+      browser.click("option[value='#exercise-" + number + "']");
+      if (number > 1) {
+        page.reset();
+      }
+      browser.awaitText("#summary", leader + " leads, and all 5 followers");
+      assertThat(page.settings()).isEqualTo(settings);
+      assertThat(browser.text(".steps")).as("rendered Markdown").doesNotContain("`", "*", "](");
+      exercises.get(number - 1).perform();
+    }
+    assertThat(browser.consoleErrors()).isEmpty();
+  }
+
+  private void thirdFollower() {
+    says("move the write quorum between the two");
+    for (int w : new int[] {2, 3}) {
+      setQuorum(w);
+      browser.awaitText("#journey-text", "It waits for " + w + " of 5");
+    }
+    says("63 ms with w=2, 100 ms with w=3");
+    Eventually.asserted(
+        () -> {
+          assertThat(median(2, PREDICTED)).isBetween(61.0, 65.0);
+          assertThat(median(3, PREDICTED)).isBetween(98.0, 102.0);
+          assertThat(median(3, MEASURED)).isGreaterThan(median(2, MEASURED));
+        });
+  }
+
+  private void slowestLink() {
+    says("Choose one follower under \"Delay of\", and set its delay to 500 ms, both sliders");
+    setDelay(page.firstFollower(), 500);
+    Eventually.asserted(
+        () -> {
+          assertThat(median(5, MEASURED))
+              .isGreaterThanOrEqualTo(500)
+              .isGreaterThan(median(4, MEASURED));
+          assertThat(median(4, PREDICTED)).isLessThan(200);
+        });
+  }
+
+  private void killTheLeader() {
+    says("Kill the leader");
+    String killed = failOver();
+    says("start the node again");
+    page.choose(killed, "start");
+    page.awaitLabel(node(killed), "up to date");
+    page.awaitWritesWithoutLoss();
+  }
+
+  private void loseAWrite() throws IOException {
+    says("Set w to 0, and the delay of all links to 1000 ms, both sliders");
+    String killed = failOverWithSlowLinks(0);
+    browser.awaitText("#verdict.lossy", "lost without a promise");
+    assertThat(browser.text("#verdict")).endsWith("0 are lost");
+    browser.awaitText(".stories", killed + ": kill");
+    assertThat(browser.text("body"))
+        .as("other names of nodes")
+        .doesNotContainPattern("node-\\d|\\s:\\d{4}");
+    screenshots("lab-lost");
+
+    says("Press Reset, and repeat with w=1");
+    page.reset();
+    killed = failOverWithSlowLinks(1);
+    page.awaitWritesWithoutLoss();
+
+    says("Kill the new leader, too");
+    String second = page.leader();
+    page.choose(second, "kill");
+    browser.awaitText(
+        "#outage",
+        "An election needs 5 of 6 nodes, because writes use w=1. 4 nodes are connected. Start one.");
+    assertThat(browser.text("#leadership")).doesNotContainIgnoringCase("promote");
+    screenshots("lab-no-leader");
+
+    says("Start one of the two stopped nodes");
+    page.choose(killed, "start");
+    page.leader(second);
+    page.awaitWritesWithoutLoss();
+    assertThat(browser.text("#outage")).isEmpty();
+  }
+
+  private void staleRead() {
+    String follower = page.firstFollower();
+    says("Set the delay of " + follower + " to 1000 ms, both sliders");
+    setDelay(follower, 1000);
+    assertThat(runCommands()).contains("no such key").endsWith("\nnew\n");
+  }
+
+  private void splitTheNetwork() {
+    says(
+        "Select the leader, and cut all its links. Wait until another node leads, then repair them");
+    String isolated = page.leader();
+    page.choose(isolated, "cut all");
+    page.leader(isolated);
+    page.choose(isolated, "mend all");
+    page.awaitLabel(node(isolated), "up to date");
+    page.awaitWritesWithoutLoss();
+  }
+
+  private void versions() throws IOException {
+    says("All six nodes hold 20");
+    assertThat(runCommands())
+        .startsWith("20\n".repeat(6))
+        .containsPattern("\"skipped\":[1-9]")
+        .contains("overtaken_keys");
+    browser.awaitText("#arrivals", "skipped as older");
+    browser.clickButton("List");
+    browser.awaitText(".keys", "play/");
+    assertThat(browser.text(".keys")).as("keys after a reset").doesNotContain("mine");
+    screenshots("lab-commands");
+  }
+
+  private void says(String instruction) {
+    browser.awaitText(".steps", instruction);
+  }
+
+  /** Kills the leader, waits for the next one, and returns the killed node. */
+  private String failOver() {
+    String leader = page.leader();
+    page.choose(leader, "kill");
+    page.leader(leader);
+    return leader;
+  }
+
+  private String failOverWithSlowLinks(int w) {
+    setQuorum(w);
+    setDelay("", 1000);
+    says("Wait until the picture shows a write that reaches the followers after a second");
+    Eventually.asserted(() -> assertThat(browser.text("#cluster")).containsPattern("\\d{4} ms"));
+    return failOver();
+  }
+
+  private void setQuorum(int w) {
+    browser.slide("Write quorum", w + " of 5");
+    awaitSetting("\"write_quorum\":" + w);
+  }
+
+  /** Sets the delay of a follower, or of all links if the id is empty. */
+  private void setDelay(String id, int millis) {
+    browser.click("#settings option[value='" + id + "']");
+    browser.slide("Injected delay, from", millis + " ms");
+    browser.slide("to", millis + " ms");
+    awaitSetting("\"min_delay_ms\":" + millis + ",\"max_delay_ms\":" + millis);
+  }
+
+  private void awaitSetting(String json) {
+    Eventually.asserted(() -> assertThat(page.settings()).contains(json));
+  }
+
+  private double median(int w, int column) {
+    String cell =
+        browser.evaluate(
+            "document.querySelector('#cost table')?.rows["
+                + w
+                + "].cells["
+                + column
+                + "].textContent");
+    assertThat(cell).endsWith(" ms");
+    return Double.parseDouble(cell.replace(" ms", ""));
+  }
+
+  private String runCommands() {
+    return Command.output(new ProcessBuilder("sh", "-ec", browser.text(".steps pre")));
+  }
+
+  private void screenshots(String name) throws IOException {
+    for (int width : new int[] {390, 1400}) {
+      browser.screenshot(SCREENSHOTS.resolve(name + "-" + width + ".png"), width, "light");
+    }
+    browser.resize(1400, 900);
+  }
+}

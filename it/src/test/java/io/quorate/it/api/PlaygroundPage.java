@@ -1,0 +1,141 @@
+package io.quorate.it.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.it.support.util.Command;
+import io.quorate.it.support.util.Eventually;
+import io.quorate.it.support.util.Jars;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+/** Runs {@code quorate play} until the test ends, and operates its page. */
+final class PlaygroundPage implements AfterEachCallback {
+
+  /** A resource lock: two playgrounds that start together would choose the same ports. */
+  static final String PORTS = "playground ports";
+
+  private static final Pattern URL = Pattern.compile("http://\\S+");
+  private static final Pattern LEADER = Pattern.compile("(127\\.0\\.0\\.1:\\d+) leads");
+  private static final Pattern CONFIRMED = Pattern.compile("of ([\\d,]+) confirmed writes?, 0 are");
+
+  /** Above the playground's own limit, so that a failed reset shows its reason. */
+  private static final Duration RESET_LIMIT = Duration.ofSeconds(60);
+
+  private final Browser browser;
+  private @Nullable Process play;
+
+  PlaygroundPage(Browser browser) {
+    this.browser = browser;
+  }
+
+  /** Starts the playground and opens its page. Returns the page's URL. */
+  String open(String... flags) throws IOException {
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                Jars.java(), "-jar", Jars.LOADGEN.toString(), "play", "--port=0", "--no-browser"));
+    command.addAll(List.of(flags));
+    play = Command.start(Jars.builder(command, Map.of()).redirectErrorStream(true));
+    String url = url(play.inputReader(StandardCharsets.UTF_8));
+    browser.resize(1400, 900);
+    browser.open(url);
+    Eventually.asserted(() -> assertThat(confirmed()).isPositive());
+    return url;
+  }
+
+  private static String url(BufferedReader lines) throws IOException {
+    List<String> printed = new ArrayList<>();
+    for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+      Matcher url = URL.matcher(line);
+      if (url.find()) {
+        return url.group();
+      }
+      printed.add(line);
+    }
+    throw new AssertionError("no address was printed: " + printed);
+  }
+
+  /** Presses Reset, and waits until the page has reloaded and shows a leader. */
+  void reset() {
+    browser.clickButton("Reset");
+    Eventually.asserted(
+        RESET_LIMIT,
+        () ->
+            assertThat(browser.text("#exercises"))
+                .contains("Exercises")
+                .doesNotContain("Resetting"));
+    assertThat(browser.text("#exercises .feedback")).isEmpty();
+    browser.awaitText("#summary", " leads");
+  }
+
+  /** Chooses an action from a node's menu. */
+  void choose(String id, String action) {
+    Browser.activate(() -> browser.click(node(id)));
+    browser.click("[data-act='" + action + "']");
+  }
+
+  static String node(String id) {
+    return "[data-node='" + id + "']";
+  }
+
+  void awaitLabel(String selector, String text) {
+    Eventually.asserted(
+        () ->
+            assertThat(browser.evaluate("document.querySelector(\"" + selector + "\")?.ariaLabel"))
+                .contains(text));
+  }
+
+  /** Waits until the headline names a leader other than these, and returns its id. */
+  String leader(String... former) {
+    return Eventually.present(
+        "a leader other than " + List.of(former),
+        () -> {
+          Matcher leader = LEADER.matcher(browser.text("#summary"));
+          return leader.find() && !List.of(former).contains(leader.group(1))
+              ? leader.group(1)
+              : null;
+        });
+  }
+
+  String firstFollower() {
+    return browser.evaluate("document.querySelector('[data-link]').dataset.link");
+  }
+
+  /** The leader's settings, as JSON. */
+  String settings() {
+    return browser.evaluate("fetch('v1/config').then(response => response.text())");
+  }
+
+  /** Waits until the checker has seen more confirmed writes, and no lost write of any kind. */
+  void awaitWritesWithoutLoss() {
+    browser.awaitText("#verdict", "0 are lost");
+    long before = confirmed();
+    Eventually.asserted(() -> assertThat(confirmed()).isGreaterThan(before + 5));
+    assertThat(browser.text("#verdict")).startsWith("✓");
+  }
+
+  /** How many writes the checker knows to be confirmed; fails if one is lost. */
+  private long confirmed() {
+    Matcher verdict = CONFIRMED.matcher(browser.text("#verdict"));
+    assertThat(verdict.find()).as(browser.text("#verdict")).isTrue();
+    return Long.parseLong(verdict.group(1).replace(",", ""));
+  }
+
+  @Override
+  public void afterEach(ExtensionContext context) throws InterruptedException {
+    if (play != null) {
+      play.destroy();
+      play.waitFor();
+    }
+  }
+}
