@@ -622,6 +622,7 @@
                   <quorate.seeds>50000</quorate.seeds>
                   <quorate.mixUpSeeds>5000</quorate.mixUpSeeds>
                   <quorate.logSeeds>20000</quorate.logSeeds>
+                  <quorate.targetRuns>20</quorate.targetRuns>
                   <quorate.mutant>all</quorate.mutant>
                 </systemPropertyVariables>
               </configuration>

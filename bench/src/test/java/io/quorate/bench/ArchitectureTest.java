@@ -30,11 +30,13 @@ final class ArchitectureTest {
               "io.quorate.bench.tools"),
           List.of(
               "io.quorate.loadgen",
+              "io.quorate.loadgen.external",
               "io.quorate.loadgen.sweep",
               "io.quorate.loadgen.cluster",
               "io.quorate.loadgen.load",
               "io.quorate.loadgen.client",
-              "io.quorate.loadgen.process"));
+              "io.quorate.loadgen.process",
+              "io.quorate.loadgen.verdict"));
 
   private static final ArchRule NOTHING_OF_THE_SERVER =
       noClasses()

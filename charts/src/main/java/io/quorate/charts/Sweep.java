@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  * @param staleness one for each write quorum at which it was measured
  * @param reordering null if the leader does not report it
  * @param mismatches one for each write quorum after whose writes the followers were read
- * @param proof null when the sweep ended before the proof
+ * @param audit null unless the store is not Quorate
+ * @param proof null when the sweep ended before the proof, or the audit cannot tell
  */
 public record Sweep(
     String startedAt,
@@ -47,6 +48,7 @@ public record Sweep(
     @MayBeAbsent List<Staleness> staleness,
     @MayBeAbsent @Nullable Reordering reordering,
     @MayBeAbsent @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Mismatches> mismatches,
+    @MayBeAbsent @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Audit audit,
     @Nullable Proof proof) {
 
   /** The version of the format that this code writes and reads. */
@@ -419,7 +421,13 @@ public record Sweep(
         List.of(),
         null,
         List.of(),
+        audit,
         proof);
+  }
+
+  /** The name of the store that was measured. */
+  public String storeName() {
+    return audit == null ? "Quorate" : audit.store();
   }
 
   /** The results, then the zone results. */

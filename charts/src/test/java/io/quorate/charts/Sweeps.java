@@ -134,6 +134,7 @@ public final class Sweeps {
         List.of(),
         null,
         List.of(),
+        null,
         proof);
   }
 

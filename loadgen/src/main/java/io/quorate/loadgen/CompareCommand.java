@@ -94,6 +94,7 @@ final class CompareCommand extends LoadCommand {
     stdout.println("B " + after);
     comparison.differences().forEach(stdout::println);
     comparison.table().forEach(stdout::println);
+    comparison.verdicts().forEach(stdout::println);
     draw(comparison, out == null ? Flags.defaultOut("compare") : out);
     List<String> regressions = factor == null ? List.of() : comparison.regressions(factor);
     regressions.forEach(line -> stdout.println("REGRESSION: " + line));

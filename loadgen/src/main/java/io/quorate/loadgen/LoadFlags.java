@@ -200,6 +200,10 @@ final class LoadFlags {
     };
   }
 
+  boolean hasTimeout() {
+    return timeout.isGiven();
+  }
+
   Duration timeout() throws CommandException {
     return timeout.get();
   }

@@ -18,15 +18,19 @@ import io.quorate.loadgen.cluster.LinkDelays;
 import io.quorate.loadgen.cluster.LocalCluster;
 import io.quorate.loadgen.cluster.ScratchDirectory;
 import io.quorate.loadgen.cluster.TopologyKeeper;
+import io.quorate.loadgen.external.ExternalTarget;
+import io.quorate.loadgen.external.TargetException;
+import io.quorate.loadgen.external.TargetFile;
 import io.quorate.loadgen.load.FreeKeys;
 import io.quorate.loadgen.load.Workload;
+import io.quorate.loadgen.sweep.QuorateCluster;
+import io.quorate.loadgen.sweep.QuorateTarget;
 import io.quorate.loadgen.sweep.RoundTripTracker;
 import io.quorate.loadgen.sweep.SweepDirectory;
 import io.quorate.loadgen.sweep.SweepOutput;
 import io.quorate.loadgen.sweep.SweepPlan;
 import io.quorate.loadgen.sweep.SweepRun;
 import io.quorate.loadgen.sweep.SweepSettings;
-import io.quorate.loadgen.sweep.SweepTarget;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -50,7 +54,7 @@ import picocli.CommandLine.Mixin;
           + " If the nodes are in several zones, each quorum is also measured with zones=2.",
       "Exit status: 0 if every pass was completed, every write was confirmed and every"
           + " follower converged, 1 if not,"
-          + " 2 for bad input.",
+          + " 2 for bad input. With --target: 0 if all three verdicts are yes, 1 if one is no, 5 if evidence is lacking, 2 if the file or its trial fails.",
       ""
     })
 final class SweepCommand extends LoadCommand {
@@ -68,25 +72,53 @@ final class SweepCommand extends LoadCommand {
 
   @Override
   protected int call(Terminal terminal) throws CommandException {
-    SweepSettings settings = flags.settings(terminal);
+    TargetFile file = flags.targetFile();
+    SweepSettings settings = file == null ? flags.settings(terminal) : flags.settings(file);
     List<NodeUrl> nodes = settings.nodes();
     try (SweepOutput output = SweepOutput.of(context(), flags.isVerbose());
         SweepDirectory directory = SweepDirectory.at(settings.out());
         HttpClient client =
             new HttpClient(nodes == null ? CommandCredentials.NONE : flags.credentials(terminal))) {
 
-      boolean succeeded =
-          nodes == null
-              ? sweepOwnCluster(settings, directory, client, output, terminal)
-              : sweepRunningCluster(nodes, settings, directory, client, output, terminal);
+      int status;
+      if (file != null) {
+        status = sweepOtherStore(file, settings, directory, client, output, terminal);
+      } else if (nodes == null) {
+        status = sweepOwnCluster(settings, directory, client, output, terminal);
+      } else {
+        status = sweepRunningCluster(nodes, settings, directory, client, output, terminal);
+      }
       if (json.isSet()) {
         terminal.printer().println(directory.json());
       }
-      return succeeded ? 0 : ExitStatus.FAILED;
+      return status;
+    } catch (TargetException failedTrial) {
+      terminal.err().println(failedTrial.getMessage());
+      return ExitStatus.BAD_USAGE;
     }
   }
 
-  private boolean sweepRunningCluster(
+  private int sweepOtherStore(
+      TargetFile file,
+      SweepSettings settings,
+      SweepDirectory directory,
+      HttpClient client,
+      SweepOutput output,
+      Terminal terminal)
+      throws CommandException, TargetException {
+    int followers = file.topology().followers();
+    SweepPlan plan =
+        ExternalTarget.plan(
+            file, settings, SweepFlags.quorums(settings, "1-" + followers, followers));
+    directory.create();
+    output.start(plan);
+    try (ExternalTarget target =
+        new ExternalTarget(file, client, plan, directory.commandLog(), output)) {
+      return new SweepRun(target, plan, directory, commandLine(terminal), output).run();
+    }
+  }
+
+  private int sweepRunningCluster(
       List<NodeUrl> nodes,
       SweepSettings settings,
       SweepDirectory directory,
@@ -134,11 +166,10 @@ final class SweepCommand extends LoadCommand {
     output.start(plan);
     Workload workload =
         FreeKeys.choose(settings.workload(), client, leader.url(), output.context());
+    QuorateCluster cluster = new QuorateCluster(leader, delays, null, unreachable, roundTrips);
     return new SweepRun(
-            client,
-            new SweepTarget(leader, delays, null, unreachable, roundTrips),
+            new QuorateTarget(client, cluster, plan, workload, output),
             plan,
-            workload,
             directory,
             commandLine(terminal),
             output)
@@ -169,7 +200,7 @@ final class SweepCommand extends LoadCommand {
     return unreachable;
   }
 
-  private boolean sweepOwnCluster(
+  private int sweepOwnCluster(
       SweepSettings settings,
       SweepDirectory directory,
       HttpClient client,
@@ -207,15 +238,19 @@ final class SweepCommand extends LoadCommand {
         LeaderSearch.Found leader =
             new LeaderSearch.Found(
                 cluster.leader(), new StatusReader(client).leaderStatus(cluster.leader()));
-        SweepTarget target =
-            new SweepTarget(
+        QuorateCluster target =
+            new QuorateCluster(
                 leader,
                 LinkDelays.read(client, leader),
                 cluster,
                 List.of(),
                 new RoundTripTracker(List.of()));
         return new SweepRun(
-                client, target, plan, settings.workload(), directory, commandLine(terminal), output)
+                new QuorateTarget(client, target, plan, settings.workload(), output),
+                plan,
+                directory,
+                commandLine(terminal),
+                output)
             .run();
       }
     }

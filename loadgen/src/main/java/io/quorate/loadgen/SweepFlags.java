@@ -6,6 +6,7 @@ import io.quorate.command.ClusterOptions;
 import io.quorate.command.CommandException;
 import io.quorate.command.Terminal;
 import io.quorate.command.credentials.CommandCredentials;
+import io.quorate.loadgen.external.TargetFile;
 import io.quorate.loadgen.load.Flags;
 import io.quorate.loadgen.load.Quota;
 import io.quorate.loadgen.sweep.SweepPlan;
@@ -38,6 +39,16 @@ final class SweepFlags {
   private static final double QUICK_TOPOLOGY_SECONDS = 15;
   private static final long WRITES_STEP = 100;
   private static final long MIN_TOPOLOGY_WRITES = 400;
+
+  /** A store with one thread makes each write wait for those of all other connections. */
+  private static final Duration TARGET_TIMEOUT = Duration.ofMinutes(1);
+
+  @Option(
+      names = "--target",
+      paramLabel = "FILE",
+      description =
+          "measure and check another store that speaks HTTP, which this file describes (see docs/target.md); by default with fewer writes, and a timeout of 1m")
+  private @Nullable Path target;
 
   @Option(names = LEADER, paramLabel = "URL", description = "the same as --url")
   private @Nullable String leader;
@@ -134,6 +145,31 @@ final class SweepFlags {
     return settings(nodes, Quota.ofWrites(Math.min(writes, rounded)));
   }
 
+  /** The settings for another store. */
+  SweepSettings settings(TargetFile file) throws CommandException {
+    SweepPreset preset = lab ? SweepPreset.LAB : SweepPreset.forOtherStore(file.topology());
+    return new SweepSettings(
+        null,
+        file.topology(),
+        null,
+        quorums,
+        load.rate(),
+        load.arrivals(),
+        load.quota(preset),
+        Duration.ZERO,
+        load.connections(preset),
+        load.mix(),
+        load.workload(preset),
+        Flags.integer("--rounds", rounds, 1, MAX_ROUNDS),
+        /* baseline= */ false,
+        isQuick(),
+        /* extendsLoaded= */ false,
+        /* staleness= */ false,
+        /* zones= */ false,
+        outDirectory(),
+        load.hasTimeout() ? load.timeout() : TARGET_TIMEOUT);
+  }
+
   private SweepSettings settings(@Nullable List<NodeUrl> nodes, Quota quota)
       throws CommandException {
     if (nodes != null) {
@@ -171,6 +207,27 @@ final class SweepFlags {
         !noZones,
         outDirectory(),
         load.timeout());
+  }
+
+  /** Null without --target. */
+  @Nullable TargetFile targetFile() throws CommandException {
+    if (target == null) {
+      return null;
+    }
+    links.rejectAll("--target, whose file has the followers and their delay");
+    rejectWithTarget(urlFlag(), cluster.hasUrlFlag() || leader != null);
+    rejectWithTarget(DATA_DIR, dataDir != null);
+    rejectWithTarget("--baseline", baseline);
+    rejectWithTarget("--staleness", staleness);
+    rejectWithTarget("--reads", load.mix().hasReads());
+    return new TargetFile(target);
+  }
+
+  private static void rejectWithTarget(String flag, boolean given) throws CommandException {
+    if (given) {
+      throw CommandException.badUsage(
+          flag + ": works only with Quorate; leave it out, or --target");
+    }
   }
 
   private SweepPreset preset() {

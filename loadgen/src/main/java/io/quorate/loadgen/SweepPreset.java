@@ -1,5 +1,6 @@
 package io.quorate.loadgen;
 
+import io.quorate.charts.Topology;
 import io.quorate.loadgen.cluster.DelayRange;
 
 /**
@@ -13,4 +14,11 @@ record SweepPreset(int writes, int connections, int keys, DelayRange delay) {
 
   /** The usual variant of the assignment. */
   static final SweepPreset LAB = new SweepPreset(100, 10, 10, new DelayRange(0, 1_000));
+
+  /** Another store may take 10 ms for a write. One connection then needs some 10 s a quorum. */
+  static SweepPreset forOtherStore(Topology delays) {
+    double eachMs = 10 + (delays.minMs() + delays.maxMs()) / 2;
+    int writes = 50 * (int) Math.ceil(10_000 / eachMs / 50);
+    return new SweepPreset(writes, DEFAULT.connections, DEFAULT.keys, DelayRange.of(delays));
+  }
 }

@@ -1,5 +1,6 @@
 package io.quorate.charts.compare;
 
+import io.quorate.charts.Audit;
 import io.quorate.charts.EnumNames;
 import io.quorate.charts.Numbers;
 import io.quorate.charts.Statistic;
@@ -15,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Two sweeps side by side, result by result: A is the earlier one, B the later one. */
 public final class Comparison {
@@ -121,6 +123,20 @@ public final class Comparison {
       byResult.put(pair.a().name(), ratios);
     }
     return byResult;
+  }
+
+  /** The verdicts on each store that is not Quorate. */
+  public List<String> verdicts() {
+    return Stream.concat(verdicts("A", a.audit()), verdicts("B", b.audit())).toList();
+  }
+
+  private static Stream<String> verdicts(String letter, @Nullable Audit audit) {
+    return audit == null
+        ? Stream.empty()
+        : Stream.concat(
+            Stream.of(letter + " is " + audit.store() + ":"),
+            audit.byQuestion().entrySet().stream()
+                .map(each -> "  " + each.getKey() + " " + each.getValue().sentence()));
   }
 
   /** The figures of both and their ratios, as lines of at most 100 columns. */

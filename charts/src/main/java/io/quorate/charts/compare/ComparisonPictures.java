@@ -158,10 +158,14 @@ final class ComparisonPictures {
     return lines;
   }
 
-  private static List<Curve> curves(List<Curve.Dot> before, List<Curve.Dot> after) {
+  private List<Curve> curves(List<Curve.Dot> before, List<Curve.Dot> after) {
     return List.of(
-        new Curve("A", Style.color(0), Style.Line.SOLID, Style.mark(0), before),
-        new Curve("B", Style.color(1), Style.Line.DASHED, Style.mark(1), after));
+        new Curve(label("A", a), Style.color(0), Style.Line.SOLID, Style.mark(0), before),
+        new Curve(label("B", b), Style.color(1), Style.Line.DASHED, Style.mark(1), after));
+  }
+
+  private String label(String letter, Sweep sweep) {
+    return a.audit() == null && b.audit() == null ? letter : letter + ": " + sweep.storeName();
   }
 
   private static List<Curve.Dot> dots(

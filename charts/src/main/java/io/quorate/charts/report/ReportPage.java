@@ -1,5 +1,6 @@
 package io.quorate.charts.report;
 
+import io.quorate.charts.Audit;
 import io.quorate.charts.Numbers;
 import io.quorate.charts.Reordering;
 import io.quorate.charts.Statistic;
@@ -47,14 +48,23 @@ final class ReportPage {
       html.raw("@media (prefers-color-scheme: dark){" + Style.DARK_RULES + "}\n");
     }
     html.close("style").close("head").open("body");
-    html.element("h1", "What each write quorum costs");
+    Audit audit = sweep.audit();
+    html.element(
+        "h1", (audit == null ? "What" : audit.store() + ": what") + " each write quorum costs");
     html.element("p", title, "class", "lead");
     for (String warning : Caption.warnings(sweep)) {
       html.element("p", warning, "class", "warning", "role", "alert");
     }
+    if (audit != null) {
+      VerdictSection.write(html, audit);
+    }
     new Overview(html, sweep).write();
     zones(pictures);
-    proof();
+    if (audit == null) {
+      proof();
+    } else if (!sweep.mismatches().isEmpty()) {
+      html.element("h2", "Mismatches of each follower");
+    }
     MismatchTable.write(html, sweep.mismatches());
     reordering();
     collapsed("All figures", () -> new ReportTables(html, sweep).write());

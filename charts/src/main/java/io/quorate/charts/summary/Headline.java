@@ -41,6 +41,10 @@ public record Headline(String sentence, @Nullable String warning) {
   /** Summarises a sweep. */
   public static Headline of(Sweep sweep) {
     List<Median> medians = medians(sweep);
+    if (sweep.audit() != null) {
+      // What the delay does not explain may be the store's own doing, and is no sign of noise.
+      return new Headline(span(medians), null);
+    }
     boolean loaded =
         Pictures.lightestWrites(sweep).stream()
             .anyMatch(result -> result.load() == Sweep.Load.LOADED);

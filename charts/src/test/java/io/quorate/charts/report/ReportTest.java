@@ -210,6 +210,7 @@ class ReportTest {
             List.of(),
             null,
             List.of(new Mismatches(1, 1, List.of(new Mismatches.Follower(bad, 1, 1)))),
+            null,
             new Sweep.Proof(false, 6, 1, bad, List.of(bad)));
     assertThat(page(hostile)).doesNotContain("<script").contains("&lt;script&gt;");
     for (Picture picture : Pictures.of(hostile)) {

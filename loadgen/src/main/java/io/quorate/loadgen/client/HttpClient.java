@@ -20,10 +20,13 @@ import io.quorate.client.http.Transport;
 import io.quorate.command.TimerSlack;
 import io.quorate.command.credentials.CommandCredentials;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The one event loop that all connections of a command share, on epoll where the machine has it and
@@ -101,7 +104,35 @@ public final class HttpClient implements AutoCloseable {
   /** A connection to {@code node}, opened by its first request, and again after it was lost. */
   public HttpConnection connection(NodeUrl node, Duration responseTimeout) {
     EventLoop loop = group.next();
-    return new HttpConnection(loop, clock, bootstrap.clone(loop), node, access, responseTimeout);
+    return new HttpConnection(
+        loop,
+        clock,
+        bootstrap.clone(loop).remoteAddress(node.socketHost(), node.port()),
+        node,
+        access,
+        responseTimeout,
+        (pipeline, receiver) -> pipeline.addLast(new ResponseDecoder(receiver)));
+  }
+
+  /**
+   * As {@link #connection}, to a server that is not Quorate's. Each request connects anew, and may
+   * take the whole timeout for that, because a full backlog drops attempts.
+   *
+   * @param address null to resolve the URL's host
+   */
+  public HttpConnection connectionToAnyServer(
+      NodeUrl node, @Nullable InetAddress address, Duration timeout) {
+    EventLoop loop = group.next();
+    Bootstrap connector =
+        bootstrap
+            .clone(loop)
+            .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, Math.toIntExact(timeout.toMillis()))
+            .remoteAddress(
+                address == null
+                    ? InetSocketAddress.createUnresolved(node.socketHost(), node.port())
+                    : new InetSocketAddress(address, node.port()));
+    return new HttpConnection(
+        loop, clock, connector, node, access, timeout, AnyResponseHandler::install);
   }
 
   /** For requests that are not part of a load. */

@@ -7,14 +7,15 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelPipeline;
 import io.netty.channel.EventLoop;
 import io.quorate.client.Revision;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Transport;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -52,33 +53,28 @@ public final class HttpConnection implements AutoCloseable {
       Bootstrap bootstrap,
       NodeUrl node,
       ClientAccess access,
-      Duration responseTimeout) {
+      Duration responseTimeout,
+      BiConsumer<ChannelPipeline, ResponseDecoder.Receiver> addDecoder) {
     this.loop = loop;
     this.clock = clock;
     this.node = node;
     this.access = access;
     this.responseTimeout = responseTimeout;
     this.bootstrap =
-        bootstrap
-            .remoteAddress(InetSocketAddress.createUnresolved(node.socketHost(), node.port()))
-            .handler(
-                new ChannelInitializer<>() {
-                  @Override
-                  protected void initChannel(Channel opened) {
-                    if (node.encrypted()) {
-                      opened
-                          .pipeline()
-                          .addLast(
-                              access
-                                  .tls()
-                                  .newHandler(opened.alloc(), node.socketHost(), node.port()));
-                    }
-                    opened
-                        .pipeline()
-                        .addLast(new ResponseDecoder(new ResponseReceiver(opened)))
-                        .addLast(new DisconnectHandler());
-                  }
-                });
+        bootstrap.handler(
+            new ChannelInitializer<>() {
+              @Override
+              protected void initChannel(Channel opened) {
+                if (node.encrypted()) {
+                  opened
+                      .pipeline()
+                      .addLast(
+                          access.tls().newHandler(opened.alloc(), node.socketHost(), node.port()));
+                }
+                addDecoder.accept(opened.pipeline(), new ResponseReceiver(opened));
+                opened.pipeline().addLast(new DisconnectHandler());
+              }
+            });
   }
 
   EventLoop loop() {

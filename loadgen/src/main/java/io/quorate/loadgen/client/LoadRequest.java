@@ -6,8 +6,8 @@ import io.quorate.client.http.NodeUrl;
 import java.nio.charset.StandardCharsets;
 
 /**
- * A request for an {@link HttpConnection}. {@code LoadRequests} encodes those that are sent at full
- * speed.
+ * A request for an {@link HttpConnection}. {@code QuorateProtocol} encodes those that are sent at
+ * full speed.
  *
  * @param head the request line and the fields that do not depend on the node, each with its line
  *     end

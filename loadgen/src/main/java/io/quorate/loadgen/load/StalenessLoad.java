@@ -64,7 +64,7 @@ public final class StalenessLoad implements AutoCloseable {
     this.followers = followers.stream().map(node -> client.connection(node, limit)).toList();
     this.timeoutParameter = "timeout=" + timeout.toMillis() + "ms";
     this.putSuffix =
-        LoadRequests.quorumQuery(quorum, zones)
+        QuorateProtocol.quorumQuery(quorum, zones)
             + timeoutParameter
             + " HTTP/1.1\r\ncontent-length: ";
     this.log = log;

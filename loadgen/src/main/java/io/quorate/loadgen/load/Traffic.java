@@ -5,12 +5,13 @@ import io.quorate.charts.Sweep;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.HttpConnection;
+import io.quorate.loadgen.client.Response;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,13 +53,18 @@ public final class Traffic implements AutoCloseable {
         Duration timeout) {
       this(leader, followers, workers, mix, quorum, timeout, timeout.plus(RESPONSE_SLACK));
     }
+
+    /** The leader, then the followers. */
+    List<NodeUrl> nodes() {
+      return Stream.concat(Stream.of(leader), followers.stream()).toList();
+    }
   }
 
   private final HttpClient client;
   private final Config config;
   private final WriteLog log;
-  private final List<NodeUrl> nodes = new ArrayList<>();
-  private final LoadRequests requests;
+  private final List<NodeUrl> nodes;
+  private final Protocol protocol;
   private final SplittableRandom random;
   private final List<Worker> workers;
 
@@ -69,15 +75,18 @@ public final class Traffic implements AutoCloseable {
   private long writesBegun;
   private boolean stopped;
 
+  /** A load on Quorate. */
   public Traffic(HttpClient client, Config config, WriteLog log) {
+    this(client, config, log, new QuorateProtocol(client, log, config));
+  }
+
+  public Traffic(HttpClient client, Config config, WriteLog log, Protocol protocol) {
     this.client = client;
     this.config = config;
     this.log = log;
-    nodes.add(config.leader());
-    nodes.addAll(config.followers());
-    Workload workload = log.workload();
-    requests = new LoadRequests(nodes, client, workload, config.quorum(), config.timeout());
-    random = new SplittableRandom(workload.seed() ^ READS_SALT);
+    this.protocol = protocol;
+    nodes = config.nodes();
+    random = new SplittableRandom(log.workload().seed() ^ READS_SALT);
     workers =
         IntStream.range(0, config.workers())
             .mapToObj(each -> new Worker(this, nodes.size()))
@@ -90,7 +99,7 @@ public final class Traffic implements AutoCloseable {
    * @param zones null for the cluster's default
    */
   public void setQuorum(int quorum, @Nullable Integer zones) {
-    client.loop().execute(() -> requests.setQuorum(quorum, zones));
+    client.loop().execute(() -> protocol.setQuorum(quorum, zones));
   }
 
   /** Each worker sends its next request when the previous one has completed. */
@@ -137,7 +146,16 @@ public final class Traffic implements AutoCloseable {
   }
 
   HttpConnection connect(int node) {
-    return client.connection(nodes.get(node), config.responseTimeout());
+    return protocol.connect(nodes.get(node));
+  }
+
+  /** Logs how a write has ended. Returns the kind of its failure, or null. */
+  @Nullable String endWrite(long number, Response response) {
+    String failure = protocol.endWrite(number, response);
+    if (failure != null) {
+      log.unconfirmed(number);
+    }
+    return failure;
   }
 
   /** Draws the next request for a worker, encodes it, and returns the number of its node. */
@@ -147,13 +165,13 @@ public final class Traffic implements AutoCloseable {
     if (reads > 0 && random.nextDouble() < reads) {
       worker.setWriteNumber(Workload.NO_NUMBER);
       int node = nodeToReadFrom();
-      requests.get(node, workload.keys().key(random.nextDouble()), out);
+      protocol.encodeRead(node, workload.keys().key(random.nextDouble()), out);
       return node;
     }
     long number = log.begin();
     writesBegun++;
     worker.setWriteNumber(number);
-    requests.put(workload.key(number), workload.value(number), out);
+    protocol.encodeWrite(number, out);
     return LEADER;
   }
 

@@ -2,7 +2,6 @@ package io.quorate.loadgen.load;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
-import io.quorate.client.Revision;
 import io.quorate.loadgen.client.HttpConnection;
 import io.quorate.loadgen.client.Response;
 import java.util.function.Consumer;
@@ -72,32 +71,21 @@ final class Worker implements Consumer<Response> {
     inFlight = false;
     boolean reading = number == Workload.NO_NUMBER;
     Recording recording = recording();
-    boolean succeeded = reading ? isRead(response) : isConfirmed(response);
-    if (succeeded) {
+    String failure = reading ? readFailure(response) : traffic.endWrite(number, response);
+    if (failure == null) {
       long fromNanos = intendedNanos == WHEN_SENT ? response.sentNanos() : intendedNanos;
       recording.succeeded(response.arrivedNanos() - fromNanos);
     } else {
-      boolean missingVersion = response.status() == Response.OK;
-      recording.failed(missingVersion ? "200 without a version" : response.kind());
+      recording.failed(failure);
     }
-    if (!reading) {
-      Revision version = response.version();
-      if (succeeded && version != null) {
-        traffic.log().confirmed(number, version);
-      } else {
-        traffic.log().unconfirmed(number);
-      }
-    }
-    traffic.onIdle(this, succeeded);
+    traffic.onIdle(this, failure == null);
   }
 
   /** A missing key is a valid response, too. */
-  private static boolean isRead(Response response) {
-    return response.status() == Response.OK || response.status() == Response.NOT_FOUND;
-  }
-
-  private static boolean isConfirmed(Response response) {
-    return response.status() == Response.OK && response.version() != null;
+  private static @Nullable String readFailure(Response response) {
+    return response.status() == Response.OK || response.status() == Response.NOT_FOUND
+        ? null
+        : response.kind();
   }
 
   /** The recording for the current or last operation. */

@@ -23,10 +23,12 @@ final class BriefSummary {
         .forEach(result -> lines.add("RATE NOT REACHED: " + result.name()));
     failures.forEach(line -> lines.add("not confirmed: " + line));
     if (cutShort != null) {
-      lines.add("incomplete: " + cutShort);
+      ("incomplete: " + cutShort).lines().forEach(lines::add);
     }
     Sweep.Proof proof = sweep.proof();
-    if (proof != null) {
+    if (sweep.audit() != null) {
+      lines.addAll(sweep.audit().lines(false));
+    } else if (proof != null) {
       lines.add(
           "proof: "
               + (proof.converged() ? "converged; " : "NOT CONVERGED; ")

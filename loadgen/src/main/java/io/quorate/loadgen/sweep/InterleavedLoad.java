@@ -36,7 +36,7 @@ final class InterleavedLoad {
   private final SweepPlan plan;
   private final SweepSettings settings;
   private final LoadRunner runner;
-  private final LeaderObserver observer;
+  private final SweepTarget target;
   private final SweepReport report;
   private final Sweep.Load load;
   private final int cycles;
@@ -54,12 +54,12 @@ final class InterleavedLoad {
       SweepPlan plan,
       List<Pass> passes,
       LoadRunner runner,
-      LeaderObserver observer,
+      SweepTarget target,
       SweepReport report) {
     this.plan = plan;
     this.settings = plan.settings();
     this.runner = runner;
-    this.observer = observer;
+    this.target = target;
     this.report = report;
     this.load = passes.get(0).load();
     this.cycles = plan.blocks(load);
@@ -76,7 +76,7 @@ final class InterleavedLoad {
    * @return why the sweep cannot continue, or null
    */
   @Nullable String measure(Traffic traffic, Random order) throws CommandException {
-    observer.begin(load);
+    target.begin(load);
     String cutShort = null;
     long savedNanos = startNanos;
     boolean last = false;
@@ -127,10 +127,10 @@ final class InterleavedLoad {
 
   private @Nullable String block(Traffic traffic, PassBlocks blocks, Quota quota, boolean last) {
     Pass pass = blocks.pass();
-    String failure = runner.setDelay(pass.delay());
-    if (failure == null && observer.isBelowMinimum(pass.quorum())) {
+    String failure = target.prepare(pass);
+    if (failure == null && target.isBelowMinimum(pass.quorum())) {
       failure = lowerMinimum(traffic, pass);
-      if (failure == null && observer.isBelowMinimum(pass.quorum())) {
+      if (failure == null && target.isBelowMinimum(pass.quorum())) {
         blocks.cancel(
             "not measured, because the leader keeps a higher minimum write quorum while nodes are missing");
         return null;
@@ -156,9 +156,9 @@ final class InterleavedLoad {
       return cutShort;
     }
     if (last && plan.countsMismatches(pass)) {
-      observer.mismatches().count(pass.quorum(), () -> observer.endBlock(pass));
+      runner.mismatches().count(pass.quorum(), () -> target.endBlock(pass));
     } else {
-      observer.endBlock(pass);
+      target.endBlock(pass);
     }
     return null;
   }
@@ -178,7 +178,7 @@ final class InterleavedLoad {
             seconds -> progress());
     runner.recordFailures(pass.label(), unmeasured);
     LockSupport.parkNanos(COMMIT_PAUSE.toNanos());
-    observer.begin(load);
+    target.begin(load);
     return cutShort;
   }
 

@@ -11,7 +11,6 @@ import io.quorate.loadgen.client.Response;
 import io.quorate.loadgen.client.StatusReader;
 import io.quorate.loadgen.client.StopSignal;
 import io.quorate.loadgen.load.Pass;
-import io.quorate.loadgen.load.WriteLog;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +32,7 @@ final class LeaderObserver {
   private final StopSignal stop;
   private final Duration longestDelay;
   private final RoundTripTracker roundTrips;
-  private final MismatchCounter mismatches;
+
   private final CompletionTracker completions = new CompletionTracker();
   private final ArrivalTracker arrivals = new ArrivalTracker();
 
@@ -42,9 +41,8 @@ final class LeaderObserver {
 
   private ArrivalTracker.@Nullable Report report;
 
-  LeaderObserver(
-      HttpClient client, SweepTarget target, Topology topology, WriteLog log, StopSignal stop) {
-    this.mismatches = new MismatchCounter(target.replicas(client, log.workload().prefix()), log);
+  LeaderObserver(HttpClient client, QuorateCluster target, Topology topology, StopSignal stop) {
+
     this.client = client;
     this.leader = target.leader().url();
     this.roundTrips = target.roundTrips();
@@ -109,10 +107,6 @@ final class LeaderObserver {
       now = reader.status(leader);
     }
     return now;
-  }
-
-  MismatchCounter mismatches() {
-    return mismatches;
   }
 
   CompletionTracker completions() {

@@ -2,7 +2,6 @@ package io.quorate.loadgen.sweep;
 
 import io.quorate.charts.Mismatches;
 import io.quorate.client.http.Threads;
-import io.quorate.loadgen.load.WriteLog;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -11,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** Counts the keys on which each follower differs from the leader, before and after they settle. */
@@ -28,22 +28,22 @@ public final class MismatchCounter {
   }
 
   private final List<? extends Replica> nodes;
-  private final WriteLog log;
+  private final Supplier<List<String>> writtenKeys;
   private final Map<Integer, Mismatches> byQuorum = new TreeMap<>();
 
   /**
    * @param nodes the leader, then the followers that can be reached
    */
-  MismatchCounter(List<? extends Replica> nodes, WriteLog log) {
-    this.log = log;
+  MismatchCounter(List<? extends Replica> nodes, Supplier<List<String>> writtenKeys) {
+    this.writtenKeys = writtenKeys;
     this.nodes = nodes;
   }
 
   /**
    * Opens the connections and loads the code, so that the first count is as prompt as the others.
    */
-  void warmUp() {
-    compare(List.of(log.workload().keyName(0)));
+  void warmUp(String key) {
+    compare(List.of(key));
   }
 
   /**
@@ -52,7 +52,7 @@ public final class MismatchCounter {
    * @param settle waits for replication, and is always run
    */
   void count(int quorum, Runnable settle) {
-    List<String> keys = log.usedKeys().stream().map(log.workload()::keyName).toList();
+    List<String> keys = writtenKeys.get();
     Map<Integer, Integer> afterWrites = compare(keys);
     settle.run();
     Map<Integer, Integer> afterSettling = compare(keys);

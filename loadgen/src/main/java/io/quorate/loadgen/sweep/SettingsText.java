@@ -2,7 +2,6 @@ package io.quorate.loadgen.sweep;
 
 import io.quorate.charts.EnumNames;
 import io.quorate.charts.Sweep;
-import io.quorate.loadgen.client.NodeStatus;
 import io.quorate.loadgen.load.Quota;
 import io.quorate.loadgen.load.Workload;
 import java.util.List;
@@ -19,10 +18,11 @@ final class SettingsText {
     Quota quota = requested.quota();
     Workload workload = requested.workload();
     boolean counted = quota.isCounted();
+    SweepTarget.Description store = target.describe();
     return new Sweep.Settings(
-        target.leader().url().toString(),
-        plan.topology().withRoundTrips(target.roundTrips().roundTripsMs()),
-        target.leader().status().fsync(),
+        store.leader().toString(),
+        store.topology(),
+        store.fsync(),
         requested.mode(),
         requested.connections(),
         requested.rate(),
@@ -42,22 +42,17 @@ final class SettingsText {
         workload.seed());
   }
 
-  /**
-   * The machine, and the versions.
-   *
-   * @param own whether the nodes run from the same jar as this code
-   */
-  static Sweep.Machine machine(NodeStatus status, boolean own) {
-    String version = version();
+  /** The machine, and the versions. */
+  static Sweep.Machine machine(String server) {
     return new Sweep.Machine(
         System.getProperty("os.name") + " " + System.getProperty("os.arch"),
         System.getProperty("java.vm.name") + " " + Runtime.version(),
         Runtime.getRuntime().availableProcessors(),
-        (own ? version + ", " : "") + "transport " + status.transport(),
-        version);
+        server,
+        version());
   }
 
-  private static String version() {
+  static String version() {
     @Nullable String packaged = SettingsText.class.getPackage().getImplementationVersion();
     return packaged == null ? "unpackaged" : packaged;
   }

@@ -82,6 +82,11 @@ public final class SweepDirectory implements AutoCloseable {
     return path.resolve(Report.PAGE);
   }
 
+  /** The output of a target file's commands. */
+  public Path commandLog() {
+    return path.resolve("commands.log");
+  }
+
   public Path nodeLogs() {
     return path.resolve("nodes");
   }

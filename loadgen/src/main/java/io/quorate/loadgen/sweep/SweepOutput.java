@@ -71,7 +71,7 @@ public final class SweepOutput implements AutoCloseable {
   }
 
   /** Begins a part of the sweep that should take this long. */
-  void step(String label, double seconds) {
+  public void step(String label, double seconds) {
     if (screen != null) {
       screen.step(label, seconds);
     }

@@ -17,9 +17,16 @@ import java.util.Set;
  * What a sweep will measure on a cluster, in how many blocks, and how long that should take.
  *
  * @param durable whether the nodes write to disk
+ * @param maxBlocks into how many blocks the store allows a pass to be divided
+ * @param checkSeconds the expected duration of checks between the blocks
  */
 public record SweepPlan(
-    SweepSettings settings, Topology topology, Set<Integer> quorums, boolean durable) {
+    SweepSettings settings,
+    Topology topology,
+    Set<Integer> quorums,
+    boolean durable,
+    int maxBlocks,
+    double checkSeconds) {
 
   /**
    * Many short blocks spread a disturbance over all passes. But with many connections, each block
@@ -45,6 +52,12 @@ public record SweepPlan(
   private static final double MAX_WRITES_PER_SECOND = 15_000;
   static final double START_SECONDS = 4;
   static final double REPORT_SECONDS = 4;
+
+  /** A plan for a Quorate cluster. */
+  public SweepPlan(
+      SweepSettings settings, Topology topology, Set<Integer> quorums, boolean durable) {
+    this(settings, topology, quorums, durable, Integer.MAX_VALUE, 0);
+  }
 
   /** Whether there are passes without injected delay. */
   public boolean hasBaseline() {
@@ -93,7 +106,7 @@ public record SweepPlan(
       possible = seconds(slowest) / (MIN_WRITES_PER_CONNECTION * latencySeconds(slowest));
     }
     long max = Math.min(load == Sweep.Load.LIGHT ? MAX_LIGHT_BLOCKS : MAX_BLOCKS, quota.writes());
-    return possible < MIN_BLOCKS ? 1 : (int) Math.min((double) max, possible);
+    return possible < MIN_BLOCKS ? 1 : (int) Math.min((double) Math.min(max, maxBlocks), possible);
   }
 
   /** The longest that the links' delays can hold up a write of this pass. */
@@ -139,7 +152,7 @@ public record SweepPlan(
               * blocks(load)
               * quorums.stream().mapToDouble(this::catchUpSeconds).sum();
     }
-    return START_SECONDS + REPORT_SECONDS + warmUps + measuredSeconds();
+    return START_SECONDS + REPORT_SECONDS + warmUps + checkSeconds + measuredSeconds();
   }
 
   /** The part of the expected duration that grows with the quota. */

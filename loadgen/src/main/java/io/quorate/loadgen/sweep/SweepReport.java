@@ -33,7 +33,7 @@ final class SweepReport {
   private final SweepResults results;
   private final String startedAt = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
   private final SweepPlan plan;
-  private final LeaderObserver observer;
+  private final MismatchCounter mismatches;
 
   /**
    * @param command the command line
@@ -44,16 +44,16 @@ final class SweepReport {
       List<String> command,
       SweepPlan plan,
       SweepTarget target,
-      LeaderObserver observer) {
+      MismatchCounter mismatches) {
     this.output = output;
     this.out = output.context().out();
     this.directory = directory;
     this.command = command;
     this.plan = plan;
     this.target = target;
-    this.machine = SettingsText.machine(target.leader().status(), target.ownCluster() != null);
+    this.machine = SettingsText.machine(target.describe().server());
     this.results = new SweepResults(plan.settings());
-    this.observer = observer;
+    this.mismatches = mismatches;
   }
 
   /** Prints what is about to be measured. */
@@ -76,8 +76,9 @@ final class SweepReport {
     SettingsText.load(settings, plan.settings().quick()).forEach(out::println);
     out.printf(
         Locale.ROOT,
-        "write quorums %s, interleaved, %s a pass, %s%s, seed %d%n",
+        "write quorums %s, %s, %s a pass, %s%s, seed %d%n",
         plan.quorums(),
+        plan.maxBlocks() > 1 ? "interleaved" : "one after another",
         SettingsText.length(settings),
         settings.rounds() == 1 ? "1 round" : settings.rounds() + " rounds",
         plan.hasBaseline() ? ", baseline without delay" : "",
@@ -110,7 +111,7 @@ final class SweepReport {
    * @param staleness the staleness results; empty if not measured
    * @param failures one line for each part of the sweep in which requests failed
    */
-  void end(
+  Sweep end(
       @Nullable String cutShort,
       Sweep.@Nullable Proof proof,
       List<Staleness> staleness,
@@ -119,7 +120,7 @@ final class SweepReport {
     Sweep sweep = sweep(cutShort == null, staleness, proof);
     if (output.isBrief()) {
       endBriefly(sweep, cutShort, failures);
-      return;
+      return sweep;
     }
     out.println();
     for (List<String> table :
@@ -140,13 +141,16 @@ final class SweepReport {
     if (cutShort != null) {
       out.println("incomplete: " + cutShort);
     }
-    if (proof != null) {
+    if (sweep.audit() != null) {
+      sweep.audit().lines(true).forEach(out::println);
+    } else if (proof != null) {
       print(proof);
     }
     directory.writeReport(sweep);
     out.println("results in " + directory);
     Overlaps.lines(sweep).forEach(out::println);
     Headline.of(sweep).lines().forEach(out::println);
+    return sweep;
   }
 
   /** The bar stays while the files are written. The results are printed even if that fails. */
@@ -162,7 +166,7 @@ final class SweepReport {
   }
 
   private List<String> predictionBasis(Topology topology) {
-    if (!target.roundTrips().isComplete()) {
+    if (target.describe().lacksRoundTrips()) {
       return List.of(
           "predictions ignore the network: the leader does not report every link's round trip");
     }
@@ -186,6 +190,7 @@ final class SweepReport {
 
   private Sweep sweep(boolean complete, List<Staleness> staleness, Sweep.@Nullable Proof proof) {
     List<Sweep.Result> all = results.results();
+    SweepTarget.Findings findings = target.findings(complete);
     return new Sweep(
         startedAt,
         complete,
@@ -194,11 +199,12 @@ final class SweepReport {
         machine,
         all.stream().filter(result -> result.zones() == null).toList(),
         all.stream().filter(result -> result.zones() != null).toList(),
-        observer.completions().completions(),
-        observer.completions().links(),
+        findings.completions(),
+        findings.links(),
         staleness,
-        observer.reordering(),
-        observer.mismatches().mismatches(),
+        findings.reordering(),
+        mismatches.mismatches(),
+        findings.audit(),
         proof);
   }
 }

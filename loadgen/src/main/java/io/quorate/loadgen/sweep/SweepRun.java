@@ -1,22 +1,18 @@
 package io.quorate.loadgen.sweep;
 
+import io.quorate.charts.Audit;
 import io.quorate.charts.Staleness;
 import io.quorate.charts.Sweep;
 import io.quorate.command.CommandException;
+import io.quorate.command.ExitStatus;
 import io.quorate.loadgen.client.CommandContext;
-import io.quorate.loadgen.client.HttpClient;
-import io.quorate.loadgen.client.LoweredMinimum;
 import io.quorate.loadgen.client.StopSignal;
-import io.quorate.loadgen.load.FreeKeys;
 import io.quorate.loadgen.load.Pass;
 import io.quorate.loadgen.load.PassRecording;
 import io.quorate.loadgen.load.StalenessLoad;
 import io.quorate.loadgen.load.Traffic;
-import io.quorate.loadgen.load.Workload;
-import io.quorate.loadgen.load.WriteLog;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
@@ -24,78 +20,74 @@ import org.jspecify.annotations.Nullable;
 /** One sweep of a cluster, from the warm-up to the proof and the report. */
 public final class SweepRun {
 
-  private final HttpClient client;
   private final SweepTarget target;
   private final SweepPlan plan;
   private final SweepSettings settings;
   private final CommandContext context;
-  private final WriteLog log;
+
   private final LoadRunner runner;
-  private final LeaderObserver observer;
+
   private final SweepReport report;
   private final List<String> passesCutShort = new ArrayList<>();
   private final List<Staleness> staleness = new ArrayList<>();
 
   /**
-   * @param workload the user's, on keys that are free
    * @param command the command line
    */
   public SweepRun(
-      HttpClient client,
       SweepTarget target,
       SweepPlan plan,
-      Workload workload,
       SweepDirectory directory,
       List<String> command,
       SweepOutput output) {
-    this.client = client;
+
     this.target = target;
     this.plan = plan;
     this.settings = plan.settings();
     this.context = output.context();
-    log = new WriteLog(workload);
-    runner = new LoadRunner(client, target, settings, log, output);
-    observer = new LeaderObserver(client, target, plan.topology(), log, context.stop());
-    report = new SweepReport(output, directory, command, plan, target, observer);
+    runner = new LoadRunner(target, settings, output);
+    report = new SweepReport(output, directory, command, plan, target, runner.mismatches());
   }
 
   /**
    * Measures, and leaves the cluster's settings as they were, however that ends.
    *
-   * @return whether every pass was completed, every write was confirmed and all replicas agree
+   * @return the exit status: by the verdicts if there are any; otherwise 0 if every pass was
+   *     completed, every write was confirmed and all replicas agree
    */
-  public boolean run() throws CommandException {
+  public int run() throws CommandException {
     report.printHeader();
     String cutShort;
     boolean restored;
     try {
       cutShort = measure();
     } finally {
-      restored = runner.restoreDelay();
-      if (target.ownCluster() == null) {
-        LoweredMinimum.raise(client, target.leader(), context);
-        Optional.ofNullable(FreeKeys.remaining(log)).ifPresent(runner.output()::printWrapped);
-      }
+      restored = target.restore();
     }
     runner.output().step("proof and report", SweepPlan.REPORT_SECONDS);
-    Sweep.Proof proof =
-        cutShort == null
-            ? new ReplicaVerifier(client, log)
-                .check(
-                    target.leader().url(), target.followers(), target.unreachable(), context.stop())
-            : null;
+    cutShort = cutShort == null ? target.failure() : cutShort;
+    Sweep.Proof proof = cutShort == null ? target.prove() : null;
     String incomplete = incomplete(cutShort);
-    report.end(incomplete, proof, staleness, runner.failures());
-    return proof != null
-        && proof.converged()
-        && log.unconfirmedWrites() == 0
-        && incomplete == null
-        && restored;
+    Audit audit = report.end(incomplete, proof, staleness, runner.failures()).audit();
+    if (audit != null) {
+      return switch (audit.outcome()) {
+        case PASS -> ExitStatus.OK;
+        case FAIL -> ExitStatus.FAILED;
+        case INCONCLUSIVE -> ExitStatus.UNKNOWN_OUTCOME;
+      };
+    }
+    boolean succeeded =
+        proof != null
+            && proof.converged()
+            && target.unconfirmedWrites() == 0
+            && incomplete == null
+            && restored;
+    return succeeded ? ExitStatus.OK : ExitStatus.FAILED;
   }
 
   /** Returns why the sweep stopped early, or null if it did not. */
   private @Nullable String measure() throws CommandException {
-    WarmUp warmUp = new WarmUp(plan, runner, observer);
+    WarmUp warmUp = new WarmUp(plan, runner, target);
     Random order = new Random(settings.workload().seed());
     String cutShort = warmUp.preload();
     cutShort = cutShort == null ? warmUp.open() : cutShort;
@@ -105,8 +97,9 @@ public final class SweepRun {
       }
     }
     if (settings.staleness()) {
-      cutShort = cutShort == null ? runner.setDelay(Sweep.Delay.INJECTED) : cutShort;
       for (int quorum : plan.quorums()) {
+        Pass pass = new Pass(Sweep.Load.LIGHT, Sweep.Delay.INJECTED, quorum, 1, 1);
+        cutShort = cutShort == null ? target.prepare(pass) : cutShort;
         cutShort = cutShort == null ? measureStaleness(quorum) : cutShort;
       }
     }
@@ -117,12 +110,12 @@ public final class SweepRun {
   private @Nullable String measure(List<Pass> passes, WarmUp warmUp, Random order)
       throws CommandException {
     try (Traffic traffic =
-        runner.connect(settings.connections(passes.get(0).load()), settings.mix())) {
+        target.connect(settings.connections(passes.get(0).load()), settings.mix())) {
       String cutShort = warmUp.before(passes, traffic);
       if (cutShort != null) {
         return cutShort;
       }
-      InterleavedLoad load = new InterleavedLoad(plan, passes, runner, observer, report);
+      InterleavedLoad load = new InterleavedLoad(plan, passes, runner, target, report);
       cutShort = load.measure(traffic, order);
       passesCutShort.addAll(load.passesCutShort());
       return cutShort;
@@ -133,7 +126,7 @@ public final class SweepRun {
     String label = "staleness w=" + quorum;
     runner.output().step(label, plan.stalenessSeconds(quorum));
     PassRecording recording = new PassRecording();
-    try (StalenessLoad load = runner.stalenessLoad(quorum, recording)) {
+    try (StalenessLoad load = target.stalenessLoad(quorum, recording)) {
       String cutShort =
           runner.await(
               load.start(),

@@ -3,7 +3,6 @@ package io.quorate.loadgen.sweep;
 import io.quorate.charts.EnumNames;
 import io.quorate.charts.Sweep;
 import io.quorate.loadgen.cluster.DelayRange;
-import io.quorate.loadgen.cluster.LinkDelays;
 import io.quorate.loadgen.load.Mix;
 import io.quorate.loadgen.load.Pass;
 import io.quorate.loadgen.load.PassRecording;
@@ -13,7 +12,6 @@ import io.quorate.loadgen.load.Traffic;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,10 +26,10 @@ final class WarmUp {
   private final SweepPlan plan;
   private final SweepSettings settings;
   private final LoadRunner runner;
-  private final LeaderObserver observer;
+  private final SweepTarget target;
 
-  WarmUp(SweepPlan plan, LoadRunner runner, LeaderObserver observer) {
-    this.observer = observer;
+  WarmUp(SweepPlan plan, LoadRunner runner, SweepTarget target) {
+    this.target = target;
     this.plan = plan;
     this.settings = plan.settings();
     this.runner = runner;
@@ -45,7 +43,7 @@ final class WarmUp {
     }
     String label = "first writes";
     PassRecording recording = new PassRecording();
-    try (Traffic traffic = runner.connect(SweepSettings.OPENING_WORKERS, Mix.WRITES)) {
+    try (Traffic traffic = target.connect(SweepSettings.OPENING_WORKERS, Mix.WRITES)) {
       runner.setQuorum(traffic, Collections.max(plan.quorums()), 1);
       return runner.await(
           traffic.closedLoop(Quota.ofWrites(keys), recording),
@@ -63,7 +61,7 @@ final class WarmUp {
    * too few writes, so our own cluster gets short ones meanwhile.
    */
   @Nullable String open() {
-    observer.mismatches().warmUp();
+    runner.mismatches().warmUp(settings.workload().keyName(0));
     boolean full = settings.opensAtFullSpeed();
     Sweep.Load load = full ? Sweep.Load.LOADED : Sweep.Load.OPEN;
     boolean shortens =
@@ -73,7 +71,7 @@ final class WarmUp {
             .map(pass -> new Pass(load, pass.delay(), pass.quorum(), pass.zones(), 1))
             .toList();
     try (Traffic traffic =
-        runner.connect(
+        target.connect(
             full ? SweepSettings.OPENING_WORKERS : settings.connections(), settings.mix())) {
       return run(traffic, passes, settings.openingWarmup(), "warm-up", shortens);
     }
@@ -101,8 +99,8 @@ final class WarmUp {
       Pass pass = passes.get(turn % passes.size());
       cutShort =
           shortensDelay && pass.delay() == Sweep.Delay.INJECTED
-              ? runner.setDelay(new LinkDelays(DelayRange.DEFAULT, Map.of()))
-              : runner.setDelay(pass.delay());
+              ? target.prepareWithShortDelay(pass)
+              : target.prepare(pass);
       if (cutShort == null) {
         Quota quota = Quota.lasting(Duration.ofNanos(Math.min(leftNanos, TURN.toNanos())));
         cutShort =
@@ -115,7 +113,7 @@ final class WarmUp {
       }
       // The requests between blocks would otherwise be compiled during the first measured ones.
       if (cutShort == null && !shortensDelay && !pass.isOpen()) {
-        observer.begin(pass.load());
+        target.begin(pass.load());
       }
     }
     runner.recordFailures(label, recording);

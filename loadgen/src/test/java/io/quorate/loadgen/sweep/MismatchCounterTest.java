@@ -52,7 +52,9 @@ final class MismatchCounterTest {
     WriteLog log = new WriteLog(new Workload(1, KeyChooser.uniform(2), 8, 8, 2));
     log.begin();
     log.begin();
-    MismatchCounter counter = new MismatchCounter(List.of(nodes), log);
+    MismatchCounter counter =
+        new MismatchCounter(
+            List.of(nodes), () -> log.usedKeys().stream().map(log.workload()::keyName).toList());
     counter.count(1, settle);
     return counter.mismatches();
   }

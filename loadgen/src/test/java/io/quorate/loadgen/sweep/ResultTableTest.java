@@ -214,6 +214,7 @@ final class ResultTableTest {
             List.of(),
             null,
             List.of(),
+            null,
             null));
   }
 }

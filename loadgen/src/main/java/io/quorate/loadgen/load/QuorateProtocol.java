@@ -1,18 +1,24 @@
 package io.quorate.loadgen.load;
 
 import io.netty.buffer.ByteBuf;
+import io.quorate.client.Revision;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.loadgen.client.HttpClient;
+import io.quorate.loadgen.client.HttpConnection;
+import io.quorate.loadgen.client.Response;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Encodes the requests of a load. The parts that never change are encoded in advance. */
-final class LoadRequests {
+/** A load on Quorate's API. The parts of requests that never change are encoded in advance. */
+final class QuorateProtocol implements Protocol {
   private static final byte[] HEAD_END = ascii("\r\n\r\n");
   private static final int MAX_DIGITS = 10;
 
+  private final HttpClient client;
+  private final WriteLog log;
+  private final Duration responseTimeout;
   private final byte[][] keyNames;
   private final byte[] beforePutKey;
 
@@ -31,17 +37,13 @@ final class LoadRequests {
   /** A buffer for the digits of a length. */
   private final byte[] digits = new byte[MAX_DIGITS];
 
-  /**
-   * @param nodes the leader, which gets the writes, then the nodes that get the reads
-   * @param quorum the {@code w} of every write; null: the leader's own
-   * @param timeout how long the leader may take to confirm a write
-   */
-  LoadRequests(
-      List<NodeUrl> nodes,
-      HttpClient client,
-      Workload workload,
-      @Nullable Integer quorum,
-      Duration timeout) {
+  QuorateProtocol(HttpClient client, WriteLog log, Traffic.Config config) {
+    List<NodeUrl> nodes = config.nodes();
+    this.client = client;
+    this.log = log;
+    responseTimeout = config.responseTimeout();
+    Workload workload = log.workload();
+    Integer quorum = config.quorum();
     String fields = client.headers();
     // A follower that stands in for the leader would otherwise serve reads itself.
     String query = client.isForwarding() ? "?consistency=confirmed" : "";
@@ -54,7 +56,7 @@ final class LoadRequests {
     }
     afterQuorum =
         "timeout="
-            + timeout.toMillis()
+            + config.timeout().toMillis()
             + "ms HTTP/1.1\r\n"
             + fields
             + "host: "
@@ -75,7 +77,13 @@ final class LoadRequests {
             .toArray(byte[][]::new);
   }
 
-  void setQuorum(int quorum, @Nullable Integer zones) {
+  @Override
+  public HttpConnection connect(NodeUrl node) {
+    return client.connection(node, responseTimeout);
+  }
+
+  @Override
+  public void setQuorum(int quorum, @Nullable Integer zones) {
     afterPutKey = ascii(quorumQuery(quorum, zones) + afterQuorum);
   }
 
@@ -88,13 +96,30 @@ final class LoadRequests {
     return text.getBytes(StandardCharsets.US_ASCII);
   }
 
-  void put(int key, byte[] value, ByteBuf out) {
+  @Override
+  public void encodeWrite(long number, ByteBuf out) {
+    int key = log.workload().key(number);
+    byte[] value = log.workload().value(number);
     out.writeBytes(beforePutKey).writeBytes(keyNames[key]).writeBytes(afterPutKey);
     writeNumber(value.length, out);
     out.writeBytes(HEAD_END).writeBytes(value);
   }
 
-  void get(int node, int key, ByteBuf out) {
+  @Override
+  public @Nullable String endWrite(long number, Response response) {
+    if (response.status() != Response.OK) {
+      return response.kind();
+    }
+    Revision version = response.version();
+    if (version == null) {
+      return "200 without a version";
+    }
+    log.confirmed(number, version);
+    return null;
+  }
+
+  @Override
+  public void encodeRead(int node, int key, ByteBuf out) {
     out.writeBytes(beforeGetKey[node]).writeBytes(keyNames[key]).writeBytes(afterGetKey[node]);
   }
 

@@ -1,0 +1,243 @@
+package io.quorate.loadgen.external;
+
+import io.quorate.charts.Numbers;
+import io.quorate.charts.Sweep;
+import io.quorate.client.http.NodeUrl;
+import io.quorate.command.CommandException;
+import io.quorate.loadgen.client.HttpClient;
+import io.quorate.loadgen.client.StopSignal;
+import io.quorate.loadgen.load.Mix;
+import io.quorate.loadgen.load.Pass;
+import io.quorate.loadgen.load.PassRecording;
+import io.quorate.loadgen.load.StalenessLoad;
+import io.quorate.loadgen.load.Traffic;
+import io.quorate.loadgen.load.WriteLog;
+import io.quorate.loadgen.sweep.MismatchCounter;
+import io.quorate.loadgen.sweep.SweepOutput;
+import io.quorate.loadgen.sweep.SweepPlan;
+import io.quorate.loadgen.sweep.SweepSettings;
+import io.quorate.loadgen.sweep.SweepTarget;
+import io.quorate.loadgen.verdict.AgreementCheck;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A store other than Quorate, as the target of a sweep. Each quorum is examined before its first
+ * block, which also warms the store up.
+ */
+public final class ExternalTarget implements SweepTarget, AutoCloseable {
+  /** Every block adds keys to the store's dump, and ends with a wait for the longest delay. */
+  private static final int MAX_BLOCKS = 5;
+
+  private final TargetFile file;
+  private final HttpClient http;
+  private final SweepPlan plan;
+  private final SweepOutput output;
+  private final StoreClient client;
+  private final WriteLog log;
+  private final TemplateProtocol protocol;
+  private final QuorumSwitch quorumSwitch;
+  private final Auditor auditor;
+  private final Set<Integer> examined = new HashSet<>();
+
+  /** The trial since the last restart. */
+  private Trial trial;
+
+  private int quorum;
+  private @Nullable String failure;
+
+  /** A store that restarts for each quorum is not interleaved: a pass is one block. */
+  public static SweepPlan plan(TargetFile file, SweepSettings settings, Set<Integer> quorums)
+      throws CommandException {
+    if (file.quorum instanceof TargetFile.Fixed && quorums.size() > 1) {
+      throw CommandException.badUsage(
+          file.leaderLine.file()
+              + ": nothing sets the quorum; add quorum.request, quorum.command or quorum.server, or name the store's own quorum, such as -w 3");
+    }
+    return new SweepPlan(
+        settings,
+        file.topology(),
+        quorums,
+        false,
+        file.restarts() ? 1 : MAX_BLOCKS,
+        quorums.size() * Auditor.seconds(file, quorums.size()));
+  }
+
+  /**
+   * Sets the largest quorum, and runs the trial.
+   *
+   * @param commandLog receives the output of the file's commands
+   * @throws TargetException if the trial fails
+   */
+  public ExternalTarget(
+      TargetFile file, HttpClient http, SweepPlan plan, Path commandLog, SweepOutput output)
+      throws TargetException {
+    this.file = file;
+    this.http = http;
+    this.plan = plan;
+    this.output = output;
+    StopSignal stop = output.context().stop();
+    client = new StoreClient(http, file, plan.settings().timeout(), stop);
+    log = new WriteLog(plan.settings().workload());
+    protocol = new TemplateProtocol(file, client, log);
+    quorumSwitch = new QuorumSwitch(file, client, commandLog, output::print);
+    auditor = new Auditor(file, client, plan.quorums().size());
+    quorum = Collections.max(plan.quorums());
+    try {
+      quorumSwitch.set(quorum);
+      trial = new Trial(file, client, quorumSwitch, null);
+    } catch (TargetException failed) {
+      quorumSwitch.close();
+      // The corrected file can then be run with the same --out.
+      commandLog.toFile().delete();
+      throw stop.isRequested() ? new TargetException(StopSignal.STOPPED) : failed;
+    }
+  }
+
+  @Override
+  public Description describe() {
+    return new Description(file.leader, file.topology(), null, file.name, false);
+  }
+
+  @Override
+  public Traffic connect(int workers, Mix mix) {
+    return new Traffic(
+        http,
+        new Traffic.Config(file.leader, List.of(), workers, mix, null, plan.settings().timeout()),
+        log,
+        protocol);
+  }
+
+  @Override
+  public StalenessLoad stalenessLoad(int writeQuorum, PassRecording into) {
+    throw new IllegalStateException("--target excludes --staleness");
+  }
+
+  @Override
+  public @Nullable String prepare(Pass pass) {
+    attempt(
+        () -> {
+          if (pass.quorum() != quorum) {
+            quorum = pass.quorum();
+            quorumSwitch.set(quorum);
+            // Some stores also clear their data on a request.
+            trial = new Trial(file, client, quorumSwitch, trial);
+          }
+          if (examined.add(quorum)) {
+            output.details().print("checking w=" + quorum);
+            output.step("checking w=" + quorum, Auditor.seconds(file, plan.quorums().size()));
+            auditor.examine(trial, quorum);
+          }
+          protocol.beginBlock();
+        });
+    return failure;
+  }
+
+  @Override
+  public void endBlock(Pass pass) {
+    attempt(
+        () -> {
+          quorumSwitch.checkRunning();
+          auditor.compare(trial, quorum, AgreementCheck.Writes.LOAD, writtenKeys());
+        });
+  }
+
+  private interface Step {
+    void run() throws TargetException;
+  }
+
+  /** Runs a step unless an earlier one has failed. */
+  private void attempt(Step step) {
+    try {
+      if (failure == null) {
+        step.run();
+      }
+    } catch (TargetException failed) {
+      failure = output.context().stop().isRequested() ? StopSignal.STOPPED : failed.getMessage();
+    }
+  }
+
+  @Override
+  public @Nullable String failure() {
+    return failure;
+  }
+
+  @Override
+  public List<? extends MismatchCounter.Replica> replicas() {
+    return trial.nodes();
+  }
+
+  @Override
+  public List<String> writtenKeys() {
+    return protocol.confirmedKeys();
+  }
+
+  /** The store's quorum before the sweep is unknown. */
+  @Override
+  public boolean restore() {
+    if (file.quorum instanceof TargetFile.ByRequest
+        || (file.quorum instanceof TargetFile.ByCommand by && !by.foreground())) {
+      output.print("the store keeps the sweep's keys, and w=" + quorum);
+    }
+    return true;
+  }
+
+  @Override
+  public Sweep.@Nullable Proof prove() {
+    return auditor.proof();
+  }
+
+  @Override
+  public long unconfirmedWrites() {
+    return log.unconfirmedWrites();
+  }
+
+  @Override
+  public Findings findings(boolean complete) {
+    String gap = null;
+    if (!complete) {
+      gap = "the sweep did not run to its end";
+    } else if (log.unconfirmedWrites() > protocol.writes() / 10) {
+      gap = "more than a tenth of the writes failed";
+    }
+    return new Findings(List.of(), List.of(), null, auditor.audit(gap, notes()));
+  }
+
+  private List<String> notes() {
+    List<String> notes = new ArrayList<>();
+    List<NodeUrl> reachable = trial.nodes().stream().skip(1).map(StoreNode::url).toList();
+    int followers = file.topology().followers();
+    if (reachable.size() < followers) {
+      String urls =
+          file.followers.stream()
+              .filter(url -> !reachable.contains(url))
+              .map(NodeUrl::toString)
+              .collect(Collectors.joining(", "));
+      notes.add(
+          "The checks are reduced: this machine cannot reach "
+              + (followers - reachable.size())
+              + " of "
+              + Numbers.count(followers, "follower")
+              + (urls.isEmpty() ? "" : " (" + urls + ")")
+              + ". Publish their ports, and list their URLs in the target file.");
+    }
+    if (protocol.firstFailure() != null) {
+      notes.add(
+          Numbers.count(log.unconfirmedWrites(), "write")
+              + " failed, whose keys are not compared. The first: "
+              + protocol.firstFailure());
+    }
+    return notes;
+  }
+
+  @Override
+  public void close() {
+    quorumSwitch.close();
+  }
+}

@@ -1,0 +1,173 @@
+package io.quorate.loadgen.verdict;
+
+import io.quorate.charts.Audit;
+import io.quorate.charts.EnumNames;
+import io.quorate.charts.Numbers;
+import io.quorate.charts.Topology;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.IntStream;
+
+/**
+ * Decides what a leader waits for. The store has the benefit of the doubt: the correct model may
+ * assume any overhead, a mistake only a small one, and a mistake must also agree with what the
+ * followers held.
+ */
+public final class LatencyCheck {
+  /** Fewer probes allow no verdict that rests on statistics. */
+  static final int MIN_PROBES = 20;
+
+  static final String LONGER_DELAYS = "Run the store with longer delays, such as 0 to 1000 ms.";
+
+  /** With shorter delays, an interpreter's own work on a write can pass for any mistake. */
+  private static final double MIN_DELAY_TO_FAIL_MS = 40;
+
+  /** An overhead up to this share of the longest delay is small. */
+  static final double SMALL_OVERHEAD = 0.25;
+
+  /** Natural logarithms of the likelihood ratios that the verdicts need. */
+  private static final double MARGIN_TO_FAIL = 10;
+
+  private static final double MARGIN_TO_PASS = 3;
+
+  /** A call of a follower may cost this many reads, as when each creates its own HTTP client. */
+  private static final double MAX_READS_PER_CALL = 25;
+
+  private static final int CALL_STEPS = 8;
+
+  private final Topology delays;
+  private final List<Probe> probes;
+
+  private LatencyCheck(Topology delays, List<Probe> probes) {
+    this.delays = delays;
+    this.probes = probes;
+  }
+
+  public static Audit.Verdict judge(Topology delays, List<Probe> probes) {
+    return probes.size() < MIN_PROBES ? tooFew(probes) : new LatencyCheck(delays, probes).judge();
+  }
+
+  private Audit.Verdict judge() {
+    double readMs = Probe.median(probes, Probe::readMs);
+    double smallMs = SMALL_OVERHEAD * delays.maxMs();
+    if (readMs >= smallMs) {
+      return hidden();
+    }
+    double anyMs = probes.stream().mapToDouble(Probe::latencyMs).min().orElseThrow() + readMs;
+    Fit correct = Fit.of(WaitModel.correct(delays), probes, anyMs);
+    List<WaitModel> rivals =
+        WaitModel.mistakes(delays, Probe.byQuorum(probes).size()).stream()
+            .filter(model -> model.agreesWithReads(probes))
+            .toList();
+    if (correct.isAdequate(probes)
+        && rivals.stream()
+            .allMatch(
+                model ->
+                    correct.logLikelihood() - Fit.of(model, probes, anyMs).logLikelihood()
+                        >= MARGIN_TO_PASS)) {
+      return verdict(Audit.Outcome.PASS, correct.model());
+    }
+    if (delays.maxMs() < MIN_DELAY_TO_FAIL_MS) {
+      return hidden();
+    }
+    double ifCorrect = Math.max(correct.logLikelihood(), withCostlyCalls(readMs, anyMs));
+    // Two mistakes may differ by little but a constant. The one that needs less overhead wins.
+    double usualMs = readMs + smallMs / 10;
+    return rivals.stream()
+        .map(model -> Fit.of(model, probes, Math.min(smallMs, anyMs)))
+        .max(Comparator.comparingDouble(fit -> fit.logLikelihood() - fit.overheadMs() / usualMs))
+        .filter(fit -> fit.isAdequate(probes) && fit.logLikelihood() - ifCorrect >= MARGIN_TO_FAIL)
+        .map(fit -> verdict(Audit.Outcome.FAIL, fit.model()))
+        .orElseGet(
+            () ->
+                inconclusive(
+                    "unexplained",
+                    "No single explanation fits the latencies. Check that the store injects "
+                        + delays.links().get(0).range()
+                        + ", and measure all quorums on an idle machine."));
+  }
+
+  /**
+   * The log-likelihood of a correct store whose overhead grows with the quorum. Unless some
+   * follower was seen to be behind, that looks much like calling them in turn.
+   */
+  private double withCostlyCalls(double readMs, double maxOverheadMs) {
+    if (probes.stream().anyMatch(probe -> !probe.lacking().isEmpty())) {
+      return Double.NEGATIVE_INFINITY;
+    }
+    double stepMs = Math.min(delays.maxMs() / 2, MAX_READS_PER_CALL * readMs) / CALL_STEPS;
+    return IntStream.rangeClosed(1, CALL_STEPS)
+        .mapToObj(
+            steps ->
+                probes.stream()
+                    .map(probe -> probe.fasterBy(probe.quorum() * steps * stepMs))
+                    .toList())
+        .mapToDouble(
+            faster -> Fit.of(WaitModel.correct(delays), faster, maxOverheadMs).logLikelihood())
+        .max()
+        .orElseThrow();
+  }
+
+  /** Whether the verdict says that setting the quorum had no effect. */
+  public static boolean ignoresQuorum(Audit.Verdict verdict) {
+    return verdict.finding().equals(EnumNames.of(WaitModel.Kind.IGNORES_QUORUM));
+  }
+
+  static Audit.Verdict tooFew(List<Probe> probes) {
+    return new Audit.Verdict(
+        Audit.Outcome.INCONCLUSIVE,
+        "too_few_writes",
+        "The check needs " + MIN_PROBES + " confirmed writes, and got " + probes.size() + ".",
+        List.of());
+  }
+
+  private Audit.Verdict hidden() {
+    return inconclusive(
+        "delay_too_short",
+        "The store's overhead hides delays of "
+            + delays.links().get(0).range()
+            + ". "
+            + LONGER_DELAYS);
+  }
+
+  private Audit.Verdict inconclusive(String finding, String summary) {
+    return new Audit.Verdict(
+        Audit.Outcome.INCONCLUSIVE, finding, summary, evidence(WaitModel.correct(delays)));
+  }
+
+  private Audit.Verdict verdict(Audit.Outcome outcome, WaitModel model) {
+    return new Audit.Verdict(outcome, EnumNames.of(model.kind()), model.summary(), evidence(model));
+  }
+
+  private List<String> evidence(WaitModel model) {
+    WaitModel correct = WaitModel.correct(delays);
+    List<String> lines = new ArrayList<>();
+    Probe.byQuorum(probes)
+        .forEach(
+            (quorum, same) ->
+                lines.add(
+                    String.format(
+                        Locale.ROOT,
+                        "w=%d: mean %s ms; predicted %s ms%s",
+                        quorum,
+                        Numbers.brief(
+                            same.stream().mapToDouble(Probe::latencyMs).average().orElseThrow()),
+                        Numbers.brief(correct.at(quorum).meanMs()),
+                        model.equals(correct)
+                            ? ""
+                            : ", or "
+                                + Numbers.brief(model.at(quorum).meanMs())
+                                + " ms with this mistake")));
+    lines.add(
+        "From "
+            + probes.size()
+            + " lone writes to an idle store, and the target file's delay of "
+            + delays.links().get(0).range()
+            + ". Reading the nodes took "
+            + Numbers.brief(Probe.median(probes, Probe::readMs))
+            + " ms.");
+    return lines;
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.loadgen.external;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.loadgen.verdict;
+
+import org.jspecify.annotations.NullMarked;
