@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -96,6 +97,18 @@ final class TargetCommandTest {
     assertThat(Comparison.of(sweep.sweep(), sweep.sweep()).verdicts()).contains("B is <b>:");
   }
 
+  @Test
+  void faultyStoreFailsWithItsKeysNamed() throws Exception {
+    try (LabStore faulty = new LabStore(LabStore.Switch.CANCELS_AFTER_QUORUM, 10)) {
+      TargetSweep sweep =
+          TargetSweep.run(directory, faulty.targetFile().replace("2s", "100ms"), "-w=1");
+      assertThat(sweep.findings()).startsWith("1 ").endsWith("writes_missing");
+      assertThat(Files.readString(sweep.results().resolve(Report.PAGE)))
+          .contains("Keys that differ: q", "missing on follower");
+    }
+  }
+
+  @Tag("slow")
   @Test
   void storeThatRestartsByItselfIsNotAccused() throws Exception {
     store.restartsAt = 10;

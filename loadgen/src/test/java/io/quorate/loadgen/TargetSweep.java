@@ -35,10 +35,12 @@ record TargetSweep(int status, String printed, Path results) {
 
   /** The exit status and the three findings. */
   String findings() throws CommandException {
-    return status
-        + " "
-        + Objects.requireNonNull(sweep().audit()).byQuestion().values().stream()
-            .map(Audit.Verdict::finding)
-            .collect(Collectors.joining(" "));
+    return status + " " + findings(Objects.requireNonNull(sweep().audit()));
+  }
+
+  static String findings(Audit audit) {
+    return audit.byQuestion().values().stream()
+        .map(Audit.Verdict::finding)
+        .collect(Collectors.joining(" "));
   }
 }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.DoubleStream;
 
 /**
  * How well a model explains the latencies of probes, as its wait plus a constant overhead plus
@@ -28,15 +29,20 @@ record Fit(WaitModel model, double overheadMs, double noiseMs, double logLikelih
   /** The most likely overhead, up to a limit, and noise. */
   static Fit of(WaitModel model, List<Probe> probes, double maxOverheadMs) {
     double unitMs = model.delays().maxMs();
+    // Where reads are slow, the machine is busy, and writes vary accordingly.
+    double busy = Math.max(NOISES[0], 2 * Probe.median(probes, Probe::readMs) / unitMs);
+    double[] noises =
+        DoubleStream.concat(DoubleStream.of(NOISES), DoubleStream.of(busy)).distinct().toArray();
+    List<WaitModel.Wait> waits = probes.stream().map(probe -> model.at(probe.quorum())).toList();
     List<Fit> fits = new ArrayList<>();
     for (int step = 0; step <= OVERHEAD_STEPS; step++) {
       double overheadMs = maxOverheadMs * step / OVERHEAD_STEPS;
-      for (double noise : NOISES) {
+      for (double noise : noises) {
         double sum = 0;
-        for (Probe probe : probes) {
-          WaitModel.Wait wait = model.at(probe.quorum());
+        for (int at = 0; at < probes.size(); at++) {
+          WaitModel.Wait wait = waits.get(at);
           double variance = Math.pow(wait.deviationMs() / unitMs, 2) + noise * noise;
-          double error = (probe.latencyMs() - overheadMs - wait.meanMs()) / unitMs;
+          double error = (probes.get(at).latencyMs() - overheadMs - wait.meanMs()) / unitMs;
           sum +=
               Math.log(
                   OUTLIER_DENSITY

@@ -32,9 +32,6 @@ public final class LatencyCheck {
 
   private static final double MARGIN_TO_PASS = 3;
 
-  /** A call of a follower may cost this many reads, as when each creates its own HTTP client. */
-  private static final double MAX_READS_PER_CALL = 25;
-
   private static final int CALL_STEPS = 8;
 
   private final Topology delays;
@@ -72,7 +69,7 @@ public final class LatencyCheck {
     if (delays.maxMs() < MIN_DELAY_TO_FAIL_MS) {
       return hidden();
     }
-    double ifCorrect = Math.max(correct.logLikelihood(), withCostlyCalls(readMs, anyMs));
+    double ifCorrect = Math.max(correct.logLikelihood(), withCostlyCalls(anyMs));
     // Two mistakes may differ by little but a constant. The one that needs less overhead wins.
     double usualMs = readMs + smallMs / 10;
     return rivals.stream()
@@ -90,14 +87,14 @@ public final class LatencyCheck {
   }
 
   /**
-   * The log-likelihood of a correct store whose overhead grows with the quorum. Unless some
-   * follower was seen to be behind, that looks much like calling them in turn.
+   * The log-likelihood of a correct store whose overhead grows with the quorum. Unless most reads
+   * find a follower behind, that looks much like calling them in turn.
    */
-  private double withCostlyCalls(double readMs, double maxOverheadMs) {
-    if (probes.stream().anyMatch(probe -> !probe.lacking().isEmpty())) {
+  private double withCostlyCalls(double maxOverheadMs) {
+    if (Probe.median(probes, probe -> probe.lacking().size()) > 0) {
       return Double.NEGATIVE_INFINITY;
     }
-    double stepMs = Math.min(delays.maxMs() / 2, MAX_READS_PER_CALL * readMs) / CALL_STEPS;
+    double stepMs = delays.maxMs() / 2 / CALL_STEPS;
     return IntStream.rangeClosed(1, CALL_STEPS)
         .mapToObj(
             steps ->

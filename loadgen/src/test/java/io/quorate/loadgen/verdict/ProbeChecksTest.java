@@ -71,11 +71,29 @@ final class ProbeChecksTest {
   @ParameterizedTest
   @EnumSource
   void namesWhatTheLeaderWaitsFor(WaitModel.Kind kind) {
-    for (int seed = 0; seed < SEEDS; seed++) {
-      assertThat(LatencyCheck.judge(DELAYS, probes(kind, Machine.IDLE, seed)).finding())
-          .as("seed %s", seed)
-          .isEqualTo(EnumNames.of(kind));
-    }
+    // These two come close to a correct store with much overhead, which has the benefit of the
+    // doubt.
+    boolean subtle = kind == WaitModel.Kind.FIXED_ORDER || kind == WaitModel.Kind.SHARED_DELAY;
+    assertThat(findings(kind, Machine.IDLE))
+        .filteredOn(finding -> !finding.equals(EnumNames.of(kind)))
+        .isSubsetOf("unexplained")
+        .hasSizeLessThanOrEqualTo(subtle ? SEEDS / 20 : 0);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"FOLLOWS_QUORUM", "WAITS_FOR_ALL", "WAITS_FOR_NONE", "SEQUENTIAL"})
+  void latencyAloneUsuallySuffices(WaitModel.Kind kind) {
+    assertThat(findings(kind, new Machine(10, 1, 5, false)))
+        .filteredOn(finding -> !finding.equals(EnumNames.of(kind)))
+        .isSubsetOf("unexplained")
+        .hasSizeLessThanOrEqualTo(SEEDS / 10);
+  }
+
+  /** One for each seed, from 0. */
+  private static List<String> findings(WaitModel.Kind kind, Machine machine) {
+    return IntStream.range(0, SEEDS)
+        .mapToObj(seed -> LatencyCheck.judge(DELAYS, probes(kind, machine, seed)).finding())
+        .toList();
   }
 
   @Test
