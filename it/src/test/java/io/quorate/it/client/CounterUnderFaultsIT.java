@@ -2,7 +2,6 @@ package io.quorate.it.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.client.ConditionFailedException;
 import io.quorate.client.FencedLock;
 import io.quorate.client.KeyValue;
 import io.quorate.client.LockLostException;
@@ -36,6 +35,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("smoke")
 final class CounterUnderFaultsIT {
   private static final String COUNTER = "shared/counter";
+  private static final String LOCKED_COUNTER = "shared/locked-counter";
   private static final int CLIENTS = 8;
   private static final int FAULTS = 4;
 
@@ -60,6 +60,7 @@ final class CounterUnderFaultsIT {
     QuorateClient observer = connect(cluster.leader());
     // Creating a key is the one write whose outcome a retry cannot always settle.
     observer.put(COUNTER, "0");
+    observer.put(LOCKED_COUNTER, "0");
     PrefixCache cache = observer.cache("shared/");
     List<Future<?>> workers = new ArrayList<>();
     for (int number = 0; number < CLIENTS; number++) {
@@ -89,6 +90,8 @@ final class CounterUnderFaultsIT {
 
     assertThat(observer.get(COUNTER).orElseThrow().text())
         .isEqualTo(Long.toString(increments.get() + fenced.get()));
+    assertThat(observer.get(LOCKED_COUNTER).orElseThrow().text())
+        .isEqualTo(Long.toString(fenced.get()));
     List<KeyValue> atLeader = new ArrayList<>();
     observer.list("shared/").forEach(atLeader::add);
     assertThat(atLeader).hasSizeGreaterThan(2);
@@ -134,22 +137,22 @@ final class CounterUnderFaultsIT {
     return true;
   }
 
-  /** The other half of the clients ignores the lock, so the write needs its own condition, too. */
+  /** Adds to the shared counter, and to one that only the lock protects. */
   private void incrementUnderLock(QuorateClient client) throws InterruptedException {
     try (FencedLock lock = client.lock("lock", Duration.ofSeconds(4))) {
-      KeyValue counter = client.get(COUNTER).orElseThrow();
+      KeyValue counter = client.get(LOCKED_COUNTER).orElseThrow();
       long lastToken =
           client.get("shared/token").map(entry -> Long.parseLong(entry.text())).orElse(0L);
       String token = Long.toString(lock.token());
       lock.write(
-          Operation.put(COUNTER, Long.toString(Long.parseLong(counter.text()) + 1))
-              .ifMatch(counter.revision()),
+          Operation.add(COUNTER, 1),
+          Operation.put(LOCKED_COUNTER, Long.toString(Long.parseLong(counter.text()) + 1)),
           Operation.put("shared/token", token),
           Operation.put("shared/holder-" + lock.token() % 5, token),
           Operation.delete("shared/holder-" + (lock.token() + 1) % 5));
       fenced.incrementAndGet();
       assertThat(lock.token()).isGreaterThan(lastToken);
-    } catch (ConditionFailedException | LockLostException notApplied) {
+    } catch (LockLostException notApplied) {
       // Not counted.
     }
   }
