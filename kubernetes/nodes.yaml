@@ -55,7 +55,7 @@ spec:
             # The initial members. An existing cluster uses its stored membership, so leave this unchanged.
             - name: CLUSTER_URLS
               value: http://quorate-0.quorate-nodes:8080,http://quorate-1.quorate-nodes:8080,http://quorate-2.quorate-nodes:8080
-            - {name: FALLBACK_DOMAIN, value: $(POD_NAMESPACE).svc}
+            - {name: FALLBACK_SUFFIX, value: -peer.$(POD_NAMESPACE).svc}
             # Any node accepts any request, so one service is enough.
             - {name: FOLLOWER_WRITES, value: forward}
             - {name: DATA_DIR, value: /var/lib/quorate}

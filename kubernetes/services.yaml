@@ -23,11 +23,11 @@ spec:
   ports:
     - {name: http, port: 8080, targetPort: http}
 ---
-# For FALLBACK_DOMAIN: an address for each pod that outlives it, so no DNS cache has a stale one.
+# For FALLBACK_SUFFIX: an address for each pod that outlives it, so no DNS cache has a stale one.
 apiVersion: v1
 kind: Service
 metadata:
-  name: quorate-0
+  name: quorate-0-peer
   labels: {app.kubernetes.io/name: quorate}
 spec:
   publishNotReadyAddresses: true
@@ -38,7 +38,7 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
-  name: quorate-1
+  name: quorate-1-peer
   labels: {app.kubernetes.io/name: quorate}
 spec:
   publishNotReadyAddresses: true
@@ -49,7 +49,7 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
-  name: quorate-2
+  name: quorate-2-peer
   labels: {app.kubernetes.io/name: quorate}
 spec:
   publishNotReadyAddresses: true

@@ -4,6 +4,9 @@ spread:
 resources:
   requests: {cpu: 100m, memory: 256Mi}
   limits: {memory: 512Mi}
+# Less than a node, which would otherwise lose its CPU to a job.
+toolResources:
+  requests: {cpu: 50m}
 persistence:
   size: 1Gi
 backup:

@@ -42,7 +42,7 @@ add_missing() {
 while true; do
   if members=$(list); then
     if remove_surplus && { [ "$mode" = shrink ] || add_missing; }; then exit; fi
-  elif [ "$mode" = shrink ] && ! getent hosts "$NAME-$REPLICAS" >/dev/null && ! getent hosts "$(host "$REPLICAS")" >/dev/null; then
+  elif [ "$mode" = shrink ] && ! getent hosts "$NAME-$REPLICAS-peer" >/dev/null && ! getent hosts "$(host "$REPLICAS")" >/dev/null; then
     echo "found no leader, but the upgrade stops no pod for good, and may be the repair"
     exit
   fi

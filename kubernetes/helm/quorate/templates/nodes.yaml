@@ -77,7 +77,7 @@ spec:
             # The founding members. The job in members.yaml adds the others.
             - name: CLUSTER_URLS
               value: http://{{ $name }}-0.{{ $name }}-nodes:8080,http://{{ $name }}-1.{{ $name }}-nodes:8080,http://{{ $name }}-2.{{ $name }}-nodes:8080
-            - {name: FALLBACK_DOMAIN, value: $(POD_NAMESPACE).svc}
+            - {name: FALLBACK_SUFFIX, value: -peer.$(POD_NAMESPACE).svc}
             - {name: FOLLOWER_WRITES, value: forward}
             - {name: DATA_DIR, value: /var/lib/quorate}
             {{- if not (hasKey .Values.env "ADVERTISE_URL") }}
@@ -101,7 +101,7 @@ spec:
             - {name: TLS, value: optional}
             {{- end }}
             {{- range $variable, $value := .Values.env }}
-            {{- if regexMatch "^(PORT|ROLE|NODE_(ID|URL)|CLUSTER_URLS|FOLLOWER_(URLS|WRITES)|SPARE_FOR|FALLBACK_DOMAIN|DATA_DIR|TLS.*|AUTH_FILE)$" $variable }}
+            {{- if regexMatch "^(PORT|ROLE|NODE_(ID|URL)|CLUSTER_URLS|FOLLOWER_(URLS|WRITES)|SPARE_FOR|FALLBACK_SUFFIX|DATA_DIR|TLS.*|AUTH_FILE)$" $variable }}
             {{- fail (printf "env.%s: the chart manages this variable; remove it" $variable) }}
             {{- end }}
             - {name: {{ quote $variable }}, value: {{ include "quorate.text" $value | quote }}}

@@ -26,10 +26,10 @@ spec:
     - {name: http, port: 8080, targetPort: http}
 {{- range until (int .Values.replicaCount) }}
 ---
-# For FALLBACK_DOMAIN: an address that outlives the pod, so no DNS cache has a stale one.
+# For FALLBACK_SUFFIX: an address that outlives the pod, so no DNS cache has a stale one.
 apiVersion: v1
 kind: Service
-metadata: {{- include "quorate.metadata" (list $ (printf "-%d" .)) | nindent 2 }}
+metadata: {{- include "quorate.metadata" (list $ (printf "-%d-peer" .)) | nindent 2 }}
 spec:
   publishNotReadyAddresses: true
   selector: {statefulset.kubernetes.io/pod-name: {{ include "quorate.name" $ }}-{{ . }}}

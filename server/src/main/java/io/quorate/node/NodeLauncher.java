@@ -36,7 +36,7 @@ final class NodeLauncher {
     try {
       Environment environment = new Environment(System.getenv());
       NodeConfig config = NodeConfig.read(environment);
-      NameResolver.PLATFORM.fallBackOn(config.fallbackDomain());
+      NameResolver.PLATFORM.fallBackOn(config.fallbackSuffix());
       HeapBudget.ofThisNode()
           .warning(DiskVariables.valueBytes(environment), config.limits())
           .ifPresent(LOG::warn);

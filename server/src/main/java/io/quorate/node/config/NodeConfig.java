@@ -31,7 +31,7 @@ import java.util.concurrent.TimeUnit;
  * @param advertiseUrl where clients reach this node; not used for replication; empty: the node's
  *     URL
  * @param spareFor nodes of the cluster for which this node is a spare; may be empty
- * @param fallbackDomain where other nodes have a second address; empty: nowhere
+ * @param fallbackSuffix makes a second name of the first label of each peer; empty: none
  * @param expectsPeers whether a variable says that this node is one of several
  * @param transfersLeadershipOnStop whether this node transfers leadership before it stops
  * @param settings for a leader of {@code followerUrls}; a promoted follower inherits those of the
@@ -57,7 +57,7 @@ public record NodeConfig(
     List<HttpUrl> clusterUrls,
     List<HttpUrl> followerUrls,
     List<HttpUrl> spareFor,
-    String fallbackDomain,
+    String fallbackSuffix,
     boolean expectsPeers,
     boolean transfersLeadershipOnStop,
     int minWriteQuorum,
@@ -146,7 +146,7 @@ public record NodeConfig(
         cluster,
         followerUrls,
         spareFor,
-        fallbackDomain(environment),
+        fallbackSuffix(environment),
         expectsPeers,
         isFirst || role == Role.FOLLOWER,
         minWriteQuorum(environment, role, followerUrls.size()),
@@ -190,12 +190,12 @@ public record NodeConfig(
     return urls;
   }
 
-  private static String fallbackDomain(Environment environment) throws InvalidVariableException {
-    String domain = environment.get(Variable.FALLBACK_DOMAIN).orElse("");
-    if (!domain.matches("([\\w-]++\\.?){0,127}")) {
-      throw new InvalidVariableException(Variable.FALLBACK_DOMAIN, domain);
+  private static String fallbackSuffix(Environment environment) throws InvalidVariableException {
+    String suffix = environment.get(Variable.FALLBACK_SUFFIX).orElse("");
+    if (!suffix.matches("(\\.?[\\w-]++){0,127}\\.?")) {
+      throw new InvalidVariableException(Variable.FALLBACK_SUFFIX, suffix);
     }
-    return domain;
+    return suffix;
   }
 
   private static Optional<String> nodeId(Environment environment) throws InvalidVariableException {

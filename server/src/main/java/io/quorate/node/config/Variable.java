@@ -38,10 +38,10 @@ public enum Variable {
       "none",
       "up to 64 different http or https URLs without a path, comma-separated; only with DATA_DIR",
       "nodes of a cluster in which this node replaces a failed member"),
-  FALLBACK_DOMAIN(
+  FALLBACK_SUFFIX(
       "none",
-      "a domain name, such as default.svc",
-      "where the first label of another node's host name has a second, stable address"),
+      "the end of a host name, such as -peer.default.svc",
+      "added to the first label of another node's host name, gives a second name to try"),
   WRITE_QUORUM(
       "auto",
       "auto, 0, MIN_WRITE_QUORUM to the number of followers, majority or all",

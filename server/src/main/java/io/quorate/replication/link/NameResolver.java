@@ -68,19 +68,19 @@ public final class NameResolver {
   private final Map<String, Attempt> attempts = new ConcurrentHashMap<>();
 
   /** Empty if there is none. */
-  private volatile String fallbackDomain = "";
+  private volatile String fallbackSuffix = "";
 
   NameResolver(Lookup lookup) {
     this.lookup = lookup;
   }
 
   /**
-   * From now on, a name also has the addresses of its first label in this domain, after its own. A
-   * stable address there, such as that of a Kubernetes Service, reaches a node that has moved while
-   * DNS caches still have its old address, or none.
+   * From now on, a name also has the addresses of its first label with this suffix, after its own.
+   * A stable address there, such as that of a Kubernetes Service, reaches a node that has moved
+   * while DNS caches still have its old address, or none.
    */
-  public void fallBackOn(String domain) {
-    fallbackDomain = domain;
+  public void fallBackOn(String suffix) {
+    fallbackSuffix = suffix;
   }
 
   /**
@@ -92,10 +92,10 @@ public final class NameResolver {
       return CompletableFuture.supplyAsync(() -> lookUp(host), Runnable::run);
     }
     CompletableFuture<List<InetAddress>> own = resolveName(host, timeoutNanos);
-    String domain = fallbackDomain;
-    return domain.isEmpty()
+    String suffix = fallbackSuffix;
+    return suffix.isEmpty()
         ? own
-        : merge(own, resolveName(host.split("\\.", 2)[0] + "." + domain, timeoutNanos));
+        : merge(own, resolveName(host.split("\\.", 2)[0] + suffix, timeoutNanos));
   }
 
   /** Once one lookup has succeeded, the other has little time left. Fails as the first does. */

@@ -83,8 +83,8 @@ final class NameResolverTest {
   }
 
   @Test
-  void addressInTheFallbackDomainFollowsTheOwnOne() {
-    resolver.fallBackOn("stable");
+  void fallbackAddressFollowsTheOwnOne() {
+    resolver.fallBackOn(".stable");
     lastOctets.putAll(Map.of("node.pods", (byte) 1, "node.stable", (byte) 2));
     await()
         .untilAsserted(
@@ -97,7 +97,7 @@ final class NameResolverTest {
 
   @Test
   void eitherNameSufficesWhileTheOtherIsUnknownOrSlow() {
-    resolver.fallBackOn("stable");
+    resolver.fallBackOn(".stable");
     List.of("a.pods", "b.stable", "c.pods", "d.stable")
         .forEach(name -> lastOctets.put(name, (byte) 1));
     slow.addAll(List.of("c.stable", "d.pods"));
