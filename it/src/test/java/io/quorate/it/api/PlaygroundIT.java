@@ -48,9 +48,9 @@ final class PlaygroundIT {
     handOverAndKillByMouse(follower);
 
     page.awaitWritesWithoutLoss();
-    browser.screenshot(SCREENSHOTS.resolve("play-390-light.png"), 390, "light");
     resetWithoutEnoughData(first, follower);
     assertThat(page.settings()).isEqualTo(settings);
+    browser.screenshot(SCREENSHOTS.resolve("play-390-light.png"), 390, "light");
     replay(url, directory.resolve("session.html"), first);
     assertThat(browser.consoleErrors()).isEmpty();
   }
