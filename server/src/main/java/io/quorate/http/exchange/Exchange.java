@@ -228,7 +228,7 @@ public final class Exchange {
   /** Whether this is a key-value request, as opposed to a peer or administrative request. */
   public boolean isKeyValueRequest() {
     if (form != null) {
-      return form.hasKey();
+      return form.fromClient();
     }
     String path = target().path();
     return path.startsWith(Paths.KEY_LIST) || path.equals(Paths.BATCH);
@@ -236,7 +236,7 @@ public final class Exchange {
 
   /** Whether this is a peer request. */
   public boolean isPeerRequest() {
-    return form == null ? target().path().startsWith(Paths.REPLICATION) : !form.hasKey();
+    return form == null ? target().path().startsWith(Paths.REPLICATION) : !form.fromClient();
   }
 
   public void match(Routes.Match found) {

@@ -39,7 +39,8 @@ public record FastPathRequest(
    *
    * @param path the full path, or the part before the key
    * @param linePrefix the method, a space and the path
-   * @param hasKey whether a key and an optional query follow
+   * @param hasKey whether a key follows the path
+   * @param fromClient whether this is a key-value request, which may have a query
    * @param hasBody whether the request has a Content-Length and a body of that length
    * @param match the route
    */
@@ -49,6 +50,7 @@ public record FastPathRequest(
       String path,
       byte[] linePrefix,
       boolean hasKey,
+      boolean fromClient,
       boolean hasBody,
       Routes.Match match) {
 
@@ -59,6 +61,7 @@ public record FastPathRequest(
           path,
           (method + " " + path).getBytes(StandardCharsets.US_ASCII),
           path.endsWith("/"),
+          !path.startsWith(Paths.REPLICATION),
           method.equals(HttpMethod.PUT) || method.equals(HttpMethod.POST),
           routes.find(method, path).of(EmptyHttpHeaders.INSTANCE));
     }

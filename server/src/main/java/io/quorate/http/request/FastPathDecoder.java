@@ -13,9 +13,9 @@ import io.quorate.http.exchange.Routes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fast path for the most frequent requests: key reads and writes, and replication appends. A
- * request that does not qualify, is incomplete or is too large falls back to Netty's decoder, which
- * also produces any rejection.
+ * The fast path for the most frequent requests: key reads and writes, batches and replication
+ * appends. A request that does not qualify, is incomplete or is too large falls back to Netty's
+ * decoder, which also produces any rejection.
  */
 public final class FastPathDecoder {
 
@@ -36,7 +36,8 @@ public final class FastPathDecoder {
         Form.of(routes, HttpMethod.PUT, Paths.KEYS),
         Form.of(routes, HttpMethod.POST, Paths.APPEND),
         Form.of(routes, HttpMethod.HEAD, Paths.KEYS),
-        Form.of(routes, HttpMethod.DELETE, Paths.KEYS));
+        Form.of(routes, HttpMethod.DELETE, Paths.KEYS),
+        Form.of(routes, HttpMethod.POST, Paths.BATCH));
   }
 
   /** Returns an instance with the fast path disabled. */

@@ -27,10 +27,10 @@ import org.jspecify.annotations.Nullable;
  * {@link RequestDecoder}.
  *
  * <pre>
- *  head    = beginning [ key [ "?" query ] ] " HTTP/1.1" CRLF *( field CRLF ) CRLF
+ *  head    = beginning [ key ] [ "?" query ] " HTTP/1.1" CRLF *( field CRLF ) CRLF
  *  beginning                            a method, a space and the path of a form: "GET /v1/kv/"
  *  key     = 1*512( letter / digit / one of -._~!$&amp;'()*+,;=:@/% )   where the form has one
- *  query   = 1*( letter / digit / one of -._~=&amp; )
+ *  query   = 1*( letter / digit / one of -._~=&amp; )                     not in an append
  *
  *  field   = "Host:" *SP a {@link HostName} that is not empty            exactly once
  *          / "Content-Length:" *SP 1*9digit                             once with a body, else never
@@ -241,7 +241,9 @@ public final class FastPathHeadParser {
     sequence = null;
     contentLength = -1;
     loginEnd = 0;
-    if ((form.hasKey() && !consumeKey()) || !consume(END_OF_LINE)) {
+    if ((form.hasKey() && !consumeKey())
+        || (form.fromClient() && !consumeQuery())
+        || !consume(END_OF_LINE)) {
       return false;
     }
     while (bytes[at] != '\r') {
@@ -256,12 +258,16 @@ public final class FastPathHeadParser {
     keyStart = at;
     skip(KEY);
     keyEnd = at;
+    return keyEnd > keyStart && keyEnd - keyStart <= Key.MAX_BYTES;
+  }
+
+  private boolean consumeQuery() {
     if (bytes[at] == '?') {
       at++;
       skip(QUERY);
     }
     queryEnd = at;
-    return keyEnd > keyStart && keyEnd - keyStart <= Key.MAX_BYTES && queryEnd != keyEnd + 1;
+    return queryEnd != keyEnd + 1;
   }
 
   /** Returns false for any header not listed here, because it may affect the request. */

@@ -79,6 +79,16 @@ final class FastPathDecoderTest {
   }
 
   @Test
+  void batchTakesTheFastPathWithItsQuery() {
+    FastPathRequest batch =
+        parse(
+            ofLeader,
+            buffer("POST /v1/batch?w=1 HTTP/1.1\r\nHost: a\r\nContent-Length: 2\r\n\r\n[]"));
+    assertThat(batch.query().text()).isEqualTo("w=1");
+    assertThat(batch.form().fromClient()).isTrue();
+  }
+
+  @Test
   void singleSequenceTakesTheFastPathAndBelongsToItsRequestOnly() {
     String line = "DELETE /v1/kv/k HTTP/1.1\r\nHost: a\r\n";
     String sequence = "client=" + "a".repeat(32) + " slot=1 seq=2 time=3";

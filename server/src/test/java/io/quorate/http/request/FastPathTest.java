@@ -57,6 +57,10 @@ final class FastPathTest {
           "PUT /v1/kv/a%4?w=1 HTTP/1.1\r\n",
           "PUT /v1/kv/\u00ff HTTP/1.1\r\n",
           "POST /v1/kv/a HTTP/1.1\r\n",
+          "POST /v1/batch HTTP/1.1\r\n",
+          "POST /v1/batch?w=9&ttl=1 HTTP/1.1\r\n",
+          "POST /v1/batch? HTTP/1.1\r\n",
+          "POST /v1/batches HTTP/1.1\r\n",
           "POST /v1/replication/append HTTP/1.1\r\n",
           "POST /v1/replication/hello HTTP/1.1\r\n");
 
