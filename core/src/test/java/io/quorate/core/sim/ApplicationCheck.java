@@ -6,8 +6,10 @@ import io.quorate.core.leader.Results;
 import io.quorate.core.sim.InvariantViolation.Invariant;
 import io.quorate.core.store.ClientSlots;
 import io.quorate.core.store.Entry;
+import io.quorate.core.store.Store;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -48,6 +50,37 @@ final class ApplicationCheck {
     }
   }
 
+  /** A node whose count includes an add that may be lost elsewhere must recognize its retry. */
+  void checkCounter(Store store, Ledger ledger) {
+    Entry counter =
+        world.transactionClients.runsApplications
+            ? store.newest(world.oracle.keys.get(TransactionClients.COUNTER))
+            : null;
+    if (counter == null
+        || counter.epoch() != ledger.leadership.epoch()
+        || counter.version() > ledger.appended()) {
+      return;
+    }
+    ClientWrite add = ledger.get(counter.version());
+    while (add != null && add.ledger == ledger && !SerializabilityCheck.isSafe(add)) {
+      if (!recognizes(store.clientSlots(), Objects.requireNonNull(add.receipt))) {
+        throw new InvariantViolation(
+            Invariant.COUNTED_ONCE, add + " is counted without its receipt");
+      }
+      add = add.reads.get(0).source();
+    }
+  }
+
+  /** Whether the receipt, if it is of a sequenced write, is covered by these slots. */
+  private static boolean recognizes(ClientSlots slots, Receipt receipt) {
+    if (!(receipt.id() instanceof Sequence sequence)) {
+      return true;
+    }
+    ClientSlots.LastWrite last = slots.find(sequence.slot());
+    return (last != null && last.number() >= sequence.number())
+        || slots.horizonMillis() >= receipt.appendedMillis();
+  }
+
   /**
    * Follows the adds that led to a count. The leader must recognize the retry of each sequenced
    * one.
@@ -57,11 +90,8 @@ final class ApplicationCheck {
     for (ClientWrite add = newest; add != null; add = add.reads.get(0).source()) {
       Receipt receipt = add.receipt;
       if (receipt != null && receipt.id() instanceof Sequence sequence) {
-        ClientSlots.LastWrite last = slots.find(sequence.slot());
-        boolean recognized =
-            (last != null && last.number() >= sequence.number())
-                || slots.horizonMillis() >= receipt.appendedMillis();
-        if (!counted.add(sequence) || !recognized) {
+
+        if (!counted.add(sequence) || !recognizes(slots, receipt)) {
           throw new InvariantViolation(
               Invariant.COUNTED_ONCE, newest + " counts " + add + " twice, or would after a retry");
         }

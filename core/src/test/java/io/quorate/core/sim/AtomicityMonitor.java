@@ -20,6 +20,7 @@ final class AtomicityMonitor {
     Ledger ledger = world.oracle.ledger(state.epochState().leadership());
     if (ledger != null && state.isIntact() && !state.store().isPartial()) {
       requireEndOfWrite(ledger, state.appliedVersion());
+      world.oracle.serial.applications.checkCounter(state.store(), ledger);
       world.oracle.atomicity.checkVisible(
           name,
           key -> state.store().newest(world.oracle.keys.get(key)),

@@ -56,7 +56,7 @@ final class SerializabilityCheck {
   }
 
   private final Oracle oracle;
-  private final ApplicationCheck applications;
+  final ApplicationCheck applications;
   private final Map<Ledger, Model> models = new HashMap<>();
 
   /**
@@ -228,7 +228,8 @@ final class SerializabilityCheck {
     }
   }
 
-  private static boolean isSafe(ClientWrite last) {
+  /** Whether every election finds the write and its sources. */
+  static boolean isSafe(ClientWrite last) {
     return last.executed && last.required > 0;
   }
 

@@ -69,7 +69,7 @@ final class TransactionClients {
       case 1 -> all.add(Change.of(Operation.Basic.GET, keys.get(other), Condition.NONE));
       default -> {
         long ttlMillis = first.ttlMillis() == 0 ? Change.KEEP_TTL : first.ttlMillis();
-        var add = new Operation.Add(random.nextLong());
+        var add = new Operation.Add(random.nextInt(4) == 0 ? Long.MIN_VALUE : Long.MAX_VALUE);
         all.set(0, new Change(first.key(), null, Condition.NONE, ttlMillis, null, add));
       }
     }

@@ -29,7 +29,7 @@ final class WaitWorkload {
   WaitWorkload(SimWorld world) {
     this.world = world;
     this.random = world.randomFor("waiters");
-    if (random.nextInt(5) == 0) {
+    if (random.nextInt(5) == 0 && !world.transactionClients.runsApplications) {
       world.timeline.after(Plan.MILLI, this::next);
     }
   }
