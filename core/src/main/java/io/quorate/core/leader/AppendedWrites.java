@@ -14,6 +14,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +38,7 @@ final class AppendedWrites {
   private final Deduplicator deduplicator;
   private final DuplicateRequests duplicates = new DuplicateRequests();
   private Consumer<Mutation> confirmListener = mutation -> {};
-  private Consumer<Key> appendListener = key -> {};
+  private Predicate<Key> appendListener = key -> false;
   private final QuorumCompletionCounts completions;
   private final LeaderLimits limits;
   private final Zones zones;
@@ -210,7 +211,7 @@ final class AppendedWrites {
     barriers.onAppended(write);
     order.onAppended(write);
     for (int i = 0; i < write.mutations().size(); i++) {
-      appendListener.accept(write.mutations().get(i).key());
+      write.isHandover |= appendListener.test(write.mutations().get(i).key());
     }
     write.appendedAt(skipsLog ? 0 : state.disk().position());
     if (!write.isPersisted(persistedPosition)) {
@@ -339,7 +340,7 @@ final class AppendedWrites {
     confirmListener = listener;
   }
 
-  void setAppendListener(Consumer<Key> listener) {
+  void setAppendListener(Predicate<Key> listener) {
     appendListener = listener;
   }
 

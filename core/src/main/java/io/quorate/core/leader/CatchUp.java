@@ -55,6 +55,7 @@ final class CatchUp {
    */
   void pump(FollowerProgress follower, @Nullable Write newest) {
     Backlog backlog = writes.backlog();
+    boolean handover = newest != null && newest.isHandover;
     while (follower.next <= backlog.last() && isWindowOpen(follower)) {
       List<Mutation> write =
           newest != null && follower.next == newest.firstVersion()
@@ -65,11 +66,13 @@ final class CatchUp {
         return;
       }
       if (!follower.acknowledged.contains(follower.next)) {
-        sendOrHold(follower, write);
+        sendOrHold(follower, write, handover);
       }
       follower.next += write.size();
     }
-    sendDependent(follower);
+    if (!handover) {
+      sendDependent(follower);
+    }
     long behind = backlog.last() + 1 - follower.next;
     if (behind == 0 && follower.snapshot == null) {
       follower.state = FollowerState.STREAMING;
@@ -78,8 +81,8 @@ final class CatchUp {
     }
   }
 
-  private void sendOrHold(FollowerProgress follower, List<Mutation> write) {
-    if (writes.barriers().of(write) > follower.acknowledged.through()) {
+  private void sendOrHold(FollowerProgress follower, List<Mutation> write, boolean handover) {
+    if (handover || writes.barriers().of(write) > follower.acknowledged.through()) {
       follower.dependent.add(write);
     } else {
       outbox.append(follower.index, processOf(follower), write);

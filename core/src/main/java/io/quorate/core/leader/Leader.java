@@ -29,6 +29,7 @@ import io.quorate.core.view.WriteView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -377,9 +378,18 @@ public final class Leader {
     writes.onConfirmed(listener);
   }
 
-  /** Sets the listener that is called with the key of each appended mutation. */
-  public void setAppendListener(Consumer<Key> listener) {
+  /**
+   * Sets the listener that is called with the key of each appended mutation. It returns true if a
+   * write that depends on this one may follow in the same step, and then calls {@link
+   * #sendHandovers}.
+   */
+  public void setAppendListener(Predicate<Key> listener) {
     writes.setAppendListener(listener);
+  }
+
+  /** Sends the writes that the append listener has held back. */
+  public void sendHandovers() {
+    replicator.pumpAll();
   }
 
   /** Whether an earlier write has the request's idempotency key. */

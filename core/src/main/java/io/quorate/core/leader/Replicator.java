@@ -82,6 +82,14 @@ final class Replicator {
     }
   }
 
+  void pumpAll() {
+    for (FollowerProgress follower : followers.all()) {
+      if (follower.entered && follower.state != FollowerState.PROBING) {
+        catchUp.pump(follower);
+      }
+    }
+  }
+
   void tick(long nowNanos) {
     for (FollowerProgress follower : followers.all()) {
       if (follower.state != FollowerState.PROBING

@@ -50,6 +50,9 @@ public final class Write {
 
   private boolean overdue;
 
+  /** Whether the write is held back until the end of the step, to travel with a waiting write. */
+  boolean isHandover;
+
   /**
    * The write is persisted on the leader once the leader's log is persisted through this position.
    * 0 if the write does not wait for the log.

@@ -17,6 +17,7 @@ import java.util.ArrayDeque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Conditional writes that wait until their conditions hold; see docs/design/waiting.md. The queue
@@ -56,11 +57,14 @@ public final class WaitQueue {
   /** Applied writes whose client is gone. Emptied at the end of each step. */
   private final ArrayDeque<WaitingWrite> orphans = new ArrayDeque<>();
 
-  /** The leadership whose appends are reported to {@link #onChanged}. */
+  /** The leadership whose appends are reported to {@link #onAppended}. */
   private Leadership observed = Leadership.NONE;
 
   /** The last tick at which this node accepted writes. */
   private long lastOpenNanos = Long.MIN_VALUE;
+
+  /** The leader that holds writes back. Invariant: null between steps. */
+  private @Nullable Leader handingOver;
 
   private long lastTicket;
   private long arrivals;
@@ -152,9 +156,16 @@ public final class WaitQueue {
     while (!orphans.isEmpty()) {
       gate.propose(orphans.remove().revocation(nowNanos), nowNanos);
     }
-    if (waiting.isEmpty()) {
-      return;
+    if (!waiting.isEmpty()) {
+      serveOrDismiss(nowNanos);
     }
+    if (handingOver != null && handingOver.isServing()) {
+      handingOver.sendHandovers();
+    }
+    handingOver = null;
+  }
+
+  private void serveOrDismiss(long nowNanos) {
     Leader leader = gate.openLeader();
     if (leader != null) {
       serve(leader, nowNanos);
@@ -182,7 +193,7 @@ public final class WaitQueue {
   private void serve(Leader leader, long nowNanos) {
     if (!leader.leadership().equals(observed)) {
       observed = leader.leadership();
-      leader.setAppendListener(this::onChanged);
+      leader.setAppendListener(key -> onAppended(key, leader));
       waiting.forEach(write -> changed.addAll(write.keys));
     }
     while (!changed.isEmpty()) {
@@ -204,6 +215,16 @@ public final class WaitQueue {
   private static boolean isReady(WaitingWrite write, Leader leader) {
     return write.conditionsHold(leader.store())
         || (write.state == State.QUEUED && leader.isRetry(write.request));
+  }
+
+  /** Holds back a write that may free a key, so that it shares its round trip with the grant. */
+  private boolean onAppended(Key key, Leader leader) {
+    if (!lines.contains(key)) {
+      return false;
+    }
+    changed.add(key);
+    handingOver = leader;
+    return true;
   }
 
   private void onChanged(Key key) {

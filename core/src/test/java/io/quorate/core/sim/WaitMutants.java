@@ -45,7 +45,7 @@ final class WaitMutants {
             "a delete wakes no waiter",
             Invariant.WAIT_ORDER,
             "WaitQueue.java",
-            "leader.setAppendListener(this::onChanged);",
+            "leader.setAppendListener(key -> onAppended(key, leader));",
             ""),
         Mutant.of(
             "a disconnected waiter stays queued",
