@@ -58,6 +58,11 @@ final class Detachments {
     }
   }
 
+  /** Whether the lease has keys, or would have if the pending writes were lost. */
+  boolean mayHaveKeys(Key lease) {
+    return store.leases().count(lease) > 0 || !from(lease).isEmpty();
+  }
+
   /** The keys that pending writes detach from this lease. */
   Collection<Key> from(Key lease) {
     Map<Long, Key> keys = byLease.isEmpty() ? null : byLease.get(lease);

@@ -103,7 +103,7 @@ final class Expirer {
    */
   @Nullable Refusal deleteBeforeConditions(WriteRequest request, long nowNanos) {
     for (Change change : request.changes()) {
-      boolean affected = change.reads() || store.leases().count(change.key()) > 0;
+      boolean affected = change.reads() || writes.detachments().mayHaveKeys(change.key());
       Refusal refusal = affected ? deleteIfExpired(change.key(), nowNanos) : null;
       if (refusal != null) {
         return refusal;

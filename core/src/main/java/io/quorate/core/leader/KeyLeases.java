@@ -91,9 +91,7 @@ final class KeyLeases {
   boolean concern(WriteRequest request) {
     for (int i = 0; i < request.changes().size(); i++) {
       Change change = request.changes().get(i);
-      if (change.lease() != null
-          || index.count(change.key()) > 0
-          || !detachments.from(change.key()).isEmpty()) {
+      if (change.lease() != null || detachments.mayHaveKeys(change.key())) {
         return true;
       }
     }

@@ -57,14 +57,17 @@ final class AppendedCheck {
     Mutation last = mutations.get(mutations.size() - 1);
     List<ClientWrite> writes = ClientWrite.of(oracle, ledger, mutations, required);
 
+    int implied = oracle.keyLeases.impliedDeletes(ledger, writes);
+    List<Mutation> own = mutations.subList(implied, mutations.size());
     if (last.attributes().expiry()) {
-      expiries.appended(ledger, last, required);
+      own.forEach(delete -> expiries.appended(ledger, delete, required, implied > 0));
     } else {
-      appended(find(node, mutations, required), ledger, mutations, writes);
+      appended(find(node, own, required), ledger, own, writes.subList(implied, writes.size()));
     }
     oracle.serial.appended(writes.get(writes.size() - 1));
     writes.forEach(ledger::add);
     world.trace(() -> node + ": appended " + writes);
+    oracle.keyLeases.appended(ledger, writes);
   }
 
   private void appended(
@@ -75,8 +78,9 @@ final class AppendedCheck {
     oracle.serial.requested(last, request.changes);
 
     oracle.waits.appended(ledger, request);
-    writes.forEach(write -> write.skipsLog = request.skipsLog);
+    last.batch.forEach(write -> write.skipsLog = request.skipsLog);
     expiries.appended(ledger, request, writes);
+    oracle.keyLeases.requested(ledger, request, writes);
     if (request.idempotency != null && request.idempotency.id() instanceof Sequence sequence) {
       oracle.sequences.appended(ledger, last, sequence, request.idempotency.timeMillis());
     }

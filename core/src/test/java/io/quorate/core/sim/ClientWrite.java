@@ -1,5 +1,6 @@
 package io.quorate.core.sim;
 
+import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Receipt;
 import io.quorate.core.data.Revision;
@@ -7,6 +8,7 @@ import io.quorate.core.store.Entry;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** One mutation that a leader has appended. */
@@ -19,6 +21,8 @@ final class ClientWrite {
 
   /** The expiry time in cluster time; 0 if the value does not expire. */
   final long expiresAtMillis;
+
+  final @Nullable Key lease;
 
   /** The expected expiry time in simulated time; 0 if the value does not expire. */
   long expectedExpiryMillis;
@@ -68,6 +72,7 @@ final class ClientWrite {
     this.required = required;
     this.revision = mutation.revision();
     this.expiresAtMillis = mutation.attributes().expiresAtMillis();
+    this.lease = mutation.attributes().lease();
     this.isExpiry = mutation.attributes().expiry();
     this.batch = together;
     this.receipt = mutation.attributes().receipt();
@@ -111,7 +116,8 @@ final class ClientWrite {
   boolean matches(Entry entry) {
     return entry.revision().equals(revision)
         && Arrays.equals(entry.value(), value)
-        && entry.expiresAtMillis() == expiresAtMillis;
+        && entry.expiresAtMillis() == expiresAtMillis
+        && Objects.equals(entry.lease(), lease);
   }
 
   /** Whether the entry is this write or newer. */
@@ -129,6 +135,7 @@ final class ClientWrite {
         + " w="
         + required
         + (expiresAtMillis == 0 ? "" : " until " + expiresAtMillis)
+        + (lease == null ? "" : " attached to " + lease)
         + (batch.size() == 1 ? "" : " in the batch ending at " + last().revision);
   }
 }

@@ -196,7 +196,8 @@ final class Clients {
     for (int i = 0; i < count; i++) {
       changes.add(drawChange(node, (first + i) % all, count == 1 ? 80 : 8));
     }
-    return world.transactionClients.adapt(node.node().store(), changes);
+    return world.transactionClients.adapt(
+        node.node().store(), world.keyLeaseClients.adapt(changes));
   }
 
   private Change drawChange(SimNode node, int key, int maxPadding) {

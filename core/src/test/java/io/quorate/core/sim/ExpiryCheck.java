@@ -65,13 +65,13 @@ final class ExpiryCheck {
   }
 
   /** Checks a delete that the leader appended without a request. */
-  void appended(Ledger ledger, Mutation delete, int required) {
+  void appended(Ledger ledger, Mutation delete, int required, boolean hasKeys) {
     int key = oracle.keys.indexOf(delete.key());
     ClientWrite expired = newest(ledger, key);
     if (expired == null
         || expired.expiresAtMillis == 0
         || expired.expiresAtMillis > ledger.millis() + 1
-        || (expired.required == 0) != (required == 0)
+        || (required == 0 ? expired.required > 0 : expired.required == 0 && !hasKeys)
         || !delete.isDelete()) {
       throw new InvariantViolation(
           Invariant.EXPIRY,
@@ -88,6 +88,7 @@ final class ExpiryCheck {
 
   /** Checks that a value which a write reads has not expired. */
   void requireNotExpired(Ledger ledger, ClientWrite conditional, int key) {
+    oracle.keyLeases.readByWrite(ledger, key);
     ClientWrite seen = newest(ledger, key);
     if (seen != null && seen.expiresAtMillis != 0 && seen.expiresAtMillis < ledger.millis() - 1) {
       throw new InvariantViolation(
@@ -130,6 +131,6 @@ final class ExpiryCheck {
         return "key" + key + " expired at " + held.expiresAtMillis() + " and is still stored";
       }
     }
-    return null;
+    return oracle.keyLeases.orphan(ledger);
   }
 }

@@ -33,6 +33,10 @@ final class InvariantViolation extends AssertionError {
     ABANDONED_WAITS,
     /** A value expires after its time to live and not before, regardless of wall clocks. */
     EXPIRY,
+    /** No key outlives the lease to which it is attached. */
+    LEASE_ENDS_KEYS,
+    /** No key is deleted without a request while its lease lasts. */
+    LEASE_KEEPS_KEYS,
     /** A batch is visible completely or not at all. */
     BATCH_ATOMICITY,
     /** The order in which writes become visible is that of a serial execution. */

@@ -55,6 +55,7 @@ final class Oracle {
   final MinimumCheck minimum;
   final SettingsCheck settings;
   final LeaseCheck leases;
+  final KeyLeaseCheck keyLeases;
   final ZoneCheck zones;
   final WaitCheck waits;
   private final AppendedCheck appended;
@@ -72,6 +73,7 @@ final class Oracle {
     this.zones = new ZoneCheck(world);
     this.waits = new WaitCheck(world);
     this.leases = new LeaseCheck(world);
+    this.keyLeases = new KeyLeaseCheck(world, this);
     this.expiries = new ExpiryCheck(world, this);
     this.idempotency = new IdempotencyCheck(world, this);
     this.serial = new SerializabilityCheck(world, this);
@@ -114,6 +116,7 @@ final class Oracle {
       checkLeader(node.leader(), ledger);
       if (ledger.served) {
         atomicity.confirmed(node.leader(), ledger);
+        keyLeases.observeConfirmed(ledger);
         serial.observe(node.leader(), ledger);
       }
     } else {
@@ -154,6 +157,7 @@ final class Oracle {
     minimum.onBegin(begun, ledgers.values());
     ledgers.put(epochState.leadership(), begun);
     settings.onBegin(begun);
+    keyLeases.inherited(begun);
     atomicity.inherited(begun);
     idempotency.inherited(begun);
     if (!begun.unclean && world.plan.durable()) {
@@ -350,7 +354,7 @@ final class Oracle {
               throw new InvariantViolation(Invariant.RESPONSES, request + ": " + refusal);
           case SEQUENCE_UNSUPPORTED ->
               throw new InvariantViolation(Invariant.SEQUENCES, request + ": " + refusal);
-          case NO_SUCH_LEASE, LEASE_CONFLICT, TOO_MANY_LEASED_KEYS -> SimEvent.CONDITION_UNMET;
+          case NO_SUCH_LEASE, LEASE_CONFLICT, TOO_MANY_LEASED_KEYS -> SimEvent.REFUSED_FOR_LEASE;
           case MOVED -> SimEvent.MOVED;
         });
     if (refusal.kind() == Refusal.Kind.CONDITION_UNMET) {
@@ -390,7 +394,8 @@ final class Oracle {
     if (!world.plan.durable()
         && request.idempotency == null
         && write == write.last()
-        && !ledger.mayHaveWaited(write)) {
+        && !ledger.mayHaveWaited(write)
+        && !keyLeases.concerns(write.key)) {
       boolean causedByReply = replyReceiver == request.node;
       ledger.completions.onConfirmed(
           write, causedByReply ? replyingFollower : CompletionCheck.NOBODY);

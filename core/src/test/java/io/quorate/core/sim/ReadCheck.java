@@ -23,6 +23,8 @@ final class ReadCheck {
         Presence.of(ledger.leader.node().store(), oracle.keys.get(key), entry, ledger.millis());
     if (presence == Presence.ABSENT) {
       requireFinalAbsence(ledger, key);
+    } else if (presence == Presence.PRESENT) {
+      oracle.keyLeases.read(ledger, key);
     }
     oracle
         .events()

@@ -97,7 +97,7 @@ final class SerializabilityCheck {
     modelOf(last.ledger).open.add(last);
   }
 
-  private Read read(ClientWrite last, int key) {
+  Read read(ClientWrite last, int key) {
     var read = new Read(key, oracle.expiries.newest(last.ledger, key));
     last.reads.add(read);
     return read;

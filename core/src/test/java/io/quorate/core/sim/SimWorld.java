@@ -19,6 +19,7 @@ final class SimWorld {
   final Oracle oracle;
   final SequenceClients sequenceClients;
   final TransactionClients transactionClients;
+  final KeyLeaseClients keyLeaseClients;
   final List<SimNode> nodes = new ArrayList<>();
   private final boolean traced;
 
@@ -36,6 +37,7 @@ final class SimWorld {
     this.sequenceClients = new SequenceClients(randomFor("sequences"));
     this.oracle = new Oracle(this);
     this.transactionClients = new TransactionClients(this);
+    this.keyLeaseClients = new KeyLeaseClients(this);
     trace(plan::toString);
     trace(zones::toString);
     for (int index = 0; index < plan.totalNodes(); index++) {

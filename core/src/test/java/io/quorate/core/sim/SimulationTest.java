@@ -97,6 +97,7 @@ final class SimulationTest {
                 MembershipMutants.all(),
                 AvailabilityMutants.all(),
                 FeedMutants.all(),
+                KeyLeaseMutants.all(),
                 ReadMutants.all(),
                 SequenceMutants.all(),
                 TransactionMutants.all(),

@@ -1,0 +1,193 @@
+package io.quorate.core.sim;
+
+import io.quorate.core.data.Key;
+import io.quorate.core.leader.Change;
+import io.quorate.core.sim.InvariantViolation.Invariant;
+import io.quorate.core.store.Entry;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks that no key outlives its lease or vanishes before it: in what a leader appends, in what it
+ * shows, and in what it inherits. A lease is identified by the write that created it, so a later
+ * one of the same name does not count.
+ */
+final class KeyLeaseCheck {
+
+  private final SimWorld world;
+  private final Oracle oracle;
+
+  /** For each put of a lease or of an attached key, the write that created the lease. */
+  private final Map<ClientWrite, ClientWrite> origins = new HashMap<>();
+
+  KeyLeaseCheck(SimWorld world, Oracle oracle) {
+    this.world = world;
+    this.oracle = oracle;
+  }
+
+  private int keys() {
+    return world.keyLeaseClients.keys.size();
+  }
+
+  /** Whether the key may be a lease or have one. */
+  boolean concerns(int key) {
+    return key < keys();
+  }
+
+  private IntFunction<@Nullable ClientWrite> newest(Ledger ledger) {
+    return key -> oracle.expiries.newest(ledger, key);
+  }
+
+  private IntFunction<@Nullable ClientWrite> confirmed(Ledger ledger) {
+    return key -> {
+      Entry entry = ledger.leader.node().store().confirmed(oracle.keys.get(key));
+      return entry == null ? null : oracle.require(key, entry, "the leader");
+    };
+  }
+
+  /** The state's write of the value's lease; null if that key is no lease. */
+  private @Nullable ClientWrite leaseOf(
+      ClientWrite value, IntFunction<@Nullable ClientWrite> state) {
+    ClientWrite lease = state.apply(oracle.keys.indexOf(value.lease));
+    return lease == null || lease.expiresAtMillis == 0 ? null : lease;
+  }
+
+  private static boolean hasEnded(@Nullable ClientWrite lease, Ledger ledger) {
+    return lease == null
+        || lease.expiresAtMillis == 0
+        || lease.expiresAtMillis < ledger.millis() - 1;
+  }
+
+  /**
+   * Checks the deletes at the start of a write that are due to leases, before the write is added to
+   * the ledger. Returns their number.
+   */
+  int impliedDeletes(Ledger ledger, List<ClientWrite> writes) {
+    int count = 0;
+    for (ClientWrite write : writes) {
+      ClientWrite value = write.isDelete() ? newest(ledger).apply(write.key) : null;
+      if (value == null || value.lease == null) {
+        break;
+      }
+      ClientWrite lease = leaseOf(value, newest(ledger));
+      int leaseKey = oracle.keys.indexOf(value.lease);
+      boolean withLease = writes.stream().anyMatch(each -> each.key == leaseKey && each.isDelete());
+      if (!withLease && !write.isExpiry) {
+        break;
+      }
+      if (!withLease && lease != null) {
+        throw new InvariantViolation(Invariant.LEASE_KEEPS_KEYS, write + " during " + lease);
+      }
+      if (write.isExpiry && write.required == 0 && value.required > 0) {
+        throw new InvariantViolation(Invariant.LEASE_ENDS_KEYS, write + " can bring back " + value);
+      }
+      world.events.record(withLease ? SimEvent.DELETED_WITH_LEASE : SimEvent.ORPHAN_DELETED);
+      oracle.serial.read(write.last(), write.key);
+      count++;
+    }
+    return count;
+  }
+
+  /**
+   * Checks that a client's values get the requested leases, before they are added to the ledger.
+   */
+  void requested(Ledger ledger, ClientRequest request, List<ClientWrite> writes) {
+    for (int i = 0; i < writes.size(); i++) {
+      Change change = request.writes.get(i);
+      ClientWrite write = writes.get(i);
+      ClientWrite before = newest(ledger).apply(write.key);
+      boolean keeps = change.ttlMillis() == Change.KEEP_TTL && before != null;
+      Key expected = keeps ? Objects.requireNonNull(before).lease : change.lease();
+      if (!Objects.equals(write.lease, expected)) {
+        throw new InvariantViolation(
+            Invariant.LEASE_ENDS_KEYS, write + " is not attached to " + expected);
+      }
+      if (write.expiresAtMillis != 0) {
+        origins.put(write, hasEnded(before, ledger) ? write : origins.getOrDefault(before, write));
+      }
+    }
+  }
+
+  /** Checks the newest state after a write was added to the ledger. */
+  void appended(Ledger ledger, List<ClientWrite> writes) {
+    for (ClientWrite write : writes) {
+      if (write.lease != null) {
+        origins.put(write, origins.get(requireAlive(write, newest(ledger), ledger)));
+      }
+    }
+    check(ledger, newest(ledger), "the newest state");
+  }
+
+  void inherited(Ledger ledger) {
+    check(ledger, newest(ledger), "the inherited state");
+  }
+
+  void observeConfirmed(Ledger ledger) {
+    check(ledger, confirmed(ledger), "the confirmed state");
+  }
+
+  private void check(Ledger ledger, IntFunction<@Nullable ClientWrite> state, String where) {
+    for (int key = 0; key < keys(); key++) {
+      ClientWrite value = state.apply(key);
+      if (value == null || value.lease == null || (value.ledger != ledger && ledger.unclean)) {
+        continue;
+      }
+      ClientWrite lease = leaseOf(value, state);
+      if (lease == null ? !mayBeOrphan(value, ledger) : origins.get(lease) != origins.get(value)) {
+        throw new InvariantViolation(
+            Invariant.LEASE_ENDS_KEYS,
+            where + " has " + value + " of " + origins.get(value) + ", with " + lease);
+      }
+    }
+  }
+
+  /** Whether an election may have lost a write with w=0 that detached the value. */
+  private boolean mayBeOrphan(ClientWrite value, Ledger ledger) {
+    return oracle.ledgers().stream()
+        .filter(earlier -> earlier != ledger)
+        .flatMap(earlier -> earlier.ofKey(value.key).stream())
+        .anyMatch(write -> write.required == 0 && write.revision.compareTo(value.revision) > 0);
+  }
+
+  /** Checks a key that a confirmed read reports as present. */
+  void read(Ledger ledger, int key) {
+    requireAlive(key, confirmed(ledger), ledger);
+  }
+
+  /** Checks a key that a condition, a get or an add reads. */
+  void readByWrite(Ledger ledger, int key) {
+    requireAlive(key, newest(ledger), ledger);
+  }
+
+  private void requireAlive(int key, IntFunction<@Nullable ClientWrite> state, Ledger ledger) {
+    ClientWrite value = state.apply(key);
+    if (value != null && value.lease != null) {
+      requireAlive(value, state, ledger);
+    }
+  }
+
+  private ClientWrite requireAlive(
+      ClientWrite value, IntFunction<@Nullable ClientWrite> state, Ledger ledger) {
+    ClientWrite lease = leaseOf(value, state);
+    if (hasEnded(lease, ledger)) {
+      throw new InvariantViolation(
+          Invariant.LEASE_ENDS_KEYS, value + " is used at " + ledger.millis() + ", with " + lease);
+    }
+    return Objects.requireNonNull(lease);
+  }
+
+  /** A key without its lease, which a healthy leader has yet to delete; null if there is none. */
+  @Nullable String orphan(Ledger ledger) {
+    for (int key = 0; key < keys(); key++) {
+      ClientWrite value = newest(ledger).apply(key);
+      if (value != null && value.lease != null && leaseOf(value, newest(ledger)) == null) {
+        return value + " has no lease";
+      }
+    }
+    return null;
+  }
+}
