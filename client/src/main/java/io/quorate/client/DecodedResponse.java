@@ -48,6 +48,9 @@ record DecodedResponse(Response raw, JsonObject json, boolean fromNode) {
         && json.getString("detail", "").matches(".*op=(check|get|add): op takes put or delete.*")) {
       return TRANSACTIONS_UNSUPPORTED;
     }
+    if (status() == 400 && raw.describe().startsWith("ttl=lease:")) {
+      return "the leader is of an earlier release, which has no leases; upgrade all nodes";
+    }
     return fromNode ? raw.describe() : "not a node's response to this request: " + raw.describe();
   }
 }

@@ -210,8 +210,10 @@ final class WriteCall<T> implements Call<T> {
 
   private QuorateException refusal(DecodedResponse response) {
     int index = (int) response.json().getLong("item", 1) - 1;
+    boolean leaseMayReturn = response.json().getBoolean("no_such_lease", false);
     // A refusal says nothing about an earlier attempt that is still on its way to the leader.
-    if (response.status() == 412 && (!inDoubt || (!untracked && failsForGood(index)))) {
+    if (response.status() == 412
+        && (!inDoubt || (!untracked && !leaseMayReturn && failsForGood(index)))) {
       return new ConditionFailedException(response.describe(), index);
     }
     return inDoubt

@@ -3,6 +3,11 @@ package io.quorate.http.keys;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.data.Key;
+import io.quorate.core.leader.Change;
+import io.quorate.core.leader.Condition;
+import io.quorate.core.leader.Operation;
+import io.quorate.core.leader.Waiter;
+import io.quorate.core.leader.WriteRequest;
 import io.quorate.core.store.KeyPage;
 import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestFollower;
@@ -168,6 +173,22 @@ final class LeasesTest {
     ok(batch(attach("more", "l"), delete("of/l/0")));
     ok(wire.call("DELETE", "/v1/kv/l"));
     assertThat(keys()).isEmpty();
+  }
+
+  @Test
+  void keyThatFillsALeaseWaitsForTheDetachmentThatMadeSpace() {
+    fill("l", 1_000);
+    leader.holding();
+    leader.write(
+        new WriteRequest(Key.of("of/l/0"), null, Condition.NONE, 1, Long.MAX_VALUE, Waiter.NONE));
+    long detachment = leader.lastVersion();
+    var attach =
+        new Change(
+            Key.of("more"), new byte[0], Condition.NONE, 0, Key.of("l"), Operation.Basic.WRITE);
+    leader.write(new WriteRequest(List.of(attach), null, 0, Long.MAX_VALUE, Waiter.NONE));
+    assertThat(keys()).doesNotContain("more");
+    leader.deliver(0, detachment);
+    assertThat(keys()).contains("more");
   }
 
   @Test
