@@ -5,9 +5,15 @@ public final class ConditionFailedException extends NotAppliedException {
   private static final long serialVersionUID = 1;
 
   private final int index;
+  private final boolean leaseMissing;
 
   ConditionFailedException(String message, int index) {
+    this(message, index, false);
+  }
+
+  ConditionFailedException(String message, int index, boolean leaseMissing) {
     super(message);
+    this.leaseMissing = leaseMissing;
     this.index = index;
   }
 
@@ -17,5 +23,10 @@ public final class ConditionFailedException extends NotAppliedException {
    */
   public int index() {
     return index;
+  }
+
+  /** Whether the operation has failed because its {@link Lease} does not exist. */
+  public boolean isLeaseMissing() {
+    return leaseMissing;
   }
 }

@@ -121,7 +121,7 @@ public final class FencedLock implements AutoCloseable {
       } catch (ConditionFailedException failed) {
         if (failed.index() > 0) {
           throw new ConditionFailedException(
-              String.valueOf(failed.getMessage()), failed.index() - 1);
+              String.valueOf(failed.getMessage()), failed.index() - 1, failed.isLeaseMissing());
         }
         // A renewal of unknown outcome may have changed the revision.
         Revision own = calls.ownRevision();

@@ -115,7 +115,8 @@ public final class Lease implements AutoCloseable {
    */
   public WriteResult put(String attachedKey, byte[] value) {
     if (!isAlive()) {
-      throw new ConditionFailedException("the lease " + key + " has ended; create a new one", 0);
+      throw new ConditionFailedException(
+          "the lease " + key + " has ended; create a new one", 0, /* leaseMissing= */ true);
     }
     return dispatcher.run(calls.write(Operation.put(attachedKey, value).lease(this), quorum));
   }

@@ -147,7 +147,7 @@ public final class Transaction {
       }
     } catch (ConditionFailedException failed) {
       Operation operation = batch.get(failed.index());
-      if (operation.hasCondition()) {
+      if (!failed.isLeaseMissing()) {
         throw new ConflictException(operation.key());
       }
       throw failed; // A lease is missing, which no retry would change.

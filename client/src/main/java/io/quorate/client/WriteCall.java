@@ -210,11 +210,11 @@ final class WriteCall<T> implements Call<T> {
 
   private QuorateException refusal(DecodedResponse response) {
     int index = (int) response.json().getLong("item", 1) - 1;
-    boolean leaseMayReturn = response.json().getBoolean("no_such_lease", false);
+    boolean leaseMissing = response.json().getBoolean("no_such_lease", false);
     // A refusal says nothing about an earlier attempt that is still on its way to the leader.
     if (response.status() == 412
-        && (!inDoubt || (!untracked && !leaseMayReturn && failsForGood(index)))) {
-      return new ConditionFailedException(response.describe(), index);
+        && (!inDoubt || (!untracked && !leaseMissing && failsForGood(index)))) {
+      return new ConditionFailedException(response.describe(), index, leaseMissing);
     }
     return inDoubt
         ? unknown((response.fromNode() ? "a retry was refused: " : "") + response.describe())

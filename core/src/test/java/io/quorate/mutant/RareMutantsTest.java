@@ -42,6 +42,12 @@ final class RareMutantsTest {
               "    history.dropAllAhead();\n    history.restart(epochState.leadership().epoch(), 0);\n",
               ""),
           Mutant.of(
+              "leased keys that are inherited without a lease stay",
+              "OrphanedKeysTest#newLeaderDeletesKeysWithoutALease",
+              "Expirer.java",
+              "deleteOrphans(nowNanos);",
+              ""),
+          Mutant.of(
               "the history of a restarted node has no gaps",
               "SnapshotBeyondItsVersionTest#historyHasAGapAfterARestartFromACheckpoint",
               "NodeState.java",

@@ -46,6 +46,11 @@ final class ClientLeasesTest {
       lease.close();
       assertThat(first.get()).hasSize(1_000);
       assertThat(client.list("")).isEmpty();
+      Operation late = Operation.put("late", "").lease(lease).ifAbsent();
+      assertThatThrownBy(() -> client.write(late))
+          .isInstanceOfSatisfying(
+              ConditionFailedException.class,
+              failed -> assertThat(failed.isLeaseMissing()).isTrue());
     }
   }
 

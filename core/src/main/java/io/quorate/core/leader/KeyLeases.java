@@ -191,7 +191,7 @@ final class KeyLeases {
   }
 
   /**
-   * The keys whose pending writes the request relies on, because they have made room or ended a
+   * The keys whose pending writes the request relies on, because they have made space or ended a
    * lease.
    */
   private Set<Key> dependencies(WriteRequest request) {

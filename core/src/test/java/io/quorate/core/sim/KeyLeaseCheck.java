@@ -85,7 +85,7 @@ final class KeyLeaseCheck {
       if (write.isExpiry && write.required == 0 && value.required > 0) {
         throw new InvariantViolation(Invariant.LEASE_ENDS_KEYS, write + " can bring back " + value);
       }
-      world.events.record(withLease ? SimEvent.DELETED_WITH_LEASE : SimEvent.ORPHAN_DELETED);
+      world.events.record(SimEvent.DELETED_WITH_LEASE);
       oracle.serial.read(write.last(), write.key);
       count++;
     }
@@ -143,6 +143,34 @@ final class KeyLeaseCheck {
             where + " has " + value + " of " + origins.get(value) + ", with " + lease);
       }
     }
+  }
+
+  /** Checks a write in a node's state: no election may find it with a key of an earlier lease. */
+  void held(String where, ClientWrite lease, IntFunction<@Nullable Entry> entries) {
+    if (lease.expiresAtMillis == 0
+        || lease.ledger.unclean
+        || SerializabilityCheck.isSafe(lease.last())) {
+      return;
+    }
+    for (int key = 0; key < keys(); key++) {
+      Entry entry = entries.apply(key);
+      if (entry != null && Objects.equals(entry.lease(), oracle.keys.get(lease.key))) {
+        ClientWrite value = oracle.require(key, entry, where);
+        if (origins.get(value) != origins.get(lease) && mayReturn(value, lease)) {
+          throw new InvariantViolation(
+              Invariant.LEASE_ENDS_KEYS, where + " has " + value + " with the later " + lease);
+        }
+      }
+    }
+  }
+
+  /** Whether the value precedes the lease's write, and all that has replaced it can be lost. */
+  private static boolean mayReturn(ClientWrite value, ClientWrite lease) {
+    return value.ledger == lease.ledger
+        && value.revision.compareTo(lease.revision) < 0
+        && lease.ledger.ofKey(value.key).stream()
+            .filter(write -> write.revision.compareTo(value.revision) > 0)
+            .noneMatch(write -> SerializabilityCheck.isSafe(write.last()));
   }
 
   /** Whether an election may have lost a write with w=0 that detached the value. */

@@ -118,12 +118,6 @@ final class KeyLeaseMutants {
             Invariant.ONLY_WHAT_WAS_WRITTEN,
             "Entry.java",
             "return Attributes.leased(required, lease);",
-            "return Attributes.NONE;"),
-        Mutant.of(
-            "leased keys that are inherited without a lease stay",
-            Invariant.CONVERGENCE,
-            "Expirer.java",
-            "deleteOrphans(nowNanos);",
-            ""));
+            "return Attributes.NONE;"));
   }
 }

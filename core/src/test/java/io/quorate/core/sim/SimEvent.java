@@ -79,7 +79,7 @@ enum SimEvent {
   EXPIRED("value expired"),
   INHERITED_VALUE_EXPIRED("value expired under a later leadership"),
   DELETED_WITH_LEASE("key deleted with its lease"),
-  ORPHAN_DELETED("inherited key without a lease deleted"),
+
   REFUSED_FOR_LEASE("refused: no such lease, or a conflict with one"),
   BATCH_APPENDED("batch appended"),
   RETRY_WAITED("retry completed when its write was confirmed"),
