@@ -10,6 +10,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -18,9 +19,11 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,17 +56,23 @@ final class LabStore implements AutoCloseable {
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final ExecutorService replication;
   private final AtomicLong versions = new AtomicLong();
-  private volatile int quorum = 1;
+  private volatile int quorum;
 
   /** The write of this version empties all nodes, as a restart would. */
   volatile long restartsAt;
 
   LabStore(Switch behavior, int maxDelayMs) throws IOException {
+    this(behavior, maxDelayMs, 1, Collections.nCopies(FOLLOWERS + 1, 0));
+  }
+
+  private LabStore(Switch behavior, int maxDelayMs, int quorum, List<Integer> ports)
+      throws IOException {
+    this.quorum = quorum;
     this.behavior = behavior;
     this.maxDelayMs = maxDelayMs;
     replication = behavior == Switch.SMALL_POOL ? Executors.newFixedThreadPool(FOLLOWERS) : threads;
-    for (int node = 0; node <= FOLLOWERS; node++) {
-      ServerSocket listener = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
+    for (int port : ports) {
+      ServerSocket listener = new ServerSocket(port, 10, InetAddress.getLoopbackAddress());
       Map<String, Entry> entries = new ConcurrentHashMap<>();
       listeners.add(listener);
       data.add(entries);
@@ -79,6 +88,19 @@ final class LabStore implements AutoCloseable {
             }
           });
     }
+  }
+
+  /** Runs a correct store until it is killed. The arguments are its quorum and its ports. */
+  public static void main(String[] arguments) throws IOException, InterruptedException {
+    List<Integer> numbers = Stream.of(arguments).map(Integer::valueOf).toList();
+    try (LabStore store =
+        new LabStore(Switch.CORRECT, 1, numbers.get(0), numbers.subList(1, numbers.size()))) {
+      store.threads.awaitTermination(10, TimeUnit.MINUTES);
+    }
+  }
+
+  List<Integer> ports() {
+    return listeners.stream().map(ServerSocket::getLocalPort).toList();
   }
 
   String url(int node) {

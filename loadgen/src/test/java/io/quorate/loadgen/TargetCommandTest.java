@@ -62,8 +62,8 @@ final class TargetCommandTest {
         .containsSubsequence(
             "running: W=6 sh -c",
             "exited with status 3",
-            "output: got 6 in store.target",
-            "store.target:7");
+            "store.target:7",
+            "output: got 6 in store.target");
     assertThat(refusal(withQuorum("quorum.command = sleep {w}00\nstartup = 100ms")))
         .contains("write quorum.server instead");
     assertThat(refusal(withQuorum("quorum.server = sleep {w}")))

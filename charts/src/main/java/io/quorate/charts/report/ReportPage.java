@@ -63,7 +63,7 @@ final class ReportPage {
     if (audit == null) {
       proof();
     } else if (!sweep.mismatches().isEmpty()) {
-      html.element("h2", "Mismatches of each follower");
+      html.element("h2", "Replicas");
     }
     MismatchTable.write(html, sweep.mismatches());
     reordering();

@@ -37,11 +37,12 @@ record CommandTemplate(Setting setting, List<String> words) {
   }
 
   private static List<String> fromWords(Setting setting) throws CommandException {
-    if (QUOTED.matcher(setting.value()).replaceAll("").matches(".*[\"'&|;<>$].*")) {
+    String line = QUOTED.matcher(setting.value()).matches() ? setting.unquoted() : setting.value();
+    if (QUOTED.matcher(line).replaceAll("").matches(".*[\"'&|;<>$].*")) {
       throw setting.invalid(
           "one program and its arguments, with paired quotes; for shell syntax, write sh -c '...'");
     }
-    return WORD.matcher(setting.value())
+    return WORD.matcher(line)
         .results()
         .map(word -> QUOTED.matcher(word.group()).replaceAll("$1$2"))
         .toList();

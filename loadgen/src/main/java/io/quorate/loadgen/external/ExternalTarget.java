@@ -94,9 +94,10 @@ public final class ExternalTarget implements SweepTarget, AutoCloseable {
       trial = new Trial(file, client, quorumSwitch, null);
     } catch (TargetException failed) {
       quorumSwitch.close();
+      String message = failed.getMessage() + quorumSwitch.outputTail();
       // The corrected file can then be run with the same --out.
       commandLog.toFile().delete();
-      throw stop.isRequested() ? new TargetException(StopSignal.STOPPED) : failed;
+      throw new TargetException(stop.isRequested() ? StopSignal.STOPPED : message);
     }
   }
 
@@ -159,7 +160,10 @@ public final class ExternalTarget implements SweepTarget, AutoCloseable {
         step.run();
       }
     } catch (TargetException failed) {
-      failure = output.context().stop().isRequested() ? StopSignal.STOPPED : failed.getMessage();
+      failure =
+          output.context().stop().isRequested()
+              ? StopSignal.STOPPED
+              : failed.getMessage() + quorumSwitch.outputTail();
     }
   }
 

@@ -88,6 +88,7 @@ final class QuorumSwitch implements AutoCloseable {
     }
   }
 
+  /** Leaves standard input open, because a store may run until it ends. */
   private Process start(CommandTemplate command, int quorum) throws TargetException {
     print.accept("running: " + command.describe(quorum));
     try {
@@ -98,7 +99,7 @@ final class QuorumSwitch implements AutoCloseable {
               .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
               .start();
       process = started;
-      started.getOutputStream().close();
+
       return started;
     } catch (IOException failed) {
       throw new TargetException(failed.getMessage() + "\n  check " + command.setting());
@@ -149,10 +150,11 @@ final class QuorumSwitch implements AutoCloseable {
   }
 
   private TargetException failure(String problem, CommandTemplate command) {
-    return new TargetException(problem + outputTail() + "\n  check " + command.setting());
+    return new TargetException(problem + "\n  check " + command.setting());
   }
 
-  private String outputTail() {
+  /** The end of the commands' output, as lines to append to a message. */
+  String outputTail() {
     try (InputStream in = Files.newInputStream(log)) {
       in.skipNBytes(Math.max(0, Files.size(log) - TAIL_BYTES));
       return new String(in.readNBytes(TAIL_BYTES), StandardCharsets.UTF_8)

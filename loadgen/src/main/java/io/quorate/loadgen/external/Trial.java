@@ -65,10 +65,12 @@ final class Trial {
               Deadline.after(file.restarts() ? file.settle : Duration.ZERO));
     } else {
       List<NodeUrl> expected = earlier.nodes.stream().skip(1).map(StoreNode::url).toList();
-      followers = awaitNodes(expected, file.followerRead, started);
+      followers =
+          awaitNodes(
+              expected, file.followerRead, file.restarts() ? started : Deadline.after(file.settle));
       if (followers.size() < expected.size()) {
         throw new TargetException(
-            "no response after the restart from "
+            "after the quorum was set, no response from "
                 + expected.stream().filter(url -> !followers.containsKey(url)).toList());
       }
     }

@@ -3,8 +3,10 @@ package io.quorate.loadgen.verdict;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
-import java.util.stream.DoubleStream;
+import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * How well a model explains the latencies of probes, as its wait plus a constant overhead plus
@@ -29,15 +31,11 @@ record Fit(WaitModel model, double overheadMs, double noiseMs, double logLikelih
   /** The most likely overhead, up to a limit, and noise. */
   static Fit of(WaitModel model, List<Probe> probes, double maxOverheadMs) {
     double unitMs = model.delays().maxMs();
-    // Where reads are slow, the machine is busy, and writes vary accordingly.
-    double busy = Math.max(NOISES[0], 2 * Probe.median(probes, Probe::readMs) / unitMs);
-    double[] noises =
-        DoubleStream.concat(DoubleStream.of(NOISES), DoubleStream.of(busy)).distinct().toArray();
-    List<WaitModel.Wait> waits = probes.stream().map(probe -> model.at(probe.quorum())).toList();
+    List<WaitModel.Wait> waits = waits(model, probes);
     List<Fit> fits = new ArrayList<>();
     for (int step = 0; step <= OVERHEAD_STEPS; step++) {
       double overheadMs = maxOverheadMs * step / OVERHEAD_STEPS;
-      for (double noise : noises) {
+      for (double noise : NOISES) {
         double sum = 0;
         for (int at = 0; at < probes.size(); at++) {
           WaitModel.Wait wait = waits.get(at);
@@ -58,16 +56,31 @@ record Fit(WaitModel model, double overheadMs, double noiseMs, double logLikelih
   /** Whether no quorum is systematically off. The best of the models can still be wrong. */
   boolean isAdequate(List<Probe> probes) {
     return Probe.byQuorum(probes).values().stream()
-        .allMatch(
-            same ->
-                Math.abs(same.stream().mapToDouble(this::distance).sum())
-                    <= MAX_BIAS * Math.sqrt(same.size()));
+        .allMatch(same -> Math.abs(bias(same)) <= MAX_BIAS * Math.sqrt(same.size()));
   }
 
-  private double distance(Probe probe) {
-    WaitModel.Wait wait = model.at(probe.quorum());
-    double distance =
-        (probe.latencyMs() - overheadMs - wait.meanMs()) / Math.hypot(wait.deviationMs(), noiseMs);
-    return Math.max(-OUTLIER_DISTANCE, Math.min(OUTLIER_DISTANCE, distance));
+  private double bias(List<Probe> probes) {
+    List<WaitModel.Wait> waits = waits(model, probes);
+    return IntStream.range(0, probes.size())
+        .mapToDouble(
+            at ->
+                (probes.get(at).latencyMs() - overheadMs - waits.get(at).meanMs())
+                    / Math.hypot(waits.get(at).deviationMs(), noiseMs))
+        .map(distance -> Math.max(-OUTLIER_DISTANCE, Math.min(OUTLIER_DISTANCE, distance)))
+        .sum();
+  }
+
+  /** The wait of each probe. While reads are slow, the machine is busy, and writes vary more. */
+  private static List<WaitModel.Wait> waits(WaitModel model, List<Probe> probes) {
+    Map<Integer, Double> usualMs = new HashMap<>();
+    Probe.byQuorum(probes)
+        .forEach((quorum, same) -> usualMs.put(quorum, Probe.median(same, Probe::readMs)));
+    List<WaitModel.Wait> waits = new ArrayList<>();
+    for (Probe probe : probes) {
+      WaitModel.Wait wait = model.at(probe.quorum());
+      double busyMs = probe.readMs() + usualMs.getOrDefault(probe.quorum(), 0.0);
+      waits.add(new WaitModel.Wait(wait.meanMs(), Math.hypot(wait.deviationMs(), busyMs)));
+    }
+    return waits;
   }
 }

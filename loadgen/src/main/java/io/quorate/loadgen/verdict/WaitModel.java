@@ -115,7 +115,8 @@ record WaitModel(Kind kind, Topology delays, int fixedQuorum) {
 
   String summary() {
     return switch (kind) {
-      case FOLLOWS_QUORUM -> "A write takes as long as the w-th fastest follower.";
+      case FOLLOWS_QUORUM ->
+          "A lone write takes as long as the w-th fastest follower. Under load, queues in the store can add to that.";
       case WAITS_FOR_ALL -> "The store waits for all followers, whatever the quorum.";
       case WAITS_FOR_NONE -> "The store waits for no follower.";
       case SEQUENTIAL -> "The store calls its followers one after another, so w delays add up.";

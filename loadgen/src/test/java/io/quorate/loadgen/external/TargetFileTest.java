@@ -49,6 +49,7 @@ final class TargetFileTest {
             FILE.replace(" = ", ":\t"),
             FILE.replace(' ', '\u00a0'),
             FILE.replace('"', '”').replace('-', '–'),
+            FILE.replaceFirst("W=.*", "'$0'"),
             FILE.replace("quorum.command", "QUORUM_COMMAND"),
             FILE.replace("0.1-1 ms", "0.0001 to 0.001 s"),
             FILE.replace("\"{value}\"", "{value}"),

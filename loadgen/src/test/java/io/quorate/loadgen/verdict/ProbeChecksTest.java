@@ -114,6 +114,23 @@ final class ProbeChecksTest {
   }
 
   @Test
+  void busySpellDuringOneQuorumDoesNotSpoilTheVerdict() {
+    SplittableRandom random = new SplittableRandom(1);
+    Machine busy = new Machine(10, 1, 600, true);
+    List<Probe> probes =
+        IntStream.range(0, 75)
+            .mapToObj(
+                at ->
+                    probe(
+                        WaitModel.Kind.FOLLOWS_QUORUM,
+                        at < 15 ? busy : Machine.IDLE,
+                        1 + at / 15,
+                        random))
+            .toList();
+    assertThat(LatencyCheck.judge(DELAYS, probes).outcome()).isEqualTo(Audit.Outcome.PASS);
+  }
+
+  @Test
   void wrongDelayInTheFileIsNoMistakeOfTheStore() {
     for (double declaredMs : new double[] {100, 330, 600, 2_000, 10_000}) {
       assertThat(
