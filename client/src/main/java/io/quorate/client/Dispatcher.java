@@ -2,13 +2,18 @@ package io.quorate.client;
 
 import io.quorate.client.cluster.Router;
 import io.quorate.client.cluster.Router.Route;
+import io.quorate.client.http.Threads;
 import io.quorate.client.http.Transport;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
@@ -48,6 +53,16 @@ final class Dispatcher {
 
   /** A few renewals at a time do without the loop, whose start could outlast a short lock. */
   private final Semaphore threadedRenewals = new Semaphore(8);
+
+  /** Submits renewals, one for each lock or lease at most, because {@link #enter} can block. */
+  private final Executor renewalStarter =
+      new ThreadPoolExecutor(
+          0,
+          1,
+          1,
+          TimeUnit.SECONDS,
+          new LinkedBlockingQueue<>(),
+          task -> Threads.daemon("renewal-starter", task));
 
   /** The open calls. The loop ends once the client is closed and this is 0. */
   private final AtomicInteger open = new AtomicInteger();
@@ -160,13 +175,14 @@ final class Dispatcher {
               () -> caller.run(call, timeout), Callbacks.SHARED::executeFirst)
           .whenComplete((result, failure) -> threadedRenewals.release());
     }
-    try {
-      Task<T> task = new CallTask<>(enter(), call, call.lane().forRenewals(), Task.Origin.NESTED);
-      task.scheduler.submit(task);
-      return task.result;
-    } catch (QuorateException notStarted) {
-      return CompletableFuture.failedFuture(notStarted);
-    }
+    return CompletableFuture.supplyAsync(this::enter, renewalStarter)
+        .thenCompose(
+            running -> {
+              Task<T> task =
+                  new CallTask<>(running, call, call.lane().forRenewals(), Task.Origin.NESTED);
+              running.submit(task);
+              return task.result;
+            });
   }
 
   /**

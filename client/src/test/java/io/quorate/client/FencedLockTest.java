@@ -3,7 +3,10 @@ package io.quorate.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.client.http.Credentials;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -114,6 +117,26 @@ final class FencedLockTest {
         },
         FakeNode.HANG_UP,
         "");
+  }
+
+  @Test
+  @Tag("slow")
+  void lockEndsOnTimeWhileTheTokenSourceBlocks() throws Exception {
+    node.then(200, FakeNode.WRITTEN);
+    CompletableFuture<String> lateToken = new CompletableFuture<>();
+    AtomicBoolean blocked = new AtomicBoolean();
+    try (QuorateClient secured =
+        QuorateClient.builder(node.url())
+            .credentials(
+                Credentials.NONE.withTokenSource(() -> blocked.get() ? lateToken.get() : "token"))
+            .build()) {
+      secured.async().write(Operation.put("starts the event loop", "")).join();
+      FencedLock lock = secured.lock("name", Duration.ofSeconds(2));
+      blocked.set(true);
+      assertThat(lock.ended()).succeedsWithin(Duration.ofSeconds(30));
+    } finally {
+      lateToken.complete("token");
+    }
   }
 
   @Test
