@@ -152,8 +152,9 @@ public final class Operation {
    * condition fails if there is no such key. Replaces a time to live, and is replaced by one.
    */
   public Operation lease(String leaseKey) {
-    if (kind != Kind.PUT || leaseKey.isEmpty()) {
-      throw new IllegalArgumentException("only a put takes a lease, whose key is not empty");
+    if ((kind != Kind.PUT && kind != Kind.ADD) || leaseKey.isEmpty()) {
+      throw new IllegalArgumentException(
+          "only a put or an add takes a lease, whose key is not empty");
     }
     return new Operation(kind, key, value, "", match, absent, leaseKey);
   }

@@ -7,6 +7,7 @@ import io.quorate.client.BatchResult;
 import io.quorate.client.ConditionFailedException;
 import io.quorate.client.FencedLock;
 import io.quorate.client.KeyValue;
+import io.quorate.client.Lease;
 import io.quorate.client.Operation;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.Quorum;
@@ -166,6 +167,15 @@ final class ClientTransactionsTest {
                     }))
         .hasMessage("total 100");
     assertThat(client.get("c")).isEmpty();
+  }
+
+  @Test
+  void counterEndsWithItsLease() {
+    try (Lease lease = client.lease("c", Duration.ofHours(1))) {
+      client.write(Operation.add("a", 1).lease(lease));
+      assertThat(client.increment("a", 1)).isEqualTo(52);
+    }
+    assertThat(client.get("a")).isEmpty();
   }
 
   @Test
