@@ -76,10 +76,8 @@ final class BatchWriter {
       }
       tally.add(Tally.Count.IMPORTED, puts.size());
     } catch (ConditionFailedException failed) {
-      DumpEntry skipped = live.remove(failed.index());
-      boolean orphaned =
-          skipped.isLeased() && (!ifAbsent || client.get(skipped.keyText()).isEmpty());
-      tally.add(orphaned ? Tally.Count.ORPHANED : Tally.Count.EXISTING, 1);
+      live.remove(failed.index());
+      tally.add(failed.isLeaseMissing() ? Tally.Count.ORPHANED : Tally.Count.EXISTING, 1);
       writeHalves(live);
     } catch (RejectedException rejected) {
       if (live.size() == 1) {
