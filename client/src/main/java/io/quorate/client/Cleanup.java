@@ -6,17 +6,20 @@ final class Cleanup {
   private Cleanup() {}
 
   /**
-   * Runs repeatable calls to their end, even on an interrupted thread, which stays interrupted. Any
-   * other failure is ignored, because the key expires by itself.
+   * Runs repeatable calls to their end, even on an interrupted thread, which stays interrupted.
+   * Returns false after any other failure, which leaves the key to expire.
    */
-  static void run(Runnable calls) {
+  static boolean run(Runnable calls) {
     boolean interrupted = Thread.interrupted();
-    while (!succeeds(calls) && Thread.interrupted()) {
+    boolean succeeded = succeeds(calls);
+    while (!succeeded && Thread.interrupted()) {
       interrupted = true;
+      succeeded = succeeds(calls);
     }
     if (interrupted) {
       Thread.currentThread().interrupt();
     }
+    return succeeded;
   }
 
   private static boolean succeeds(Runnable calls) {

@@ -21,6 +21,7 @@ public final class FencedLock implements AutoCloseable {
   private final LockClaim claim;
   private final long token;
   private final Validity validity;
+  private final Releaser releaser;
 
   /**
    * The end of the last turn. Writes of the key take turns, because each needs the revision of the
@@ -32,14 +33,13 @@ public final class FencedLock implements AutoCloseable {
   /** The latest known revision of the lock's key. Used only during a turn. */
   private Revision revision;
 
-  private volatile boolean closed;
-
   FencedLock(LockCalls calls, Revision acquired, Validity validity) {
     this.calls = calls;
     this.claim = calls.claim();
     this.token = acquired.version();
     this.revision = acquired;
     this.validity = validity;
+    this.releaser = new Releaser(validity, claim.quorum(), this::deleteInTurn);
   }
 
   FencedLock start() {
@@ -169,8 +169,8 @@ public final class FencedLock implements AutoCloseable {
     }
   }
 
-  boolean isClosed() {
-    return closed;
+  Releaser releaser() {
+    return releaser;
   }
 
   /**
@@ -179,16 +179,15 @@ public final class FencedLock implements AutoCloseable {
    */
   @Override
   public void close() {
-    boolean held = !closed && isHeld();
-    closed = true;
-    validity.end();
-    if (held) {
-      CompletableFuture<?> turn = awaitTurn();
-      try {
-        calls.release(revision);
-      } finally {
-        turn.complete(null);
-      }
+    releaser.release();
+  }
+
+  private void deleteInTurn() {
+    CompletableFuture<?> turn = awaitTurn();
+    try {
+      calls.release(revision);
+    } finally {
+      turn.complete(null);
     }
   }
 }

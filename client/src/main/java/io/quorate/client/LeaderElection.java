@@ -44,6 +44,11 @@ public final class LeaderElection implements AutoCloseable {
   private final Thread thread;
   private final CompletableFuture<Void> done = new CompletableFuture<>();
 
+  /**
+   * Completes after {@link #stop}, once the thread has ended or the client's timeout has passed.
+   */
+  private final CompletableFuture<Void> graceEnded = new CompletableFuture<>();
+
   /** The lock while the task runs. Guarded by this. */
   private @Nullable FencedLock term;
 
@@ -147,20 +152,35 @@ public final class LeaderElection implements AutoCloseable {
     if (!stopped) {
       stopped = true;
       thread.interrupt();
+      done.whenComplete((result, failure) -> graceEnded.complete(null));
+      graceEnded
+          .completeOnTimeout(null, client.timeout().toNanos(), TimeUnit.NANOSECONDS)
+          .thenRunAsync(this::resign, Callbacks.SHARED::executeFirst);
+    }
+  }
+
+  /** A task that has swallowed its interrupt would otherwise lead forever. */
+  private void resign() {
+    FencedLock last;
+    synchronized (this) {
+      last = term;
+    }
+    if (last != null) {
+      last.releaser().resign();
     }
   }
 
   /**
    * Leaves the queue, or interrupts the task. The lock is released when the task returns, which
-   * this method awaits for up to the client's timeout.
+   * this method awaits for up to the client's timeout. After that, {@link FencedLock#isHeld} turns
+   * false, and the lock is left to expire.
    */
   @Override
   public void close() {
     stop();
     if (!Thread.currentThread().equals(thread)) {
-      done.exceptionally(failure -> null)
-          .completeOnTimeout(null, client.timeout().toNanos(), TimeUnit.NANOSECONDS)
-          .join();
+      graceEnded.join();
+      resign();
     }
   }
 }

@@ -34,6 +34,7 @@ public final class Lease implements AutoCloseable {
   private volatile Revision revision = Revision.NONE;
 
   private final Validity validity;
+  private final Releaser releaser;
 
   private Lease(
       Calls calls,
@@ -48,6 +49,7 @@ public final class Lease implements AutoCloseable {
     this.ttl = ttl;
     this.quorum = quorum;
     this.validity = create(new Retries(timeout));
+    this.releaser = new Releaser(validity, quorum, this::revoke);
   }
 
   /** Creates the key, and starts to renew it. */
@@ -162,11 +164,11 @@ public final class Lease implements AutoCloseable {
    */
   @Override
   public void close() {
-    boolean alive = isAlive();
-    validity.end();
-    if (alive) {
-      Cleanup.run(this::revoke);
-    }
+    releaser.release();
+  }
+
+  Releaser releaser() {
+    return releaser;
   }
 
   private void revoke() {

@@ -59,18 +59,16 @@ record LockCalls(
   }
 
   /**
-   * Deletes the key if it is this claim's, as far as the cluster can be reached.
+   * Deletes the key if it is this claim's.
    *
    * @param known the latest known revision of the key; null for none
    */
   void release(@Nullable Revision known) {
-    Cleanup.run(
-        () -> {
-          Revision revision = known == null ? ownRevision() : known;
-          while (revision != null && !tryDelete(revision)) {
-            revision = ownRevision();
-          }
-        });
+
+    Revision revision = known == null ? ownRevision() : known;
+    while (revision != null && !tryDelete(revision)) {
+      revision = ownRevision();
+    }
   }
 
   /** As {@link #release}, for a key that nothing renews. */

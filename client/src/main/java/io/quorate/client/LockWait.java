@@ -52,8 +52,12 @@ final class LockWait {
     this.place = new QueueCall.Place(wait, poll);
   }
 
-  /** Null if others hold the lock for all of the wait. */
-  @Nullable FencedLock acquire() throws InterruptedException {
+  /**
+   * Null if others hold the lock for all of the wait.
+   *
+   * @param onWaitEnded runs before the cleanup, which hides the thread's interrupt while it lasts
+   */
+  @Nullable FencedLock acquire(Runnable onWaitEnded) {
     FencedLock lock = null;
     try {
       do {
@@ -61,6 +65,7 @@ final class LockWait {
       } while (lock == null && !place.isOver());
       return lock;
     } finally {
+      onWaitEnded.run();
       if (watch != null && !watch.cancel(false)) {
         watch.thenAccept(Watch::close);
       }
@@ -70,7 +75,7 @@ final class LockWait {
     }
   }
 
-  private @Nullable FencedLock waitOnce() throws InterruptedException {
+  private @Nullable FencedLock waitOnce() {
     released.drainPermits();
     long sentNanos = System.nanoTime();
     QueueCall.Result result;
@@ -97,8 +102,7 @@ final class LockWait {
     return inDoubt && calls.ownRevision() != null ? tryOnce() : null;
   }
 
-  private @Nullable FencedLock orAwaitRelease(@Nullable FencedLock lock)
-      throws InterruptedException {
+  private @Nullable FencedLock orAwaitRelease(@Nullable FencedLock lock) {
     if (lock == null && watch == null && !place.isOver()) {
       // In the background, because the nodes may have no watch to spare.
       watch =
@@ -116,12 +120,16 @@ final class LockWait {
     }
   }
 
-  private @Nullable FencedLock orPause(@Nullable FencedLock lock, Duration pause)
-      throws InterruptedException {
+  private @Nullable FencedLock orPause(@Nullable FencedLock lock, Duration pause) {
     if (lock != null || place.isOver()) {
       return lock;
     }
-    released.tryAcquire(place.remaining(pause).toNanos(), TimeUnit.NANOSECONDS);
+    try {
+      released.tryAcquire(place.remaining(pause).toNanos(), TimeUnit.NANOSECONDS);
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      throw UnavailableException.interrupted();
+    }
     return place.isOver() ? tryOnce() : null;
   }
 
@@ -179,14 +187,14 @@ final class LockWait {
 
   private void cleanUp(@Nullable FencedLock lock) {
     if (lock == null) {
-      calls.withTimeout(CLEANUP_TIMEOUT).release(null);
+      Cleanup.run(() -> calls.withTimeout(CLEANUP_TIMEOUT).release(null));
     }
     // A proxy may keep a request in the queue until its poll ends.
     CompletableFuture.delayedExecutor(
             poll.plus(RETRY).toNanos(), TimeUnit.NANOSECONDS, Callbacks.SHARED)
         .execute(
             () -> {
-              if (lock == null || lock.isClosed()) {
+              if (lock == null || lock.releaser().isReleased()) {
                 calls.releaseAsync();
               }
             });

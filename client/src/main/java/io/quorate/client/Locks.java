@@ -1,60 +1,89 @@
 package io.quorate.client;
 
 import java.time.Duration;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** The locks that one client holds or waits for, and its elections. Thread-safe. */
+/** The locks that one client holds or waits for, its leases and its elections. Thread-safe. */
 final class Locks {
 
   static final Duration FOREVER = Duration.ofDays(Integer.MAX_VALUE);
 
-  private final Set<FencedLock> held = ConcurrentHashMap.newKeySet();
+  /** A waiting thread. Keeps the interrupt from {@link #close} apart from the application's. */
+  private static final class Waiter {
+    private enum State {
+      WAITING,
+      WOKEN,
+      LEAVING
+    }
+
+    final CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
+    private final Thread thread = Thread.currentThread();
+    private State state = State.WAITING;
+
+    synchronized void wake() {
+      if (state == State.WAITING && !thread.isInterrupted()) {
+        state = State.WOKEN;
+        thread.interrupt();
+      }
+    }
+
+    synchronized void onWaitEnded() {
+      if (state == State.WOKEN) {
+        Thread.interrupted();
+      }
+      state = State.LEAVING;
+    }
+  }
+
+  private final Set<Releaser> held = ConcurrentHashMap.newKeySet();
   private final Set<LeaderElection> elections = ConcurrentHashMap.newKeySet();
 
-  /** The waiting threads, and the end of each wait. Guarded by this, like the next field. */
-  private final Map<Thread, CompletableFuture<@Nullable Void>> waiting = new HashMap<>();
+  /** Guarded by this, like the next field. */
+  private final Set<Waiter> waiting = new HashSet<>();
 
   private boolean closed;
 
   Optional<FencedLock> acquire(String name, LockWait wait) throws InterruptedException {
-    CompletableFuture<@Nullable Void> ended = enter();
+    Waiter waiter = enter();
     try {
-      FencedLock lock = wait.acquire();
+      FencedLock lock = wait.acquire(waiter::onWaitEnded);
       if (lock != null) {
-        held.add(lock);
-        lock.ended().thenRun(() -> held.remove(lock));
+        releaseOnClose(lock.releaser());
       }
       checkOpen();
       return Optional.ofNullable(lock);
-    } catch (UnavailableException | InterruptedException failed) {
-      checkOpen();
+    } catch (UnavailableException failed) {
       if (Thread.interrupted()) {
         throw new InterruptedException("interrupted while waiting for the lock " + name);
       }
+      checkOpen();
       throw failed;
     } finally {
-      leave();
-      ended.complete(null);
+      leave(waiter);
+      waiter.ended.complete(null);
     }
   }
 
-  private synchronized CompletableFuture<@Nullable Void> enter() {
+  void releaseOnClose(Releaser releaser) {
+    held.add(releaser);
+    releaser.whenDone(() -> held.remove(releaser));
+  }
+
+  private synchronized Waiter enter() {
     checkOpen();
-    return waiting.computeIfAbsent(Thread.currentThread(), thread -> new CompletableFuture<>());
+    Waiter waiter = new Waiter();
+    waiting.add(waiter);
+    return waiter;
   }
 
-  private synchronized void leave() {
-    waiting.remove(Thread.currentThread());
-    if (closed) {
-      Thread.interrupted(); // clears the interrupt from close(), which is not the application's
-    }
+  private synchronized void leave(Waiter waiter) {
+    waiting.remove(waiter);
   }
 
   private synchronized void checkOpen() {
@@ -72,15 +101,28 @@ final class Locks {
 
   /** Ends the waits first, so that none gets a lock when the client can no longer release it. */
   void close() {
-    List<CompletableFuture<@Nullable Void>> waits;
+    List<Waiter> waiters;
     synchronized (this) {
       closed = true;
       elections.forEach(LeaderElection::stop);
-      waiting.keySet().forEach(Thread::interrupt);
-      waits = List.copyOf(waiting.values());
+      waiting.forEach(Waiter::wake);
+      waiters = List.copyOf(waiting);
     }
-    waits.forEach(CompletableFuture::join);
+    waiters.forEach(waiter -> waiter.ended.join());
     elections.forEach(LeaderElection::close);
-    held.forEach(FencedLock::close);
+    releaseAll();
+  }
+
+  /** A quorum that is out of reach costs one timeout, not one for each key. */
+  private void releaseAll() {
+    Set<String> failedQuorums = new HashSet<>();
+    for (Releaser releaser : held) {
+      String quorum = releaser.quorum().toString();
+      if (failedQuorums.contains(quorum)) {
+        releaser.resign();
+      } else if (!releaser.release()) {
+        failedQuorums.add(quorum);
+      }
+    }
   }
 }

@@ -13,8 +13,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -47,8 +45,6 @@ public final class QuorateClient implements AutoCloseable {
 
   /** What {@link #close} has to close. */
   private final Locks locks = new Locks();
-
-  private final Set<Lease> leases = ConcurrentHashMap.newKeySet();
 
   QuorateClient(
       List<NodeUrl> nodes, Credentials credentials, Duration timeout, boolean idempotent) {
@@ -333,8 +329,7 @@ public final class QuorateClient implements AutoCloseable {
    */
   public Lease lease(String name, Duration ttl, Quorum quorum) {
     Lease lease = Lease.open(calls, dispatcher, name, ttl, quorum, timeout);
-    leases.add(lease);
-    lease.ended().thenRun(() -> leases.remove(lease));
+    locks.releaseOnClose(lease.releaser());
     return lease;
   }
 
@@ -419,7 +414,6 @@ public final class QuorateClient implements AutoCloseable {
   @Override
   public void close() {
     locks.close();
-    leases.forEach(Lease::close);
     watches.close();
     dispatcher.close();
   }

@@ -1,0 +1,69 @@
+package io.quorate.client;
+
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Deletes the key of a lock or a lease, once. Every caller waits for that: the end of the validity
+ * wakes the application, which may then close the client or exit. Thread-safe.
+ */
+final class Releaser {
+
+  private final Validity validity;
+  private final Quorum quorum;
+  private final Runnable delete;
+
+  /** Completes when nothing is left to do, with false if the delete has failed. */
+  private final CompletableFuture<Boolean> done = new CompletableFuture<>();
+
+  /** Whether the holder has ended the validity itself. Invariant: set before that end. */
+  private volatile boolean resigned;
+
+  private volatile boolean released;
+
+  Releaser(Validity validity, Quorum quorum, Runnable delete) {
+    this.validity = validity;
+    this.quorum = quorum;
+    this.delete = delete;
+    validity
+        .ended()
+        .thenRun(
+            () -> {
+              if (!resigned) {
+                done.complete(true);
+              }
+            });
+  }
+
+  Quorum quorum() {
+    return quorum;
+  }
+
+  /** Whether {@link #release} has been called. */
+  boolean isReleased() {
+    return released;
+  }
+
+  void whenDone(Runnable action) {
+    done.thenRun(action);
+  }
+
+  /** Ends the validity and the renewals. The key stays until {@link #release}, or its expiry. */
+  void resign() {
+    if (validity.isValid()) {
+      resigned = true;
+    }
+    validity.end();
+  }
+
+  /** Resigns, and deletes the key unless it was lost before. Returns false if that has failed. */
+  boolean release() {
+    released = true;
+    resign();
+    synchronized (this) {
+      if (!done.isDone()) {
+        done.complete(!resigned || Cleanup.run(delete));
+      }
+    }
+    return done.join();
+  }
+}
