@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A CA and its certificates in a directory.
@@ -58,7 +59,7 @@ final class CertificateAuthority {
     Path certificate = directory.resolve(CA_CERTIFICATE);
     if (!Files.exists(certificate)) {
       requireReplaceable(directory.resolve(CA_KEY), certificate);
-      CertifiedKey authority = keytool.newAuthority(AUTHORITY_DAYS);
+      CertifiedKey authority = keytool.newAuthority(Math.max(AUTHORITY_DAYS, policy.days() + 1));
       OutputFiles.createPrivateDirectory(directory);
       OutputFiles.saveSecret(directory.resolve(CA_KEY), Pem.encode(authority.key()));
       OutputFiles.savePublic(certificate, Pem.encode(authority.chain().get(0)));
@@ -118,13 +119,29 @@ final class CertificateAuthority {
   private boolean isGood(Path file) throws UnusableFileException {
     X509Certificate certificate = certificates(file).get(0);
     return certificate.getNotAfter().toInstant().isAfter(Instant.now().plus(RENEWAL_PERIOD))
-        && certificates(directory.resolve(CA_CERTIFICATE)).stream()
-            .anyMatch(issuer -> CertifiedKey.isIssuer(issuer, certificate));
+        && issuersOf(certificate).findAny().isPresent();
   }
 
-  private static String validity(Path file) throws UnusableFileException {
-    Instant end = certificates(file).get(0).getNotAfter().toInstant();
-    return "valid until " + LocalDate.ofInstant(end, ZoneOffset.UTC);
+  private Stream<X509Certificate> issuersOf(X509Certificate certificate)
+      throws UnusableFileException {
+    return certificates(directory.resolve(CA_CERTIFICATE)).stream()
+        .filter(issuer -> CertifiedKey.isIssuer(issuer, certificate));
+  }
+
+  private String validity(Path file) throws UnusableFileException {
+    X509Certificate certificate = certificates(file).get(0);
+    Instant end = certificate.getNotAfter().toInstant();
+    return "valid until "
+        + issuersOf(certificate)
+            .map(issuer -> issuer.getNotAfter().toInstant())
+            .max(Instant::compareTo)
+            .filter(end::isAfter)
+            .map(earlier -> date(earlier) + ", when the CA expires: replace the CA before then")
+            .orElse(date(end));
+  }
+
+  private static String date(Instant instant) {
+    return LocalDate.ofInstant(instant, ZoneOffset.UTC).toString();
   }
 
   private static List<X509Certificate> certificates(Path file) throws UnusableFileException {

@@ -13,8 +13,9 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -68,29 +69,52 @@ final class ClusterDirectory {
 
   /** The hosts that have a folder. */
   List<Host> hosts() throws IOException, UnusableFileException, CommandException {
-    List<Host> hosts = new ArrayList<>();
+    return List.copyOf(hostsByFolder().values());
+  }
+
+  private Map<Path, Host> hostsByFolder()
+      throws IOException, UnusableFileException, CommandException {
+    Map<Path, Host> hosts = new LinkedHashMap<>();
     try (Stream<Path> entries = Files.list(directory)) {
       for (Path folder : entries.sorted().toList()) {
         Path settings = folder.resolve(SETTINGS);
         String url =
             Files.exists(settings) ? EnvironmentFile.read("--dir", settings).get("NODE_URL") : null;
         if (url != null) {
-          hosts.add(Host.parse(url));
+          hosts.put(folder, Host.parse(url));
         }
       }
     }
     return hosts;
   }
 
+  /** The host's folder, also after it was renamed or its {@code NODE_URL} was edited. */
+  Path folderOf(Host host) throws IOException, UnusableFileException, CommandException {
+    Path usual = defaultFolderOf(host);
+    Map<Path, Host> existing = hostsByFolder();
+    List<Path> own =
+        existing.entrySet().stream()
+            .filter(entry -> entry.getValue().url().equals(host.url()))
+            .map(Map.Entry::getKey)
+            .toList();
+    if (own.isEmpty() && existing.containsKey(usual)) {
+      throw CommandException.failed(
+          usual
+              + " has another NODE_URL than "
+              + host.url()
+              + ": name that host, or rename the folder");
+    }
+    return own.isEmpty() || own.contains(usual) ? usual : own.get(0);
+  }
+
   /** Has no colon, which scp would misread. */
-  Path folderOf(Host host) {
+  private Path defaultFolderOf(Host host) {
     String name = host.names().get(0).replace(':', '_');
     boolean needsPort = host.url().port() != Host.DEFAULT_PORT || RESERVED.contains(name);
     return directory.resolve(needsPort ? name + "_" + host.url().port() : name);
   }
 
-  void writeFilesOf(Host host) throws IOException, UnusableFileException {
-    Path folder = folderOf(host);
+  void writeFilesOf(Host host, Path folder) throws IOException, UnusableFileException {
     copy(CA_CERTIFICATE, folder);
     copy(CLIENTS, folder);
     if (Files.exists(folder.resolve(SETTINGS))) {

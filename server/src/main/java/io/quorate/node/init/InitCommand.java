@@ -8,6 +8,7 @@ import io.quorate.command.credentials.UnusableFileException;
 import io.quorate.core.leader.Leader;
 import io.quorate.log.storage.FileFailure;
 import io.quorate.node.config.Environment;
+import io.quorate.replication.api.HttpUrl;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -118,9 +120,12 @@ final class InitCommand implements Subcommand {
       Path folder = cluster.folderOf(host);
       List<String> earlier = CertificateAuthority.namesIn(folder);
       // A renewal need not repeat the further names.
-      List<String> names = host.names().size() == 1 && !earlier.isEmpty() ? earlier : host.names();
+      List<String> names =
+          host.names().size() == 1
+              ? Stream.concat(host.names().stream(), earlier.stream().skip(1)).toList()
+              : host.names();
       out.println(folder + ": " + authority.certify(folder, names));
-      cluster.writeFilesOf(host);
+      cluster.writeFilesOf(host, folder);
     }
     String setVariables = cluster.writeAdminVariables();
     out.println("\nCopy each folder's files to /etc/quorate on its host, with their permissions.");
@@ -134,16 +139,27 @@ final class InitCommand implements Subcommand {
       out.println("  " + terminal.program() + " members --add " + url);
     }
     out.println("  " + terminal.program() + " status");
+    List<String> initial = cluster.initialMembers();
+    if (initial.size() == 1) {
+      out.println(
+          "This is a single node, which cannot grow. Several hosts are separated by spaces.");
+    } else if (!added.isEmpty()) {
+      out.println(
+          "New hosts join the cluster that began with "
+              + String.join(",", initial)
+              + ". To correct that list before the first start, use a new directory.");
+    }
   }
 
   /** The hosts that are new, and so have to join by a membership change. */
   private List<Host> addedHosts(ClusterDirectory cluster, List<Host> hosts)
-      throws UnusableFileException, CommandException {
+      throws IOException, UnusableFileException, CommandException {
+    List<HttpUrl> known = cluster.hosts().stream().map(Host::url).toList();
     List<String> initial = cluster.initialMembers();
     List<Host> added =
         hosts.stream()
             .filter(host -> initial.stream().noneMatch(host.url()::matches))
-            .filter(host -> !Files.exists(cluster.folderOf(host)))
+            .filter(host -> !known.contains(host.url()))
             .toList();
     if (initial.size() == 1 && !added.isEmpty()) {
       throw CommandException.failed(

@@ -95,6 +95,20 @@ final class InitCommandTest {
     assertThat(init(1, "--renew")).contains("ca.key is missing");
   }
 
+  @Test
+  void aRenewalFollowsAnEditedUrlAndReportsAnEarlierEndOfTheCa() throws Exception {
+    assertThat(init(0, "--days=5000", "a,b")).contains("single node").doesNotContain("CA expires");
+    String key = text("a/key.pem");
+    Files.writeString(directory.resolve("a/node.env"), text("a/node.env").replace("//a:", "//c:"));
+
+    assertThat(init(0, "--days=6000")).contains("certificate renewed", "when the CA expires");
+    assertThat(certificate("a").getSubjectAlternativeNames().stream().map(name -> "" + name.get(1)))
+        .startsWith("c", "b");
+    assertThat(text("a/key.pem")).isEqualTo(key);
+    assertThat(directory.resolve("c")).doesNotExist();
+    assertThat(init(1, "a")).contains("another NODE_URL");
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {
