@@ -94,6 +94,7 @@ public final class WaitQueue {
     if (leader != null && !state.membersAreCurrent()) {
       refuse(write, Refusal.unsupported("waiting writes"));
     } else if (leader != null) {
+      write.keys.forEach(key -> leader.deleteIfExpired(key, nowNanos));
       serve(leader, nowNanos);
     } else if (!gate.mustWait(write.request, nowNanos)) {
       proposeLast(write, nowNanos);
@@ -244,7 +245,6 @@ public final class WaitQueue {
 
   /** Ends the wait with an ordinary write, so that a refusal is as certain as any other. */
   private void proposeLast(WaitingWrite write, long nowNanos) {
-
     gate.propose(dequeue(write, nowNanos), nowNanos);
   }
 
@@ -327,7 +327,18 @@ public final class WaitQueue {
       places += write.keys.size();
       sizeBytes += write.request.sizeBytes();
     }
-    write.keys.forEach(this::onChanged);
+    onMoved(write);
+  }
+
+  /** A write that is not ready moves no line. So a poll costs the same however many others wait. */
+  private void onMoved(WaitingWrite write) {
+    Leader leader = gate.openLeader();
+    boolean mayBeReady = leader == null || isReady(write, leader);
+    for (Key key : write.keys) {
+      if (mayBeReady || stalled.contains(key)) {
+        onChanged(key);
+      }
+    }
   }
 
   /** Receives the outcome of a proposed write. */
