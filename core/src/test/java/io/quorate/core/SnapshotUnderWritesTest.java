@@ -15,6 +15,7 @@ import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.TestLimits;
+import io.quorate.core.store.EntityTags;
 import io.quorate.core.view.FollowerState;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -72,14 +73,13 @@ final class SnapshotUnderWritesTest extends NoOpOutbox {
   }
 
   private void write(int key) {
+    write(key, Condition.NONE);
+  }
+
+  private void write(int key, Condition condition) {
     leader.propose(
         new WriteRequest(
-            Key.of("key" + key),
-            new byte[30],
-            Condition.NONE,
-            0,
-            1_000,
-            new Writes.RecordingWaiter()),
+            Key.of("key" + key), new byte[30], condition, 0, 1_000, new Writes.RecordingWaiter()),
         1);
   }
 
@@ -123,6 +123,23 @@ final class SnapshotUnderWritesTest extends NoOpOutbox {
   @Test
   void oneSnapshotSufficesWhileWritesContinue() {
     fallBehind();
+    assertOneSnapshotSuffices();
+  }
+
+  @Test
+  void writesThatWaitForTheSnapshotDoNotHoldUpOthers() {
+    fallBehind();
+    while (snapshots == 0) {
+      messages.remove().run();
+    }
+    var exists = new Condition(EntityTags.ANY, null);
+    write(KEYS - 1, exists);
+    write(0);
+    write(KEYS - 2, exists);
+    assertOneSnapshotSuffices();
+  }
+
+  private void assertOneSnapshotSuffices() {
     int writes = 0;
     while (followerState.head().appliedVersion() < KEYS) {
       for (int i = 0; i < 3; i++) {

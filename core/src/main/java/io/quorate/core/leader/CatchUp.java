@@ -103,10 +103,17 @@ final class CatchUp {
   private boolean isWindowOpen(FollowerProgress follower) {
     Backlog backlog = writes.backlog();
     long inFlight = follower.inFlight();
+    long base = follower.base();
+    long maxBytes = limits.windowBytes();
+    if (follower.snapshot != null) {
+      // A dependent write may be held until the snapshot ends. Others must keep passing it.
+      base = follower.dependent.skip(base, follower.acknowledged);
+      maxBytes -= follower.dependent.skippedBytes();
+    }
     return inFlight == 0
         || (inFlight < limits.windowVersions()
-            && follower.base() + 1 >= backlog.first()
-            && backlog.bytesBetween(follower.base(), follower.next - 1) < limits.windowBytes());
+            && base + 1 >= backlog.first()
+            && backlog.bytesBetween(base, follower.next - 1) < maxBytes);
   }
 
   /** Resets the follower's link, which drops everything in flight, including a heartbeat. */

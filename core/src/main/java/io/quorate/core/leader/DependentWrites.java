@@ -3,9 +3,9 @@ package io.quorate.core.leader;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.VersionSet;
 import io.quorate.core.message.Outbox;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
 
 /**
  * The writes that wait until one follower has reached their {@linkplain Barriers barrier}. They
@@ -16,20 +16,47 @@ import java.util.List;
  */
 final class DependentWrites {
 
-  /** Invariant: in version order. */
-  private final ArrayDeque<List<Mutation>> held = new ArrayDeque<>();
+  /** By first version. */
+  private final TreeMap<Long, List<Mutation>> held = new TreeMap<>();
+
+  /** How far {@link #skip} has come since a write was last removed. */
+  private long skippedThrough;
+
+  /** The size of the held writes through that version. */
+  private long skippedBytes;
 
   void add(List<Mutation> write) {
-    held.add(write);
+    held.put(write.get(0).version(), write);
   }
 
   void clear() {
     held.clear();
+    resetSkipped();
+  }
+
+  private void resetSkipped() {
+    skippedThrough = 0;
+    skippedBytes = 0;
+  }
+
+  /** The last version v for which all of (base, v] are held or acknowledged. */
+  long skip(long base, VersionSet acknowledged) {
+    skippedThrough = acknowledged.endOfRun(Math.max(base, skippedThrough));
+    List<Mutation> write;
+    while ((write = held.get(skippedThrough + 1)) != null) {
+      skippedBytes += sizeBytes(write);
+      skippedThrough = acknowledged.endOfRun(skippedThrough + write.size());
+    }
+    return skippedThrough;
+  }
+
+  long skippedBytes() {
+    return skippedBytes;
   }
 
   /** Whether {@link #nextGroup} has anything to send. */
   boolean hasGroup(VersionSet acknowledged, Barriers barriers) {
-    return !held.isEmpty() && barriers.of(held.element()) <= acknowledged.through();
+    return !held.isEmpty() && barriers.of(oldest()) <= acknowledged.through();
   }
 
   /** Removes the oldest writes that need only acknowledged versions and each other. */
@@ -37,19 +64,30 @@ final class DependentWrites {
     List<Mutation> group = new ArrayList<>();
     long covered = acknowledged.through();
     long bytes = 0;
-    while (!held.isEmpty() && barriers.of(held.element()) <= covered) {
-      List<Mutation> write = held.element();
-      for (Mutation mutation : write) {
-        bytes += mutation.sizeBytes();
-      }
+    while (!held.isEmpty() && barriers.of(oldest()) <= covered) {
+      List<Mutation> write = oldest();
+      bytes += sizeBytes(write);
       if (bytes > Outbox.MAX_GROUP_BYTES && !group.isEmpty()) {
         break;
       }
-      group.addAll(held.remove());
+      group.addAll(held.pollFirstEntry().getValue());
       if (write.get(0).version() == covered + 1) {
         covered = acknowledged.endOfRun(covered + write.size());
       }
     }
+    resetSkipped();
     return group;
+  }
+
+  private List<Mutation> oldest() {
+    return held.firstEntry().getValue();
+  }
+
+  private static long sizeBytes(List<Mutation> write) {
+    long bytes = 0;
+    for (Mutation mutation : write) {
+      bytes += mutation.sizeBytes();
+    }
+    return bytes;
   }
 }
