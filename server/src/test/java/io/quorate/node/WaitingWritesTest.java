@@ -142,6 +142,8 @@ final class WaitingWritesTest {
     for (String node : List.of(leader, follower)) {
       enqueue(node, "PUT " + WAIT, "", "gone").close();
       until(() -> queued() == 0);
+      enqueue(node, "PUT " + WAIT, "Idempotency-Key: once\r\n", "gone").close();
+      until(() -> queued() == 0);
       enqueue(node, "gone").shutdownOutput();
       until(() -> queued() == 0);
     }

@@ -273,6 +273,19 @@ final class RolesTest {
     assertBound(call(wire, "writes-some", "POST", "/v1/batch?w=0", batch));
   }
 
+  @Test
+  void waitingWriteNeedsTheSameRoleAndPrefix() {
+    Wire wire = secured();
+    String wait = "?wait=1h&if_none_match=*";
+    assertBound(call(wire, "writes-some", "PUT", "/v1/kv/other" + wait, ""));
+    assertBound(call(wire, "writes-some", "PUT", "/v1/kv/some/a" + wait + "&lease=other", ""));
+    String batch =
+        "[{'op':'check','key':'other','if_match':'*'},{'op':'delete','key':'some/a'}]"
+            .replace('\'', '"');
+    assertBound(call(wire, "writes-some", "POST", "/v1/batch?wait=1h", batch));
+    call(wire, "read", "POST", "/v1/batch?wait=1h", batch).assertNotApplied(403);
+  }
+
   private static void assertBound(ReceivedResponse refused) {
     assertThat(refused.status()).isEqualTo(403);
     assertThat(refused.text()).contains("may only use keys that begin with some/");
