@@ -61,6 +61,9 @@ final class LabStore implements AutoCloseable {
   /** The write of this version empties all nodes, as a restart would. */
   volatile long restartsAt;
 
+  /** Below this quorum, writes are confirmed and never replicated. */
+  volatile int replicatesFrom;
+
   LabStore(Switch behavior, int maxDelayMs) throws IOException {
     this(behavior, maxDelayMs, 1, Collections.nCopies(FOLLOWERS + 1, 0));
   }
@@ -174,6 +177,9 @@ final class LabStore implements AutoCloseable {
     data.get(0).merge(key, entry, LabStore::newer);
     if (behavior == Switch.ERRORS_IN_BODY && entry.version() % 25 == 0) {
       return false;
+    }
+    if (quorum < replicatesFrom) {
+      return true;
     }
     CountDownLatch acknowledgements =
         new CountDownLatch(

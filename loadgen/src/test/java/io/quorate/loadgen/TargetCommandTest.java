@@ -97,6 +97,15 @@ final class TargetCommandTest {
     assertThat(Comparison.of(sweep.sweep(), sweep.sweep()).verdicts()).contains("B is <b>:");
   }
 
+  @Tag("slow")
+  @Test
+  void quorumWithoutReplicationIsJudgedAndNotBlamedOnTheFile() throws Exception {
+    store.replicatesFrom = 2;
+    TargetSweep sweep =
+        TargetSweep.run(directory, store.targetFile().replace("2s", "100ms"), "-w=1,5");
+    assertThat(sweep.findings()).startsWith("1 ").endsWith("too_few_followers writes_missing");
+  }
+
   @Test
   void faultyStoreFailsWithItsKeysNamed() throws Exception {
     try (LabStore faulty = new LabStore(LabStore.Switch.CANCELS_AFTER_QUORUM, 10)) {

@@ -75,6 +75,13 @@ final class Trial {
       }
     }
     write(key);
+    if (earlier != null && !(file.restarts() && earlier.isOnAFollower())) {
+      // The file is known to be right, so a write that reaches no follower is for the verdicts.
+      nodes.addAll(earlier.nodes);
+      checkNotRestarted();
+      quorum.checkRunning();
+      return;
+    }
     learn(
         leader,
         file.leaderRead,
@@ -85,7 +92,7 @@ final class Trial {
         "no follower returned "
             + VALUE
             + ", which the leader has; "
-            + (earlier == null || !file.restarts()
+            + (earlier == null
                 ? "the store does not replicate, or its followers need another request (follower.read)"
                 : "have the command restart the followers too"));
     quorum.checkRunning();
@@ -158,7 +165,7 @@ final class Trial {
               : "follower" + (file.followers.indexOf(url) + 1);
       StoreNode node = new StoreNode(client, name, url, read.request(), path, usual);
       nodes.add(node);
-      if (node.read(List.of(key)).filter(values -> !values.isEmpty()).isPresent()) {
+      if (isOn(node)) {
         witnesses.add(node);
       }
     }
@@ -191,6 +198,15 @@ final class Trial {
       }
       client.pause(StoreClient.POLL);
     }
+  }
+
+  /** A follower that has outlived its leader may ignore the new leader's lower versions. */
+  private boolean isOnAFollower() {
+    return nodes.stream().skip(1).anyMatch(this::isOn);
+  }
+
+  private boolean isOn(StoreNode node) {
+    return node.read(List.of(key)).filter(values -> !values.isEmpty()).isPresent();
   }
 
   private Response read(NodeUrl url, TargetFile.Read read, String wanted) {
