@@ -34,7 +34,8 @@ final class RequestTemplate {
     }
 
     static BodyType of(String body) {
-      if (body.matches("(?!\\{[\\w+]+})[{\\[\"].*")) {
+      // A bare quorum is a JSON number: frameworks that bind it to an integer may refuse text.
+      if (body.matches("\\{w(\\+1)?}") || body.matches("(?!\\{[\\w+]+})[{\\[\"].*")) {
         return JSON;
       }
       return body.matches("[^\\s=]+=\\S*") ? FORM : TEXT;

@@ -90,6 +90,7 @@ final class TargetFileTest {
       value = {
         "{\"v\": \"{value}\"}|application/json|{\"v\": \"\\\"é &{key}\"}",
         "v={value}|x-www-form-urlencoded|v=%22%C3%A9%20%26%7Bkey%7D",
+        "{w}|application/json|3",
         "{value}|text/plain|\"é &{key}"
       })
   void escapesForThePlace(String body, String type, String sent) throws Exception {
@@ -98,7 +99,7 @@ final class TargetFileTest {
             new Setting(path, 1, "write", "POST /{key}?k={key} " + body), Map.of(), "");
     byte[] request =
         template.encode(
-            new NodeUrl("localhost", 8000), Map.of("key", "a/ b", "value", "\"é &{key}"));
+            new NodeUrl("localhost", 8000), Map.of("w", "3", "key", "a/ b", "value", "\"é &{key}"));
     assertThat(new String(request, StandardCharsets.UTF_8))
         .startsWith("POST /a%2F%20b?k=a%2F%20b HTTP")
         .contains(type)
