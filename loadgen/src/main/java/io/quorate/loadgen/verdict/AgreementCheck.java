@@ -30,11 +30,11 @@ public final class AgreementCheck {
   /** The names are the findings in a sweep's file. The first that applies is reported. */
   private enum Cause {
     OLDER_OVERWRITES_NEWER(
-        "An older write has overwritten a newer one: lone writes reach every follower, but after concurrent writes to one key, followers keep a value that the leader has replaced."),
+        "An older write has overwritten a newer one: lone writes reach every follower, but after concurrent writes to one key, the nodes keep different values. Every node, the leader too, must keep the write with the highest version."),
     WRITES_MISSING(
         "Some confirmed writes never reached a node, as when replication is cancelled after the quorum, or a follower drops a late write."),
     DIVERGED(
-        "Followers keep values that the leader has replaced. The newer write was either lost or overwritten.");
+        "The nodes keep different values of a key. The newer write was either lost or overwritten.");
 
     private final String summary;
 

@@ -43,7 +43,14 @@ public final class LatencyCheck {
   }
 
   public static Audit.Verdict judge(Topology delays, List<Probe> probes) {
-    return probes.size() < MIN_PROBES ? tooFew(probes) : new LatencyCheck(delays, probes).judge();
+    if (probes.size() < MIN_PROBES) {
+      return tooFew(probes);
+    }
+    // A busy machine can look like blocked reads, so leaving out their wait may only pass a store.
+    return BlockedReads.in(delays, probes)
+        .map(blocked -> new LatencyCheck(delays, blocked.withoutTheWait(probes)).judge())
+        .filter(verdict -> verdict.outcome() == Audit.Outcome.PASS)
+        .orElseGet(() -> new LatencyCheck(delays, probes).judge());
   }
 
   private Audit.Verdict judge() {
@@ -76,6 +83,7 @@ public final class LatencyCheck {
         .map(model -> Fit.of(model, probes, Math.min(smallMs, anyMs)))
         .max(Comparator.comparingDouble(fit -> fit.logLikelihood() - fit.overheadMs() / usualMs))
         .filter(fit -> fit.isAdequate(probes) && fit.logLikelihood() - ifCorrect >= MARGIN_TO_FAIL)
+        .filter(fit -> !resemblesBlockingCalls(fit.model()))
         .map(fit -> verdict(Audit.Outcome.FAIL, fit.model()))
         .orElseGet(
             () ->
@@ -107,6 +115,22 @@ public final class LatencyCheck {
         .orElseThrow();
   }
 
+  /**
+   * Whether a correct store would show the same means if each call blocked its event loop, as
+   * creating an HTTP client does. Such costs add up like delays, but do not vary like them.
+   */
+  private boolean resemblesBlockingCalls(WaitModel mistake) {
+    double medianMs = Probe.median(probes, Probe::latencyMs);
+    return switch (mistake.kind()) {
+      // The median distance from the median should be two thirds of the standard deviation.
+      case SEQUENTIAL_ALL ->
+          Probe.median(probes, probe -> Math.abs(probe.latencyMs() - medianMs))
+              < mistake.at(1).deviationMs() / 3;
+      case FIXED_ORDER -> probes.stream().allMatch(probe -> probe.lacking().isEmpty());
+      default -> false;
+    };
+  }
+
   /** Whether the verdict says that setting the quorum had no effect. */
   public static boolean ignoresQuorum(Audit.Verdict verdict) {
     return verdict.finding().equals(EnumNames.of(WaitModel.Kind.IGNORES_QUORUM));
@@ -121,6 +145,9 @@ public final class LatencyCheck {
   }
 
   private Audit.Verdict hidden() {
+    if (BlockedReads.in(delays, probes).isPresent()) {
+      return BlockedReads.verdict(evidence(WaitModel.correct(delays)));
+    }
     return inconclusive(
         "delay_too_short",
         "The store's overhead hides delays of "

@@ -33,6 +33,10 @@ public record Probe(
     return new Probe(quorum, key, latencyMs - ms, readMs, having, lacking, response);
   }
 
+  Probe withReadMs(double ms) {
+    return new Probe(quorum, key, latencyMs, ms, having, lacking, response);
+  }
+
   boolean readAll(int followers) {
     return having + lacking.size() == followers;
   }

@@ -60,6 +60,9 @@ public final class QuorumCheck {
         Probe.median(shown, Probe::readMs) < LatencyCheck.SMALL_OVERHEAD * delayMs
             || shown.stream().filter(probe -> !probe.lacking().isEmpty()).count()
                 >= BEHIND_SHARE * shown.size();
+    if (!prompt && BlockedReads.in(delays, shown).isPresent()) {
+      return BlockedReads.verdict(evidence);
+    }
     return prompt
         ? new Audit.Verdict(
             Audit.Outcome.PASS,

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.charts.Audit;
 import io.quorate.charts.EnumNames;
 import io.quorate.charts.Topology;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -128,6 +129,32 @@ final class ProbeChecksTest {
                         random))
             .toList();
     assertThat(LatencyCheck.judge(DELAYS, probes).outcome()).isEqualTo(Audit.Outcome.PASS);
+  }
+
+  @Test
+  void followersThatBlockReadsAreNotTakenForOverhead() {
+    SplittableRandom random = new SplittableRandom(1);
+    List<Probe> probes = new ArrayList<>();
+    for (int at = 0; at < 200; at++) {
+      double[] arrivals = random.doubles(5, 0, 1_000).sorted().toArray();
+      double waitMs = arrivals[at % 5];
+      probes.add(
+          new Probe(1 + at % 5, "key", waitMs + 30, arrivals[4] - waitMs + 30, 5, List.of(), ""));
+    }
+    assertThat(LatencyCheck.judge(DELAYS, probes).finding()).isEqualTo("follows_quorum");
+    assertThat(QuorumCheck.judge(DELAYS, probes).finding()).isEqualTo("reads_blocked");
+  }
+
+  @Test
+  void callsThatBlockTheLeaderAreNotTakenForDelaysInTurn() {
+    SplittableRandom random = new SplittableRandom(1);
+    List<Probe> probes = new ArrayList<>();
+    for (int at = 0; at < 75; at++) {
+      double firstMs = random.doubles(5, 0, 1_000).min().orElseThrow();
+      probes.add(new Probe(1 + at % 5, "key", firstMs + 5 * 450, 10, 5, List.of(), ""));
+    }
+    probes.set(0, probes.get(0).fasterBy(4 * 450));
+    assertThat(LatencyCheck.judge(DELAYS, probes).finding()).isEqualTo("unexplained");
   }
 
   @Test
