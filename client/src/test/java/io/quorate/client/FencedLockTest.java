@@ -133,9 +133,11 @@ final class FencedLockTest {
       secured.async().write(Operation.put("starts the event loop", "")).join();
       FencedLock lock = secured.lock("name", Duration.ofSeconds(2));
       blocked.set(true);
-      assertThat(lock.ended()).succeedsWithin(Duration.ofSeconds(30));
-    } finally {
-      lateToken.complete("token");
+      try {
+        assertThat(lock.ended()).succeedsWithin(Duration.ofSeconds(30));
+      } finally {
+        lateToken.complete("token");
+      }
     }
   }
 
