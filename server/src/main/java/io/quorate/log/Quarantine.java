@@ -28,6 +28,7 @@ public final class Quarantine {
           LogSeal.FILE,
           ClusterFile.FILE,
           FailoverFile.FILE,
+          ReleasesFile.FILE,
           ClockRecord.FILE);
 
   private Quarantine() {}

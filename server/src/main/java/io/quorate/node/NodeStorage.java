@@ -8,6 +8,7 @@ import io.quorate.log.ClusterStore;
 import io.quorate.log.DataDirectory;
 import io.quorate.log.Log;
 import io.quorate.log.LogThreads;
+import io.quorate.log.ReleasesFile;
 import io.quorate.log.VariablesFile;
 import io.quorate.log.recovery.ReadProgress;
 import io.quorate.log.recovery.RecoverySummary;
@@ -157,6 +158,10 @@ record NodeStorage(
         state.store().clientSlots().clear();
       }
       state.attach(log);
+      Background writer = new Background("releases");
+      state.attachMemberSupport(
+          ReleasesFile.read(directory),
+          current -> writer.call(Executors.callable(() -> storeReleases(directory, current))));
       state.clusterIdentity().attach(cluster, new ClusterStore(directory));
       Persistence persistence =
           new Persistence(log, new LogThreads(log, loop), config.log().fsync());
@@ -190,6 +195,17 @@ record NodeStorage(
     return Failover.inherited(
         directory.automaticFailover(),
         automatic -> writer.call(Executors.callable(() -> storeFailover(directory, automatic))));
+  }
+
+  private static void storeReleases(DataDirectory directory, boolean current) {
+    try {
+      ReleasesFile.write(directory, current);
+    } catch (IOException failed) {
+      LOG.warn(
+          "cannot store the members' releases in {}: {}",
+          directory.name(),
+          FileFailure.describe(failed));
+    }
   }
 
   private static void storeFailover(DataDirectory directory, boolean automatic) {

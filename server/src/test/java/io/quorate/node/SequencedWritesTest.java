@@ -132,6 +132,41 @@ final class SequencedWritesTest {
     }
   }
 
+  @Test
+  void newFeaturesOutlastARestartWithoutOneMember(@TempDir Path directory) throws Exception {
+    nodes.set("LEASE_MS", "500").set("FAILOVER", "manual");
+    String kept = nodes.start("DATA_DIR", directory + "/kept").url();
+    String lost = nodes.start("DATA_DIR", directory + "/lost").url();
+    nodes.set("FOLLOWER_URLS", kept + "," + lost);
+    lead("DATA_DIR", directory + "/leader");
+    await()
+        .untilAsserted(
+            () -> assertThat(directory.resolve("leader/releases")).hasContent("current"));
+    for (int i = 0; i < 3; i++) {
+      nodes.stop(0);
+    }
+
+    nodes.start(
+        "ROLE",
+        "follower",
+        "FOLLOWER_URLS",
+        "",
+        "DATA_DIR",
+        directory + "/kept",
+        "PORT",
+        portOf(kept));
+    lead("DATA_DIR", directory + "/leader", "PORT", portOf(url));
+    assertThat(
+            nodes
+                .send("POST", url + "/v1/batch", "[{\"op\":\"add\",\"key\":\"n\",\"amount\":5}]")
+                .body())
+        .contains("\"sum\":5");
+  }
+
+  private static String portOf(String url) {
+    return Integer.toString(URI.create(url).getPort());
+  }
+
   private static int formatOf(Path data) throws IOException {
     return ByteBuffer.wrap(Files.readAllBytes(data.resolve("identity"))).getInt(8);
   }

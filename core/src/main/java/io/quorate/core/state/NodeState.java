@@ -16,6 +16,7 @@ import io.quorate.core.message.Reply;
 import io.quorate.core.store.HeapRegions;
 import io.quorate.core.store.Store;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,6 +66,8 @@ public final class NodeState {
   private boolean intact = true;
 
   private boolean membersSupportSequences;
+
+  private Consumer<Boolean> onSupportChange = supported -> {};
 
   private @Nullable Membership membership;
 
@@ -413,7 +416,16 @@ public final class NodeState {
   }
 
   public void setMembersSupportSequences(boolean supported) {
-    membersSupportSequences = supported;
+    if (membersSupportSequences != supported) {
+      membersSupportSequences = supported;
+      onSupportChange.accept(supported);
+    }
+  }
+
+  /** Resumes from a stored {@link #membersSupportSequences}, and reports each change of it. */
+  public void attachMemberSupport(boolean stored, Consumer<Boolean> onChange) {
+    membersSupportSequences = stored;
+    onSupportChange = onChange;
   }
 
   /** Whether the data includes something that release 1.0 and earlier ones would mishandle. */
