@@ -81,7 +81,9 @@ final class HelmIT {
           release.scale(3);
         });
     // These volumes do not know that their nodes were removed.
-    assertThat(writer.failuresDuring("3 to 5, volumes of members", () -> release.scale(5)))
+    assertThat(
+            writer.failuresDuring(
+                "3 to 5, volumes of members", () -> release.scale(5, "--force-conflicts")))
         .isEmpty();
     assertThat(
             writer.failuresDuring(

@@ -8,6 +8,7 @@ import io.quorate.it.support.util.Command;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -53,8 +54,10 @@ record HelmRelease(Kubernetes kubernetes, String name) {
         "--set=" + values);
   }
 
-  void scale(int nodes) {
-    upgrade("replicaCount=" + nodes);
+  void scale(int nodes, String... flags) {
+    ProcessBuilder upgrade = upgradeCommand("replicaCount=" + nodes);
+    upgrade.command().addAll(List.of(flags));
+    Command.output(upgrade);
     assertSize(nodes);
   }
 
