@@ -46,6 +46,8 @@ spread:
   machines: required
   # As many nodes in each zone as in any other, give or take one.
   zones: preferred
+
+# These apply to all pods, also those of jobs.
 nodeSelector: {}
 tolerations: []
 priorityClassName: ""
@@ -72,7 +74,7 @@ security:
   existingCertificateSecret: ""
   # A secret with clients, the nodes' AUTH_FILE, and two of its tokens: admin and metrics. Default: a generated one.
   existingTokenSecret: ""
-  # More host names for the generated certificate, such as that of a load balancer.
+  # More host names or IP addresses for the generated certificate, such as that of a load balancer.
   extraNames: []
   # More lines for the generated AUTH_FILE, as quorate token prints them. They hold hashes, not tokens.
   clients: []

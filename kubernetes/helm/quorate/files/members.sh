@@ -1,13 +1,15 @@
-# Makes the first REPLICAS pods the members of the cluster. With the argument "shrink", only removes the others.
+# Makes the first REPLICAS pods the members of the cluster. With the argument "shrink", waits for no new pod.
 # Each step starts from the leader's list, so the script may be interrupted and run again.
 set -euo pipefail
 mode=$1
+if [ "$mode" = shrink ]; then add=add_running; else add=add_missing; fi
 
 host() { echo "$NAME-$1.$NAME-nodes"; }
+listens() { timeout 3 bash -c "</dev/tcp/$1/8080" 2>/dev/null; }
 
 # Prints the ordinal and the role of each member that is a pod of this release, the highest ordinal first.
 list() {
-  timeout 3 bash -c "</dev/tcp/$NAME/8080" 2>/dev/null || { echo "no node is ready" >&2; return 1; }
+  listens "$NAME" || { echo "no node is ready" >&2; return 1; }
   quorate members | tr '}' '\n' |
     sed -nE "s|.*\"url\":\"https?://$NAME-([0-9]+)\.$NAME-nodes:8080\".*\"role\":\"([a-z]+)\".*|\1 \2|p" | sort -rn
 }
@@ -39,15 +41,26 @@ add_missing() {
   done
 }
 
+# Undoes a shrink that failed halfway. A rollback cannot, because its own job has already completed.
+add_running() {
+  local ordinal
+  for ((ordinal = 3; ordinal < REPLICAS; ordinal++)); do
+    if ! grep -q "^$ordinal " <<<"$members" && listens "$(host $ordinal)"; then
+      quorate members --add "http://$(host $ordinal):8080" || return 0
+    fi
+  done
+}
+
 while true; do
   if members=$(list); then
-    if remove_surplus && { [ "$mode" = shrink ] || add_missing; }; then exit; fi
+    if remove_surplus && "$add"; then exit; fi
   elif [ "$mode" = shrink ] && ! getent hosts "$NAME-$REPLICAS-peer" >/dev/null && ! getent hosts "$(host "$REPLICAS")" >/dev/null; then
     echo "found no leader, but the upgrade stops no pod for good, and may be the repair"
     exit
   fi
   if [ "$mode" = shrink ] && ((SECONDS > 180)); then
     echo "cannot shrink to $REPLICAS members, so all pods stay: fix the cause above, and upgrade again" >&2
+    echo "if replicaCount is unchanged, --no-hooks skips this step" >&2
     exit 1
   fi
   sleep 2

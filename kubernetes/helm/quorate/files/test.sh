@@ -18,6 +18,11 @@ value=$(</proc/sys/kernel/random/uuid)
 quorate put --w $((REPLICAS - 1)) --ttl 5m "helm-test/$value" "$value"
 [ "$(quorate get "helm-test/$value")" = "$value" ] || { echo "read another value than was written" >&2; exit 1; }
 quorate delete "helm-test/$value"
-response=$(get '/v1/convergence?timeout=30s') || true
+response=$(get /v1/convergence) || true
 echo "${response##*$'\r\n'}"
-[[ $response == *'{"converged":true'* ]]
+case $response in
+  *'{"converged":true'*) ;;
+  *'{"converged":null'*'"writes are still in progress"'*)
+    echo "all nodes have the test's write, but their digests were NOT compared: that needs a pause in the writes" ;;
+  *) exit 1 ;;
+esac

@@ -26,6 +26,12 @@ app.kubernetes.io/name: quorate-tools
 app.kubernetes.io/instance: {{ quote .Release.Name }}
 {{- end }}
 
+{{/* Ends with the annotations, so that more can follow. */}}
+{{- define "quorate.toolMetadata" -}}
+labels: {{ merge (include "quorate.toolLabels" . | fromYaml) .Values.podLabels | toJson }}
+annotations: {{- merge (dict "kubectl.kubernetes.io/default-container" "tool") .Values.podAnnotations | toYaml | nindent 2 }}
+{{- end }}
+
 {{/*
 The spec of a pod that runs a bash script as the cluster's administrator.
 Takes root and script, and optionally the script's argument, and backups to mount them.
@@ -87,7 +93,6 @@ volumes:
 
 {{/* The same as a Job's template. */}}
 {{- define "quorate.toolTemplate" -}}
-metadata:
-  labels: {{- include "quorate.toolLabels" .root | nindent 4 }}
+metadata: {{- include "quorate.toolMetadata" .root | nindent 2 }}
 spec: {{- include "quorate.tool" . | nindent 2 }}
 {{- end }}

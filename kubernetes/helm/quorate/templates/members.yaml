@@ -22,4 +22,6 @@ metadata:
   {{- include "quorate.metadata" (list . (print "-members-" (print .Release.Revision $template | sha256sum | trunc 8))) | nindent 2 }}
     app.kubernetes.io/component: members
 spec:
+  # Helm can leave the job of a failed upgrade behind.
+  activeDeadlineSeconds: 86400
   template: {{- $template | nindent 4 }}

@@ -1,11 +1,20 @@
 {{- $name := include "quorate.name" . }}
 {{- $tls := include "quorate.tls" . }}
 {{- $scheme := include "quorate.scheme" . }}
-{{- $running := lookup "apps/v1" "StatefulSet" .Release.Namespace $name | dig "metadata" "annotations" "quorate.io/tls" $tls }}
+{{- range (lookup "apps/v1" "StatefulSet" .Release.Namespace "").items }}
+{{- if and (deepEqual .spec.selector.matchLabels (include "quorate.selector" $ | fromYaml)) (ne .metadata.name $name) }}
+{{- fail (print "fullnameOverride: another name would start an empty cluster; set it to " .metadata.name) }}
+{{- end }}
+{{- end }}
+{{- $live := lookup "apps/v1" "StatefulSet" .Release.Namespace $name }}
+{{- if and .Values.restore.enabled .Values.restore.volume (dig "status" "readyReplicas" 0 $live) }}
+{{- fail "restore.volume: the cluster is restored, and nodes that lose their volumes could return to the backup; set restore.enabled=false" }}
+{{- end }}
+{{- $running := $live | dig "metadata" "annotations" "quorate.io/tls" $tls }}
 {{- if and (ne $running $tls) (not (has "optional" (list $running $tls))) }}
 {{- fail "security.enabled: nodes with and without TLS cannot reach each other; first upgrade with security.enabled=true,security.tls=optional" }}
 {{- end }}
-{{- if and (or .Values.restore.volume .Values.restore.file) (not (and .Values.restore.enabled .Values.restore.volume .Values.restore.file)) }}
+{{- if and (or .Release.IsInstall .Values.restore.enabled) (or .Values.restore.volume .Values.restore.file) (not (and .Values.restore.enabled .Values.restore.volume .Values.restore.file)) }}
 {{- fail "restore: volume and file need each other, and enabled=true; set all three, or neither volume nor file" }}
 {{- end }}
 apiVersion: apps/v1

@@ -25,7 +25,12 @@
 {{- $ca = dict "tls.crt" (b64enc $new.Cert) "tls.key" (b64enc $new.Key) }}
 {{- end }}
 {{- if ne (dig "metadata" "annotations" "quorate.io/hosts" "" $stored) (join "," $hosts) }}
-{{- $new := genSignedCert $name (list "127.0.0.1") $hosts 825 (buildCustomCert (get $ca "tls.crt") (get $ca "tls.key")) }}
+{{- $addresses := list "127.0.0.1" }}
+{{- $names := list }}
+{{- range $hosts }}
+{{- if regexMatch "^[0-9.]+$|:" . }}{{ $addresses = append $addresses . }}{{ else }}{{ $names = append $names . }}{{ end }}
+{{- end }}
+{{- $new := genSignedCert $name $addresses $names 825 (buildCustomCert (get $ca "tls.crt") (get $ca "tls.key")) }}
 {{- $certificate = dict "tls.crt" (b64enc $new.Cert) "tls.key" (b64enc $new.Key) "ca.crt" (get $ca "tls.crt") }}
 {{- end }}
 ---

@@ -3,6 +3,6 @@ kind: Pod
 metadata:
   name: {{ include "quorate.name" . }}-test
   namespace: {{ quote .Release.Namespace }}
-  labels: {{- include "quorate.toolLabels" . | nindent 4 }}
-  annotations: {helm.sh/hook: test}
+  {{- include "quorate.toolMetadata" . | nindent 2 }}
+    helm.sh/hook: test
 spec: {{- include "quorate.tool" (dict "root" . "script" (.Files.Get "files/test.sh")) | nindent 2 }}

@@ -9,6 +9,6 @@ data:
     kind: Pod
     metadata:
       generateName: {{ include "quorate.name" $ }}-{{ . }}-
-      labels: {{- include "quorate.toolLabels" $ | nindent 8 }}
+      {{- include "quorate.toolMetadata" $ | nindent 6 }}
     spec: {{- include "quorate.tool" (dict "root" $ "script" "sleep 1d" "backups" (eq . "backups")) | nindent 6 }}
   {{- end }}

@@ -53,8 +53,8 @@ final class HelmIT {
             kubernetes.run("delete", "pods", "--selector=app.kubernetes.io/name=quorate");
             release.awaitPods(3);
           });
-      release.test();
-      WriterPod.assertStored(writer.confirmedKeys(), kubernetes, release.pod(0));
+      WriterPod.assertStored(writer.stop(), kubernetes, release.pod(0));
+      release.assertConverged();
     }
   }
 
@@ -143,14 +143,14 @@ final class HelmIT {
     try (Kubernetes kubernetes = new Kubernetes()) {
       HelmRelease release = new HelmRelease(kubernetes, "quorate");
       release.install("networkPolicy.enabled=true", "--wait");
-      release.test();
+      release.assertConverged();
       assertThat(
               Command.run(release.upgradeCommand("security.enabled=true").redirectErrorStream(true))
                   .printed())
           .contains("first upgrade with");
       release.upgrade("security.enabled=true,security.tls=optional");
       release.upgrade("security.tls=required");
-      release.test();
+      release.assertConverged();
       Command.output(
           release.plugin("sweep", "quorate", report.toString(), "--quick", "--writes=200"));
       assertThat(report).isDirectoryContaining("glob:**.html");

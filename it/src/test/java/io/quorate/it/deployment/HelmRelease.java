@@ -66,11 +66,16 @@ record HelmRelease(Kubernetes kubernetes, String name) {
     assertThat(quorate("status")).contains(nodes + " of " + nodes + " nodes");
   }
 
-  void test() {
+  /** Replicas can be compared only while no client writes. */
+  void assertConverged() {
+    assertThat(test()).contains("\"converged\":true");
+  }
+
+  String test() {
     Command result =
         Command.run(kubernetes.commandOf("helm", "test", name, "--logs").redirectErrorStream(true));
     assertThat(result.status()).as(result.printed()).isZero();
-    assertThat(result.printed()).contains("\"converged\":true");
+    return result.printed();
   }
 
   void helm(String... arguments) {

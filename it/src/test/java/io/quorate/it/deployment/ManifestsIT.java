@@ -67,8 +67,8 @@ final class ManifestsIT {
             kubernetes.run("delete", "--kustomize", current, "--cascade=foreground");
             release.install("replicaCount=3", "--wait");
           });
-      release.test();
-      WriterPod.assertStored(writer.confirmedKeys(), kubernetes, release.pod(0));
+      WriterPod.assertStored(writer.stop(), kubernetes, release.pod(0));
+      release.assertConverged();
     }
   }
 

@@ -140,6 +140,13 @@ final class WriterPod implements AutoCloseable {
     return longest;
   }
 
+  /** Stops the clients, and returns the keys that were confirmed until just before. */
+  List<String> stop() {
+    List<String> keys = confirmedKeys();
+    home.run("delete", "pod", "writer");
+    return keys;
+  }
+
   List<String> confirmedKeys() {
     return writes().stream().filter(Write::isConfirmed).map(Write::key).toList();
   }
