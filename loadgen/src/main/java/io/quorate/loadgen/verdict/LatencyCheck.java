@@ -54,6 +54,15 @@ public final class LatencyCheck {
   }
 
   private Audit.Verdict judge() {
+    Audit.Verdict timed = judgeByTime();
+    return timed.outcome() != Audit.Outcome.INCONCLUSIVE
+        ? timed
+        : WaitModel.shownByReads(delays, probes)
+            .map(model -> verdict(Audit.Outcome.FAIL, model))
+            .orElse(timed);
+  }
+
+  private Audit.Verdict judgeByTime() {
     double readMs = Probe.median(probes, Probe::readMs);
     double smallMs = SMALL_OVERHEAD * delays.maxMs();
     if (readMs >= smallMs) {

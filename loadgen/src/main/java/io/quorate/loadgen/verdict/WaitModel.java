@@ -4,7 +4,9 @@ import io.quorate.charts.Topology;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A hypothesis on what a leader waits for, with independent uniform delays.
@@ -14,6 +16,11 @@ import java.util.stream.IntStream;
 record WaitModel(Kind kind, Topology delays, int fixedQuorum) {
   /** A follower may miss this share of the writes through failed requests, whatever the model. */
   private static final double FAILED_SHARE = 0.05;
+
+  /** A pattern of shortfalls needs this share of the writes, and this many quorums. */
+  private static final double PATTERN_SHARE = 0.25;
+
+  private static final int PATTERN_QUORUMS = 3;
 
   /** The names are the findings in a sweep's file. */
   enum Kind {
@@ -45,6 +52,25 @@ record WaitModel(Kind kind, Topology delays, int fixedQuorum) {
           .forEach(fixed -> models.add(new WaitModel(Kind.IGNORES_QUORUM, delays, fixed)));
     }
     return models;
+  }
+
+  /** The mistake that shortfalls show without any timing. A correct store has none. */
+  static Optional<WaitModel> shownByReads(Topology delays, List<Probe> probes) {
+    int all = delays.followers();
+    List<Probe> shortfalls = probes.stream().filter(probe -> probe.isShort(all)).toList();
+    if (shortfalls.size() < PATTERN_SHARE * probes.size() || !isPattern(shortfalls.stream())) {
+      return Optional.empty();
+    }
+    if (shortfalls.stream().allMatch(probe -> all - probe.lacking().size() == probe.quorum() - 1)) {
+      return Optional.of(new WaitModel(Kind.COUNTS_LEADER, delays, 0));
+    }
+    return isPattern(shortfalls.stream().filter(probe -> probe.lacking().size() == all))
+        ? Optional.of(new WaitModel(Kind.WAITS_FOR_NONE, delays, 0))
+        : Optional.empty();
+  }
+
+  private static boolean isPattern(Stream<Probe> probes) {
+    return probes.map(Probe::quorum).distinct().count() >= PATTERN_QUORUMS;
   }
 
   Wait at(int quorum) {

@@ -157,6 +157,14 @@ final class ProbeChecksTest {
     assertThat(LatencyCheck.judge(DELAYS, probes).finding()).isEqualTo("unexplained");
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"WAITS_FOR_NONE", "COUNTS_LEADER"})
+  void shortfallsNameTheMistakeWhenTimingCannot(WaitModel.Kind kind) {
+    assertThat(
+            LatencyCheck.judge(Topology.uniform(5, 0, 1), probes(kind, Machine.IDLE, 1)).finding())
+        .isEqualTo(EnumNames.of(kind));
+  }
+
   @Test
   void wrongDelayInTheFileIsNoMistakeOfTheStore() {
     for (double declaredMs : new double[] {100, 330, 600, 2_000, 10_000}) {
