@@ -80,7 +80,10 @@ final class ClusterIdentityIT {
         () ->
             assertThat(restored.followerStatus(follower).path("problem").asText())
                 .contains("belongs to cluster " + oldId));
-    assertThat(follower.client().readiness().text()).contains("belongs to cluster " + oldId);
+    Eventually.asserted(
+        () ->
+            assertThat(follower.client().readiness().text())
+                .contains("belongs to cluster " + oldId));
     assertThat(leader.value("kept", "")).contains("value");
     assertThat(leader.get("lost", "")).isEmpty();
   }
