@@ -11,11 +11,11 @@ final class TransactionMutants {
   static List<Mutant> all() {
     return List.of(
         Mutant.of(
-            "transaction: a dependent write is sent at once",
+            "transaction: a dependent batch is sent at once",
             Invariant.TOTAL_OF_TRANSFERS,
             "CatchUp.java",
             "writes.barriers().of(write) > follower.acknowledged.through()",
-            "false"),
+            "write.size() == 1 && writes.barriers().of(write) > follower.acknowledged.through()"),
         Mutant.of(
             "transaction: an add travels without the one before",
             Invariant.COUNTED_ONCE,
