@@ -5,6 +5,7 @@ import io.quorate.core.data.Refusal;
 import io.quorate.core.leader.Change;
 import io.quorate.core.leader.Followers;
 import io.quorate.core.sim.InvariantViolation.Invariant;
+import io.quorate.core.state.ServingState;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -90,7 +91,11 @@ final class WaitCheck {
     }
     for (WaitingClient client : at(node)) {
       boolean granted = client.reservedUntilNanos == 0 && client.request.outcome != null;
-      if (granted && mustRevoke(client) && !client.revoked) {
+      // Like a crashed node, a stopped one cannot delete. The time to live ends such a lock.
+      if (granted
+          && mustRevoke(client)
+          && !client.revoked
+          && node.node().servingState() != ServingState.Basic.STOPPING) {
         throw new InvariantViolation(Invariant.ABANDONED_WAITS, client + " leaves its keys behind");
       }
     }
