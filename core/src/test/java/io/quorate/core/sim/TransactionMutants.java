@@ -11,11 +11,17 @@ final class TransactionMutants {
   static List<Mutant> all() {
     return List.of(
         Mutant.of(
-            "transaction: a dependent batch is sent at once",
-            Invariant.TOTAL_OF_TRANSFERS,
+            "transaction: a dependent write is sent at once",
+            Invariant.SOURCES_SURVIVE,
             "CatchUp.java",
             "writes.barriers().of(write) > follower.acknowledged.through()",
-            "write.size() == 1 && writes.barriers().of(write) > follower.acknowledged.through()"),
+            "false"),
+        Mutant.of(
+            "transaction: a transfer overtakes the one before",
+            Invariant.TOTAL_OF_TRANSFERS,
+            "VisibilityOrder.java",
+            "transactions.isEmpty() ? null : blocker(write)",
+            "write.mutations().size() == 2 ? null : blocker(write)"),
         Mutant.of(
             "transaction: an add travels without the one before",
             Invariant.COUNTED_ONCE,
