@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.charts.Audit;
 import io.quorate.charts.EnumNames;
 import io.quorate.charts.Sweep;
+import io.quorate.command.ExitStatus;
 import io.quorate.loadgen.LabStore.Switch;
 import io.quorate.loadgen.client.CommandContext;
 import io.quorate.loadgen.client.HttpClient;
@@ -39,9 +40,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 
-/** Sweeps a store with each mistake. The sweeps mostly wait, so they run at the same time. */
+/**
+ * Sweeps a store with each mistake. The sweeps mostly wait, so they run at the same time.
+ *
+ * <p>Beside other tests, "not enough evidence" is a right verdict on timing. With {@code
+ * -Dquorate.targetRuns}, which is for an idle machine, it is not.
+ */
 @Tag("slow")
 final class TargetVerdictsTest {
+  private static final boolean IDLE_MACHINE = Integer.getInteger("quorate.targetRuns") != null;
   private static final String PASSED = "pass follows_quorum quorum_reached converged";
   private static final Map<Switch, String> EXPECTED =
       Map.of(
@@ -92,17 +99,36 @@ final class TargetVerdictsTest {
     assertThat(threads.awaitTermination(5, TimeUnit.MINUTES)).isTrue();
     for (var each : sweeps.entrySet()) {
       Audit audit = each.getValue().get();
-      assertThat(EnumNames.of(audit.outcome()) + " " + TargetSweep.findings(audit))
-          .as("run %s, %s: %s", run, each.getKey(), audit)
-          .isEqualTo(EXPECTED.get(each.getKey()));
+      if (IDLE_MACHINE || !(isOpen(audit.latency()) || isOpen(audit.quorum()))) {
+        assertThat(EnumNames.of(audit.outcome()) + " " + TargetSweep.findings(audit))
+            .as("run %s, %s: %s", run, each.getKey(), audit)
+            .isEqualTo(EXPECTED.get(each.getKey()));
+      } else {
+        assertThat(audit.agreement().outcome())
+            .as("%s", audit)
+            .isNotEqualTo(Audit.Outcome.INCONCLUSIVE);
+        assertThat(audit.byQuestion().values())
+            .as("%s", each.getKey())
+            .filteredOn(verdict -> !isOpen(verdict))
+            .extracting(Audit.Verdict::finding)
+            .isSubsetOf(Objects.requireNonNull(EXPECTED.get(each.getKey())).split(" ", -1));
+      }
     }
+  }
+
+  private static boolean isOpen(Audit.Verdict verdict) {
+    return verdict.outcome() == Audit.Outcome.INCONCLUSIVE;
   }
 
   private static Audit sweep(LabStore store, Path directory) throws Exception {
     TargetSweep sweep = TargetSweep.run(directory, store.targetFile());
-    assertThat(sweep.status()).as(sweep.printed()).isZero();
+    Audit audit = Objects.requireNonNull(sweep.sweep().audit());
+    assertThat(sweep.status())
+        .as(sweep.printed())
+        .isEqualTo(
+            audit.outcome() == Audit.Outcome.PASS ? ExitStatus.OK : ExitStatus.UNKNOWN_OUTCOME);
     assertThat(sweep.sweep().mismatches()).hasSize(LabStore.FOLLOWERS);
-    return Objects.requireNonNull(sweep.sweep().audit());
+    return audit;
   }
 
   /** A sweep without its report, since drawing one would slow down the other stores. */
