@@ -6,8 +6,10 @@ import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.follower.Follower;
+import io.quorate.core.leader.Change;
 import io.quorate.core.leader.Condition;
 import io.quorate.core.leader.Leader;
+import io.quorate.core.leader.Operation;
 import io.quorate.core.leader.WriteRequest;
 import io.quorate.core.message.Append;
 import io.quorate.core.message.Heartbeat;
@@ -18,7 +20,10 @@ import io.quorate.core.state.TestLimits;
 import io.quorate.core.store.EntityTags;
 import io.quorate.core.view.FollowerState;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** A leader and one follower that exchange messages without delay, one at a time. */
@@ -42,6 +47,8 @@ final class SnapshotUnderWritesTest extends NoOpOutbox {
   private final Leader leader =
       Cores.leaderRole(new ProcessIdentity(8, 8), List.of("f0", "f1"), 1, limits, this);
   private boolean reachable = true;
+  private boolean losesAppends;
+  private final List<Key> sentKeys = new ArrayList<>();
   private int snapshots;
   private int chunks;
   private int maxChunks = 1;
@@ -62,13 +69,16 @@ final class SnapshotUnderWritesTest extends NoOpOutbox {
   @Override
   public void append(int index, ProcessIdentity process, List<Mutation> write) {
     Append append = leader.newAppendRequest(process, write);
-    messages.add(() -> leader.onAppendReply(0, follower.onAppend(append, 1), 1));
+    if (!losesAppends) {
+      messages.add(() -> leader.onAppendReply(0, follower.onAppend(append, 1), 1));
+    }
   }
 
   @Override
   public void snapshot(int index, SnapshotChunk chunk) {
     snapshots += chunk.number() == 0 ? 1 : 0;
     chunks++;
+    chunk.mutations().forEach(mutation -> sentKeys.add(mutation.key()));
     messages.add(() -> leader.onSnapshotReply(0, chunk, follower.onSnapshot(chunk, 1), 1));
   }
 
@@ -137,6 +147,45 @@ final class SnapshotUnderWritesTest extends NoOpOutbox {
     write(0);
     write(KEYS - 2, exists);
     assertOneSnapshotSuffices();
+  }
+
+  @Test
+  void snapshotWithATransactionAlsoHasWhatThatRead() {
+    Key source = keyOfAChunkInFlight();
+    Key dependent =
+        IntStream.range(0, KEYS)
+            .mapToObj(i -> Key.of("key" + i))
+            .filter(key -> !sentKeys.contains(key))
+            .reduce((first, last) -> last)
+            .orElseThrow();
+    losesAppends = true;
+
+    propose(put(source));
+    propose(Change.of(Operation.Basic.DEPEND, source, Condition.NONE), put(dependent));
+    deliver(100_000);
+    assertThat(versionOnFollower(dependent)).isEqualTo(KEYS + 2);
+    assertThat(versionOnFollower(source)).isEqualTo(KEYS + 1);
+  }
+
+  private Key keyOfAChunkInFlight() {
+    fallBehind();
+    while (chunks < 20) {
+      messages.remove().run();
+    }
+    return sentKeys.get(sentKeys.size() - 1);
+  }
+
+  private static Change put(Key key) {
+    return new Change(key, new byte[30], Condition.NONE, 0);
+  }
+
+  private void propose(Change... changes) {
+    leader.propose(
+        new WriteRequest(List.of(changes), null, 0, 1_000, new Writes.RecordingWaiter()), 1);
+  }
+
+  private long versionOnFollower(Key key) {
+    return Objects.requireNonNull(followerState.store().newest(key)).version();
   }
 
   private void assertOneSnapshotSuffices() {

@@ -48,6 +48,12 @@ final class RareMutantsTest {
               "deleteOrphans(nowNanos);",
               ""),
           Mutant.of(
+              "transaction: a snapshot has a write without its source",
+              "SnapshotUnderWritesTest#snapshotWithATransactionAlsoHasWhatThatRead",
+              "Replicator.java",
+              "follower.onRead(write.reads());",
+              ""),
+          Mutant.of(
               "the history of a restarted node has no gaps",
               "SnapshotBeyondItsVersionTest#historyHasAGapAfterARestartFromACheckpoint",
               "NodeState.java",

@@ -133,7 +133,7 @@ final class ReplicationMutants {
             ""),
         Mutant.of(
             "a snapshot overwrites newer values",
-            Invariant.CONFIRMED_IS_HELD,
+            Invariant.APPLIED_IS_A_PREFIX,
             "SnapshotInstall.java",
             "    if (replacesAll()) {\n      store.put(mutation);",
             "    if (head.isFull()) {\n      store.put(mutation);"),

@@ -55,12 +55,6 @@ final class TransactionMutants {
             "backlog.markDependent(write.version());",
             ""),
         Mutant.of(
-            "transaction: a snapshot has a write without its source",
-            Invariant.SOURCES_SURVIVE,
-            "Replicator.java",
-            "follower.onRead(write.reads());",
-            ""),
-        Mutant.of(
             "transaction: visible before what it read",
             Invariant.NO_WRITE_SKEW,
             "VisibilityOrder.java",
