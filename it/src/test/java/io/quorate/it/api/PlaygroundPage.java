@@ -49,8 +49,12 @@ final class PlaygroundPage implements AfterEachCallback {
     String url = url(play.inputReader(StandardCharsets.UTF_8));
     browser.resize(1400, 900);
     browser.open(url);
-    Eventually.asserted(() -> assertThat(confirmed()).isPositive());
+    awaitChecker();
     return url;
+  }
+
+  private void awaitChecker() {
+    Eventually.asserted(() -> assertThat(confirmed()).isPositive());
   }
 
   private static String url(BufferedReader lines) throws IOException {
@@ -65,7 +69,7 @@ final class PlaygroundPage implements AfterEachCallback {
     throw new AssertionError("no address was printed: " + printed);
   }
 
-  /** Presses Reset, and waits until the page has reloaded and shows a leader. */
+  /** Presses Reset, and waits until the page has reloaded and shows a leader and its writes. */
   void reset() {
     browser.clickButton("Reset");
     Eventually.asserted(
@@ -76,6 +80,7 @@ final class PlaygroundPage implements AfterEachCallback {
                 .doesNotContain("Resetting"));
     assertThat(browser.text("#exercises .feedback")).isEmpty();
     browser.awaitText("#summary", " leads");
+    awaitChecker();
   }
 
   /** Chooses an action from a node's menu. */
@@ -107,8 +112,14 @@ final class PlaygroundPage implements AfterEachCallback {
         });
   }
 
+  /** Waits for the links, which become controls only when the playground's state has arrived. */
   String firstFollower() {
-    return browser.evaluate("document.querySelector('[data-link]').dataset.link");
+    return Eventually.present(
+        "a link in the picture",
+        () -> {
+          String id = browser.evaluate("document.querySelector('[data-link]')?.dataset.link ?? ''");
+          return id.isEmpty() ? null : id;
+        });
   }
 
   /** The leader's settings, as JSON. */
