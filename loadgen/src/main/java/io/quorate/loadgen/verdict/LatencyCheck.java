@@ -34,6 +34,9 @@ public final class LatencyCheck {
 
   private static final int CALL_STEPS = 8;
 
+  /** The share of the latencies that counts as each tail. */
+  private static final double TAIL = 0.05;
+
   private final Topology delays;
   private final List<Probe> probes;
 
@@ -135,6 +138,11 @@ public final class LatencyCheck {
       case SEQUENTIAL_ALL ->
           Probe.median(probes, probe -> Math.abs(probe.latencyMs() - medianMs))
               < mistake.at(1).deviationMs() / 3;
+      // The slowest delay has a long lower tail. The fastest plus such costs has a long upper one.
+      case WAITS_FOR_ALL ->
+          probes.stream().noneMatch(probe -> probe.readAll(delays.followers()))
+              && Probe.quantile(probes, Probe::latencyMs, 1 - TAIL) - medianMs
+                  > medianMs - Probe.quantile(probes, Probe::latencyMs, TAIL);
       case FIXED_ORDER -> probes.stream().allMatch(probe -> probe.lacking().isEmpty());
       default -> false;
     };

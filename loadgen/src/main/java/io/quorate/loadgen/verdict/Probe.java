@@ -47,6 +47,10 @@ public record Probe(
   }
 
   static double median(List<Probe> probes, ToDoubleFunction<Probe> figure) {
-    return probes.stream().mapToDouble(figure).sorted().toArray()[probes.size() / 2];
+    return quantile(probes, figure, 0.5);
+  }
+
+  static double quantile(List<Probe> probes, ToDoubleFunction<Probe> figure, double share) {
+    return probes.stream().mapToDouble(figure).sorted().toArray()[(int) (probes.size() * share)];
   }
 }

@@ -157,6 +157,21 @@ final class ProbeChecksTest {
     assertThat(LatencyCheck.judge(DELAYS, probes).finding()).isEqualTo("unexplained");
   }
 
+  @Test
+  void callsThatBlockTheLeaderAreNotTakenForWaitingForUnreachableFollowers() {
+    for (int callMs = 130; callMs <= 190; callMs += 5) {
+      SplittableRandom random = new SplittableRandom(callMs);
+      List<Probe> probes = new ArrayList<>();
+      for (int at = 0; at < 75; at++) {
+        double firstMs = random.doubles(5, 0, 1_000).min().orElseThrow();
+        probes.add(new Probe(1 + at % 5, "key", firstMs + 5 * callMs, 10, 0, List.of(), ""));
+      }
+      assertThat(LatencyCheck.judge(DELAYS, probes).finding())
+          .as("calls of %s ms", callMs)
+          .isEqualTo("unexplained");
+    }
+  }
+
   @ParameterizedTest
   @EnumSource(names = {"WAITS_FOR_NONE", "COUNTS_LEADER"})
   void shortfallsNameTheMistakeWhenTimingCannot(WaitModel.Kind kind) {
