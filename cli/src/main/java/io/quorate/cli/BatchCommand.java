@@ -1,6 +1,7 @@
 package io.quorate.cli;
 
 import io.quorate.cli.importer.TextInput;
+import io.quorate.client.ConditionFailedException;
 import io.quorate.client.QuorateClient;
 import io.quorate.command.CommandException;
 import io.quorate.command.ExitStatus;
@@ -26,7 +27,12 @@ final class BatchCommand extends WriteCommand {
     if (TextInput.toUtf8(items) == null) {
       throw CommandException.badUsage("standard input is not valid Unicode; save it as UTF-8");
     }
-    terminal.println(client.executeJson(items, quorum.get()).strip());
+    try {
+      terminal.println(client.executeJson(items, quorum.get()).strip());
+    } catch (ConditionFailedException failed) {
+      throw new CommandException(
+          ExitStatus.CONDITION_FAILED, "item " + (failed.index() + 1) + ": " + failed.getMessage());
+    }
     return ExitStatus.OK;
   }
 }

@@ -37,7 +37,8 @@ record DecodedResponse(Response raw, JsonObject json, boolean fromNode) {
   }
 
   RejectedException rejected() {
-    return new RejectedException(status(), describe());
+    long item = json.getLong("item", 1);
+    return new RejectedException(status(), (item > 1 ? "item " + item + ": " : "") + describe());
   }
 
   String describe() {

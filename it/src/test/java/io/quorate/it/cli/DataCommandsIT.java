@@ -178,7 +178,15 @@ final class DataCommandsIT {
       assertThat(run(0, "[" + add + "]", "batch")).contains("\"sum\":5");
       assertThat(run(0, "[{\"op\":\"get\",\"key\":\"\u00e9\"}]", "batch"))
           .contains("\"value\":\"5\"");
-      run(ExitStatus.CONDITION_FAILED, "[" + add + "," + check + "]", "batch");
+      assertThat(run(ExitStatus.CONDITION_FAILED, "[" + add + "," + check + "]", "batch"))
+          .contains("item 2: the condition");
+      client.put("text", "five");
+      assertThat(
+              run(
+                  ExitStatus.FAILED,
+                  "[" + add + "," + add.replace("\u00e9", "text") + "]",
+                  "batch"))
+          .contains("item 2: the value");
       run(ExitStatus.CONDITION_FAILED, "[" + check + "]", "batch");
       for (String invalid : List.of("", "[", "[]", add, "[{\"op\":\"get\"}]")) {
         assertThat(run(ExitStatus.BAD_USAGE, invalid, "batch")).hasLineCount(1);
