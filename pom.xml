@@ -209,6 +209,11 @@
         </exclusions>
       </dependency>
       <dependency>
+        <groupId>org.yaml</groupId>
+        <artifactId>snakeyaml</artifactId>
+        <version>2.6</version>
+      </dependency>
+      <dependency>
         <!-- This and the next contain Vert.x's annotations. Without them the compiler warns about its classes. -->
         <groupId>io.vertx</groupId>
         <artifactId>vertx-codegen-api</artifactId>

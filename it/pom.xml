@@ -81,6 +81,12 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- Reads what Helm renders. -->
+      <groupId>org.yaml</groupId>
+      <artifactId>snakeyaml</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <!-- Validates the responses of nodes against openapi.yaml. -->
       <groupId>io.vertx</groupId>
       <artifactId>vertx-openapi</artifactId>
