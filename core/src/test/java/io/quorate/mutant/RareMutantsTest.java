@@ -36,6 +36,36 @@ final class RareMutantsTest {
   private static final List<Mutant> MUTANTS =
       List.of(
           Mutant.of(
+              "a lease conflict rests on a pending attachment",
+              "pending-attachment.txt",
+              "KeyLeases.java",
+              "confirmed != null && lease.equals(confirmed.lease())",
+              "true"),
+          Mutant.of(
+              "a leader that may be replaced reports a lease conflict",
+              "pending-attachment.txt",
+              "Leader.java",
+              "(conditional || concernsLeases)",
+              "conditional"),
+          Mutant.of(
+              "a leader serves before its policy is committed",
+              "uncommitted-minimum.txt",
+              "Leader.java",
+              "&& minimum.allowsServing()",
+              ""),
+          Mutant.of(
+              "the state of voters in other epochs is merged",
+              "election.StatePullTest#writesThatOnlyAnEarlierEpochHasAreNotMerged",
+              "StatePull.java",
+              "if (vote.leadership().equals(state.epochState().leadership())) {",
+              "if (vote.hasIntactData()) {"),
+          Mutant.of(
+              "the candidate pulls the state of the first voter",
+              "election.StatePullTest#candidatePullsFromTheLatestEpochWhicheverVoterHasIt",
+              "StatePull.java",
+              "|| isFurther(vote, best.leadership(), best.appliedVersion())) {",
+              ") {"),
+          Mutant.of(
               "the history survives the loss of the state",
               "SnapshotAtomicityTest#nodeThatLostItsStateAbandonsItsEpoch",
               "NodeState.java",

@@ -94,7 +94,8 @@ public record Refusal(
     /** The write's condition does not hold. */
     CONDITION_UNMET,
     /**
-     * The condition fails because of another write, which was not confirmed before the deadline.
+     * The condition fails because of another write, which was not confirmed in time. Also for a
+     * conflict with a pending attachment to a lease.
      */
     CONDITION_UNCERTAIN,
     /** An add found a value that is not a counter. */

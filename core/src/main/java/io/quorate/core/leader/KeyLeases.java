@@ -39,6 +39,12 @@ final class KeyLeases {
           Refusal.Kind.TOO_MANY_LEASED_KEYS,
           "the deleted leases have more keys than one write takes; delete each lease by itself");
 
+  /** In place of a conflict with an attachment that may still be lost. */
+  private static final Refusal UNCERTAIN =
+      new Refusal(
+          Refusal.Kind.CONDITION_UNCERTAIN,
+          "whether the lease allows this write depends on another that is not confirmed yet; try again");
+
   private final Store store;
   private final LeaseIndex index;
   private final Detachments detachments;
@@ -125,19 +131,43 @@ final class KeyLeases {
   private @Nullable Refusal refusal(Change write, Map<Key, Integer> growth, Set<Key> used) {
     Key lease = write.lease();
     if (lease != null && write.ttlMillis() != 0) {
-      return conflict("the key is attached to the lease " + lease + "; renew that instead");
+      return isConfirmedIn(lease, write.key())
+          ? conflict("the key is attached to the lease " + lease + "; renew that instead")
+          : UNCERTAIN;
     }
     if (lease != null && countAfter(lease, growth) > MAX_KEYS) {
-      return conflict("the lease " + lease + " can have up to " + MAX_KEYS + " keys; use another");
+      return confirmedCountAfter(lease, growth) > MAX_KEYS
+          ? conflict("the lease " + lease + " can have up to " + MAX_KEYS + " keys; use another")
+          : UNCERTAIN;
     }
     if (write.value() == null) {
-      return used.contains(write.key())
+      if (!used.contains(write.key())) {
+        return null;
+      }
+      return pendingAttachments(write.key()) == 0
           ? conflict("the batch deletes this lease and also writes a key of it; do only one")
-          : null;
+          : UNCERTAIN;
     }
-    return write.ttlMillis() == 0 && countAfter(write.key(), growth) > 0
+    if (write.ttlMillis() != 0 || countAfter(write.key(), growth) <= 0) {
+      return null;
+    }
+    return confirmedCountAfter(write.key(), growth) > 0
         ? conflict("the key is a lease with keys attached; write it with a ttl, or delete it first")
-        : null;
+        : UNCERTAIN;
+  }
+
+  /** A lower bound of {@link #countAfter} if the pending writes are lost. */
+  private long confirmedCountAfter(Key lease, Map<Key, Integer> growth) {
+    return countAfter(lease, growth) - pendingAttachments(lease);
+  }
+
+  private long pendingAttachments(Key lease) {
+    return index.keys(lease).stream().filter(key -> !isConfirmedIn(lease, key)).count();
+  }
+
+  private boolean isConfirmedIn(Key lease, Key key) {
+    Entry confirmed = store.confirmed(key);
+    return confirmed != null && lease.equals(confirmed.lease());
   }
 
   /** How many keys each lease gains or loses through the request's own changes. */

@@ -230,11 +230,12 @@ public final class Leader {
     if (writes.lastVersion() != resolvedAt) {
       resolved = resolve(request, timeMillis); // an expired counter starts again at 0
     }
-    if (conditional && !holdsLease(nowNanos)) {
+    boolean concernsLeases = keyLeases.concern(resolved);
+    if ((conditional || concernsLeases) && !holdsLease(nowNanos)) {
       resolved = refusals.guard(resolved);
     }
     if (writes.checkConditions(resolved)) {
-      if (keyLeases.concern(resolved)) {
+      if (concernsLeases) {
         appendWithLeases(resolved, timeMillis, nowNanos);
       } else {
         append(resolved, timeMillis, nowNanos);

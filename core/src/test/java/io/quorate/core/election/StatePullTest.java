@@ -21,7 +21,6 @@ final class StatePullTest {
   private static final Leadership OLD = new Leadership(1, 11);
   private static final Leadership OWN = new Leadership(2, 22);
   private static final ProcessIdentity PROCESS = new ProcessIdentity(1, 1);
-  private static final ProcessIdentity FURTHEST = new ProcessIdentity(2, 2);
 
   private final NodeState state = new NodeState(1 << 20);
   private final Follower self = new Follower(PROCESS, state, 1, 0, 0, 0);
@@ -31,7 +30,9 @@ final class StatePullTest {
     self.onHeartbeat(Cores.heartbeat(OLD, PROCESS), 0);
     assertThat(self.isCaughtUp()).isTrue();
     state.voteFor(OWN);
-    StatePull pull = new StatePull(state, self, OWN, List.of(furthest()), new NoOpOutbox());
+    StatePull pull =
+        new StatePull(
+            state, self, OWN, List.of(voter(0, new Leadership(2, 7), 4)), new NoOpOutbox());
     EpochState epochState = new EpochState(new Leadership(2, 7), 4, false, false, List.of());
     SnapshotHead head = new SnapshotHead(epochState.leadership(), 1, 4, 0, 0, epochState);
     SnapshotChunk first = new SnapshotChunk(head, PROCESS, 0, false, List.of());
@@ -40,10 +41,31 @@ final class StatePullTest {
     assertThat(self.isCaughtUp()).isFalse();
   }
 
-  /** A node of an epoch that this node never entered. */
-  private static Peer furthest() {
-    Peer peer = new Peer(0, "furthest", new RequestNumbers());
-    peer.voteReply = Cores.accepted(FURTHEST, new Leadership(2, 7), OWN, 4);
+  @Test
+  void candidatePullsFromTheLatestEpochWhicheverVoterHasIt() {
+    state.voteFor(OWN);
+    List<Peer> voters =
+        List.of(voter(0, OLD, 9), voter(1, new Leadership(2, 7), 4), voter(2, OLD, 9));
+    assertThat(new StatePull(state, self, OWN, voters, new NoOpOutbox()).reason())
+        .isEqualTo("pulling the state of n1");
+  }
+
+  @Test
+  void writesThatOnlyAnEarlierEpochHasAreNotMerged() {
+    self.onHeartbeat(Cores.heartbeat(new Leadership(2, 7), PROCESS), 0);
+    Leadership proposed = new Leadership(3, 33);
+    state.voteFor(proposed);
+    StatePull pull =
+        new StatePull(state, self, proposed, List.of(voter(0, OLD, 9)), new NoOpOutbox());
+    assertThat(pull.isDone()).isTrue();
+    assertThat(pull.mergedIncarnations()).isEmpty();
+    assertThat(pull.highestVersion()).isEqualTo(9);
+  }
+
+  private Peer voter(int index, Leadership entered, long version) {
+    Peer peer = new Peer(index, "n" + index, new RequestNumbers());
+    var process = new ProcessIdentity(2 + index, 2 + index);
+    peer.voteReply = Cores.accepted(process, entered, state.votedFor(), version);
     return peer;
   }
 }

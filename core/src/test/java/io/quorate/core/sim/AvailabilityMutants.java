@@ -41,12 +41,6 @@ final class AvailabilityMutants {
             "return raise == null ? ceiling : Math.max(ceiling, raise.minimum());",
             "return ceiling;"),
         Mutant.of(
-            "a leader serves before its policy is committed",
-            Invariant.MINIMUM_HOLDS,
-            "Leader.java",
-            "&& minimum.allowsServing()",
-            ""),
-        Mutant.of(
             "a late heartbeat takes back a policy",
             Invariant.MINIMUM_HOLDS,
             "PeerRequestHandler.java",

@@ -87,8 +87,8 @@ final class KeyLeaseMutants {
             "leased keys may have a lease without a time to live",
             Invariant.LEASE_ENDS_KEYS,
             "KeyLeases.java",
-            "countAfter(write.key(), growth) > 0",
-            "false"),
+            "countAfter(write.key(), growth) <= 0",
+            "true"),
         Mutant.of(
             "leased keys are detached by ttl=keep",
             Invariant.LEASE_ENDS_KEYS,

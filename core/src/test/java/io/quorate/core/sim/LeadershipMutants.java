@@ -68,23 +68,11 @@ final class LeadershipMutants {
             "return epoch != otherEpoch ? epoch > otherEpoch : version > otherVersion;",
             "return version != otherVersion ? version > otherVersion : epoch > otherEpoch;"),
         Mutant.of(
-            "the state of voters in other epochs is merged",
-            Invariant.LEADER_COMPLETENESS,
-            "StatePull.java",
-            "if (vote.leadership().equals(state.epochState().leadership())) {",
-            "if (vote.hasIntactData()) {"),
-        Mutant.of(
             "only the state of the most up-to-date voter is merged",
             Invariant.LEADER_COMPLETENESS,
             "StatePull.java",
             "if (vote.lastVersion() > through) {",
             "if (vote.lastVersion() < 0) {"),
-        Mutant.of(
-            "the candidate pulls the state of the first voter",
-            Invariant.ELECTED,
-            "StatePull.java",
-            "|| isFurther(vote, best.leadership(), best.appliedVersion())) {",
-            ") {"),
         Mutant.of(
             "the vote of a node that lost its data counts",
             Invariant.ELECTION_QUORUM,

@@ -7,6 +7,7 @@ import io.quorate.core.data.ZoneSettings;
 import io.quorate.core.leader.Change;
 import io.quorate.core.leader.Condition;
 import io.quorate.core.leader.MinimumQuorum;
+import io.quorate.core.leader.Operation;
 import io.quorate.core.leader.WriteRequest;
 import io.quorate.core.state.AvailabilitySettings;
 import io.quorate.core.state.LeaderLimits;
@@ -37,6 +38,7 @@ import java.util.function.Predicate;
  * start n0 n1 n2                    the first is the leader
  * put a=1 w=2 at n0                 accepts several keys; id=x adds an idempotency key
  * put ttl=100 a=1 at n0             keys after the ttl expire in that many ms
+ * put lease=s a=1 at n0             keys after the lease belong to it
  * put if=absent a=1 at n0           keys after the condition must not exist
  * delete a w=2 at n0
  * read a at n1                      a confirmed read at the leader, a local read at a follower
@@ -223,6 +225,7 @@ final class Story {
     int required = 1;
     int requiredZones = 1;
     long ttlMillis = 0;
+    Key lease = null;
     Condition condition = Condition.NONE;
     WriteRequest.Idempotency once = null;
     for (String argument : arguments.subList(0, arguments.size() - 2)) {
@@ -234,10 +237,12 @@ final class Story {
         case "zones" -> requiredZones = Integer.parseInt(value);
         case "if" -> condition = new Condition(null, EntityTags.ANY);
         case "ttl" -> ttlMillis = Long.parseLong(value);
+        case "lease" -> lease = Key.of(value);
         case "id" -> once = new WriteRequest.Idempotency(value, new Receipt.Fingerprint(0, 0));
         default -> {
           byte[] bytes = equals < 0 ? null : value.getBytes(StandardCharsets.UTF_8);
-          changes.add(new Change(Key.of(name), bytes, condition, ttlMillis));
+          changes.add(
+              new Change(Key.of(name), bytes, condition, ttlMillis, lease, Operation.Basic.WRITE));
         }
       }
     }

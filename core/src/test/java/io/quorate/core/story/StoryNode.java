@@ -74,6 +74,7 @@ final class StoryNode implements Waiter {
     StoryLinks links = new StoryLinks(this, story);
     NodeState state =
         durable ? disk.load(limits.backlogBytes()) : new NodeState(limits.backlogBytes());
+    state.setMembersSupportSequences(true);
     Node starting = new Node(settings, state, links, () -> {}, story.nowNanos());
     node = starting;
     run(() -> starting.start(story.nowNanos()));
