@@ -8,6 +8,22 @@
 {{- if and $security.existingTokenSecret $security.clients }}
 {{- fail "security.clients: has no effect with existingTokenSecret; add the lines to that secret" }}
 {{- end }}
+{{- if and $security.existingCertificateSecret $security.extraNames }}
+{{- fail "security.extraNames: has no effect with existingCertificateSecret; add the names to that certificate" }}
+{{- end }}
+
+{{- /* A secret that is absent or empty passes, because a controller such as cert-manager may still write it. */}}
+{{- $tokenKeys := ternary (list "clients" "admin" "metrics") (list "clients" "admin") .Values.podMonitor.enabled }}
+{{- range $value, $keys := dict "existingCertificateSecret" (list "tls.crt" "tls.key" "ca.crt") "existingTokenSecret" $tokenKeys }}
+{{- with $secret := get $security $value }}
+{{- $data := (lookup "v1" "Secret" $namespace $secret).data | default dict }}
+{{- range $keys }}
+{{- if and $data (not (get $data .)) }}
+{{- fail (printf "security.%s: the secret %s lacks the key %s; it needs %s" $value $secret . (join ", " $keys)) }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- end }}
 
 {{- if and $security.enabled (not $security.existingCertificateSecret) }}
 {{- $hosts := prepend $security.extraNames "localhost" }}

@@ -107,6 +107,7 @@ final class ChartIT {
     "env.PORT=1, the chart manages",
     "podDisruptionBudget.maxUnavailable=2, less than half",
     "security.existingTokenSecret=mine, security.enabled=true",
+    "'" + EXISTING_SECRETS + ",security.extraNames={a}', add the names",
     "restore.file=backup, set all three",
     "backup.keep=0, keep"
   })
