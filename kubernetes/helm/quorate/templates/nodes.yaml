@@ -11,7 +11,13 @@
 {{- fail "restore.volume: the cluster is restored, and nodes that lose their volumes could return to the backup; set restore.enabled=false" }}
 {{- end }}
 {{- $running := $live | dig "metadata" "annotations" "quorate.io/tls" $tls }}
-{{- if and (ne $running $tls) (not (has "optional" (list $running $tls))) }}
+{{- if and (ne $running "off") (eq $tls "off") }}
+{{- fail "security.enabled: the secured cluster would become unauthenticated; keep it true, as with --reuse-values" }}
+{{- end }}
+{{- if and (not $live) (eq $tls "off") (lookup "v1" "PersistentVolumeClaim" .Release.Namespace (printf "data-%s-0" $name)) (lookup "v1" "Secret" .Release.Namespace (print $name "-clients")) }}
+{{- fail (printf "security.enabled: the volumes of a secured cluster would be served unauthenticated; set it to true, or delete the secret %s-clients if that cluster did not use it" $name) }}
+{{- end }}
+{{- if and (eq $running "off") (eq $tls "required") }}
 {{- fail "security.enabled: nodes with and without TLS cannot reach each other; first upgrade with security.enabled=true,security.tls=optional" }}
 {{- end }}
 {{- if and (or .Release.IsInstall .Values.restore.enabled) (or .Values.restore.volume .Values.restore.file) (not (and .Values.restore.enabled .Values.restore.volume .Values.restore.file)) }}
