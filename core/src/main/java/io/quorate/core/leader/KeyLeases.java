@@ -107,12 +107,12 @@ final class KeyLeases {
   /** Why a resolved request whose conditions hold is refused; null if it is not. */
   @Nullable Refusal refusal(WriteRequest request) {
     Map<Key, Integer> growth = growth(request);
-    Set<Key> used = new HashSet<>();
+    Map<Key, Key> used = new HashMap<>();
     long addedBytes = 0;
     for (Change change : request.changes()) {
       Key lease = change.lease();
       if (lease != null) {
-        used.add(lease);
+        used.put(lease, change.key());
         addedBytes += lease.bytes().length;
       }
     }
@@ -128,7 +128,12 @@ final class KeyLeases {
     return deleted.size() > MAX_KEYS || addedBytes > MAX_ADDED_BYTES ? TOO_MANY_KEYS : null;
   }
 
-  private @Nullable Refusal refusal(Change write, Map<Key, Integer> growth, Set<Key> used) {
+  /**
+   * Checks one write of a request.
+   *
+   * @param used for each lease, one of its keys that the request writes
+   */
+  private @Nullable Refusal refusal(Change write, Map<Key, Integer> growth, Map<Key, Key> used) {
     Key lease = write.lease();
     if (lease != null && write.ttlMillis() != 0) {
       return isConfirmedIn(lease, write.key())
@@ -141,10 +146,11 @@ final class KeyLeases {
           : UNCERTAIN;
     }
     if (write.value() == null) {
-      if (!used.contains(write.key())) {
+      Key attached = used.get(write.key());
+      if (attached == null) {
         return null;
       }
-      return pendingAttachments(write.key()) == 0
+      return !write.key().equals(store.leaseOf(attached)) || isConfirmedIn(write.key(), attached)
           ? conflict("the batch deletes this lease and also writes a key of it; do only one")
           : UNCERTAIN;
     }
@@ -158,11 +164,8 @@ final class KeyLeases {
 
   /** A lower bound of {@link #countAfter} if the pending writes are lost. */
   private long confirmedCountAfter(Key lease, Map<Key, Integer> growth) {
-    return countAfter(lease, growth) - pendingAttachments(lease);
-  }
-
-  private long pendingAttachments(Key lease) {
-    return index.keys(lease).stream().filter(key -> !isConfirmedIn(lease, key)).count();
+    return countAfter(lease, growth)
+        - index.keys(lease).stream().filter(key -> !isConfirmedIn(lease, key)).count();
   }
 
   private boolean isConfirmedIn(Key lease, Key key) {
