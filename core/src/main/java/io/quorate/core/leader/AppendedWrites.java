@@ -179,7 +179,7 @@ final class AppendedWrites {
     Write write =
         new Write(mutations, request.writeQuorum(), request.deadlineNanos(), request.waiter());
     if (write.writeQuorum() > 0 && write.writeQuorum() < minimum) {
-      write.minimum = minimum;
+      write.minimum = (byte) minimum;
       awaitedMinimum = Math.max(awaitedMinimum, minimum);
     }
     write.requireZones(request.zones(), zones);
@@ -255,7 +255,7 @@ final class AppendedWrites {
     awaitedMinimum = minimum;
     for (Write write : pending.between(0, Long.MAX_VALUE)) {
       if (write.minimum > minimum) {
-        write.minimum = minimum;
+        write.minimum = (byte) minimum;
         confirmWhenReady(write);
       }
     }

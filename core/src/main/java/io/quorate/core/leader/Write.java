@@ -18,7 +18,9 @@ public final class Write {
   /** Version of the last mutation. */
   private final long version;
 
-  private final int writeQuorum;
+  /** Counts of nodes are bytes, because every request allocates one of these objects. */
+  private final byte writeQuorum;
+
   private final long deadlineNanos;
 
   /**
@@ -41,9 +43,9 @@ public final class Write {
   private Reads reads = Reads.NONE;
 
   /** The minimum write quorum, if the write has to satisfy it on top of its own; else 0. */
-  int minimum;
+  byte minimum;
 
-  private int requiredZones = 1;
+  private byte requiredZones = 1;
 
   /** Null unless the write requires several zones. */
   private @Nullable Zones zones;
@@ -70,7 +72,7 @@ public final class Write {
   public Write(List<Mutation> mutations, int writeQuorum, long deadlineNanos, Waiter waiter) {
     this.mutations = mutations;
     this.version = mutations.get(mutations.size() - 1).version();
-    this.writeQuorum = writeQuorum;
+    this.writeQuorum = (byte) writeQuorum;
     this.deadlineNanos = deadlineNanos;
     this.waiter = waiter;
   }
@@ -208,7 +210,7 @@ public final class Write {
 
   /** Makes this many of these zones a part of the write's quorum. */
   void requireZones(int count, Zones among) {
-    requiredZones = count;
+    requiredZones = (byte) count;
     zones = count > 1 ? among : null;
   }
 
