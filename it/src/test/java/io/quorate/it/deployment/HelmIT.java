@@ -144,16 +144,32 @@ final class HelmIT {
       HelmRelease release = new HelmRelease(kubernetes, "quorate");
       release.install("networkPolicy.enabled=true", "--wait");
       release.assertConverged();
-      assertThat(
-              Command.run(release.upgradeCommand("security.enabled=true").redirectErrorStream(true))
-                  .printed())
-          .contains("first upgrade with");
+      assertThat(refusal(release, "security.enabled=true")).contains("first upgrade with");
       release.upgrade("security.enabled=true,security.tls=optional");
       release.upgrade("security.tls=required");
+      assertThat(refusal(release, "security.enabled=false"))
+          .contains("would become unauthenticated");
+      assertThat(refusal(release, "security.existingTokenSecret=quorate-ca"))
+          .contains("lacks the key clients");
       release.assertConverged();
       Command.output(
           release.plugin("sweep", "quorate", report.toString(), "--quick", "--writes=200"));
       assertThat(report).isDirectoryContaining("glob:**.html");
+
+      release.helm("uninstall", release.name(), "--wait");
+      ProcessBuilder reinstall = release.upgradeCommand("security.enabled=false");
+      reinstall.command().add("--install");
+      assertThat(refusal(reinstall)).contains("would be served unauthenticated");
     }
+  }
+
+  private static String refusal(HelmRelease release, String values) {
+    return refusal(release.upgradeCommand(values));
+  }
+
+  private static String refusal(ProcessBuilder helm) {
+    Command result = Command.run(helm.redirectErrorStream(true));
+    assertThat(result.status()).as(result.printed()).isNotZero();
+    return result.printed();
   }
 }
