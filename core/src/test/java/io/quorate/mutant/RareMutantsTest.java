@@ -39,7 +39,7 @@ final class RareMutantsTest {
               "a lease conflict rests on a pending attachment",
               "pending-attachment.txt",
               "KeyLeases.java",
-              "confirmed != null && lease.equals(confirmed.lease())",
+              "confirmed != null && Objects.equals(lease, confirmed.lease())",
               "true"),
           Mutant.of(
               "a leader that may be replaced reports a lease conflict",

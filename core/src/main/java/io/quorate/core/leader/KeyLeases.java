@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -150,7 +151,8 @@ final class KeyLeases {
       if (attached == null) {
         return null;
       }
-      return !write.key().equals(store.leaseOf(attached)) || isConfirmedIn(write.key(), attached)
+      return !Objects.equals(write.key(), store.leaseOf(attached))
+              || isConfirmedIn(write.key(), attached)
           ? conflict("the batch deletes this lease and also writes a key of it; do only one")
           : UNCERTAIN;
     }
@@ -170,7 +172,7 @@ final class KeyLeases {
 
   private boolean isConfirmedIn(Key lease, Key key) {
     Entry confirmed = store.confirmed(key);
-    return confirmed != null && lease.equals(confirmed.lease());
+    return confirmed != null && Objects.equals(lease, confirmed.lease());
   }
 
   /** How many keys each lease gains or loses through the request's own changes. */
