@@ -77,7 +77,7 @@ final class ExactlyOnceIT {
       }
       load.assertEachAppliedOnce();
     }
-    Replicas.assertConverged(cluster.awaitSettled());
+    Replicas.assertConvergedUnderAnyLeader(cluster);
   }
 
   private void writeAcross(CreateLoad load, int writes, Runnable fault) {

@@ -7,6 +7,7 @@ import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.cluster.Leadership;
 import io.quorate.it.support.cluster.NodeHandle;
+import io.quorate.it.support.cluster.Replicas;
 import io.quorate.it.support.container.ContainerCluster;
 import io.quorate.it.support.container.ContainerNode;
 import io.quorate.it.support.container.EngineNetwork;
@@ -135,6 +136,7 @@ final class ContainerFailoverIT {
     }
     Collections.sort(recoveries);
     System.out.println("ms until the next writes after each kill of a leader: " + recoveries);
-    HistoryAssertions.assertConvergedAndConsistent(current, history);
+    Replicas.assertConvergedUnderAnyLeader(cluster);
+    HistoryAssertions.assertConsistent(cluster, history);
   }
 }

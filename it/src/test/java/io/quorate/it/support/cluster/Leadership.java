@@ -9,7 +9,6 @@ import io.quorate.it.support.util.Eventually;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 
 /** Queries the leadership status of nodes, and promotes them. */
@@ -49,7 +48,8 @@ public final class Leadership {
   }
 
   /**
-   * Waits until one of these nodes leads, and streams to exactly the others. Returns that leader.
+   * Waits until one of these nodes leads, streams to exactly the others, and is followed by them.
+   * Returns that leader.
    */
   public static <N extends NodeAddress> N awaitSettled(List<N> nodes, Duration limit) {
     return Eventually.present(
@@ -60,8 +60,27 @@ public final class Leadership {
                 .filter(Leadership::isReadyLeader)
                 .filter(Leadership::streamsToAll)
                 .filter(node -> status(node).path("followers").size() == nodes.size() - 1)
-                .max(Comparator.comparingLong(Leadership::epochOf))
+                .filter(node -> isFollowedBy(nodes, status(node)))
+                .findFirst()
                 .orElse(null));
+  }
+
+  /**
+   * Whether all nodes are in this leader's epoch, and none has voted for a later one. A leader that
+   * was cut off reports its followers as streaming until its links time out, even if it has been
+   * replaced.
+   */
+  private static boolean isFollowedBy(List<? extends NodeAddress> nodes, JsonNode leader) {
+    long epoch = leader.path("epoch").asLong();
+    return leader.path("role").asText().equals("leader")
+        && nodes.stream().allMatch(node -> isInEpoch(node, epoch));
+  }
+
+  private static boolean isInEpoch(NodeAddress node, long epoch) {
+    Response status = node.client().withTimeout(LIMIT).request("/v1/status");
+    return status.status() == 200
+        && status.json().path("epoch").asLong() == epoch
+        && status.json().path("granted_epoch").asLong() <= epoch;
   }
 
   public static boolean isLeader(NodeAddress node) {
