@@ -14,8 +14,8 @@
 {{- if and (ne $running "off") (eq $tls "off") }}
 {{- fail "security.enabled: the secured cluster would become unauthenticated; keep it true, as with --reuse-values" }}
 {{- end }}
-{{- if and (not $live) (eq $tls "off") (lookup "v1" "PersistentVolumeClaim" .Release.Namespace (printf "data-%s-0" $name)) (lookup "v1" "Secret" .Release.Namespace (print $name "-clients")) }}
-{{- fail (printf "security.enabled: the volumes of a secured cluster would be served unauthenticated; set it to true, or delete the secret %s-clients if that cluster did not use it" $name) }}
+{{- if and (not $live) (eq $tls "off") (lookup "v1" "PersistentVolumeClaim" .Release.Namespace (printf "data-%s-0" $name)) (lookup "v1" "ConfigMap" .Release.Namespace (print $name "-secured")) }}
+{{- fail (printf "security.enabled: the volumes of a secured cluster would be served unauthenticated; set it to true, or delete the ConfigMap %s-secured if the volumes belong to another cluster" $name) }}
 {{- end }}
 {{- if and (eq $running "off") (eq $tls "required") }}
 {{- fail "security.enabled: nodes with and without TLS cannot reach each other; first upgrade with security.enabled=true,security.tls=optional" }}

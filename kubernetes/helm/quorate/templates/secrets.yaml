@@ -87,3 +87,13 @@ data:
   {{- end }}
   clients: {{ print (join "\n" $lines) "\n" | b64enc }}
 {{- end }}
+
+{{- if $security.enabled }}
+---
+# Outlives the release as its volumes do, so that a later install cannot serve them unauthenticated.
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  {{- include "quorate.metadata" (list . "-secured") | nindent 2 }}
+  annotations: {helm.sh/resource-policy: keep}
+{{- end }}

@@ -157,6 +157,8 @@ final class HelmIT {
       assertThat(report).isDirectoryContaining("glob:**.html");
 
       release.helm("uninstall", release.name(), "--wait");
+      // A release with existing secrets leaves no generated ones behind.
+      kubernetes.run("delete", "secret", "quorate-clients", "quorate-certificate", "quorate-ca");
       ProcessBuilder reinstall = release.upgradeCommand("security.enabled=false");
       reinstall.command().add("--install");
       assertThat(refusal(reinstall)).contains("would be served unauthenticated");
