@@ -83,10 +83,18 @@ final class PlaygroundPage implements AfterEachCallback {
     awaitChecker();
   }
 
-  /** Chooses an action from a node's menu. */
+  /**
+   * Chooses an action from a node's menu. A menu keeps the actions with which it opened, so it is
+   * opened again until the page knows the state that allows this one.
+   */
   void choose(String id, String action) {
-    Browser.activate(() -> browser.click(node(id)));
-    browser.click("[data-act='" + action + "']");
+    Browser.activate(
+        () -> {
+          browser.evaluate(
+              "document.dispatchEvent(new Event('pointerdown'))"); // closes an open menu
+          browser.click(node(id));
+          browser.click("[data-act='" + action + "']");
+        });
   }
 
   static String node(String id) {
