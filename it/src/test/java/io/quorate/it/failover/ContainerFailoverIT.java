@@ -90,12 +90,13 @@ final class ContainerFailoverIT {
             .withElections()
             .everywhere("LEASE_MS", "500")
             .everywhere("LINK_TIMEOUT_MS", "1000");
-    ContainerCluster cluster = nodes.containers(plan, 1);
+    ContainerCluster cluster = nodes.unstarted(plan, 1);
+    cluster.start();
     WriteLoad.Shape shape =
         new WriteLoad.Shape("key-", 100, CLIENTS, Long.MAX_VALUE, List.of(1, 1, 2), 10, seed);
     History history = new History();
     List<Long> recoveries = new ArrayList<>();
-    Cluster current = cluster;
+    Cluster current = cluster.awaitSettled();
     try (WriteLoad load = WriteLoad.start(ClusterClient.of(cluster), shape, history);
         ReadLoad readers = ReadLoad.ofAnyLeader(cluster, shape, history)) {
       for (int round = 1; round <= ROUNDS; round++) {

@@ -107,7 +107,8 @@ final class ReleasesIT {
       load.stop();
       readers.stop();
     }
-    HistoryAssertions.assertConvergedAndConsistent(current, history);
+    Replicas.assertConvergedUnderAnyLeader(current);
+    HistoryAssertions.assertConsistent(current, history);
   }
 
   /** The earlier release's default is a majority of the followers, which is both of them. */

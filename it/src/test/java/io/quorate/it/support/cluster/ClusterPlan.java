@@ -45,10 +45,7 @@ public record ClusterPlan(
         .with("WRITE_QUORUM", "1");
   }
 
-  /**
-   * A copy with automatic failover. The lease is longer, to avoid spurious elections on a busy
-   * machine.
-   */
+  /** A copy with automatic failover and the default lease, which fast links shorten. */
   public ClusterPlan withElections() {
     return everywhere("FAILOVER", "")
         .everywhere("LEASE_MS", "2000")

@@ -3,21 +3,20 @@ package io.quorate.it.support.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.quorate.it.support.client.NodeClient;
 import io.quorate.it.support.client.Response;
 import io.quorate.it.support.client.VersionedValue;
-import io.quorate.it.support.util.Eventually;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Asserts that the nodes of a cluster hold the same data, by the leader's convergence check or by
  * reading each node.
  */
 public final class Replicas {
+
+  private static final int MAX_ATTEMPTS = 3;
 
   private Replicas() {}
 
@@ -29,18 +28,21 @@ public final class Replicas {
   }
 
   /**
-   * The same after faults, which can cause an election even once they have ended. Repeats a check
-   * that gave no verdict, but never one that found a difference.
+   * The same after faults, which can cause an election even once they have ended. Repeats the check
+   * only if such an election kept it from reaching a verdict.
    */
   public static void assertConvergedUnderAnyLeader(Cluster cluster) {
-    AtomicReference<JsonNode> proof = new AtomicReference<>(MissingNode.getInstance());
-    Eventually.asserted(
-        () -> {
-          Response response = cluster.awaitSettled().leader().client().request("/v1/convergence");
-          assertThat(response.json().hasNonNull("converged")).as("%s", response).isTrue();
-          proof.set(response.json());
-        });
-    assertProves(proof.get(), cluster);
+    for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
+      long epoch = Leadership.epochOf(cluster.awaitSettled().leader());
+      Response response =
+          cluster.awaitSettled().leader().client().request("/v1/convergence?timeout=20s");
+      if (response.json().hasNonNull("converged")
+          || Leadership.epochOf(cluster.awaitSettled().leader()) == epoch) {
+        assertProves(response.json(), cluster);
+        return;
+      }
+    }
+    throw new AssertionError("elections interrupted " + MAX_ATTEMPTS + " convergence checks");
   }
 
   private static void assertProves(JsonNode proof, Cluster cluster) {
