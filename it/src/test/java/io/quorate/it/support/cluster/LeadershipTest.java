@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.quorate.it.support.client.NodeClient;
 import io.quorate.it.support.util.Eventually;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -63,7 +64,8 @@ final class LeadershipTest {
   }
 
   private Stub node(String name, ObjectNode before, ObjectNode after) throws IOException {
-    HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    HttpServer server =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     servers.add(server);
     server.createContext(
         "/",
