@@ -117,6 +117,11 @@ final class StartOnAFullDiskTest {
     }
 
     @Override
+    public boolean isFull() {
+      return full;
+    }
+
+    @Override
     public void voted(Leadership leadership) {
       position++;
     }

@@ -45,7 +45,7 @@ final class GroupCommit {
   private ByteBuffer unwritten = NO_RECORDS;
 
   /** Whether records are waiting for a directory format upgrade that failed for lack of space. */
-  private boolean awaitsFormatUpgrade;
+  private volatile boolean awaitsFormatUpgrade;
 
   /** The pending tail repair; null once it is done. */
   private @Nullable TailRepair pendingRepair;
@@ -168,6 +168,11 @@ final class GroupCommit {
         || segments.backoffNanos() > 0;
   }
 
+  /** Whether the disk has no space for a format upgrade that records wait for. Any thread. */
+  boolean awaitsFormatUpgrade() {
+    return awaitsFormatUpgrade;
+  }
+
   private long nanosUntilSeal(long now) {
     return seal.covers(segments.written())
         ? NOTHING_TO_DO
@@ -216,6 +221,10 @@ final class GroupCommit {
       return 0;
     }
     long next = segments.hasSpare() ? NOTHING_TO_DO : segments.spareWaitNanos(now);
+    if (segments.capacity().full()) {
+      // A copy-on-write disk can be full although the spare segment is ready.
+      next = Math.min(next, DISK_FULL_RETRY_NANOS);
+    }
     if (fsync.kind() == Fsync.Kind.INTERVAL && segments.written() > segments.fsynced()) {
       long due = segments.unsyncedSinceNanos() + fsync.intervalNanos() - now;
       next = Math.min(next, Math.max(0, due));

@@ -285,6 +285,14 @@ public final class Log implements Disk {
     return Math.max(0, capacity.bytes() - (queue.position() - capacity.written()) - reserve);
   }
 
+  @Override
+  public boolean isFull() {
+    return commit.hasFailed()
+        || deletedFile != null
+        || commit.awaitsFormatUpgrade()
+        || segments.capacity().full();
+  }
+
   /** Appends a mutation, which must fit in {@link #freeBytes}. */
   @Override
   public void stored(Mutation mutation) {

@@ -32,8 +32,9 @@ final class SegmentWriter {
    *
    * @param written position through which records were written at that time
    * @param bytes capacity for groups after that position
+   * @param full whether the file system has refused the space for more
    */
-  record Capacity(long written, long bytes) {}
+  record Capacity(long written, long bytes, boolean full) {}
 
   private final int segmentBytes;
   private final LongSupplier nanoTime;
@@ -55,7 +56,8 @@ final class SegmentWriter {
   /** Position through which records are fsynced. Invariant: fsynced <= written. */
   private volatile long fsynced;
 
-  private volatile Capacity capacity = new Capacity(0, 0);
+  /** Full until {@link #resume}, which only a full disk delays. */
+  private volatile Capacity capacity = new Capacity(0, 0, true);
 
   /** Offset in the current segment after the last fsynced byte. */
   private long fsyncedOffset;
@@ -258,7 +260,8 @@ final class SegmentWriter {
     long inSpare = spare.readyBytes() - SegmentFormat.HEADER_BYTES - GroupFormat.HEADER_BYTES;
     long inCurrent = segment().freeBytes() - GroupFormat.HEADER_BYTES;
     boolean writable = !backoff.isActive() && spare.canBeWritten(segmentBytes);
-    capacity = new Capacity(written, writable ? Math.max(0, Math.max(inCurrent, inSpare)) : 0);
+    long bytes = writable ? Math.max(0, Math.max(inCurrent, inSpare)) : 0;
+    capacity = new Capacity(written, bytes, !writable || spare.wasRefused());
   }
 
   void close() throws IOException {

@@ -29,6 +29,10 @@ final class LogInvariantViolation extends AssertionError {
     ACCEPTED_RECORDS_FIT,
     /** The log accepts writes again once space is free. */
     RESUMES_AFTER_FULL_DISK,
+    /** A log that is not full regains its capacity without further appends. */
+    BUSY_LOG_GAINS_CAPACITY,
+    /** A log is full only while the file system lacks space, or after a failure. */
+    FULL_ONLY_WITHOUT_SPACE,
     /** A start leaves the log with a clean end. */
     TAIL_IS_CUT,
     /** {@code verify} changes nothing and finds what a start finds. */

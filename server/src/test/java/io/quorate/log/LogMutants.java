@@ -204,6 +204,24 @@ final class LogMutants {
             "return full && nowNanos - retryAtNanos < 0;",
             "return full;"),
         Mutant.of(
+            "a log that was refused its spare segment is only busy",
+            Invariant.BUSY_LOG_GAINS_CAPACITY,
+            "SegmentWriter.java",
+            "!writable || spare.wasRefused()",
+            "!writable"),
+        Mutant.of(
+            "a log that is full although it has a spare segment is not polled",
+            Invariant.RESUMES_AFTER_FULL_DISK,
+            "GroupCommit.java",
+            "next = Math.min(next, DISK_FULL_RETRY_NANOS);",
+            ""),
+        Mutant.of(
+            "a log stays full after its spare segment is allocated",
+            Invariant.FULL_ONLY_WITHOUT_SPACE,
+            "PreallocatedSegment.java",
+            "full = false;",
+            ""),
+        Mutant.of(
             "a disk too full for the spare segment fails the log",
             Invariant.FULL_IS_NO_FAILURE,
             "PreallocatedSegment.java",

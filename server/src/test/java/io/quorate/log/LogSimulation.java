@@ -228,7 +228,7 @@ final class LogSimulation {
   private void mutation(LogProcess process) {
     List<Mutation> write = calls.write(process.state.lastVersion() + 1);
     if (process.log.freeBytes() < write.stream().mapToInt(Mutation::sizeBytes).sum()) {
-      tally.count("refused for lack of space");
+      tally.count(process.log.isFull() ? "refused for lack of space" : "found the log busy");
       return;
     }
     process.append(
@@ -257,6 +257,7 @@ final class LogSimulation {
           Invariant.ACCEPTED_RECORDS_FIT,
           String.format(
               Locale.ROOT, "appended %d, persisted %d", process.log.position(), process.persisted));
+      checkCapacity(process.log, nextNanos);
       // No log can keep the interval while the file system refuses to fsync.
       if (settings.fsync().kind() == Fsync.Kind.INTERVAL && !storage.hasRefusedFsync()) {
         mustSurviveCrash = Math.max(mustSurviveCrash, due);
@@ -264,6 +265,21 @@ final class LogSimulation {
     }
     updateExpectations(process);
     return nextNanos;
+  }
+
+  /**
+   * The log's thread may sleep only if the log is full or has capacity for half a segment, which is
+   * the limit of an append. The thread of a full log has to wake up by itself.
+   */
+  private void checkCapacity(Log log, long sleepNanos) {
+    check(
+        sleepNanos == 0 || log.isFull() || log.freeBytes() > settings.segmentBytes() / 2,
+        Invariant.BUSY_LOG_GAINS_CAPACITY,
+        "not full, and sleeps with " + log.freeBytes() + " bytes");
+    check(
+        !log.isFull() || sleepNanos <= IDLE_NANOS,
+        Invariant.RESUMES_AFTER_FULL_DISK,
+        "full, and sleeps for " + sleepNanos + " ns");
   }
 
   /** Appends nothing for a second, and drains only when the log's thread would wake up. */
@@ -340,6 +356,10 @@ final class LogSimulation {
         process.failed != null || process.log.freeBytes() > settings.segmentBytes() / 3,
         Invariant.RESUMES_AFTER_FULL_DISK,
         process.log.freeBytes() + " bytes");
+    check(
+        process.log.isFull() == (process.failed != null),
+        Invariant.FULL_ONLY_WITHOUT_SPACE,
+        "full: " + process.log.isFull() + ", failure: " + process.failed);
   }
 
   private void injectFault() {

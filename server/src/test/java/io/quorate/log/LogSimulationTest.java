@@ -48,6 +48,7 @@ final class LogSimulationTest {
               "snapshots done",
               "snapshots aborted",
               "refused for lack of space",
+              "found the log busy",
               "repaired once space was free",
               "machine died at an operation",
               "killed",

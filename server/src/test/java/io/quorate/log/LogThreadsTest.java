@@ -70,6 +70,7 @@ final class LogThreadsTest {
     assertThat(failures).hasSize(1);
     assertThat(failures.peek()).hasMessageContaining(bug);
     assertThat(log.freeBytes()).isZero();
+    assertThat(log.isFull()).isTrue();
   }
 
   @Test

@@ -402,9 +402,11 @@ final class RealFilesTest {
       long version = fillUp(log, ballast);
       assertThat(failure.get()).isNull();
       assertThat(persisted.get()).isEqualTo(log.position());
+      assertThat(log.isFull()).isTrue();
       Files.delete(ballast);
       log.skipped(version);
       await().atMost(10, TimeUnit.SECONDS).until(() -> log.drain() > 0 && log.freeBytes() > 20_000);
+      assertThat(log.isFull()).isFalse();
       log.stored(mutation(version + 1));
       log.drain();
       assertThat(persisted.get()).isEqualTo(log.position());

@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What has to fit in a segment of the smallest allowed size. */
 final class MinSegmentSizeTest {
@@ -36,15 +36,15 @@ final class MinSegmentSizeTest {
       };
 
   @ParameterizedTest
-  @ValueSource(ints = {0, 1024, 1 << 20})
-  void largestBatchFitsHoweverFullTheSegmentIs(int valueBytes) throws Exception {
+  @CsvSource({"0, never", "0, always", "1024, interval:60s", "1048576, never"})
+  void largestBatchFitsHoweverFullTheSegmentIs(int valueBytes, String fsync) throws Exception {
     int minSegmentBytes = 2 * (BatchLane.BATCH_BYTES + valueBytes);
     NodeConfig config =
         NodeConfig.read(
             new Environment(
                 Map.of(
                     "FSYNC",
-                    "never",
+                    fsync,
                     "MAX_VALUE_BYTES",
                     "" + valueBytes,
                     "SEGMENT_BYTES",
@@ -55,6 +55,13 @@ final class MinSegmentSizeTest {
     for (int bytes = 0; bytes < 2 * minSegmentBytes; bytes += minSegmentBytes / 37) {
       assertThat(freeBytes(log)).as("after %d bytes", bytes).isGreaterThan(largestBatch);
       log.stored(new Mutation(Key.of("k"), new byte[minSegmentBytes / 37], 1, 1));
+    }
+    for (int burst = 0; burst < 5; burst++) {
+      while (log.freeBytes() > largest.sizeBytes()) {
+        log.stored(largest);
+      }
+      assertThat(log.isFull()).as("busy in burst %d", burst).isFalse();
+      assertThat(freeBytes(log)).as("after burst %d", burst).isGreaterThan(largestBatch);
     }
     log.close();
   }

@@ -21,6 +21,16 @@ public interface Disk extends Journal {
   long freeBytes();
 
   /**
+   * Whether waiting will bring no more {@link #freeBytes}: the file system has refused space, the
+   * log has failed, or the data is lost. The bytes that are still free may be used. Becomes false
+   * by itself once space is freed.
+   *
+   * <p>A disk that has too few free bytes and is not full is <em>busy</em>. Unless more is appended
+   * or the disk stalls, the largest write will fit, or the disk will turn out to be full.
+   */
+  boolean isFull();
+
+  /**
    * Whether the stored data has disappeared under the running node. Then no bytes are free, for
    * good.
    */
@@ -50,6 +60,11 @@ public interface Disk extends Journal {
     @Override
     public long freeBytes() {
       return Long.MAX_VALUE;
+    }
+
+    @Override
+    public boolean isFull() {
+      return false;
     }
 
     @Override

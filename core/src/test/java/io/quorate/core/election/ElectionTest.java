@@ -233,6 +233,11 @@ final class ElectionTest {
     public long freeBytes() {
       return 0;
     }
+
+    @Override
+    public boolean isFull() {
+      return true;
+    }
   }
 
   /** Records the number of the latest request to each node. */

@@ -86,6 +86,11 @@ final class SimDisk implements Disk {
     return freeBytes;
   }
 
+  @Override
+  public boolean isFull() {
+    return freeBytes != Long.MAX_VALUE;
+  }
+
   void setFreeBytes(long bytes) {
     freeBytes = bytes;
   }

@@ -104,7 +104,7 @@ final class StoryDisk {
       case "position" -> (long) calls.size();
       case "persisted" -> persisted();
       case "freeBytes" -> lost ? 0L : Long.MAX_VALUE;
-      case "isLost" -> lost;
+      case "isFull", "isLost" -> lost;
 
       default -> {
         calls.add(replay -> method.invoke(replay, arguments));

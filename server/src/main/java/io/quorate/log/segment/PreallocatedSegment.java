@@ -43,6 +43,11 @@ public final class PreallocatedSegment {
     return ready ? sizeBytes : 0;
   }
 
+  /** Whether the last attempt found the disk full. */
+  public boolean wasRefused() {
+    return full;
+  }
+
   /** Whether the last attempt found the disk full and the retry is not yet due. */
   boolean isBackingOff(long nowNanos) {
     return full && nowNanos - retryAtNanos < 0;
