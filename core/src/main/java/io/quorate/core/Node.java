@@ -118,7 +118,8 @@ public final class Node {
     this.preferredZone = new PreferredZone(roles, state, switchover, listener, settings.limits());
     PullServer pulls = new PullServer(state, settings.process(), settings.limits().chunkBytes());
     this.peerRequests =
-        new PeerRequestHandler(state, follower, roles, switchover, change, persistence, pulls);
+        new PeerRequestHandler(
+            state, follower, roles, switchover, change, persistence, pulls, settings.limits());
   }
 
   /** Assumes the initial role. A stored role takes precedence over the configured one. */
@@ -198,6 +199,7 @@ public final class Node {
     if (roles.isStopped()) {
       return;
     }
+    peerRequests.releaseHeld(nowNanos);
     roles.advance(nowNanos);
     guard.advance();
     change.advance(nowNanos);

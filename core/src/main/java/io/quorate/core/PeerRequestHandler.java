@@ -3,6 +3,7 @@ package io.quorate.core;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.follower.Follower;
+import io.quorate.core.follower.HeldRequests;
 import io.quorate.core.follower.LeaderAddress;
 import io.quorate.core.follower.PullServer;
 import io.quorate.core.membership.MembershipChange;
@@ -14,6 +15,7 @@ import io.quorate.core.message.Reply;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.message.VoteRequest;
 import io.quorate.core.role.RoleManager;
+import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.PersistenceWaits;
 import java.util.function.Consumer;
@@ -21,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Handles the requests of other nodes. A reply that depends on log records is held until they are
- * persisted. Owned by {@link Node}.
+ * persisted. Appends and snapshot chunks wait while the log is busy. Owned by {@link Node}.
  */
 final class PeerRequestHandler {
 
@@ -32,6 +34,7 @@ final class PeerRequestHandler {
   private final MembershipChange change;
   private final PersistenceWaits persistence;
   private final PullServer pulls;
+  private final HeldRequests held;
 
   PeerRequestHandler(
       NodeState state,
@@ -40,7 +43,8 @@ final class PeerRequestHandler {
       Switchover switchover,
       MembershipChange change,
       PersistenceWaits persistence,
-      PullServer pulls) {
+      PullServer pulls,
+      LeaderLimits limits) {
     this.state = state;
     this.follower = follower;
     this.roles = roles;
@@ -48,6 +52,7 @@ final class PeerRequestHandler {
     this.change = change;
     this.persistence = persistence;
     this.pulls = pulls;
+    this.held = new HeldRequests(limits.windowBytes(), limits.linkTimeoutNanos());
   }
 
   void onHeartbeat(
@@ -152,22 +157,52 @@ final class PeerRequestHandler {
   }
 
   void onAppend(Append append, Consumer<Reply> respond, long nowNanos) {
+    if (!held.isEmpty() || !handle(append, respond, true, nowNanos)) {
+      held.add((mayWait, at) -> handle(append, respond, mayWait, at), append.mutations(), nowNanos);
+    }
+  }
+
+  void onSnapshot(SnapshotChunk chunk, Consumer<Reply> respond, long nowNanos) {
+    if (!held.isEmpty() || !handle(chunk, respond, true, nowNanos)) {
+      held.add((mayWait, at) -> handle(chunk, respond, mayWait, at), chunk.mutations(), nowNanos);
+    }
+  }
+
+  /** Handles the appends and chunks that need not wait for the log any longer. */
+  void releaseHeld(long nowNanos) {
+    held.release(nowNanos);
+  }
+
+  /** As {@link HeldRequests.Request#handle}. */
+  private boolean handle(Append append, Consumer<Reply> respond, boolean mayWait, long nowNanos) {
     Reply reply =
         roles.current().isLeader()
             ? reply(Reply.Verdict.OTHER_LEADERSHIP, nowNanos)
-            : follower.onAppend(append, nowNanos);
+            : mayWait ? follower.tryAppend(append, nowNanos) : follower.onAppend(append, nowNanos);
+    if (reply == null) {
+      return false;
+    }
     if (reply.verdict() == Reply.Verdict.ACCEPTED) {
       roles.onAppend(nowNanos);
     }
     persistence.afterPersisted(() -> respond.accept(reply));
+    return true;
   }
 
-  void onSnapshot(SnapshotChunk chunk, Consumer<Reply> respond, long nowNanos) {
+  /** As {@link HeldRequests.Request#handle}. */
+  private boolean handle(
+      SnapshotChunk chunk, Consumer<Reply> respond, boolean mayWait, long nowNanos) {
     Reply reply =
         roles.current().isLeader()
             ? reply(Reply.Verdict.OTHER_LEADERSHIP, nowNanos)
-            : follower.onSnapshot(chunk, nowNanos);
+            : mayWait
+                ? follower.trySnapshot(chunk, nowNanos)
+                : follower.onSnapshot(chunk, nowNanos);
+    if (reply == null) {
+      return false;
+    }
     persistence.afterPersisted(() -> respond.accept(reply));
+    return true;
   }
 
   void onVoteRequest(VoteRequest request, Consumer<Reply> respond, long nowNanos) {

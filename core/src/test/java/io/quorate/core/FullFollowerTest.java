@@ -12,6 +12,7 @@ import io.quorate.core.follower.Follower;
 import io.quorate.core.message.Append;
 import io.quorate.core.message.Reply;
 import io.quorate.core.message.SnapshotChunk;
+import io.quorate.core.state.Capacity.Fit;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.Replay;
 import java.util.ArrayList;
@@ -135,17 +136,18 @@ final class FullFollowerTest {
     for (int version = 1; version <= 2 * STORE_BYTES / 100; version++) {
       writes.add(put("same", 1, version));
     }
-    assertThat(state.capacity().fits(writes)).isTrue();
+    assertThat(state.capacity().check(writes)).isEqualTo(Fit.FITS);
   }
 
   @Test
   void overfullStoreAcceptsDeletesAndOverwritesOfEqualSize() {
     state.apply(new Mutation(Key.of("a"), new byte[STORE_BYTES], 1, 1));
     assertThat(state.store().sizeBytes()).isGreaterThan(STORE_BYTES);
-    assertThat(state.capacity().fits(List.of(put("b", 1, 2)))).isFalse();
+    assertThat(state.capacity().check(List.of(put("b", 1, 2)))).isEqualTo(Fit.FULL);
     assertThat(
-            state.capacity().fits(List.of(new Mutation(Key.of("a"), new byte[STORE_BYTES], 1, 2))))
-        .isTrue();
-    assertThat(state.capacity().fits(List.of(new Mutation(Key.of("a"), null, 1, 2)))).isTrue();
+            state.capacity().check(List.of(new Mutation(Key.of("a"), new byte[STORE_BYTES], 1, 2))))
+        .isEqualTo(Fit.FITS);
+    assertThat(state.capacity().check(List.of(new Mutation(Key.of("a"), null, 1, 2))))
+        .isEqualTo(Fit.FITS);
   }
 }

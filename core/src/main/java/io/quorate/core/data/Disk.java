@@ -36,7 +36,12 @@ public interface Disk extends Journal {
    */
   boolean isLost();
 
-  /** Why there are too few {@link #freeBytes}, worded to follow "the disk". */
+  /** Whether no bytes are free, and waiting will not change that. */
+  static boolean isExhausted(Disk disk) {
+    return disk.isFull() && disk.freeBytes() <= 0;
+  }
+
+  /** Why the disk {@link #isFull}, worded to follow "the disk". */
   static String problem(Disk disk) {
     return disk.isLost() ? "has lost files of DATA_DIR" : "is full";
   }

@@ -1,5 +1,6 @@
 package io.quorate.core.data;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** One put or delete with its revision: the unit of replication. Immutable. */
@@ -73,6 +74,15 @@ public final class Mutation {
   /** The size that all byte limits charge for this mutation. */
   public int sizeBytes() {
     return OVERHEAD_BYTES + MutationCodec.sizeBytes(this) - MutationCodec.HEADER_BYTES;
+  }
+
+  /** The total {@link #sizeBytes()} of the mutations. */
+  public static long sizeBytes(List<Mutation> mutations) {
+    long bytes = 0;
+    for (Mutation mutation : mutations) {
+      bytes += mutation.sizeBytes();
+    }
+    return bytes;
   }
 
   @Override

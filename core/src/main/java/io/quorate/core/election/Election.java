@@ -12,6 +12,7 @@ import io.quorate.core.leader.LeaderSettings;
 import io.quorate.core.message.Outbox;
 import io.quorate.core.message.Reply;
 import io.quorate.core.message.SnapshotChunk;
+import io.quorate.core.state.Capacity.Fit;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.Lease;
 import io.quorate.core.state.NodeState;
@@ -82,6 +83,12 @@ public final class Election {
   private @Nullable SettingsOverride override;
   private @Nullable VoteCollector voteCollector;
   private @Nullable StatePull statePull;
+
+  private record PulledChunk(Peer from, SnapshotChunk chunk) {}
+
+  /** The chunk that waits for capacity in a busy log. No other is requested meanwhile. */
+  private @Nullable PulledChunk heldChunk;
+
   private String reason;
 
   public Election(
@@ -178,7 +185,7 @@ public final class Election {
 
   /** Why the election is lost, or not won yet. */
   public String reason() {
-    return awaitsDisk() && state.disk().freeBytes() <= 0
+    return awaitsDisk() && Disk.isExhausted(state.disk())
         ? "this node's disk " + Disk.problem(state.disk())
         : reason;
   }
@@ -249,7 +256,12 @@ public final class Election {
         giveUpWhenStuck(nowNanos);
       }
       case PULLING -> {
-        advancePull(nowNanos);
+        PulledChunk held = heldChunk;
+        if (held == null) {
+          advancePull(nowNanos);
+        } else {
+          receive(held.from(), held.chunk(), nowNanos);
+        }
         requestVotes(nowNanos); // keeps the voters' election timers from expiring
         giveUpWhenStuck(nowNanos);
       }
@@ -479,16 +491,25 @@ public final class Election {
   /** Handles the reply to a pull. The chunk is null if the peer refused. */
   public void onPullReply(int peer, long number, @Nullable SnapshotChunk chunk, long nowNanos) {
     Peer from = electorate.peer(peer);
-    StatePull pull = statePull;
-    boolean expected = from.acceptReply(number);
-    if (stage != Stage.PULLING || pull == null || !expected) {
-      return;
+    if (from.acceptReply(number) && stage == Stage.PULLING) {
+      receive(from, chunk, nowNanos);
     }
-    if (chunk == null || !pull.expects(chunk)) {
+  }
+
+  private void receive(Peer from, @Nullable SnapshotChunk chunk, long nowNanos) {
+    StatePull pull = statePull;
+    heldChunk = null;
+    if (pull == null || chunk == null || !pull.expects(chunk)) {
       lose(from.name + " did not send the requested state");
       return;
     }
-    if (!state.capacity().fits(chunk)) {
+    Fit fit = state.capacity().check(chunk);
+    if (fit == Fit.BUSY) {
+      heldChunk = new PulledChunk(from, chunk);
+      reason = "this node's log is too busy for the state of " + from.name;
+      return;
+    }
+    if (fit == Fit.FULL) {
       lose("this node's disk is too full for the state of " + from.name);
       return;
     }

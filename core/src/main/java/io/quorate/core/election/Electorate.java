@@ -1,6 +1,7 @@
 package io.quorate.core.election;
 
 import io.quorate.core.data.ClusterSettings;
+import io.quorate.core.data.Disk;
 import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
@@ -287,9 +288,9 @@ final class Electorate {
     return active.isEmpty() ? null : active.get(0);
   }
 
-  /** Whether this node's log can take a vote. */
+  /** Whether this node's log can take a vote, now or once it is no longer busy. */
   boolean canPersist() {
-    return state.disk().freeBytes() > 0;
+    return !Disk.isExhausted(state.disk());
   }
 
   /**

@@ -12,6 +12,7 @@ import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.Reply;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.message.VoteRequest;
+import io.quorate.core.state.Capacity.Fit;
 import io.quorate.core.state.Lease;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.SnapshotInstall;
@@ -97,7 +98,7 @@ public final class Follower {
     }
     adoptWatermarks(heartbeat.confirmedVersion(), heartbeat.tombstoneFloor());
     updateCaughtUp();
-    boolean full = hasEnteredEpoch() && state.disk().freeBytes() <= 0;
+    boolean full = hasEnteredEpoch() && Disk.isExhausted(state.disk());
     return reply(full ? Reply.Verdict.FULL : Reply.Verdict.ACCEPTED, nowNanos);
   }
 
@@ -159,8 +160,17 @@ public final class Follower {
             || (lastVote.equals(heartbeat.leadership()) && heartbeat.lastVersion() == 0));
   }
 
-  /** Applies the mutations that are newer, skips the rest, and acknowledges both. */
+  /** As {@link #tryAppend}, for an append that cannot wait: a busy log counts as full. */
   public Reply onAppend(Append append, long nowNanos) {
+    return orFull(tryAppend(append, nowNanos), nowNanos);
+  }
+
+  /**
+   * Applies the mutations that are newer, skips the rest, and acknowledges both.
+   *
+   * @return null if the log is busy; then nothing has changed
+   */
+  public @Nullable Reply tryAppend(Append append, long nowNanos) {
     Reply refusal = refusal(append.process(), nowNanos);
     if (refusal != null) {
       return refusal;
@@ -170,8 +180,9 @@ public final class Follower {
       return reply(Reply.Verdict.OTHER_LEADERSHIP, nowNanos);
     }
     List<Mutation> mutations = append.mutations();
-    if (!state.capacity().fits(mutations)) {
-      return reply(Reply.Verdict.FULL, nowNanos);
+    Fit fit = state.capacity().check(mutations);
+    if (fit != Fit.FITS) {
+      return fit == Fit.BUSY ? null : reply(Reply.Verdict.FULL, nowNanos);
     }
     if (!mutations.isEmpty() && state.incoming().supersedes(mutations.get(0).version())) {
       return reply(Reply.Verdict.UNEXPECTED_CHUNK, nowNanos);
@@ -192,12 +203,23 @@ public final class Follower {
     return reply(Reply.Verdict.ACCEPTED, acknowledged, nowNanos);
   }
 
+  /** As {@link #trySnapshot}, for a chunk that cannot wait: a busy log counts as full. */
+  public Reply onSnapshot(SnapshotChunk chunk, long nowNanos) {
+    return orFull(trySnapshot(chunk, nowNanos), nowNanos);
+  }
+
+  private Reply orFull(@Nullable Reply reply, long nowNanos) {
+    return reply == null ? reply(Reply.Verdict.FULL, nowNanos) : reply;
+  }
+
   /**
    * Receives a snapshot chunk. After the last one, this node has exactly the snapshot's state
    * through its version, and has entered its epoch. A snapshot whose version is at or below the
    * applied version is stale and refused: its puts could resurrect deleted keys.
+   *
+   * @return null if the log is busy; then nothing has changed
    */
-  public Reply onSnapshot(SnapshotChunk chunk, long nowNanos) {
+  public @Nullable Reply trySnapshot(SnapshotChunk chunk, long nowNanos) {
     Reply refusal = refusal(chunk.process(), nowNanos);
     if (refusal != null) {
       return refusal;
@@ -206,8 +228,9 @@ public final class Follower {
     if (!head.leadership().equals(state.votedFor())) {
       return reply(Reply.Verdict.OTHER_LEADERSHIP, nowNanos);
     }
-    if (!state.capacity().fits(chunk)) {
-      return reply(Reply.Verdict.FULL, nowNanos);
+    Fit fit = state.capacity().check(chunk);
+    if (fit != Fit.FITS) {
+      return fit == Fit.BUSY ? null : reply(Reply.Verdict.FULL, nowNanos);
     }
     SnapshotInstall install = state.incoming().install();
     if (chunk.number() == 0 && isNewSnapshot(head, install)) {

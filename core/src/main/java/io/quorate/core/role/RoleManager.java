@@ -180,7 +180,7 @@ public final class RoleManager {
   private boolean isDiskStalled(Leader leader, long nowNanos) {
     boolean stuck =
         persistence.isStuck(STALL_TIMEOUTS * settings.limits().linkTimeoutNanos(), nowNanos)
-            && state.disk().freeBytes() > 0;
+            && !Disk.isExhausted(state.disk());
     return (stuck || state.disk().isLost()) && leader.followers().failuresTolerated(nowNanos) > 0;
   }
 

@@ -8,6 +8,15 @@ import java.util.List;
 /** Checks that what the leader sends fits on this node's disk and in its store. */
 public final class Capacity {
 
+  /** The result of a check. */
+  public enum Fit {
+    FITS,
+    /** The log lacks the capacity now, but more is coming. */
+    BUSY,
+    /** The disk or the store is full. */
+    FULL
+  }
+
   private final NodeState state;
 
   /** The store's size limit while another node leads. */
@@ -22,42 +31,37 @@ public final class Capacity {
    * Whether the mutations fit on the disk and in the store, if necessary after evicting entries. An
    * empty list always fits, so even a full node can enter an epoch if it lacks nothing.
    */
-  public boolean fits(List<Mutation> mutations) {
-    long bytes = sizeBytes(mutations);
-    if (bytes > 0 && state.disk().freeBytes() > bytes) {
-      evictFor(mutations);
-      return fitsInStore(mutations);
+  public Fit check(List<Mutation> mutations) {
+    Fit onDisk = checkDisk(mutations);
+    if (onDisk != Fit.FITS || mutations.isEmpty()) {
+      return onDisk;
     }
-    return bytes == 0;
+    evictFor(mutations);
+    return fitsInStore(mutations) ? Fit.FITS : Fit.FULL;
   }
 
   /**
    * Whether a snapshot chunk fits. For a full snapshot, the first chunk and all staged chunks
    * always fit in memory, because an in-place install can evict old entries.
    */
-  public boolean fits(SnapshotChunk chunk) {
+  public Fit check(SnapshotChunk chunk) {
     List<Mutation> mutations = chunk.mutations();
     SnapshotInstall arriving = state.incoming().install();
     boolean mayEvict = arriving != null && arriving.expects(chunk) && arriving.mayEvict();
-    if (mayEvict || !chunk.head().isFull()) {
-      return fits(mutations);
-    }
-    long bytes = sizeBytes(mutations);
-    return bytes == 0 || state.disk().freeBytes() > bytes;
+    return mayEvict || !chunk.head().isFull() ? check(mutations) : checkDisk(mutations);
   }
 
-  private static long sizeBytes(List<Mutation> mutations) {
-    long bytes = 0;
-    for (Mutation mutation : mutations) {
-      bytes += mutation.sizeBytes();
+  private Fit checkDisk(List<Mutation> mutations) {
+    if (mutations.isEmpty() || state.disk().freeBytes() > Mutation.sizeBytes(mutations)) {
+      return Fit.FITS;
     }
-    return bytes;
+    return state.disk().isFull() ? Fit.FULL : Fit.BUSY;
   }
 
   /** Only growth is charged, so mutations that do not enlarge the store fit however full it is. */
   private boolean fitsInStore(List<Mutation> mutations) {
     long free = Math.max(0, storeBytes - state.store().sizeBytes());
-    return Store.maxGrowthBytes(mutations.size(), sizeBytes(mutations)) <= free
+    return Store.maxGrowthBytes(mutations.size(), Mutation.sizeBytes(mutations)) <= free
         || state.store().growthBytes(mutations) <= free;
   }
 

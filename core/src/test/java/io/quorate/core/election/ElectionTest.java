@@ -3,6 +3,7 @@ package io.quorate.core.election;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.Cores;
+import io.quorate.core.LimitedDisk;
 import io.quorate.core.NoOpOutbox;
 import io.quorate.core.data.Disk;
 import io.quorate.core.data.EpochState;
@@ -202,9 +203,8 @@ final class ElectionTest {
     assertThat(state.votedFor().id()).isEqualTo(22);
   }
 
-  @Test
-  void candidateGivesUpWhenThePulledStateDoesNotFitOnItsDisk() {
-    FullDisk disk = new FullDisk();
+  /** A candidate that has just received the only chunk of a voter's state. */
+  private Election pullOnto(Disk disk) {
     state.attach(disk);
     Election election = election(false);
     election.tick(0);
@@ -221,23 +221,43 @@ final class ElectionTest {
 
     election.onPullReply(
         0, sent.latest(0), new SnapshotChunk(head, self.process(), 0, true, List.of(mutation)), 30);
+    return election;
+  }
 
+  @Test
+  void pulledStateWaitsForABusyLog() {
+    LimitedDisk disk = new LimitedDisk();
+    disk.setBusy(0);
+    Election election = pullOnto(disk);
+    election.tick(31);
+    assertThat(election.stage()).isEqualTo(Election.Stage.PULLING);
+    assertThat(state.lastVersion()).isZero();
+
+    disk.setBusy(Long.MAX_VALUE);
+    election.tick(32);
+    assertThat(election.stage()).isEqualTo(Election.Stage.WON);
+    assertThat(state.lastVersion()).isEqualTo(5);
+  }
+
+  @Test
+  void candidateGivesUpWhenItsLogStaysBusy() {
+    LimitedDisk disk = new LimitedDisk();
+    disk.setBusy(0);
+    Election election = pullOnto(disk);
+    election.tick(100 * TIMEOUT_NANOS);
+    assertThat(election.stage()).isEqualTo(Election.Stage.LOST);
+    assertThat(election.reason()).isEqualTo("this node's log is too busy for the state of b");
+  }
+
+  @Test
+  void candidateGivesUpWhenThePulledStateDoesNotFitOnItsDisk() {
+    LimitedDisk disk = new LimitedDisk();
+    disk.fill();
+    Election election = pullOnto(disk);
     assertThat(election.stage()).isEqualTo(Election.Stage.LOST);
     assertThat(election.reason()).isEqualTo("this node's disk is too full for the state of b");
     assertThat(state.incoming().isInProgress()).isFalse();
     assertThat(state.lastVersion()).isZero();
-  }
-
-  private static final class FullDisk extends Disk.None {
-    @Override
-    public long freeBytes() {
-      return 0;
-    }
-
-    @Override
-    public boolean isFull() {
-      return true;
-    }
   }
 
   /** Records the number of the latest request to each node. */

@@ -34,9 +34,8 @@ final class LeadershipMutants {
             "a snapshot is acknowledged before it is persisted",
             Invariant.PERSISTED_FIRST,
             "PeerRequestHandler.java",
-            "follower.onSnapshot(chunk, nowNanos); persistence.afterPersisted(() -> "
-                + "respond.accept(reply));",
-            "follower.onSnapshot(chunk, nowNanos); respond.accept(reply);"),
+            "return false; } persistence.afterPersisted(() -> " + "respond.accept(reply));",
+            "return false; } respond.accept(reply);"),
         Mutant.of(
             "the leader confirms what its own disk has not persisted",
             Invariant.PERSISTED_FIRST,

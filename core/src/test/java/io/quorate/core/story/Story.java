@@ -66,6 +66,7 @@ import java.util.function.Predicate;
  * pause n1                          no timer of the node fires, until "resume n1"
  * wipe n1                           crashes the node and erases its data
  * stall the disk of n1              persists nothing, until "repair the disk of n1"
+ * exhaust the log of n1             no capacity, though the disk is not full; until repaired
  * lose the files of n1              deletes them under the running node
  * begin a snapshot at n1            on disk; "finish the snapshot at n1" writes the entries
  * </pre>
@@ -201,6 +202,7 @@ final class Story {
       case "finish" -> node(last).finishCheckpoint();
       case "lose" -> node(last).deleteFiles();
       case "stall" -> node(last).stallDisk(true);
+      case "exhaust" -> node(last).exhaustLog();
       case "repair" -> node(last).stallDisk(false);
       default -> throw new IllegalArgumentException("no such command: " + command);
     }

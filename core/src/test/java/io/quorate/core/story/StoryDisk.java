@@ -31,6 +31,9 @@ final class StoryDisk {
   /** Whether the disk currently persists nothing. */
   boolean stalled;
 
+  /** Whether the log has no capacity, although the disk is not full. */
+  boolean busy;
+
   /** Whether the files were deleted under the running node. */
   boolean lost;
 
@@ -103,7 +106,7 @@ final class StoryDisk {
     return switch (method.getName()) {
       case "position" -> (long) calls.size();
       case "persisted" -> persisted();
-      case "freeBytes" -> lost ? 0L : Long.MAX_VALUE;
+      case "freeBytes" -> lost || busy ? 0L : Long.MAX_VALUE;
       case "isFull", "isLost" -> lost;
 
       default -> {

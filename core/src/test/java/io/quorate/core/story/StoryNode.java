@@ -93,7 +93,12 @@ final class StoryNode implements Waiter {
 
   void stallDisk(boolean stalled) {
     disk.stalled = stalled;
+    disk.busy &= stalled;
     run(() -> {});
+  }
+
+  void exhaustLog() {
+    disk.busy = true;
   }
 
   void deleteFiles() {
