@@ -7,12 +7,41 @@ import java.util.SplittableRandom;
 final class DiskFaults {
 
   private final SimWorld world;
+  private boolean repaired;
 
+  /** In half of the runs with disks, logs are busy now and then until {@link #repairAll}. */
   DiskFaults(SimWorld world) {
     this.world = world;
+    SplittableRandom random = world.randomFor("busy log");
+    if (world.plan.durable() && random.nextBoolean()) {
+      scheduleBusyLog(random);
+    }
+  }
+
+  private void scheduleBusyLog(SplittableRandom random) {
+    world.timeline.after(
+        random.nextLong(1, 60 * Plan.MILLI),
+        () -> {
+          if (!repaired) {
+            makeBusy(world.anyNode(random), random);
+            scheduleBusyLog(random);
+          }
+        });
+  }
+
+  private void makeBusy(SimNode node, SplittableRandom random) {
+    SimDisk disk = node.disk();
+    if (disk != null) {
+      world.events.record(SimEvent.LOG_BUSY);
+      world.trace(() -> node + "'s log is busy");
+      disk.beBusy(
+          random.nextBoolean() ? 0 : random.nextLong(300),
+          random.nextLong(2 * Plan.MILLI, 50 * Plan.MILLI));
+    }
   }
 
   void repairAll() {
+    repaired = true;
     for (SimNode node : world.nodes) {
       SimDisk disk = node.disk();
       if (disk != null) {

@@ -48,7 +48,13 @@ final class SimDisk implements Disk {
 
   private boolean fsyncRunning;
   private boolean nextFsyncFails;
+
+  /** What a full disk has left; unlimited otherwise. */
   private long freeBytes = Long.MAX_VALUE;
+
+  /** The capacity while the log is busy; unlimited otherwise. */
+  private long busyBytes = Long.MAX_VALUE;
+
   private @Nullable Checkpoint pendingCheckpoint;
 
   /** A complete checkpoint becomes valid once the log is persisted through this position. */
@@ -83,7 +89,7 @@ final class SimDisk implements Disk {
 
   @Override
   public long freeBytes() {
-    return freeBytes;
+    return Math.min(freeBytes, busyBytes);
   }
 
   @Override
@@ -95,10 +101,19 @@ final class SimDisk implements Disk {
     freeBytes = bytes;
   }
 
+  /** Limits the capacity for this long without making the disk full, unless the log is busy now. */
+  void beBusy(long bytes, long nanos) {
+    if (busyBytes == Long.MAX_VALUE) {
+      busyBytes = bytes;
+      later(nanos, () -> busyBytes = Long.MAX_VALUE);
+    }
+  }
+
   /** Repairs all faults of the disk. */
   void repair() {
     nextFsyncFails = false;
     freeBytes = Long.MAX_VALUE;
+    busyBytes = Long.MAX_VALUE;
   }
 
   /** Makes the next fsync fail, which crashes the process. */
@@ -109,6 +124,7 @@ final class SimDisk implements Disk {
   /** Loses everything that is not persisted, or all but the first part of it. */
   void crash() {
     crashes++;
+    busyBytes = Long.MAX_VALUE;
     fsyncRunning = false;
     nextFsyncFails = false;
     pendingCheckpoint = null;

@@ -22,6 +22,8 @@ enum SimEvent {
   TORN("part of the unpersisted data survived a crash"),
   FSYNC_FAILED("fsync failed and terminated the process"),
   DISK_FULL("disk full"),
+  LOG_BUSY("log busy"),
+  APPEND_FOUND_LOG_BUSY("append arrived at a log without capacity"),
   WIPED("node lost its data"),
   DISK_CORRUPTED("node found its disk corrupt and was emptied"),
   LEADER_RESTARTED("leader crashed and restarted empty"),

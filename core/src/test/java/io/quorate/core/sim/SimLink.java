@@ -2,6 +2,7 @@ package io.quorate.core.sim;
 
 import io.quorate.core.Cores;
 import io.quorate.core.Node;
+import io.quorate.core.data.Disk;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
@@ -283,6 +284,10 @@ final class SimLink {
         new Request(session),
         (node, respond) -> {
           target.monitor().observeSkipped(message);
+          Disk disk = node.state().disk();
+          if (!disk.isFull() && disk.freeBytes() <= Mutation.sizeBytes(message.mutations())) {
+            world.events.record(SimEvent.APPEND_FOUND_LOG_BUSY);
+          }
           node.onAppend(message, respond, target.nowNanos());
         },
         reply -> target.monitor().checkAppendReply(message, reply),
