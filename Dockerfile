@@ -65,7 +65,7 @@ FROM base AS loadgen
 RUN install --directory --owner quorate --group quorate /out && ln -s /opt/quorate/bin/quorate /usr/local/bin/
 WORKDIR /
 USER quorate
-ARG VERSION=1.1.0
+ARG VERSION=1.2.0
 ARG REVISION=unknown
 LABEL io.quorate.stage=loadgen \
       org.opencontainers.image.title="Quorate load generator" \
@@ -85,7 +85,7 @@ RUN TRANSPORT=epoll bash /opt/quorate/lib/train /opt/quorate/lib/node.aot java @
         -jar /opt/quorate/lib/quorate.jar node
 USER quorate
 EXPOSE 8080
-ARG VERSION=1.1.0
+ARG VERSION=1.2.0
 ARG REVISION=unknown
 LABEL io.quorate.stage=node \
       org.opencontainers.image.title="Quorate" \

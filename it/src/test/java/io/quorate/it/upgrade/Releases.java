@@ -26,6 +26,7 @@ final class Releases {
     V0_1("b189245"),
     V0_2("c5182e6"),
     V1_0("5defef1"),
+    V1_1("18e2f06"),
     THIS("");
 
     final String commit;

@@ -77,16 +77,17 @@ final class ReleasesIT {
   }
 
   /** Default settings give the cluster a quorum policy and an ID, which both releases must keep. */
-  @Test
-  void clusterOfTheLastReleaseWithDefaultSettingsIsUpgradedAndDowngradedUnderLoad() {
-    Cluster current = Releases.start(nodes, Release.V1_0, Release.V1_0, ClusterPlan.of(2));
+  @ParameterizedTest
+  @CsvSource({"V1_0", "V1_1"})
+  void clusterWithDefaultSettingsIsUpgradedAndDowngradedUnderLoad(Release earlier) {
+    Cluster current = Releases.start(nodes, earlier, earlier, ClusterPlan.of(2));
     WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 100, 4).withDeletes(20);
     History history = new History();
     try (WriteLoad load = WriteLoad.start(ClusterClient.of(current), shape, history);
         ReadLoad readers = ReadLoad.ofAnyLeader(current, shape, history)) {
       load.awaitConfirmed(200);
       JsonNode before = current.awaitSettled().leader().client().status();
-      for (Release release : List.of(Release.THIS, Release.V1_0)) {
+      for (Release release : List.of(Release.THIS, earlier)) {
         current = Releases.changeAll(current, release);
         load.awaitConfirmed(200);
         current = current.awaitSettled();
@@ -149,7 +150,16 @@ final class ReleasesIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"V0_1, THIS", "THIS, V0_1", "V0_2, THIS", "THIS, V0_2", "V1_0, THIS", "THIS, V1_0"})
+  @CsvSource({
+    "V0_1, THIS",
+    "THIS, V0_1",
+    "V0_2, THIS",
+    "THIS, V0_2",
+    "V1_0, THIS",
+    "THIS, V1_0",
+    "V1_1, THIS",
+    "THIS, V1_1"
+  })
   void mixedClusterSupportsAllOperationsWhicheverReleaseLeads(Release leading, Release following) {
     Cluster cluster = Releases.start(nodes, leading, following);
     NodeClient leader = cluster.leader().client();
