@@ -62,7 +62,9 @@ final class AppendedCheck {
     if (last.attributes().expiry()) {
       own.forEach(delete -> expiries.appended(ledger, delete, required, implied > 0));
     } else {
-      appended(find(node, own, required), ledger, own, writes.subList(implied, writes.size()));
+      List<ClientRequest> attempts = matching(node, own, required);
+      writes.forEach(write -> write.attempts = attempts);
+      appended(oldest(attempts), ledger, own, writes.subList(implied, writes.size()));
     }
     oracle.serial.appended(writes.get(writes.size() - 1));
     writes.forEach(ledger::add);
@@ -95,20 +97,26 @@ final class AppendedCheck {
     }
   }
 
-  /** Finds the request for these mutations. Of two equal requests, the older one matches. */
-  private static ClientRequest find(SimNode node, List<Mutation> mutations, int required) {
+  /** The requests that may have caused these mutations, oldest first; at least one. */
+  private static List<ClientRequest> matching(
+      SimNode node, List<Mutation> mutations, int required) {
     Receipt receipt = mutations.get(mutations.size() - 1).attributes().receipt();
     List<ClientRequest> matching =
         node.pendingRequests.stream()
             .filter(request -> request.matches(mutations, required, receipt))
             .toList();
-    if (!matching.isEmpty()) {
-      return matching.stream()
-          .filter(request -> !node.world().oracle.waits.isOutdatedRevocation(request))
-          .findFirst()
-          .orElse(matching.get(0));
+    if (matching.isEmpty()) {
+      throw new InvariantViolation(
+          Invariant.ONLY_WHAT_WAS_WRITTEN, "no client requested " + mutations);
     }
-    throw new InvariantViolation(
-        Invariant.ONLY_WHAT_WAS_WRITTEN, "no client requested " + mutations);
+    return matching;
+  }
+
+  /** Of two equal requests, the older one counts as appended. */
+  private ClientRequest oldest(List<ClientRequest> matching) {
+    return matching.stream()
+        .filter(request -> !oracle.waits.isOutdatedRevocation(request))
+        .findFirst()
+        .orElse(matching.get(0));
   }
 }

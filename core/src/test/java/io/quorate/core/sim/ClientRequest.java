@@ -17,12 +17,21 @@ import org.jspecify.annotations.Nullable;
 /** A write request, as its client sees it. A retry is a separate request. */
 final class ClientRequest implements Waiter {
 
+  /** Orders the requests by arrival. All polls of a waiting write share one number. */
+  final long number;
+
   final List<Change> changes;
 
   /** The changes that write. */
   final List<Change> writes;
 
   boolean replayed;
+
+  /** Whether the client has stopped waiting. The node does not know, and still responds. */
+  boolean hungUp;
+
+  /** The write whose checks and gets this retry must return; null if it may omit them. */
+  @Nullable ClientWrite owedReads;
 
   /** The idempotency key and payload hash; null if the request is never retried. */
   final WriteRequest.@Nullable Idempotency idempotency;
@@ -67,6 +76,7 @@ final class ClientRequest implements Waiter {
       int required,
       long deadlineNanos) {
     this.oracle = world.oracle;
+    this.number = world.nextRequestNumber();
     this.node = node;
     this.boot = node.boot();
     this.changes = changes;
@@ -87,6 +97,11 @@ final class ClientRequest implements Waiter {
     return outcome != null || refusal != null;
   }
 
+  /** Whether the process that received the request still runs. */
+  boolean isProcessAlive() {
+    return node.isRunning() && node.boot() == boot;
+  }
+
   /** Whether the mutations of one write match this request. */
   boolean matches(List<Mutation> mutations, int quorum, @Nullable Receipt receipt) {
     if (quorum != required || mutations.size() != writes.size()) {
@@ -104,8 +119,9 @@ final class ClientRequest implements Waiter {
     for (int i = 0; i < writes.size(); i++) {
       Change change = writes.get(i);
       Mutation mutation = mutations.get(i);
+      boolean derivesValue = change.isAdd() || (change.value() == null && change.ttlMillis() > 0);
       if (!change.key().equals(mutation.key())
-          || (!change.isAdd() && !Arrays.equals(change.value(), mutation.value()))) {
+          || (!derivesValue && !Arrays.equals(change.value(), mutation.value()))) {
         return false;
       }
     }
@@ -115,6 +131,8 @@ final class ClientRequest implements Waiter {
   @Override
   public void onDuplicate() {
     replayed = true;
+    oracle.observeAppended(node);
+    oracle.serial.retried(this);
   }
 
   @Override

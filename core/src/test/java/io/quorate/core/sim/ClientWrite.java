@@ -48,13 +48,16 @@ final class ClientWrite {
   /** Whether the write was allowed to become visible without its quorum. */
   boolean released;
 
-  /** When the leader appended the write, on its own clock. */
-  final long appendedNanos;
+  /**
+   * The requests that matched the write when it was appended. One of them is its first attempt.
+   * Empty for an expiry.
+   */
+  List<ClientRequest> attempts = List.of();
 
   /** Whether the write was reported to a client as confirmed. */
   boolean reportedConfirmed;
 
-  /** Whether the write was reported to its client as unconfirmed at the deadline. */
+  /** Whether the write was reported to its client as unconfirmed. */
   boolean reportedUnconfirmed;
 
   // These describe the complete write, and are set on its last mutation.
@@ -76,7 +79,6 @@ final class ClientWrite {
     this.isExpiry = mutation.attributes().expiry();
     this.batch = together;
     this.receipt = mutation.attributes().receipt();
-    this.appendedNanos = ledger.leader.nowNanos();
   }
 
   /** The mutations of one write. */
@@ -98,6 +100,16 @@ final class ClientWrite {
   /** Whether the write must survive every clean change of leadership once it is confirmed. */
   boolean isPromised() {
     return required > 0 || (!skipsLog && ledger.members.config().size() == 1);
+  }
+
+  /** The most zones that the first attempt may have requested. */
+  int zones() {
+    return attempts.stream().mapToInt(request -> request.zones).max().orElse(1);
+  }
+
+  /** Whether the first attempt certainly has no response yet. */
+  boolean isAwaitedByFirstAttempt() {
+    return attempts.stream().noneMatch(request -> request.isDone() && !request.replayed);
   }
 
   boolean isTransaction() {

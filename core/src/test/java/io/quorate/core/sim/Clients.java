@@ -19,6 +19,13 @@ final class Clients {
 
   private final SimWorld world;
   private final SplittableRandom random;
+
+  /** Draws the long timeouts, and what their clients do. */
+  private final SplittableRandom patience;
+
+  /** Whether some requests of this seed have a long timeout. */
+  private final boolean longTimeouts;
+
   private long requests;
   private boolean stopped;
 
@@ -36,6 +43,8 @@ final class Clients {
   Clients(SimWorld world) {
     this.world = world;
     this.random = world.randomFor("clients");
+    this.patience = world.randomFor("long timeouts");
+    this.longTimeouts = patience.nextBoolean();
     world.timeline.after(Plan.MILLI, this::next);
     if (world.plan.availability().automaticMinimum() || world.plan.changesMinimum()) {
       toggleSmallQuorums();
@@ -57,18 +66,56 @@ final class Clients {
     return request;
   }
 
+  /**
+   * Sends changes with a long timeout, outside the random workload. Unless all are puts, the
+   * request gets an idempotency key.
+   */
+  ClientRequest sendWithLongTimeout(SimNode node, List<Change> changes, int quorum, int zones) {
+    requests++;
+    WriteRequest.@Nullable Idempotency idempotency =
+        changes.stream().anyMatch(change -> change.value() == null)
+            ? world.transactionClients.drawId(requests, node.node().clusterMillis(node.nowNanos()))
+            : null;
+    return sendWithLongTimeout(node, changes, idempotency, quorum, zones);
+  }
+
+  /** Retries a request that has an idempotency key, outside the random workload. */
+  void retryWithLongTimeout(SimNode node, ClientRequest first) {
+    sendWithLongTimeout(node, first.changes, first.idempotency, first.required, first.zones);
+  }
+
+  private ClientRequest sendWithLongTimeout(
+      SimNode node,
+      List<Change> changes,
+      WriteRequest.@Nullable Idempotency idempotency,
+      int quorum,
+      int zones) {
+    long deadlineNanos = node.nowNanos() + Plan.LONG_TIMEOUT_NANOS;
+    var request = new ClientRequest(world, node, changes, idempotency, quorum, deadlineNanos);
+    request.zones = zones;
+    node.run(() -> send(node, request));
+    return request;
+  }
+
   void stop() {
     stopped = true;
   }
 
-  /** Counts the requests without a response whose node has not crashed since they were sent. */
-  long outstandingRequests() {
-    outstanding.removeIf(request -> request.isDone() || !isProcessAlive(request));
-    return outstanding.size();
+  /** The clients with a long timeout hang up if these voters lack their quorum or their zones. */
+  void hangUpIfImpossible(List<SimNode> voters) {
+    for (ClientRequest request : outstandingRequests()) {
+      if (hasLongTimeout(request)
+          && (request.required >= voters.size() || request.zones > ZonePlan.spannedBy(voters))) {
+        hangUp(request);
+      }
+    }
   }
 
-  private static boolean isProcessAlive(ClientRequest request) {
-    return request.node.isRunning() && request.node.boot() == request.boot;
+  /** The requests whose client still waits for the response of a running process. */
+  List<ClientRequest> outstandingRequests() {
+    outstanding.removeIf(
+        request -> request.isDone() || request.hungUp || !request.isProcessAlive());
+    return List.copyOf(outstanding);
   }
 
   private void next() {
@@ -133,7 +180,10 @@ final class Clients {
   }
 
   private void send(SimNode node, ClientRequest request) {
-    request.zones = stopped ? 1 : world.zones.drawRequired(request, random);
+    if (!stopped) {
+      request.zones = world.zones.drawRequired(request, random);
+      maybeHangUp(request);
+    }
     node.pendingRequests.add(request);
     outstanding.add(request);
     boolean leads = node.node().role().isLeader();
@@ -144,6 +194,35 @@ final class Clients {
           request.changes.stream().allMatch(each -> each.condition().equals(Condition.NONE));
       world.events.record(unconditional ? SimEvent.WRITE_HELD : SimEvent.CONDITION_WAITED);
     }
+  }
+
+  /** Half of the clients with a long timeout hang up, and most of those then retry. */
+  private void maybeHangUp(ClientRequest request) {
+    if (!hasLongTimeout(request) || patience.nextBoolean()) {
+      return;
+    }
+    world.timeline.after(
+        patience.nextLong(60 * Plan.MILLI),
+        () -> {
+          if (request.isDone()) {
+            return;
+          }
+          hangUp(request);
+          SimNode leader = world.leader();
+          if (!stopped && leader != null && patience.nextInt(4) > 0) {
+            leader.run(() -> retry(leader, request));
+          }
+        });
+  }
+
+  private static boolean hasLongTimeout(ClientRequest request) {
+    return request.deadlineNanos - request.node.nowNanos() > Plan.LONG_TIMEOUT_NANOS / 2;
+  }
+
+  private void hangUp(ClientRequest request) {
+    world.trace(() -> "the client of " + request + " hangs up");
+    world.events.record(SimEvent.HUNG_UP);
+    request.hungUp = true;
   }
 
   /** May retry immediately at the same node, and later at whichever node leads by then. */
@@ -241,7 +320,9 @@ final class Clients {
   }
 
   private long drawDeadline(SimNode node) {
-    return node.nowNanos() + drawTimeoutNanos();
+    long shortNanos = drawTimeoutNanos();
+    boolean isLong = longTimeouts && patience.nextInt(6) == 0;
+    return node.nowNanos() + (isLong ? Plan.LONG_TIMEOUT_NANOS + shortNanos : shortNanos);
   }
 
   private long drawTimeoutNanos() {

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks conditional writes. A write gets a version only if its condition holds for the newest
- * appended write of its key. A condition fails only once the write that violates it is confirmed.
+ * appended write of its key. A condition fails only once the write that violates it is confirmed,
+ * or if the last attempt of a waiting write would overtake an earlier one.
  */
 final class ConditionCheck {
 
@@ -67,6 +68,7 @@ final class ConditionCheck {
           Invariant.CONDITIONS, request + " refused by a leader that had been replaced");
     }
     if (ledger == null
+        || oracle.waits.mayYield(request)
         || request.changes.stream().anyMatch(change -> isCertainlyUnmet(ledger, change))) {
       return;
     }

@@ -128,6 +128,18 @@ final class IdempotencyCheck {
         Invariant.IDEMPOTENCY, request + " completed with the unknown revision " + revision);
   }
 
+  /** The newest write that this leadership appended with the request's key; null if none. */
+  @Nullable ClientWrite original(ClientRequest request, Ledger ledger) {
+    WriteRequest.Idempotency idempotency = request.idempotency;
+    return idempotency == null
+        ? null
+        : of(idempotency.id()).stream()
+            .map(Appended::last)
+            .filter(last -> last.ledger == ledger)
+            .findFirst()
+            .orElse(null);
+  }
+
   /** Checks that this many nodes, besides the leader that appended the write, have held it. */
   private static void requireCopies(Appended appended, int acks) {
     ClientWrite write = appended.last();

@@ -43,7 +43,7 @@ final class InvariantViolation extends AssertionError {
     SERIALIZABLE,
     /** No write survives an election without the writes that it has read. */
     SOURCES_SURVIVE,
-    /** Checks, gets and adds return what a serial execution does, and retries the same sums. */
+    /** Checks, gets and adds return what a serial execution does, and retries the same. */
     RESULTS,
     /** Transfers never change the total of the accounts. */
     TOTAL_OF_TRANSFERS,
@@ -59,7 +59,10 @@ final class InvariantViolation extends AssertionError {
     READ_YOUR_WRITES,
     /** A watch gets every confirmed write once, in order, and nothing else. */
     WATCHED,
-    /** Each write gets one response, and "unconfirmed" not before the deadline. */
+    /**
+     * Each write gets one response, and "unconfirmed" before the deadline only if it is visible but
+     * lacks copies.
+     */
     RESPONSES,
     /** Exactly the follower that completed a quorum is counted for it. */
     COMPLETIONS,
@@ -95,6 +98,11 @@ final class InvariantViolation extends AssertionError {
     SETTINGS_INHERITED,
     /** With default settings, service continues while a majority of the nodes is left. */
     AVAILABLE,
+    /**
+     * While a leader and the default quorum are connected, default writes, renewals, switchovers
+     * and membership changes succeed within a bound, whatever other clients have requested.
+     */
+    LIVENESS,
     /** An epoch has only one leadership. */
     ONE_LEADERSHIP,
     /** A node that knows of its removal neither serves nor starts an election. */

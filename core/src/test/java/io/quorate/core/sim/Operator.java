@@ -15,6 +15,8 @@ import io.quorate.core.state.ServingState;
 import io.quorate.core.view.FollowerView;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -193,52 +195,74 @@ final class Operator {
 
   /** Transfers leadership to the follower with this index. */
   void switchOver(SimNode from, int to) {
+    switchOver(from, to, () -> random.nextLong(20, 200) * Plan.MILLI, outcome -> {});
+  }
+
+  void switchOver(
+      SimNode from, int to, LongSupplier timeoutNanos, Consumer<ClusterChangeOutcome> callback) {
     world.trace(() -> "operator switches from " + from + " to its follower " + to);
     from.run(
-        () ->
-            from.node()
-                .switchOver(
-                    to,
-                    from.nowNanos() + random.nextLong(20, 200) * Plan.MILLI,
-                    outcome -> {
-                      world.trace(() -> from + ": switchover " + outcome);
-                      world.events.record(
-                          outcome.kind() == ClusterChangeOutcome.Kind.DONE
-                              ? SimEvent.SWITCHED_OVER
-                              : SimEvent.SWITCHOVER_REFUSED);
-                    },
-                    from.nowNanos()));
+        () -> {
+          from.clusterChanges++;
+          from.node()
+              .switchOver(
+                  to,
+                  from.nowNanos() + timeoutNanos.getAsLong(),
+                  outcome -> {
+                    from.clusterChanges--;
+                    world.trace(() -> from + ": switchover " + outcome);
+                    world.events.record(
+                        outcome.kind() == ClusterChangeOutcome.Kind.DONE
+                            ? SimEvent.SWITCHED_OVER
+                            : SimEvent.SWITCHOVER_REFUSED);
+                    callback.accept(outcome);
+                  },
+                  from.nowNanos());
+        });
   }
 
   /** Adds, removes or replaces a node. */
   void changeMembers(SimNode leader, @Nullable SimNode added, @Nullable SimNode removed) {
+    changeMembers(
+        leader, added, removed, () -> random.nextLong(50, 500) * Plan.MILLI, outcome -> {});
+  }
+
+  void changeMembers(
+      SimNode leader,
+      @Nullable SimNode added,
+      @Nullable SimNode removed,
+      LongSupplier timeoutNanos,
+      Consumer<ClusterChangeOutcome> callback) {
     MembershipChangeRequest request =
         new MembershipChangeRequest(
             added == null ? null : SimNode.url(added.index),
             removed == null ? null : SimNode.url(removed.index));
+    SimEvent done =
+        added == null
+            ? SimEvent.MEMBER_REMOVED
+            : removed == null ? SimEvent.MEMBER_ADDED : SimEvent.MEMBER_REPLACED;
     world.trace(() -> "operator sends " + leader + " " + request);
     leader.run(
-        () ->
-            leader
-                .node()
-                .changeMembers(
-                    request,
-                    leader.nowNanos() + random.nextLong(50, 500) * Plan.MILLI,
-                    outcome -> {
-                      world.trace(() -> leader + ": " + request + ": " + outcome);
-                      world.events.record(
-                          switch (outcome.kind()) {
-                            case DONE ->
-                                added == null
-                                    ? SimEvent.MEMBER_REMOVED
-                                    : removed == null
-                                        ? SimEvent.MEMBER_ADDED
-                                        : SimEvent.MEMBER_REPLACED;
-                            case REFUSED -> SimEvent.MEMBERS_REFUSED;
-                            case UNKNOWN -> SimEvent.MEMBERS_UNCERTAIN;
-                          });
-                    },
-                    leader.nowNanos()));
+        () -> {
+          leader.clusterChanges++;
+          leader
+              .node()
+              .changeMembers(
+                  request,
+                  leader.nowNanos() + timeoutNanos.getAsLong(),
+                  outcome -> {
+                    leader.clusterChanges--;
+                    world.trace(() -> leader + ": " + request + ": " + outcome);
+                    world.events.record(
+                        switch (outcome.kind()) {
+                          case DONE -> done;
+                          case REFUSED -> SimEvent.MEMBERS_REFUSED;
+                          case UNKNOWN -> SimEvent.MEMBERS_UNCERTAIN;
+                        });
+                    callback.accept(outcome);
+                  },
+                  leader.nowNanos());
+        });
   }
 
   void changeQuorums(SimNode leader, QuorumChange change) {

@@ -276,24 +276,20 @@ final class Oracle {
   }
 
   /**
-   * Whether readers may see the write: it has had its quorum, or it has timed out and no election
-   * can lose it.
+   * Whether readers may see the write: it has had its quorum, or it has been stuck while no
+   * election could lose it. Must be called after the step in which a write becomes visible, because
+   * a follower that returns ends the evidence.
    */
   boolean mayBeVisible(ClientWrite write) {
     if (hasHadQuorum(write) || write.released) {
       return true;
     }
-    SimNode leader = write.ledger.leader;
-    NodeMonitor process = leader.monitorOrNull();
-    boolean timedOut =
-        write.isExpiry
-            ? leader.nowNanos() - write.appendedNanos >= Plan.LINK_TIMEOUT_NANOS
-            : write.reportedUnconfirmed;
+    NodeMonitor process = write.ledger.leader.monitorOrNull();
     write.released =
-        timedOut
-            && process != null
+        process != null
             && process.covers(write)
-            && write.maxHolders >= minimum.usableMinimum(write.ledger);
+            && write.maxHolders >= minimum.usableMinimum(write.ledger)
+            && Copies.isStuck(write);
     return write.released;
   }
 
@@ -324,12 +320,23 @@ final class Oracle {
         world.events.record(SimEvent.UNCONFIRMED);
         write.batch.forEach(each -> each.reportedUnconfirmed = true);
         if (request.node.nowNanos() < request.deadlineNanos) {
-          throw new InvariantViolation(
-              Invariant.RESPONSES, request + " unconfirmed before its deadline");
+          requireVisibleWithoutCopies(request, write);
         }
       }
       case UNKNOWN -> world.events.record(SimEvent.UNKNOWN);
     }
+  }
+
+  /** Only such a response may end before its deadline, to make room for another request. */
+  private void requireVisibleWithoutCopies(ClientRequest request, ClientWrite write) {
+    Ledger ledger = ledgerOf(request.node);
+    if (ledger == null
+        || !request.node.leader().hasConfirmed(write.revision)
+        || Copies.areAcknowledged(write, ledger, request.zones)) {
+      throw new InvariantViolation(
+          Invariant.RESPONSES, request + " unconfirmed before its deadline");
+    }
+    world.events.record(SimEvent.ENDED_EARLY);
   }
 
   void onRefused(ClientRequest request, Refusal refusal) {
@@ -514,8 +521,10 @@ final class Oracle {
             Invariant.CONFIRMED_IS_A_PREFIX,
             "confirmed through " + confirmed + ", and " + write + " held by " + holders(write));
       }
-      if (write.reportedUnconfirmed) {
-        world.events.record(write.hadQuorum ? SimEvent.CONFIRMED_LATER : SimEvent.RELEASED);
+      if (!write.hadQuorum) {
+        world.events.record(SimEvent.RELEASED);
+      } else if (write.reportedUnconfirmed) {
+        world.events.record(SimEvent.CONFIRMED_LATER);
       }
       ledger.confirmedThrough++;
     }

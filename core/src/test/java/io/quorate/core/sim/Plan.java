@@ -56,6 +56,9 @@ record Plan(
   /** Timeout of one request, however it is delayed. */
   static final long LINK_TIMEOUT_NANOS = 40 * MILLI;
 
+  /** A client's timeout that outlasts every seed. */
+  static final long LONG_TIMEOUT_NANOS = 300_000 * MILLI;
+
   static final long TICK_NANOS = 2 * MILLI;
 
   /** Maximum number of keys in one write. */

@@ -116,15 +116,36 @@ final class SerializabilityCheck {
         last.batch.stream().filter(write -> write.key == key).findAny().orElseThrow().value);
   }
 
-  /** Checks the results in a response. A retry may have only the sums. */
+  /**
+   * Called when a leader recognizes a retry. The leader still has the results of an original that
+   * is pending, or whose first attempt waits for its response.
+   */
+  void retried(ClientRequest request) {
+    Ledger ledger = oracle.ledgerOf(request.node);
+    ClientWrite original = ledger == null ? null : oracle.idempotency.original(request, ledger);
+    if (original != null
+        && (!request.node.leader().hasConfirmed(original.revision)
+            || original.isAwaitedByFirstAttempt())) {
+      request.owedReads = original;
+    }
+  }
+
+  /** Checks the results in a response. A retry that came too late may have only the sums. */
   void responded(ClientRequest request, ClientWrite last, Results results) {
+    boolean owed = request.owedReads == last;
     List<Long> sums = new ArrayList<>();
     Iterator<Results.Found> found = results.found().iterator();
     for (Change change : request.changes) {
       int key = oracle.keys.indexOf(change.key());
       if (change.isAdd()) {
         sums.add(sumOf(last, key));
-      } else if (change.isQuery() && (found.hasNext() || !request.replayed)) {
+      } else if (change.isQuery() && (found.hasNext() || !request.replayed || owed)) {
+        if (!found.hasNext()) {
+          throw new InvariantViolation(Invariant.RESULTS, request + " omits its checks and gets");
+        }
+        if (owed) {
+          oracle.events().record(SimEvent.RETRY_OWED_READS);
+        }
         Read read = last.reads.stream().filter(each -> each.key() == key).findAny().orElseThrow();
         requireFound(change, read, found.next());
       }
@@ -155,6 +176,7 @@ final class SerializabilityCheck {
       ClientWrite last = open.next();
       if (leader.hasConfirmed(last.revision)) {
         open.remove();
+        last.batch.forEach(oracle::mayBeVisible); // records whether the write is stuck now
         execute(model, last);
       }
     }

@@ -79,6 +79,12 @@ final class SimNode implements Outbox {
   /** When this node last sent a snapshot chunk, in simulated time. */
   long chunkSentNanos;
 
+  /** When this node last ran its timers, on its own clock. */
+  long tickedNanos;
+
+  /** How many switchovers and membership changes of the operator this process has yet to end. */
+  int clusterChanges;
+
   /** When this node was last seen paused, in simulated time; null if it never was. */
   @Nullable Long pausedNanos;
 
@@ -271,6 +277,7 @@ final class SimNode implements Outbox {
       leaderContactSinceNanos = null;
       links = List.of();
       pendingRequests.clear();
+      clusterChanges = 0;
       mailbox.discard();
       if (disk != null) {
         disk.crash();
@@ -348,6 +355,7 @@ final class SimNode implements Outbox {
     }
     run(
         () -> {
+          tickedNanos = nowNanos();
           node().tick(nowNanos());
           // At least until the next tick, so that no break in between is missed.
           boolean holdsLease =

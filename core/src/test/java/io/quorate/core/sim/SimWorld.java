@@ -22,6 +22,7 @@ final class SimWorld {
   final KeyLeaseClients keyLeaseClients;
   final List<SimNode> nodes = new ArrayList<>();
   private final boolean traced;
+  private long requests;
 
   /** Whether nodes send the cluster header. Older releases do not, and must be safe without it. */
   final boolean clusterHeaders;
@@ -78,6 +79,11 @@ final class SimWorld {
       }
     }
     return latest;
+  }
+
+  /** Numbers the write requests of all clients in the order of their creation. */
+  long nextRequestNumber() {
+    return ++requests;
   }
 
   SimNode anyNode(SplittableRandom random) {

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs one seed: a storm of writes and faults, sometimes the loss of a zone, a calm phase until all
- * nodes have caught up, and sometimes an {@link Outage}. The invariants that an event affects are
- * checked after that event, and all of them at the end.
+ * nodes have caught up, and mostly an {@link Outage} or a check of liveness. The invariants
+ * that an event affects are checked after that event, and all of them at the end.
  */
 final class Simulation {
 
@@ -59,20 +59,22 @@ final class Simulation {
     world.oracle.zones.destroyZone(AFTERMATH_NANOS);
     long quietNanos = world.timeline.nowNanos() + AFTERMATH_NANOS;
     calm();
-    boolean leaderStays = world.zones.settings().leaderZone().isEmpty();
-    if (leaderStays && world.plan.durable() && world.randomFor("with outage").nextInt(3) == 0) {
-      world.timeline.runFor(quietNanos - world.timeline.nowNanos());
-      calm();
-      outage();
+    if (!world.zones.settings().leaderZone().isEmpty()) {
+      return world.timeline.eventsRun();
+    }
+    if (world.plan.durable() && world.randomFor("with outage").nextInt(3) == 0) {
+      SimNode leader = awaitQuiet(quietNanos);
+      new Outage(world, clients, operator, leader, votersOf(leader)).run();
     }
     return world.timeline.eventsRun();
   }
 
-  private void outage() {
-    SimNode leader = Objects.requireNonNull(world.leader());
-    Membership members = Objects.requireNonNull(leader.node().state().membership());
-    world.transactionClients.runsApplications = false; // an outage writes any key
-    new Outage(world, clients, operator, leader, votersOf(members)).run();
+  /** Prepares a last phase, and returns the leader of the converged cluster. */
+  private SimNode awaitQuiet(long quietNanos) {
+    world.timeline.runFor(quietNanos - world.timeline.nowNanos());
+    calm();
+    world.transactionClients.runsApplications = false; // a last phase writes any key
+    return Objects.requireNonNull(world.leader());
   }
 
   private void storm() {
@@ -120,14 +122,21 @@ final class Simulation {
       }
       return states.toString();
     }
-    if (clients.outstandingRequests() > 0) {
-      return clients.outstandingRequests() + " requests have no response";
-    }
-    if (world.oracle.waits.anyQueued() || node.node().queuedWrites() > 0) {
-      return "writes still wait for their conditions";
-    }
     Leader leader = node.leader();
     Membership members = Objects.requireNonNull(node.node().state().membership());
+    clients.hangUpIfImpossible(votersOf(members));
+    List<ClientRequest> outstanding = clients.outstandingRequests();
+    if (!outstanding.isEmpty()) {
+      ClientRequest oldest = outstanding.get(0);
+      return outstanding.size()
+          + " requests have no response, first "
+          + oldest
+          + " at "
+          + oldest.node;
+    }
+    if (world.oracle.waits.anyWaiting() || node.node().queuedWrites() > 0) {
+      return "writes still wait for their conditions or their responses";
+    }
     if (members.config().isChanging()) {
       return "a membership change is in progress: " + members;
     }
@@ -171,6 +180,10 @@ final class Simulation {
       return expired == null ? behind + " is not caught up" : expired;
     }
     return differingStores(node, ledger, votersOf(members));
+  }
+
+  private List<SimNode> votersOf(SimNode leader) {
+    return votersOf(Objects.requireNonNull(leader.node().state().membership()));
   }
 
   private List<SimNode> votersOf(Membership members) {

@@ -1,21 +1,25 @@
 package io.quorate.core.sim;
 
 import io.quorate.core.data.Key;
+import io.quorate.core.data.Membership;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.leader.Change;
 import io.quorate.core.leader.Followers;
 import io.quorate.core.sim.InvariantViolation.Invariant;
 import io.quorate.core.state.ServingState;
-import java.util.ArrayList;
+import io.quorate.core.view.FollowerState;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
 /**
- * Checks waiting writes. One that could be applied is overtaken neither by a later one nor by a
- * write that does not wait, and is applied in the step that frees its keys. A client that
- * disconnects leaves no key behind, and no other client loses one.
+ * Checks waiting writes. A waiter is ready while all its keys are absent. No later write overtakes
+ * a ready waiter that is queued or has a reserved place, and a ready waiter stays queued only for
+ * the reasons in {@link #requireServed}. A client that disconnects leaves no key behind, and no
+ * other client loses one.
  */
 final class WaitCheck {
 
@@ -23,9 +27,6 @@ final class WaitCheck {
 
   /** The requests that are queued, reserved or without an outcome. */
   private final Set<WaitingClient> clients = new LinkedHashSet<>();
-
-  /** The keys of the ordinary writes in the current step. */
-  private final List<Key> written = new ArrayList<>();
 
   final Set<ClientRequest> revocations = new LinkedHashSet<>();
 
@@ -37,8 +38,13 @@ final class WaitCheck {
     clients.add(client);
   }
 
-  boolean anyQueued() {
-    return clients.stream().anyMatch(client -> client.queued && client.isProcessAlive());
+  /** Whether a client that has not disconnected waits for its turn or for its response. */
+  boolean anyWaiting() {
+    return clients.stream()
+        .anyMatch(
+            client ->
+                !hasEnded(client)
+                    && (client.queued || (!client.abandoned && client.reservedUntilNanos == 0)));
   }
 
   private List<WaitingClient> at(SimNode node) {
@@ -53,26 +59,28 @@ final class WaitCheck {
     if (client.abandoned) {
       throw new InvariantViolation(Invariant.ABANDONED_WAITS, client + " proposed after it left");
     }
-    Ledger ledger = world.oracle.ledgerOf(node);
-    if (ledger == null || !node.isServing() || client.options.endNanos() <= nowNanos) {
-      return;
+    if (node.isServing() && nowNanos < client.options.endNanos()) {
+      world.events.record(SimEvent.WAITER_SERVED);
     }
-    world.events.record(SimEvent.WAITER_SERVED);
-    for (WaitingClient other : at(node)) {
-      boolean reserved = other.reservedBy == ledger && nowNanos < other.reservedUntilNanos;
-      if ((other.queued || reserved)
-          && other.arrival < client.arrival
-          && couldTake(other, keys(client.request), ledger)) {
-        throw new InvariantViolation(Invariant.WAIT_ORDER, client + " overtakes " + other);
-      }
-    }
+    observeLastAttempt(client);
   }
 
   /** Checks a write before it is added to the ledger. */
   void appended(Ledger ledger, ClientRequest request) {
-    if (!clients.isEmpty() && clients.stream().noneMatch(client -> client.request == request)) {
-      requireNoneReady(ledger, keys(request), " is overtaken by " + request);
-      written.addAll(keys(request));
+    if (clients.isEmpty()) {
+      return;
+    }
+    long nowNanos = ledger.leader.nowNanos();
+    for (WaitingClient other : at(ledger.leader)) {
+      boolean reserved = other.reservedBy == ledger && nowNanos < other.reservedUntilNanos;
+      if ((other.queued || reserved) && isAhead(other, request, ledger)) {
+        throw new InvariantViolation(
+            Invariant.WAIT_ORDER,
+            (reserved ? "the reserved place of " : "the queued ")
+                + other
+                + " is overtaken by "
+                + request);
+      }
     }
   }
 
@@ -82,14 +90,14 @@ final class WaitCheck {
       return;
     }
     Ledger ledger = world.oracle.ledgerOf(node);
-    if (ledger != null && !written.isEmpty()) {
-      requireNoneReady(ledger, written, " still waits for free keys");
+    if (ledger != null && node.isServing()) {
+      requireServed(ledger);
     }
-    written.clear();
     if (places(node) > world.plan.limits().queuedWrites()) {
       throw new InvariantViolation(Invariant.LIMITS, places(node) + " places in the queue");
     }
     for (WaitingClient client : at(node)) {
+      observeLastAttempt(client);
       boolean granted = client.reservedUntilNanos == 0 && client.request.outcome != null;
       // Like a crashed node, a stopped one cannot delete. The time to live ends such a lock.
       if (granted
@@ -115,28 +123,80 @@ final class WaitCheck {
         .sum();
   }
 
-  /** Does not apply while a reserved place or a missing quorum may hold up the queue. */
-  private void requireNoneReady(Ledger ledger, List<Key> keys, String otherwise) {
+  /**
+   * A ready waiter may stay queued while the node hands over its leadership, while its quorum is in
+   * doubt, or behind an earlier request that is held up and shares a key. Such a chain begins at a
+   * ready reserved place or at a quorum in doubt. A reason that has ended counts until the next
+   * tick.
+   */
+  private void requireServed(Ledger ledger) {
     SimNode node = ledger.leader;
-    Followers followers = node.leader().followers();
-    if (node.node().queuedWrites() != places(node)
-        || followers.connected(node.nowNanos()) < followers.size()
-        || node.node().view().reconfiguring()) {
-      return;
-    }
-    for (WaitingClient client : at(node)) {
-      if (client.queued && couldTake(client, keys, ledger)) {
-        throw new InvariantViolation(Invariant.WAIT_ORDER, client + otherwise);
+    List<WaitingClient> ready =
+        at(node).stream()
+            .filter(client -> (client.queued || mayBeReserved(client)) && isReady(client, ledger))
+            .sorted(Comparator.comparingLong(client -> client.request.number))
+            .toList();
+    Set<Key> heldUp = new HashSet<>();
+    for (WaitingClient client : ready) {
+      for (ClientRequest earlier : node.pendingRequests) {
+        if (earlier.number < client.request.number && isHeldUp(earlier, heldUp, ledger)) {
+          heldUp.addAll(keys(earlier));
+        }
       }
+      if (!client.queued || isHandingOver(node) || isHeldUp(client.request, heldUp, ledger)) {
+        client.excusedAtTickNanos = node.tickedNanos;
+      }
+      if (client.excusedAtTickNanos != node.tickedNanos) {
+        throw new InvariantViolation(Invariant.WAIT_ORDER, client + " still waits for free keys");
+      }
+      heldUp.addAll(keys(client.request));
     }
   }
 
-  /** Whether the client waits for one of these keys, and all of its own are absent. */
-  private boolean couldTake(WaitingClient client, List<Key> keys, Ledger ledger) {
-    List<Key> wanted = keys(client.request);
-    return !Collections.disjoint(wanted, keys)
-        && wanted.stream()
-            .allMatch(key -> ConditionCheck.newest(ledger, world.oracle.keys.indexOf(key)) == null);
+  private static boolean isHeldUp(ClientRequest request, Set<Key> heldUp, Ledger ledger) {
+    return !Collections.disjoint(keys(request), heldUp) || isQuorumInDoubt(request, ledger);
+  }
+
+  /** Whether the leader is new, or has been paused, and has yet to hear from enough followers. */
+  private static boolean isQuorumInDoubt(ClientRequest request, Ledger ledger) {
+    long nowNanos = ledger.leader.nowNanos();
+    Followers followers = ledger.leader.leader().followers();
+    int needed =
+        request.zones > 1 ? followers.size() : Math.min(request.required, followers.size());
+    boolean isNew = ledger.millis() - ledger.beganMillis() <= Plan.LINK_TIMEOUT_NANOS / Plan.MILLI;
+    return followers.connected(nowNanos) < needed
+        && (isNew
+            || followers.views(nowNanos).stream()
+                .anyMatch(view -> !view.connected() && view.state() != FollowerState.PROBING));
+  }
+
+  /** A leader also starts a switchover itself, to reach its zone or to be replaced. */
+  private boolean isHandingOver(SimNode node) {
+    String leaderZone = world.zones.settings().leaderZone();
+    Membership members = node.node().state().membership();
+    return node.clusterChanges > 0
+        || node.node().view().reconfiguring()
+        || (members != null && members.config().isChanging())
+        || (!leaderZone.isEmpty() && !leaderZone.equals(node.zone()));
+  }
+
+  /** A reservation ends in the first tick after its deadline, and may outlast a leadership. */
+  private static boolean mayBeReserved(WaitingClient client) {
+    return client.reservedBy != null && client.request.node.tickedNanos < client.reservedUntilNanos;
+  }
+
+  /**
+   * Whether the client is ready, arrived before the request, and waits for a key that it writes.
+   */
+  private boolean isAhead(WaitingClient client, ClientRequest request, Ledger ledger) {
+    return client.request.number < request.number
+        && request.writes.stream().map(Change::key).anyMatch(keys(client.request)::contains)
+        && isReady(client, ledger);
+  }
+
+  private boolean isReady(WaitingClient client, Ledger ledger) {
+    return keys(client.request).stream()
+        .allMatch(key -> ConditionCheck.newest(ledger, world.oracle.keys.indexOf(key)) == null);
   }
 
   private static List<Key> keys(ClientRequest request) {
@@ -168,7 +228,35 @@ final class WaitCheck {
                         ConditionCheck.newest(ledger, world.oracle.keys.indexOf(delete.key()))));
   }
 
+  /** A refusal may be decided some steps before it is sent, so its reason is recorded. */
+  private void observeLastAttempt(WaitingClient client) {
+    SimNode node = client.request.node;
+    if (client.mayYield || node.nowNanos() < client.options.endNanos()) {
+      return;
+    }
+    Ledger ledger = world.oracle.ledgerOf(node);
+    client.mayYield =
+        ledger != null
+            && at(node).stream()
+                .filter(other -> other.queued || mayBeReserved(other))
+                .anyMatch(other -> isAhead(other, client.request, ledger));
+  }
+
+  /** Whether the request is a last attempt that may be refused although its conditions hold. */
+  boolean mayYield(ClientRequest request) {
+    return clients.stream().anyMatch(client -> client.request == request && client.mayYield);
+  }
+
   void refused(WaitingClient client, Refusal refusal) {
+    world.oracle.observeAppended(client.request.node);
+    observeLastAttempt(client);
+    Ledger ledger = world.oracle.ledgerOf(client.request.node);
+    if (refusal.kind() == Refusal.Kind.CONDITION_UNMET
+        && client.mayYield
+        && ledger != null
+        && isReady(client, ledger)) {
+      world.events.record(SimEvent.LAST_ATTEMPT_YIELDED);
+    }
     if (refusal.kind() == Refusal.Kind.CONDITION_UNMET
         && client.request.node.nowNanos() < client.options.endNanos()) {
       throw new InvariantViolation(Invariant.RESPONSES, client + " refused before its wait ended");

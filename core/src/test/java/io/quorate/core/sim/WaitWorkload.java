@@ -23,12 +23,14 @@ final class WaitWorkload {
 
   private final SimWorld world;
   private final SplittableRandom random;
+  private final SplittableRandom patience;
   private long arrivals;
   private boolean stopped;
 
   WaitWorkload(SimWorld world) {
     this.world = world;
     this.random = world.randomFor("waiters");
+    this.patience = world.randomFor("long timeouts of waiters");
     if (random.nextInt(5) == 0 && !world.transactionClients.runsApplications) {
       world.timeline.after(Plan.MILLI, this::next);
     }
@@ -48,29 +50,55 @@ final class WaitWorkload {
   }
 
   private void arrive(SimNode node) {
-    long arrival = ++arrivals;
-    byte[] value = ("waiter " + arrival).getBytes(StandardCharsets.UTF_8);
+    arrivals++;
     IntStream keys = random.nextInt(5) == 0 ? IntStream.of(0, 1) : IntStream.of(random.nextInt(2));
-    long ttlMillis = random.nextLong(1, 30);
-    List<Change> changes =
-        keys.mapToObj(key -> new Change(world.oracle.keys.get(key), value, ABSENT, ttlMillis))
-            .toList();
+    List<Change> changes = lock(keys);
     WriteRequest.@Nullable Idempotency idempotency =
         random.nextInt(5) == 0
-            ? new WriteRequest.Idempotency("w" + arrival, new Receipt.Fingerprint(arrival, 1))
+            ? new WriteRequest.Idempotency("w" + arrivals, new Receipt.Fingerprint(arrivals, 1))
             : null;
     int quorum = random.nextInt(world.plan.followers() + 1);
     var request = new ClientRequest(world, node, changes, idempotency, quorum, node.nowNanos());
-    send(request, arrival, 0, node.nowNanos() + random.nextLong(150 * Plan.MILLI));
+    // A short wait often ends while an earlier waiter's place is reserved.
+    long maxWaitNanos = patience.nextInt(3) == 0 ? RESERVE_NANOS : 150 * Plan.MILLI;
+    send(request, 0, node.nowNanos() + random.nextLong(maxWaitNanos));
   }
 
-  private void send(ClientRequest request, long arrival, long ticket, long endNanos) {
+  private List<Change> lock(IntStream keys) {
+    byte[] value = ("waiter " + arrivals).getBytes(StandardCharsets.UTF_8);
+    long ttlMillis = random.nextLong(1, 30);
+    return keys.mapToObj(key -> new Change(world.oracle.keys.get(key), value, ABSENT, ttlMillis))
+        .toList();
+  }
+
+  /**
+   * Sends a short wait with a long timeout, outside the random workload. The client does not poll,
+   * and may disconnect.
+   */
+  void sendWithLongTimeout(SimNode node, int key, int quorum, int zones) {
+    arrivals++;
+    var request =
+        new ClientRequest(world, node, lock(IntStream.of(key)), null, quorum, node.nowNanos());
+    request.zones = zones;
+    long endNanos = node.nowNanos() + random.nextLong(Plan.LINK_TIMEOUT_NANOS);
+    var options =
+        new WaitingWrite.Options(0, endNanos, endNanos, RESERVE_NANOS, Plan.LONG_TIMEOUT_NANOS);
+    var client = new WaitingClient(request, options, this::pollAgain);
+    node.run(() -> node.node().enqueue(client.write, node.nowNanos()));
+    if (random.nextBoolean()) {
+      world.timeline.after(
+          random.nextLong(2 * Plan.LINK_TIMEOUT_NANOS), () -> node.run(() -> disconnect(client)));
+    }
+  }
+
+  private void send(ClientRequest request, long ticket, long endNanos) {
     SimNode node = request.node;
     long pollEndNanos = node.nowNanos() + random.nextLong(80 * Plan.MILLI);
+    long shortNanos = random.nextLong(1, 40) * Plan.MILLI;
+    long timeoutNanos = patience.nextInt(4) == 0 ? Plan.LONG_TIMEOUT_NANOS : shortNanos;
     var options =
-        new WaitingWrite.Options(
-            ticket, endNanos, pollEndNanos, RESERVE_NANOS, random.nextLong(1, 40) * Plan.MILLI);
-    var client = new WaitingClient(request, options, arrival, this::pollAgain);
+        new WaitingWrite.Options(ticket, endNanos, pollEndNanos, RESERVE_NANOS, timeoutNanos);
+    var client = new WaitingClient(request, options, this::pollAgain);
     node.node().enqueue(client.write, node.nowNanos());
     if (random.nextInt(4) == 0) {
       later(client, 30 * Plan.MILLI, () -> disconnect(client));
@@ -83,7 +111,7 @@ final class WaitWorkload {
         2 * RESERVE_NANOS,
         () -> {
           client.reservedBy = null;
-          send(client.request, client.arrival, client.ticket, client.options.endNanos());
+          send(client.request, client.ticket, client.options.endNanos());
         });
   }
 

@@ -20,9 +20,6 @@ final class WaitingClient implements Waiter, WaitingWrite.Listener {
   final WaitingWrite.Options options;
   final WaitingWrite write;
 
-  /** Counts the clients in the order of their first request. */
-  final long arrival;
-
   private final WaitCheck check;
   private final Consumer<WaitingClient> pollAgain;
 
@@ -31,26 +28,28 @@ final class WaitingClient implements Waiter, WaitingWrite.Listener {
   boolean abandoned;
   boolean revoked;
 
+  /** Whether an earlier waiter was ready during this client's last attempt. */
+  boolean mayYield;
+
+  /** The node's latest tick when this client last had a reason to stay queued although ready. */
+  long excusedAtTickNanos = Long.MIN_VALUE;
+
   /** The leadership that keeps this place until {@link #reservedUntilNanos}; null if none does. */
   @Nullable Ledger reservedBy;
 
   long reservedUntilNanos;
 
   WaitingClient(
-      ClientRequest request,
-      WaitingWrite.Options options,
-      long arrival,
-      Consumer<WaitingClient> pollAgain) {
+      ClientRequest request, WaitingWrite.Options options, Consumer<WaitingClient> pollAgain) {
     this.request = request;
     this.options = options;
-    this.arrival = arrival;
     this.pollAgain = pollAgain;
     this.check = request.node.world().oracle.waits;
     this.write = new WaitingWrite(request.toWriteRequest().withWaiter(this, 0), options, this);
   }
 
   boolean isProcessAlive() {
-    return request.node.isRunning() && request.node.boot() == request.boot;
+    return request.isProcessAlive();
   }
 
   @Override
@@ -94,6 +93,11 @@ final class WaitingClient implements Waiter, WaitingWrite.Listener {
   }
 
   @Override
+  public void onDuplicate() {
+    request.onDuplicate();
+  }
+
+  @Override
   public void completed(Write applied, Outcome outcome) {
     request.completed(applied, outcome);
   }
@@ -107,6 +111,6 @@ final class WaitingClient implements Waiter, WaitingWrite.Listener {
 
   @Override
   public String toString() {
-    return "waiter " + arrival + " " + request;
+    return "waiter " + request.number + " " + request;
   }
 }

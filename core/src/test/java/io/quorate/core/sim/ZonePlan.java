@@ -35,6 +35,13 @@ record ZonePlan(List<String> labels, int count, ZoneSettings settings, String de
         labels, count, settings, !destroys ? "" : random.nextInt(4) == 0 ? "z1" : "z0");
   }
 
+  /** In how many zones these nodes are; at least 1. */
+  static int spannedBy(List<SimNode> nodes) {
+    long zones =
+        nodes.stream().map(SimNode::zone).filter(zone -> !zone.isEmpty()).distinct().count();
+    return (int) Math.max(1, zones);
+  }
+
   /**
    * How many zones a write requests. All plain deletes request the same number, because the oracle
    * tells equal ones apart only by their order.

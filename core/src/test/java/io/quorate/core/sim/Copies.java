@@ -1,0 +1,57 @@
+package io.quorate.core.sim;
+
+import io.quorate.core.leader.Followers;
+import io.quorate.core.view.FollowerView;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Decides whether a leader has reason to give up on the copies of a write. Only acknowledged copies
+ * count: a follower that holds the write may be lost before its reply arrives.
+ */
+final class Copies {
+
+  private Copies() {}
+
+  /**
+   * Whether the followers that have acknowledged the write and the streaming ones cannot give it
+   * its quorum and zones. A leadership that has ended has no followers.
+   */
+  static boolean isStuck(ClientWrite write) {
+    SimNode leader = write.ledger.leader;
+    return leader.world().oracle.ledgerOf(leader) != write.ledger
+        || !suffice(nodes(write, write.ledger, /* withStreaming= */ true), write, 1);
+  }
+
+  /**
+   * Whether this current leadership knows of the write's quorum, in its own zones and in at least
+   * this many.
+   */
+  static boolean areAcknowledged(ClientWrite write, Ledger ledger, int zones) {
+    return suffice(nodes(write, ledger, /* withStreaming= */ false), write, zones);
+  }
+
+  private static boolean suffice(List<SimNode> nodes, ClientWrite write, int zones) {
+    return nodes.size() > write.required
+        && ZonePlan.spannedBy(nodes) >= Math.max(zones, write.zones());
+  }
+
+  /** The leader, and the voters that have acknowledged the write or, if requested, stream. */
+  private static List<SimNode> nodes(ClientWrite write, Ledger ledger, boolean withStreaming) {
+    SimNode leader = ledger.leader;
+    Followers followers = leader.leader().followers();
+    List<FollowerView> views = followers.views(leader.nowNanos());
+    long version = Math.max(ledger.base, write.last().revision.version());
+    List<SimNode> nodes = new ArrayList<>(List.of(leader));
+    for (SimNode node : leader.world().nodes) {
+      if (node != leader && node.isIn(ledger.members, ledger.members.config().incoming())) {
+        int follower = ledger.members.followerOf(ledger.members.find(SimNode.url(node.index)));
+        if (views.get(follower).acknowledgedVersion() >= version
+            || (withStreaming && followers.isStreaming(follower, leader.nowNanos()))) {
+          nodes.add(node);
+        }
+      }
+    }
+    return nodes;
+  }
+}
