@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs one seed: a storm of writes and faults, sometimes the loss of a zone, a calm phase until all
- * nodes have caught up, and mostly an {@link Outage} or a check of liveness. The invariants
+ * nodes have caught up, and mostly an {@link Outage} or a check of {@link Liveness}. The invariants
  * that an event affects are checked after that event, and all of them at the end.
  */
 final class Simulation {
@@ -65,6 +65,9 @@ final class Simulation {
     if (world.plan.durable() && world.randomFor("with outage").nextInt(3) == 0) {
       SimNode leader = awaitQuiet(quietNanos);
       new Outage(world, clients, operator, leader, votersOf(leader)).run();
+    } else if (world.plan.followers() >= 2 && world.randomFor("with liveness").nextInt(4) > 0) {
+      SimNode leader = awaitQuiet(quietNanos);
+      new Liveness(world, clients, waiters, operator, leader, votersOf(leader)).run(this::calm);
     }
     return world.timeline.eventsRun();
   }
