@@ -83,7 +83,7 @@ public final class ClusterIdGuard {
     boolean unchallenged =
         roles.current() instanceof LeaderRole leading
             && leading.isServing()
-            && leading.leader().readableUntilNanos() > nowNanos;
+            && leading.leader().contact().readableUntilNanos() > nowNanos;
     return new ClusterHeader(requestIdentity(), enteredEpoch(), unchallenged, to);
   }
 

@@ -2,32 +2,36 @@ package io.quorate.core;
 
 import io.quorate.core.data.Revision;
 import io.quorate.core.feed.Feed;
-import io.quorate.core.feed.VersionWaitOutcome;
-import io.quorate.core.feed.VersionWaits;
 import io.quorate.core.follower.Follower;
 import io.quorate.core.leader.Leader;
+import io.quorate.core.quorum.QuorumContact;
+import io.quorate.core.response.Evidence;
+import io.quorate.core.response.PendingRead;
+import io.quorate.core.response.PendingResponses;
+import io.quorate.core.response.VersionWaitOutcome;
 import io.quorate.core.role.RoleManager;
 import io.quorate.core.role.RoleState.LeaderRole;
 import io.quorate.core.state.NodeState;
 import java.util.function.Consumer;
 
 /**
- * Reports this node's progress to watches and to readers that wait for a version. Owned by {@link
- * Node}.
+ * Reports this node's progress to watches and to reads that wait for a version or the read lease.
+ * Owned by {@link Node}.
  */
 final class CommitNotifier {
 
   private final NodeState state;
   private final Follower follower;
   private final RoleManager roles;
-  private final VersionWaits waits;
+  private final PendingResponses responses;
   private final Feed feed;
 
-  CommitNotifier(NodeState state, Follower follower, RoleManager roles, VersionWaits waits) {
+  CommitNotifier(
+      NodeState state, Follower follower, RoleManager roles, PendingResponses responses) {
     this.state = state;
     this.follower = follower;
     this.roles = roles;
-    this.waits = waits;
+    this.responses = responses;
     this.feed = new Feed(state.history(), state.store());
   }
 
@@ -36,24 +40,62 @@ final class CommitNotifier {
     return feed;
   }
 
-  /** As {@link Node#awaitVersion}. */
+  /** As {@link ClientRequests#awaitVersion}. */
   Runnable await(
-      Revision revision, long deadlineNanos, Consumer<VersionWaitOutcome> callback, long nowNanos) {
+      Revision revision,
+      long deadlineNanos,
+      long requestBytes,
+      Consumer<VersionWaitOutcome> callback,
+      long nowNanos) {
     if (isLost(revision)) {
       callback.accept(VersionWaitOutcome.LOST);
     } else if (has(revision)) {
       callback.accept(VersionWaitOutcome.REACHED);
     } else if (roles.isStopped() || deadlineNanos <= nowNanos) {
       callback.accept(VersionWaitOutcome.TIMED_OUT);
-    } else if (waits.isFull()) {
+    } else if (responses.isFullOfReads()) {
       callback.accept(VersionWaitOutcome.TOO_MANY_WAITERS);
     } else {
-      // A node learns what a restore has lost only from its first leader.
-      Consumer<VersionWaitOutcome> unlessLost =
-          outcome -> callback.accept(isLost(revision) ? VersionWaitOutcome.LOST : outcome);
-      return waits.add(revision, deadlineNanos, unlessLost)::cancel;
+      var read =
+          new PendingRead(
+              new Evidence.Reached(revision),
+              deadlineNanos,
+              requestBytes,
+              reached -> callback.accept(outcomeOfWait(revision, reached)));
+      responses.add(read);
+      return () -> responses.remove(read);
     }
     return () -> {};
+  }
+
+  /** A node learns what a restore has lost only from its first leader. */
+  private VersionWaitOutcome outcomeOfWait(Revision revision, boolean reached) {
+    if (isLost(revision)) {
+      return VersionWaitOutcome.LOST;
+    }
+    return reached ? VersionWaitOutcome.REACHED : VersionWaitOutcome.TIMED_OUT;
+  }
+
+  /** As {@link ClientRequests#awaitReadLease}. */
+  void awaitReadLease(
+      long deadlineNanos, long requestBytes, Consumer<Boolean> callback, long nowNanos) {
+    if (!(roles.current() instanceof LeaderRole leading) || !leading.isServing()) {
+      callback.accept(false);
+      return;
+    }
+    QuorumContact contact = leading.leader().contact();
+    if (contact.holdsReadLease(nowNanos)) {
+      callback.accept(true);
+      return;
+    }
+    // A read lease that has been expired for its own length is unlikely to be renewed.
+    long hopeNanos = contact.readableUntilNanos() + leading.leader().settings().readLeaseNanos();
+    long endNanos = Math.min(deadlineNanos, hopeNanos);
+    if (endNanos <= nowNanos || responses.isFullOfReads()) {
+      callback.accept(false);
+    } else {
+      responses.add(new PendingRead(Evidence.Basic.READ_LEASE, endNanos, requestBytes, callback));
+    }
   }
 
   private boolean isLost(Revision revision) {
@@ -69,13 +111,14 @@ final class CommitNotifier {
   /** Runs after each step. */
   void notifyWaiters() {
     publishConfirmed();
-    if (!waits.isEmpty()) {
+    if (responses.awaitsRevisions()) {
       if (!(roles.current() instanceof LeaderRole leading)) {
-        waits.reached(
+        responses.signalReached(
             new Revision(state.epochState().leadership().epoch(), state.applied().through()));
       } else if (leading.isServing()) {
         Leader leader = leading.leader();
-        waits.reached(new Revision(leader.leadership().epoch(), leader.confirmedVersion()));
+        responses.signalReached(
+            new Revision(leader.leadership().epoch(), leader.confirmedVersion()));
       }
     }
   }
@@ -91,10 +134,5 @@ final class CommitNotifier {
     } else if (!roles.current().isLeader() && follower.hasEnteredEpoch()) {
       feed.publish(Math.min(follower.confirmedVersion(), state.applied().through()));
     }
-  }
-
-  /** Times out the waits whose deadline has passed. */
-  void expire(long nowNanos) {
-    waits.expire(nowNanos);
   }
 }

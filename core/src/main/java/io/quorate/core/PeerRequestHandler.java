@@ -61,7 +61,8 @@ final class PeerRequestHandler {
       @Nullable Membership members,
       Consumer<Reply> respond,
       long nowNanos) {
-    if (refuseOnMismatch(heartbeat.initialMinimum(), heartbeat.leaseNanos(), respond, nowNanos)) {
+    if (refuseOnMismatch(
+        heartbeat.initialMinimum(), heartbeat.readLeaseNanos(), respond, nowNanos)) {
       return;
     }
     boolean isPreVote = heartbeat.leadership().equals(Leadership.NONE);
@@ -147,8 +148,8 @@ final class PeerRequestHandler {
    * @return whether the sender was refused
    */
   private boolean refuseOnMismatch(
-      int initialMinimum, long leaseNanos, Consumer<Reply> respond, long nowNanos) {
-    Reply.Verdict mismatch = follower.settingsMismatch(initialMinimum, leaseNanos);
+      int initialMinimum, long readLeaseNanos, Consumer<Reply> respond, long nowNanos) {
+    Reply.Verdict mismatch = follower.settingsMismatch(initialMinimum, readLeaseNanos);
     if (mismatch != null) {
       Reply reply = reply(mismatch, nowNanos);
       persistence.afterPersisted(() -> respond.accept(reply));
@@ -206,7 +207,7 @@ final class PeerRequestHandler {
   }
 
   void onVoteRequest(VoteRequest request, Consumer<Reply> respond, long nowNanos) {
-    if (refuseOnMismatch(request.initialMinimum(), request.leaseNanos(), respond, nowNanos)) {
+    if (refuseOnMismatch(request.initialMinimum(), request.readLeaseNanos(), respond, nowNanos)) {
       return;
     }
     Membership members = state.membership();

@@ -7,9 +7,9 @@ import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Revision;
-import io.quorate.core.feed.VersionWaitOutcome;
 import io.quorate.core.identity.ClusterIdentity;
 import io.quorate.core.message.Append;
+import io.quorate.core.response.VersionWaitOutcome;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -35,7 +35,7 @@ final class AwaitVersionTest {
   }
 
   private Runnable await(long version, long deadlineNanos) {
-    return node.awaitVersion(new Revision(1, version), deadlineNanos, results::add, 0);
+    return node.clients().awaitVersion(new Revision(1, version), deadlineNanos, 0, results::add, 0);
   }
 
   @Test

@@ -77,7 +77,8 @@ final class BusyFollowerTest {
   }
 
   private void append(long version, int valueBytes) {
-    node.onAppend(new Append(FIRST, PROCESS, 0, 0, put(version, valueBytes)), replyTo(version), 0);
+    node.peers()
+        .onAppend(new Append(FIRST, PROCESS, 0, 0, put(version, valueBytes)), replyTo(version), 0);
   }
 
   @Test
@@ -103,8 +104,8 @@ final class BusyFollowerTest {
   @Test
   void snapshotChunksWaitInTheSameOrderAsAppends() {
     SnapshotHead head = new SnapshotHead(FIRST, 1, 2, 0, 0, ENTERED);
-    node.onSnapshot(new SnapshotChunk(head, PROCESS, 0, false, put(1, 1)), replyTo(1), 0);
-    node.onSnapshot(new SnapshotChunk(head, PROCESS, 1, true, List.of()), replyTo(2), 0);
+    node.peers().onSnapshot(new SnapshotChunk(head, PROCESS, 0, false, put(1, 1)), replyTo(1), 0);
+    node.peers().onSnapshot(new SnapshotChunk(head, PROCESS, 1, true, List.of()), replyTo(2), 0);
     append(3, 1);
     assertThat(replies).isEmpty();
     assertThat(state.incoming().isInProgress()).isFalse();
@@ -131,7 +132,7 @@ final class BusyFollowerTest {
   void voteRefusesTheHeldAppendsOfTheOldLeader() {
     append(1, 1);
     VoteRequest request = new VoteRequest(LATER, Leadership.NONE, false, 1, 0, 0);
-    node.onVoteRequest(request, reply -> {}, 1);
+    node.peers().onVoteRequest(request, reply -> {}, 1);
     assertThat(replies).containsExactly("1 OTHER_LEADERSHIP");
     assertThat(state.lastVersion()).isZero();
   }
@@ -153,7 +154,7 @@ final class BusyFollowerTest {
   void emptyRequestsCountTowardsTheLimit() {
     append(1, 1);
     for (int sent = 0; sent < WINDOW_BYTES / 100; sent++) {
-      node.onAppend(new Append(FIRST, PROCESS, 0, 0, List.of()), reply -> {}, 0);
+      node.peers().onAppend(new Append(FIRST, PROCESS, 0, 0, List.of()), reply -> {}, 0);
     }
     assertThat(replies).containsExactly("1 FULL");
   }

@@ -78,7 +78,7 @@ final class ClusterIdGuardTest {
     assertThat(node.guard().checkResponse(0, foreign, reply)).isNull();
     assertThat(state.clusterIdentity().preferred().id()).isEqualTo(7);
 
-    node.onRequestFailed(0, 1, 0);
+    node.peers().onRequestFailed(0, 1, 0);
 
     assertThat(state.clusterIdentity().preferred()).isEqualTo(ClusterIdentity.NONE);
   }

@@ -6,11 +6,13 @@ import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.VersionRanges;
 import io.quorate.core.follower.LeaderAddress;
 import io.quorate.core.leader.Leader;
+import io.quorate.core.leader.LeaderFactory;
 import io.quorate.core.message.Append;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.Outbox;
 import io.quorate.core.message.Reply;
 import io.quorate.core.message.SnapshotChunk;
+import io.quorate.core.response.PendingResponses;
 import io.quorate.core.role.RoleState;
 import io.quorate.core.state.AvailabilitySettings;
 import io.quorate.core.state.ClusterClock;
@@ -89,19 +91,10 @@ public final class Cores {
       int startQuorum,
       LeaderLimits limits,
       Outbox outbox) {
-    return Leader.inMemory(
-        new NodeState(limits.backlogBytes()),
-        process,
-        "",
-        names,
-        LEADERSHIP_ID,
-        startQuorum,
-        MIN_WRITE_QUORUM,
-        limits,
-        clock(),
-        outbox,
-        new RequestNumbers(),
-        0);
+    var state = new NodeState(limits.backlogBytes());
+    var responses = new PendingResponses(limits);
+    return new LeaderFactory(state, "", limits, clock(), responses, outbox, new RequestNumbers())
+        .inMemory(process, names, LEADERSHIP_ID, startQuorum, MIN_WRITE_QUORUM, 0);
   }
 
   /** A leader without followers, which leads already. */
@@ -172,18 +165,19 @@ public final class Cores {
   public static Reply send(Node node, Heartbeat heartbeat, long nowNanos) {
     return singleReply(
         respond ->
-            node.onHeartbeat(
-                heartbeat, new LeaderAddress("http://leader", null), null, respond, nowNanos));
+            node.peers()
+                .onHeartbeat(
+                    heartbeat, new LeaderAddress("http://leader", null), null, respond, nowNanos));
   }
 
   /** Sends an append to the node and returns the reply. */
   public static Reply send(Node node, Append append, long nowNanos) {
-    return singleReply(respond -> node.onAppend(append, respond, nowNanos));
+    return singleReply(respond -> node.peers().onAppend(append, respond, nowNanos));
   }
 
   /** Sends a snapshot chunk to the node and returns the reply. */
   public static Reply send(Node node, SnapshotChunk chunk, long nowNanos) {
-    return singleReply(respond -> node.onSnapshot(chunk, respond, nowNanos));
+    return singleReply(respond -> node.peers().onSnapshot(chunk, respond, nowNanos));
   }
 
   private static Reply singleReply(Consumer<Consumer<Reply>> request) {

@@ -10,9 +10,9 @@ import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.follower.Follower;
-import io.quorate.core.leader.Condition;
+import io.quorate.core.kv.Condition;
+import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.leader.Leader;
-import io.quorate.core.leader.WriteRequest;
 import io.quorate.core.message.Append;
 import io.quorate.core.message.Reply;
 import io.quorate.core.state.LeaderLimits;
@@ -58,9 +58,11 @@ final class FullStoreTest {
   private Writes.RecordingWaiter write(Leader leader, String key, int valueBytes) {
     Writes.RecordingWaiter waiter = new Writes.RecordingWaiter();
     byte[] value = valueBytes < 0 ? null : new byte[valueBytes];
-    leader.propose(
-        new WriteRequest(Key.of(key), value, Condition.NONE, 0, nowNanos + SECOND, waiter),
-        nowNanos);
+    leader
+        .writes()
+        .propose(
+            new WriteRequest(Key.of(key), value, Condition.NONE, 0, nowNanos + SECOND, waiter),
+            nowNanos);
     return waiter;
   }
 

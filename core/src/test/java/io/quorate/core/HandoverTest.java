@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
-import io.quorate.core.leader.Condition;
-import io.quorate.core.leader.Waiter;
-import io.quorate.core.leader.WriteRequest;
+import io.quorate.core.kv.Condition;
+import io.quorate.core.kv.Waiter;
+import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.message.Append;
 import io.quorate.core.message.Heartbeat;
-import io.quorate.core.role.WaitingWrite;
+import io.quorate.core.queue.WaitingWrite;
 import io.quorate.core.state.TestLimits;
 import io.quorate.core.store.EntityTags;
 import java.util.ArrayDeque;
@@ -42,8 +42,11 @@ final class HandoverTest extends NoOpOutbox implements WaitingWrite.Listener {
     }
     write(VALUE);
     WriteRequest lock = request(VALUE, new Condition(null, EntityTags.ANY));
-    leader.enqueue(
-        new WaitingWrite(lock, new WaitingWrite.Options(0, LATE, LATE, 0, LATE), this), nowNanos);
+    leader
+        .clients()
+        .enqueue(
+            new WaitingWrite(lock, new WaitingWrite.Options(0, LATE, LATE, 0, LATE), this),
+            nowNanos);
     write(VALUE);
     write(null);
     assertThat(appends).containsExactly(List.of(1L), List.of(2L), List.of(3L, 4L));
@@ -54,7 +57,7 @@ final class HandoverTest extends NoOpOutbox implements WaitingWrite.Listener {
   }
 
   private void write(byte @Nullable [] value) {
-    leader.propose(request(value, Condition.NONE), nowNanos);
+    leader.clients().propose(request(value, Condition.NONE), nowNanos);
     deliver();
   }
 
@@ -68,29 +71,28 @@ final class HandoverTest extends NoOpOutbox implements WaitingWrite.Listener {
   public void heartbeat(int peer, long number, Heartbeat heartbeat) {
     messages.add(
         () ->
-            leader.onHeartbeatReply(
-                peer, number, Cores.send(follower, heartbeat, nowNanos), nowNanos));
+            leader
+                .peers()
+                .onHeartbeatReply(
+                    peer, number, Cores.send(follower, heartbeat, nowNanos), nowNanos));
   }
 
   @Override
   public void append(int peer, ProcessIdentity process, List<Mutation> write) {
     appends.add(write.stream().map(Mutation::version).toList());
-    Append append = Cores.leaderOf(leader).newAppendRequest(process, write);
+    Append append = Cores.leaderOf(leader).replicator().newAppendRequest(process, write);
     messages.add(
-        () -> leader.onAppendReply(peer, Cores.send(follower, append, nowNanos), nowNanos));
+        () -> leader.peers().onAppendReply(peer, Cores.send(follower, append, nowNanos), nowNanos));
   }
 
   @Override
   public void onQueued(long ticket) {}
 
   @Override
-  public void onProposed(long proposedNanos) {}
-
-  @Override
   public void onPollEnded() {}
 
   @Override
-  public Waiter onRevoking() {
+  public Waiter onRevoking(int writeQuorum) {
     return Waiter.NONE;
   }
 }

@@ -6,9 +6,9 @@ import io.quorate.core.data.Key;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.follower.Follower;
-import io.quorate.core.leader.Condition;
+import io.quorate.core.kv.Condition;
+import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.leader.Leader;
-import io.quorate.core.leader.WriteRequest;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.TestLimits;
@@ -44,8 +44,11 @@ class OneNodeUnderTwoNamesTest {
     assertThat(views.stream().map(FollowerView::problem))
         .containsExactlyInAnyOrder(null, "is the same node as one");
     Writes.RecordingWaiter waiter = new Writes.RecordingWaiter();
-    leader.propose(
-        new WriteRequest(Key.of("k"), new byte[1], Condition.NONE, 2, now + SECOND, waiter), now);
+    leader
+        .writes()
+        .propose(
+            new WriteRequest(Key.of("k"), new byte[1], Condition.NONE, 2, now + SECOND, waiter),
+            now);
     assertThat(waiter.outcomes).isEmpty();
     assertThat(waiter.refusals)
         .extracting(Refusal::kind)

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 final class SettingsMismatchTest {
 
   private static final int MIN_WRITE_QUORUM = 1;
-  private static final long LEASE_NANOS = 1_000;
+  private static final long READ_LEASE_NANOS = 1_000;
   private static final Leadership FIRST = new Leadership(1, 11);
   private static final Leadership SECOND = new Leadership(2, 22);
   private static final LeaderLimits LIMITS =
@@ -37,8 +37,8 @@ final class SettingsMismatchTest {
               true,
               () -> false,
               MIN_WRITE_QUORUM,
-              LEASE_NANOS,
-              LEASE_NANOS,
+              READ_LEASE_NANOS,
+              READ_LEASE_NANOS,
               AvailabilitySettings.FIXED,
               LIMITS,
               Cores.WALL,
@@ -50,7 +50,7 @@ final class SettingsMismatchTest {
           0);
   private final List<Reply> replies = new ArrayList<>();
 
-  private Reply.Verdict heartbeat(Leadership leadership, int initialMinimum, long leaseNanos) {
+  private Reply.Verdict heartbeat(Leadership leadership, int initialMinimum, long readLeaseNanos) {
     Heartbeat heartbeat =
         new Heartbeat(
             leadership,
@@ -63,48 +63,52 @@ final class SettingsMismatchTest {
             0,
             0,
             initialMinimum,
-            leaseNanos);
-    node.onHeartbeat(heartbeat, new LeaderAddress("http://leader", null), null, replies::add, 0);
+            readLeaseNanos);
+    node.peers()
+        .onHeartbeat(heartbeat, new LeaderAddress("http://leader", null), null, replies::add, 0);
     return replies.get(replies.size() - 1).verdict();
   }
 
-  private Reply.Verdict requestVote(int initialMinimum, long leaseNanos) {
-    node.onVoteRequest(
-        new VoteRequest(SECOND, Leadership.NONE, false, initialMinimum, leaseNanos, 0),
-        replies::add,
-        0);
+  private Reply.Verdict requestVote(int initialMinimum, long readLeaseNanos) {
+    node.peers()
+        .onVoteRequest(
+            new VoteRequest(SECOND, Leadership.NONE, false, initialMinimum, readLeaseNanos, 0),
+            replies::add,
+            0);
     return replies.get(replies.size() - 1).verdict();
   }
 
   @Test
   void followerRejectsALeaderWithAnotherMinWriteQuorumOrLease() {
-    assertThat(heartbeat(FIRST, MIN_WRITE_QUORUM + 1, LEASE_NANOS))
+    assertThat(heartbeat(FIRST, MIN_WRITE_QUORUM + 1, READ_LEASE_NANOS))
         .isEqualTo(Reply.Verdict.MIN_WRITE_QUORUM_MISMATCH);
-    for (long other : new long[] {0, LEASE_NANOS - 1, LEASE_NANOS + 1}) {
-      assertThat(heartbeat(FIRST, MIN_WRITE_QUORUM, other)).isEqualTo(Reply.Verdict.LEASE_MISMATCH);
+    for (long other : new long[] {0, READ_LEASE_NANOS - 1, READ_LEASE_NANOS + 1}) {
+      assertThat(heartbeat(FIRST, MIN_WRITE_QUORUM, other))
+          .isEqualTo(Reply.Verdict.READ_LEASE_MISMATCH);
     }
     assertThat(state.votedFor()).isEqualTo(Leadership.NONE);
-    assertThat(heartbeat(FIRST, MIN_WRITE_QUORUM, LEASE_NANOS)).isEqualTo(Reply.Verdict.ACCEPTED);
+    assertThat(heartbeat(FIRST, MIN_WRITE_QUORUM, READ_LEASE_NANOS))
+        .isEqualTo(Reply.Verdict.ACCEPTED);
     assertThat(state.votedFor()).isEqualTo(FIRST);
   }
 
   @Test
   void followerDoesNotVoteForACandidateWithAnotherMinWriteQuorumOrLease() {
-    assertThat(requestVote(MIN_WRITE_QUORUM + 1, LEASE_NANOS))
+    assertThat(requestVote(MIN_WRITE_QUORUM + 1, READ_LEASE_NANOS))
         .isEqualTo(Reply.Verdict.MIN_WRITE_QUORUM_MISMATCH);
-    assertThat(requestVote(MIN_WRITE_QUORUM, LEASE_NANOS - 1))
-        .isEqualTo(Reply.Verdict.LEASE_MISMATCH);
+    assertThat(requestVote(MIN_WRITE_QUORUM, READ_LEASE_NANOS - 1))
+        .isEqualTo(Reply.Verdict.READ_LEASE_MISMATCH);
     assertThat(state.votedFor()).isEqualTo(Leadership.NONE);
-    assertThat(requestVote(MIN_WRITE_QUORUM, LEASE_NANOS)).isEqualTo(Reply.Verdict.ACCEPTED);
+    assertThat(requestVote(MIN_WRITE_QUORUM, READ_LEASE_NANOS)).isEqualTo(Reply.Verdict.ACCEPTED);
   }
 
   @Test
   void probeWithAnotherLeaseIsRejectedAndItsReplyDoesNotCount() {
-    heartbeat(FIRST, MIN_WRITE_QUORUM, LEASE_NANOS);
-    assertThat(heartbeat(Leadership.NONE, MIN_WRITE_QUORUM, LEASE_NANOS + 1))
-        .isEqualTo(Reply.Verdict.LEASE_MISMATCH);
+    heartbeat(FIRST, MIN_WRITE_QUORUM, READ_LEASE_NANOS);
+    assertThat(heartbeat(Leadership.NONE, MIN_WRITE_QUORUM, READ_LEASE_NANOS + 1))
+        .isEqualTo(Reply.Verdict.READ_LEASE_MISMATCH);
     assertThat(replies.get(1).hasIntactData()).isFalse();
-    assertThat(heartbeat(Leadership.NONE, MIN_WRITE_QUORUM, LEASE_NANOS))
+    assertThat(heartbeat(Leadership.NONE, MIN_WRITE_QUORUM, READ_LEASE_NANOS))
         .isEqualTo(Reply.Verdict.ACCEPTED);
     assertThat(replies.get(2).hasIntactData()).isTrue();
   }

@@ -6,11 +6,11 @@ import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.follower.Follower;
-import io.quorate.core.leader.Change;
-import io.quorate.core.leader.Condition;
+import io.quorate.core.kv.Change;
+import io.quorate.core.kv.Condition;
+import io.quorate.core.kv.Operation;
+import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.leader.Leader;
-import io.quorate.core.leader.Operation;
-import io.quorate.core.leader.WriteRequest;
 import io.quorate.core.message.Append;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.SnapshotChunk;
@@ -68,9 +68,9 @@ final class SnapshotUnderWritesTest extends NoOpOutbox {
 
   @Override
   public void append(int index, ProcessIdentity process, List<Mutation> write) {
-    Append append = leader.newAppendRequest(process, write);
+    Append append = leader.replicator().newAppendRequest(process, write);
     if (!losesAppends) {
-      messages.add(() -> leader.onAppendReply(0, follower.onAppend(append, 1), 1));
+      messages.add(() -> leader.replicator().onAppendReply(0, follower.onAppend(append, 1), 1));
     }
   }
 
@@ -87,10 +87,17 @@ final class SnapshotUnderWritesTest extends NoOpOutbox {
   }
 
   private void write(int key, Condition condition) {
-    leader.propose(
-        new WriteRequest(
-            Key.of("key" + key), new byte[30], condition, 0, 1_000, new Writes.RecordingWaiter()),
-        1);
+    leader
+        .writes()
+        .propose(
+            new WriteRequest(
+                Key.of("key" + key),
+                new byte[30],
+                condition,
+                0,
+                1_000,
+                new Writes.RecordingWaiter()),
+            1);
   }
 
   private void deliver(int count) {
@@ -180,8 +187,10 @@ final class SnapshotUnderWritesTest extends NoOpOutbox {
   }
 
   private void propose(Change... changes) {
-    leader.propose(
-        new WriteRequest(List.of(changes), null, 0, 1_000, new Writes.RecordingWaiter()), 1);
+    leader
+        .writes()
+        .propose(
+            new WriteRequest(List.of(changes), null, 0, 1_000, new Writes.RecordingWaiter()), 1);
   }
 
   private long versionOnFollower(Key key) {

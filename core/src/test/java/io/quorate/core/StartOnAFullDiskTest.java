@@ -89,7 +89,7 @@ final class StartOnAFullDiskTest {
   void nodeWithPeersIsNotReadableAndReportsItsFullDisk() {
     Node node = start("http://a", "http://b");
     node.tick(0);
-    node.onHeartbeatReply(0, heartbeats.number, caughtUpReply(), 1);
+    node.peers().onHeartbeatReply(0, heartbeats.number, caughtUpReply(), 1);
     node.tick(2);
     assertThat(node.state().votedFor()).isEqualTo(new Leadership(2, 22));
     assertThat(node.isCaughtUp()).isFalse();

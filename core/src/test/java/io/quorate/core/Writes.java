@@ -3,8 +3,8 @@ package io.quorate.core;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Refusal;
-import io.quorate.core.leader.Waiter;
-import io.quorate.core.leader.Write;
+import io.quorate.core.kv.Waiter;
+import io.quorate.core.kv.WriteResult;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,10 +16,10 @@ public final class Writes {
   /** Records the outcomes of its writes. */
   public static final class RecordingWaiter implements Waiter {
     public final List<Outcome> outcomes = new ArrayList<>();
-    final List<Refusal> refusals = new ArrayList<>();
+    public final List<Refusal> refusals = new ArrayList<>();
 
     @Override
-    public void completed(Write write, Outcome outcome) {
+    public void completed(WriteResult write, Outcome outcome) {
       outcomes.add(outcome);
     }
 
@@ -30,16 +30,6 @@ public final class Writes {
   }
 
   private Writes() {}
-
-  public static Write put(String key, int valueBytes, long version) {
-    return withWaiter(key, valueBytes, version, 1, Long.MAX_VALUE, new RecordingWaiter());
-  }
-
-  public static Write withWaiter(
-      String key, int valueBytes, long version, int required, long deadlineNanos, Waiter waiter) {
-    Mutation mutation = new Mutation(Key.of(key), new byte[valueBytes], 1, version);
-    return new Write(List.of(mutation), required, deadlineNanos, waiter);
-  }
 
   public static Mutation mutation(String key, @Nullable String value, long epoch, long version) {
     byte[] bytes = value == null ? null : value.getBytes(StandardCharsets.UTF_8);

@@ -38,15 +38,15 @@ final class RareMutantsTest {
           Mutant.of(
               "a lease conflict rests on a pending attachment",
               "pending-attachment.txt",
-              "KeyLeases.java",
+              "Leases.java",
               "confirmed != null && Objects.equals(lease, confirmed.lease())",
               "true"),
           Mutant.of(
               "a leader that may be replaced reports a lease conflict",
               "pending-attachment.txt",
-              "Leader.java",
-              "(conditional || concernsLeases)",
-              "conditional"),
+              "Refusal.java",
+              "|| kind == Kind.LEASE_CONFLICT",
+              ""),
           Mutant.of(
               "a leader serves before its policy is committed",
               "uncommitted-minimum.txt",
@@ -81,7 +81,7 @@ final class RareMutantsTest {
               "transaction: a snapshot has a write without its source",
               "SnapshotUnderWritesTest#snapshotWithATransactionAlsoHasWhatThatRead",
               "Replicator.java",
-              "follower.onRead(write.reads());",
+              "follower.onRead(reads);",
               ""),
           Mutant.of(
               "the history of a restarted node has no gaps",
@@ -98,14 +98,14 @@ final class RareMutantsTest {
           Mutant.of(
               "a retry of a write that missed its quorum is confirmed by one follower too few",
               "retried-write.txt",
-              "DuplicateRequests.java",
-              "original.attributes().required());",
-              "original.attributes().required() - 1);"),
+              "Retries.java",
+              "original.revision(), original.attributes().required());",
+              "original.revision(), original.attributes().required() - 1);"),
           Mutant.of(
               "a retry counts the former leader as its own follower",
               "retry-without-a-copy.txt",
               "QuorumTracker.java",
-              "&& follower.index != formerLeader",
+              "&& voter.follower() != formerLeader",
               ""),
           Mutant.of(
               "the acknowledgement of a removed follower is forgotten",
@@ -135,14 +135,14 @@ final class RareMutantsTest {
               "a lease starts at the response, not at the request",
               "slow-heartbeat-response.txt",
               "Replicator.java",
-              "follower.heartbeatSentNanos + follower.requestedLeaseNanos",
-              "follower.lastContactNanos + follower.requestedLeaseNanos"),
+              "follower.heartbeatSentNanos + follower.requestedReadLeaseNanos",
+              "follower.lastContactNanos + follower.requestedReadLeaseNanos"),
           Mutant.of(
               "a lease has no margin for clock drift",
-              "state.LeaseTest#followerDoesNotVoteBeforeItsLeaseExpires",
-              "Lease.java",
-              "return leaseNanos + leaseNanos / DRIFT_DIVISOR;",
-              "return leaseNanos;"),
+              "state.ReadLeasePromiseTest#followerDoesNotVoteBeforeItsLeaseExpires",
+              "ReadLeasePromise.java",
+              "return readLeaseNanos + readLeaseNanos / DRIFT_DIVISOR;",
+              "return readLeaseNanos;"),
           Mutant.of(
               "snapshot entries beyond its version do not raise the last version",
               "SnapshotBeyondItsVersionTest#versionOfTheWriteIsNotUsedAgain",

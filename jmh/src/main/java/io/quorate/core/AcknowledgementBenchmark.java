@@ -3,11 +3,11 @@ package io.quorate.core;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.data.VersionRanges;
-import io.quorate.core.leader.Condition;
+import io.quorate.core.kv.Condition;
+import io.quorate.core.kv.Waiter;
+import io.quorate.core.kv.WriteRequest;
+import io.quorate.core.kv.WriteResult;
 import io.quorate.core.leader.Leader;
-import io.quorate.core.leader.Waiter;
-import io.quorate.core.leader.Write;
-import io.quorate.core.leader.WriteRequest;
 import io.quorate.core.message.Reply;
 import io.quorate.jmh.Expect;
 import java.util.ArrayList;
@@ -67,8 +67,10 @@ public class AcknowledgementBenchmark {
     append();
     for (int follower = 0; follower < followers; follower++) {
       Expect.equal(follower < required ? 0L : 1L, waiter.confirmed);
-      leader.onAppendReply(
-          follower, fixture.reply(follower, 1, new VersionRanges().add(1)), System.nanoTime());
+      leader
+          .replicator()
+          .onAppendReply(
+              follower, fixture.reply(follower, 1, new VersionRanges().add(1)), System.nanoTime());
     }
     Expect.equal(1L, waiter.confirmed);
   }
@@ -122,16 +124,18 @@ public class AcknowledgementBenchmark {
   private void append() {
     long now = System.nanoTime();
     Key key = keys.get((int) (leader.lastVersion() % KEYS));
-    leader.propose(
-        new WriteRequest(
-            key, value, Condition.NONE, required, now + TimeUnit.MINUTES.toNanos(1), waiter),
-        now);
+    leader
+        .writes()
+        .propose(
+            new WriteRequest(
+                key, value, Condition.NONE, required, now + TimeUnit.MINUTES.toNanos(1), waiter),
+            now);
   }
 
   private void reply(long appliedVersion, VersionRanges acknowledged) {
     for (int follower = 0; follower < followers; follower++) {
       Reply reply = fixture.reply(follower, appliedVersion, acknowledged);
-      leader.onAppendReply(follower, reply, System.nanoTime());
+      leader.replicator().onAppendReply(follower, reply, System.nanoTime());
     }
   }
 
@@ -139,7 +143,7 @@ public class AcknowledgementBenchmark {
     private long confirmed;
 
     @Override
-    public void completed(Write write, Outcome outcome) {
+    public void completed(WriteResult write, Outcome outcome) {
       Expect.equal(Outcome.CONFIRMED, outcome);
       confirmed++;
     }

@@ -6,13 +6,16 @@ import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.VersionRanges;
 import io.quorate.core.follower.Follower;
 import io.quorate.core.leader.Leader;
+import io.quorate.core.leader.LeaderFactory;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.Outbox;
 import io.quorate.core.message.Pull;
 import io.quorate.core.message.Reply;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.message.VoteRequest;
+import io.quorate.core.response.PendingResponses;
 import io.quorate.core.state.ClusterClock;
+import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.RequestNumbers;
 import io.quorate.core.store.Store;
@@ -62,20 +65,17 @@ public final class LeaderFixture implements Outbox {
             .toList();
     this.sink = sink;
     List<String> names = IntStream.range(0, followers).mapToObj(i -> "f" + i).toList();
+    LeaderLimits limits = BenchmarkLimits.limits(NEVER_LOST_NANOS, HEARTBEAT_NANOS);
     leader =
-        Leader.inMemory(
-            new NodeState(1 << 20),
-            new ProcessIdentity(0, 1),
-            "",
-            names,
-            42,
-            followers,
-            1,
-            BenchmarkLimits.limits(NEVER_LOST_NANOS, HEARTBEAT_NANOS),
-            new ClusterClock(now -> 0, new Store(), 0),
-            this,
-            new RequestNumbers(),
-            nowNanos);
+        new LeaderFactory(
+                new NodeState(1 << 20),
+                "",
+                limits,
+                new ClusterClock(now -> 0, new Store(), 0),
+                new PendingResponses(limits),
+                this,
+                new RequestNumbers())
+            .inMemory(new ProcessIdentity(0, 1), names, 42, followers, 1, nowNanos);
     for (int round = 0; round < STARTUP_ROUNDS; round++) {
       nowNanos += HEARTBEAT_NANOS;
       leader.tick(nowNanos);

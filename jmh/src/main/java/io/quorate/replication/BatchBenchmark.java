@@ -2,17 +2,16 @@ package io.quorate.replication;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
-import io.quorate.core.LeaderFixture;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.data.VersionRanges;
-import io.quorate.core.leader.Condition;
+import io.quorate.core.kv.Condition;
+import io.quorate.core.kv.Waiter;
+import io.quorate.core.kv.WriteRequest;
+import io.quorate.core.kv.WriteResult;
 import io.quorate.core.leader.Leader;
-import io.quorate.core.leader.Waiter;
-import io.quorate.core.leader.Write;
-import io.quorate.core.leader.WriteRequest;
 import io.quorate.core.message.Append;
 import io.quorate.core.message.Reply;
 import io.quorate.jmh.Expect;
@@ -74,15 +73,17 @@ public class BatchBenchmark {
   public void make() {
     batch = PeerMessages.puts(1, mutations);
     for (Mutation mutation : batch) {
-      leader.propose(
-          new WriteRequest(
-              mutation.key(),
-              mutation.value(),
-              Condition.NONE,
-              0,
-              Long.MAX_VALUE,
-              new IgnoringWaiter()),
-          0);
+      leader
+          .writes()
+          .propose(
+              new WriteRequest(
+                  mutation.key(),
+                  mutation.value(),
+                  Condition.NONE,
+                  0,
+                  Long.MAX_VALUE,
+                  new IgnoringWaiter()),
+              0);
     }
     Expect.equal((long) mutations, leader.lastVersion());
     reply =
@@ -157,7 +158,7 @@ public class BatchBenchmark {
   /** Nobody waits for the writes that fill the backlog; each must get its version. */
   private static final class IgnoringWaiter implements Waiter {
     @Override
-    public void completed(Write write, Outcome outcome) {}
+    public void completed(WriteResult write, Outcome outcome) {}
 
     @Override
     public void refused(Refusal refusal) {

@@ -3,17 +3,16 @@ package io.quorate.replication;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.quorate.core.LeaderFixture;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Revision;
 import io.quorate.core.data.VersionRanges;
-import io.quorate.core.leader.WriteRequest;
+import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.membership.ClusterChangeOutcome;
 import io.quorate.core.membership.QuorumChange;
 import io.quorate.core.message.Reply;
-import io.quorate.core.role.WaitingWrite;
+import io.quorate.core.queue.WaitingWrite;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.ServingState;
 import io.quorate.core.store.Store;
@@ -257,7 +256,7 @@ public final class LoopbackLeader implements LeaderReplica {
   }
 
   @Override
-  public CompletionStage<Boolean> awaitLease(long deadlineNanos) {
+  public CompletionStage<Boolean> awaitReadLease(long deadlineNanos, long requestBytes) {
     throw new UnsupportedOperationException();
   }
 

@@ -130,16 +130,16 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /** How long a leader may rely on a response from the latest process; 0 if there was none. */
-  public long leaseNanos() {
-    return identity.leaseNanos();
+  public long readLeaseNanos() {
+    return identity.readLeaseNanos();
   }
 
   /**
    * Stores how long a leader may rely on a response from this process. Has no effect after {@link
    * #close}. Any thread.
    */
-  public synchronized void storeLease(long leaseNanos) throws IOException {
-    updateIdentity(leaseNanos, identity.clockOffsetMillis(), identity.logFormat());
+  public synchronized void storeLease(long readLeaseNanos) throws IOException {
+    updateIdentity(readLeaseNanos, identity.clockOffsetMillis(), identity.logFormat());
   }
 
   /** Whether the format allows sequenced writes. */
@@ -177,20 +177,20 @@ public final class DataDirectory implements AutoCloseable {
     if (format > identity.logFormat()) {
       synchronized (this) {
         updateIdentity(
-            identity.leaseNanos(),
+            identity.readLeaseNanos(),
             identity.clockOffsetMillis(),
             Math.max(format, identity.logFormat()));
       }
     }
   }
 
-  private void updateIdentity(long leaseNanos, long clockOffsetMillis, int logFormat)
+  private void updateIdentity(long readLeaseNanos, long clockOffsetMillis, int logFormat)
       throws IOException {
     DirectoryIdentity updated =
         new DirectoryIdentity(
             identity.incarnation(),
             identity.minWriteQuorum(),
-            leaseNanos,
+            readLeaseNanos,
             clockOffsetMillis,
             logFormat);
     if (!closed && !updated.equals(identity)) {
@@ -216,7 +216,7 @@ public final class DataDirectory implements AutoCloseable {
   public synchronized void storeClock(ClockRecord clock, long clockOffsetMillis)
       throws IOException {
     if (!closed) {
-      updateIdentity(identity.leaseNanos(), clockOffsetMillis, identity.logFormat());
+      updateIdentity(identity.readLeaseNanos(), clockOffsetMillis, identity.logFormat());
       clock.write(storage);
     }
   }
@@ -361,7 +361,7 @@ public final class DataDirectory implements AutoCloseable {
     bytes
         .putLong(identity.incarnation())
         .putInt(identity.minWriteQuorum())
-        .putLong(identity.leaseNanos());
+        .putLong(identity.readLeaseNanos());
     if (hasClockOffset) {
       bytes.putLong(identity.clockOffsetMillis());
     }

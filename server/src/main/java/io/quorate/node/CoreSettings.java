@@ -18,20 +18,21 @@ final class CoreSettings {
   private CoreSettings() {}
 
   /**
-   * @param earlierLeaseNanos the lease that an earlier process of this node promised; 0 for none
+   * @param earlierReadLeaseNanos the lease that an earlier process of this node promised; 0 for
+   *     none
    * @param failover whether automatic failover is currently enabled
    * @param nodeUrl where other nodes reach this one
    */
   static NodeSettings of(
       NodeConfig config,
       long incarnation,
-      long earlierLeaseNanos,
+      long earlierReadLeaseNanos,
       BooleanSupplier failover,
       String nodeUrl,
       WallClock wall,
       SecureRandom random) {
     boolean durable = config.dataDirectory().isPresent();
-    long leaseNanos = durable ? config.leaseNanos() : 0;
+    long readLeaseNanos = durable ? config.readLeaseNanos() : 0;
     return new NodeSettings(
         new ProcessIdentity(incarnation, random.nextLong()),
         config.role() == Role.LEADER ? cluster(config, nodeUrl) : null,
@@ -39,8 +40,8 @@ final class CoreSettings {
         durable,
         failover,
         config.minWriteQuorum(),
-        leaseNanos,
-        Math.max(leaseNanos, earlierLeaseNanos),
+        readLeaseNanos,
+        Math.max(readLeaseNanos, earlierReadLeaseNanos),
         config.availability(),
         config.limits(),
         wall,

@@ -240,7 +240,7 @@ final class NodeRuntime {
             CoreSettings.of(
                 config,
                 identity.incarnation(),
-                disk == null ? 0 : disk.earlierLeaseNanos(),
+                disk == null ? 0 : disk.earlierReadLeaseNanos(),
                 failover::isAutomatic,
                 addresses.forNodes(),
                 disk == null ? MachineClock.of(null) : disk.clock(),
@@ -296,7 +296,7 @@ final class NodeRuntime {
       new SpareController(
               config.spareFor(),
               addresses.forNodes(),
-              config.leaseNanos(),
+              config.readLeaseNanos(),
               driver::isSettled,
               toLeader,
               owner)

@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param state the stored state
  * @param incarnation the random id of the data
- * @param earlierLeaseNanos the lease that an earlier process promised to a leader; 0 for none
+ * @param earlierReadLeaseNanos the lease that an earlier process promised to a leader; 0 for none
  * @param failover whether failover is automatic
  * @param clock resumes from the cluster time that an earlier process stored
  * @param variables the configured settings that an earlier process applied
@@ -49,7 +49,7 @@ import org.slf4j.LoggerFactory;
 record NodeStorage(
     NodeState state,
     long incarnation,
-    long earlierLeaseNanos,
+    long earlierReadLeaseNanos,
     Failover failover,
     MachineClock clock,
     VariablesFile variables,
@@ -144,7 +144,7 @@ record NodeStorage(
     DataDirectory directory = DataDirectory.open(path, config.minWriteQuorum(), newIncarnation);
     try {
       ClusterIdentity cluster = directory.cluster();
-      long earlierLeaseNanos = storeLease(directory, config.leaseNanos());
+      long earlierReadLeaseNanos = storeLease(directory, config.readLeaseNanos());
       Events events = new Events();
       Log log = new Log(directory, config.log(), System::nanoTime, events);
       RecoverySummary recovered = log.replay(state.replay(config.limits()), progress);
@@ -168,7 +168,7 @@ record NodeStorage(
       return new NodeStorage(
           state,
           directory.incarnation(),
-          earlierLeaseNanos,
+          earlierReadLeaseNanos,
           failover(config, directory),
           MachineClock.of(directory),
           new VariablesFile(directory),
@@ -225,10 +225,10 @@ record NodeStorage(
    *
    * @return the lease that the previous process promised
    */
-  private static long storeLease(DataDirectory directory, long leaseNanos) throws IOException {
-    long earlierNanos = directory.leaseNanos();
-    if (earlierNanos <= leaseNanos) {
-      directory.storeLease(leaseNanos);
+  private static long storeLease(DataDirectory directory, long readLeaseNanos) throws IOException {
+    long earlierNanos = directory.readLeaseNanos();
+    if (earlierNanos <= readLeaseNanos) {
+      directory.storeLease(readLeaseNanos);
       return earlierNanos;
     }
     // Twice as long, to more than cover the drift between two clocks.
@@ -237,13 +237,13 @@ record NodeStorage(
         "LEASE_MS was {} until now, and a leader may still rely on that lease; this node does not vote for another node until it expires",
         NANOSECONDS.toMillis(earlierNanos));
     CompletableFuture.delayedExecutor(delayNanos, NANOSECONDS)
-        .execute(() -> storeShorterLease(directory, leaseNanos));
+        .execute(() -> storeShorterReadLease(directory, readLeaseNanos));
     return earlierNanos;
   }
 
-  private static void storeShorterLease(DataDirectory directory, long leaseNanos) {
+  private static void storeShorterReadLease(DataDirectory directory, long readLeaseNanos) {
     try {
-      directory.storeLease(leaseNanos);
+      directory.storeLease(readLeaseNanos);
     } catch (IOException failed) {
       LOG.warn(
           "cannot store LEASE_MS in {}; the longer value remains stored", directory.name(), failed);

@@ -1,24 +1,18 @@
 package io.quorate.replication;
 
 import io.netty.channel.EventLoop;
-import io.quorate.core.Node;
-import io.quorate.core.data.ClusterSettings;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Plural;
 import io.quorate.core.data.Revision;
-import io.quorate.core.feed.VersionWaitOutcome;
-import io.quorate.core.leader.Change;
+import io.quorate.core.kv.Change;
+import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.leader.Leader;
-import io.quorate.core.leader.WriteRequest;
 import io.quorate.core.membership.ClusterChangeOutcome;
 import io.quorate.core.membership.QuorumChange;
-import io.quorate.core.role.RoleState.LeaderRole;
-import io.quorate.core.role.WaitingWrite;
+import io.quorate.core.queue.WaitingWrite;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.ReadLease;
 import io.quorate.core.state.ServingState;
-import io.quorate.core.store.Entry;
-import io.quorate.core.store.Presence;
 import io.quorate.core.store.Store;
 import io.quorate.replication.api.Background;
 import io.quorate.replication.api.ClusterChangeResult;
@@ -34,14 +28,11 @@ import io.quorate.replication.convergence.ComparedNodes;
 import io.quorate.replication.convergence.ConvergenceCheck;
 import io.quorate.replication.convergence.ConvergenceWait;
 import io.quorate.replication.link.FollowerLink;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -52,9 +43,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class LeaderFacade implements LeaderReplica, PublishedRole {
 
-  /** How often a read tries again while the delete of an expired value is pending or refused. */
-  private static final long EXPIRY_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-
   private final NodeDriver driver;
   private final EventLoop loop;
   private final Leader leader;
@@ -64,12 +52,15 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
 
   private final LeaderReports reports;
   private final MembershipRequests membershipRequests;
-  private final ConfirmedReads reads;
+  private final SwitchoverRequests switchovers;
+  private final SettingsRequests settings;
+  private final PublishedReadLease readLease =
+      new PublishedReadLease(System::nanoTime, System::currentTimeMillis);
+  private final WaitingReads waitingReads;
   private final WriteSamples samples;
   private final ArrivalsCollector arrivals;
   private final Background comparisons = new Background("convergence");
 
-  private volatile Settings settings;
   private volatile List<String> followerIds;
 
   /** How many followers are connected. */
@@ -88,18 +79,18 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
    *
    * @param leader the core's leader while this object is published
    */
-  LeaderFacade(NodeDriver driver, Leader leader, Settings settings) {
+  LeaderFacade(NodeDriver driver, Leader leader, Settings initial) {
     this.driver = driver;
     this.loop = driver.loop();
     this.leader = leader;
-    this.settings = settings;
+
     this.links = driver.links().current().subList(0, leader.followers().sizeWithLearner());
     this.followerIds = links.stream().map(FollowerLink::nodeId).toList();
     this.reports = new LeaderReports(driver, leader, links);
     this.membershipRequests = new MembershipRequests(driver, leader, reports);
-    this.reads =
-        new ConfirmedReads(
-            loop, System::nanoTime, System::currentTimeMillis, leader.settings().leaseNanos());
+    this.switchovers = new SwitchoverRequests(driver, leader, links, reports);
+    this.settings = new SettingsRequests(driver, leader, links, initial);
+    this.waitingReads = new WaitingReads(driver, leader);
     this.fixedMinimum = leader.minimum().fixed();
     this.possibleZones = leader.zones().possible();
     this.samples = new WriteSamples(leader, links.size());
@@ -108,26 +99,6 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
       int index = follower;
       links.get(follower).setResponseListener(nowNanos -> samples.onResponse(index, nowNanos));
     }
-  }
-
-  /**
-   * The settings for this node's next leadership after a membership change. Keeps the write timeout
-   * and the per-follower delays, which are not replicated.
-   */
-  Settings settingsForNextEpoch(Settings next, List<FollowerLink> nextLinks) {
-    List<HttpUrl> urls = nextLinks.stream().map(FollowerLink::url).toList();
-    Map<Integer, Settings.Delay> delays = new HashMap<>();
-    settings
-        .delayOverrides()
-        .forEach((follower, delay) -> delays.put(urls.indexOf(links.get(follower).url()), delay));
-    delays.remove(-1); // the delay of a removed node
-    return new Settings(
-        next.writeQuorum(),
-        next.minDelayNanos(),
-        next.maxDelayNanos(),
-        settings.writeTimeoutNanos(),
-        delays,
-        next.zones());
   }
 
   /**
@@ -141,22 +112,19 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
    */
   void stopServing(ServingState last) {
     servingState = last;
-    reads.setLease(ReadLease.NONE);
+    readLease.set(ReadLease.NONE);
   }
 
   /** Updates the fields that other threads read. Runs on the loop. */
   void refresh(long nowNanos) {
-    if (settings.writeQuorum() != leader.minimum().defaultQuorum()) {
-      settings = settings.withWriteQuorum(leader.minimum().defaultQuorum());
-      driver.links().change(settings);
-    }
+    settings.refresh();
     fixedMinimum = leader.minimum().fixed();
     automaticQuorum = driver.core().state().policy().automaticDefault();
     connected = leader.followers().connected(nowNanos);
     connectedZones = leader.followers().connectedZones(nowNanos);
     possibleZones = leader.zones().possible();
-    reads.setClock(driver.core().clockOriginNanos());
-    reads.setLease(leader.readLease());
+    readLease.setClock(driver.core().clockOriginNanos());
+    readLease.set(leader.contact().readLease());
     servingState = leader.servingState();
   }
 
@@ -199,13 +167,13 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
 
   @Override
   public void enqueue(WaitingWrite write) {
-    step(() -> driver.core().enqueue(write, System.nanoTime()));
+    step(() -> driver.core().clients().enqueue(write, System.nanoTime()));
   }
 
   @Override
   public void withdraw(WaitingWrite write, boolean abandoned) {
     try {
-      step(() -> driver.core().withdraw(write, abandoned, System.nanoTime()));
+      step(() -> driver.core().clients().withdraw(write, abandoned, System.nanoTime()));
     } catch (RejectedExecutionException stopped) {
       // Connections may close after the core's loop has ended, and the queue with it.
     }
@@ -222,11 +190,11 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
 
   private void put(WriteRequest request, long nowNanos) {
     if (!samples.shouldSample(nowNanos)) {
-      driver.core().propose(request, nowNanos);
+      driver.core().clients().propose(request, nowNanos);
       return;
     }
     long before = leader.lastVersion();
-    driver.core().propose(request, nowNanos);
+    driver.core().clients().propose(request, nowNanos);
     long version = leader.lastVersion();
     if (version > before) {
       samples.onAppended(
@@ -273,28 +241,6 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
   }
 
   @Override
-  public CompletionStage<ClusterChangeOutcome> changeQuorums(
-      QuorumChange change, long timeoutNanos) {
-    CompletableFuture<ClusterChangeOutcome> result = new CompletableFuture<>();
-    loop.execute(
-        () -> {
-          long now = System.nanoTime();
-          driver
-              .core()
-              .changeQuorums(
-                  change,
-                  now + timeoutNanos,
-                  outcome -> {
-                    driver.refreshRole();
-                    result.complete(outcome);
-                  },
-                  now);
-          driver.refreshRole();
-        });
-    return result;
-  }
-
-  @Override
   public ServingState servingState() {
     return servingState;
   }
@@ -307,64 +253,22 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
   @Override
   public ServingState confirmedReadState() {
     ServingState state = servingState;
-    return !state.isServing() || reads.holdsLease() ? state : ServingState.Basic.LEASE_EXPIRED;
+    return !state.isServing() || readLease.holds() ? state : ServingState.Basic.READ_LEASE_EXPIRED;
   }
 
   @Override
-  public CompletionStage<Boolean> awaitLease(long deadlineNanos) {
-    return reads.awaitLease(deadlineNanos);
-  }
-
-  @Override
-  public long clusterMillis() {
-    return reads.clusterMillis();
+  public CompletionStage<Boolean> awaitReadLease(long deadlineNanos, long requestBytes) {
+    return waitingReads.awaitReadLease(deadlineNanos, requestBytes);
   }
 
   @Override
   public CompletionStage<?> deleteExpired(List<Key> keys, long deadlineNanos) {
-    CompletableFuture<@Nullable Void> retry = new CompletableFuture<>();
-    loop.execute(() -> deleteExpired(keys, deadlineNanos, () -> retry.complete(null)));
-    return retry;
+    return waitingReads.deleteExpired(keys, deadlineNanos);
   }
 
-  private void deleteExpired(List<Key> keys, long deadlineNanos, Runnable retry) {
-    if (!leader.isServing()) {
-      retry.run();
-      return;
-    }
-    Node core = driver.core();
-    long now = System.nanoTime();
-    leader.readClocks(now);
-    refresh(now);
-    Revision awaited = Revision.NONE;
-    boolean undecided = false;
-    for (Key key : keys) {
-      if (!undecided || leader.mayDeleteAhead()) {
-        core.deleteIfExpired(key, now);
-      }
-      Entry newest = store().newest(key);
-      if (newest != null
-          && Presence.of(store(), key, store().confirmed(key), core.clusterMillis(now))
-              == Presence.UNDECIDED) {
-        undecided = true;
-        if (!leader.hasConfirmed(newest.revision()) && newest.revision().compareTo(awaited) > 0) {
-          awaited = newest.revision();
-        }
-      }
-    }
-    long waitNanos = undecided ? Math.min(deadlineNanos - now, EXPIRY_RETRY_NANOS) : 0;
-    loop.schedule(retry, waitNanos, TimeUnit.NANOSECONDS);
-    if (!awaited.equals(Revision.NONE)) {
-      core.awaitVersion(
-          awaited,
-          now + waitNanos,
-          outcome -> {
-            if (outcome == VersionWaitOutcome.REACHED) {
-              retry.run();
-            }
-          },
-          now);
-    }
+  @Override
+  public long clusterMillis() {
+    return readLease.clusterMillis();
   }
 
   /** The node is ready only when it serves and could confirm a write with the default quorum. */
@@ -378,13 +282,13 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
     if (!state.isServing()) {
       return Optional.of(state.describe());
     }
-    int zones = settings.zones().writeZones();
+    int zones = settings().zones().writeZones();
     int zonesNow = connectedZones;
     if (zonesNow < zones) {
       return Optional.of(
           "writes need " + zones + " zones, and the connected nodes are in " + zonesNow);
     }
-    int quorum = settings.writeQuorum();
+    int quorum = settings().writeQuorum();
     int connectedNow = connected;
     return connectedNow >= quorum
         ? Optional.empty()
@@ -398,49 +302,24 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
 
   @Override
   public Settings settings() {
-    return settings;
+    return settings.current();
+  }
+
+  /** As {@link SettingsRequests#forNextEpoch}. */
+  Settings settingsForNextEpoch(Settings next, List<FollowerLink> nextLinks) {
+    return settings.forNextEpoch(next, nextLinks);
   }
 
   @Override
   public CompletionStage<Change> change(
       Settings from, Settings to, boolean inherited, long timeoutNanos) {
-    CompletableFuture<Change> result = new CompletableFuture<>();
-    loop.execute(
-        () -> {
-          if (!isCurrent()) {
-            result.complete(Change.NOT_LEADING);
-          } else if (!settings.equals(from)) {
-            result.complete(Change.CONFLICT);
-          } else if (to.zones().addsTo(from.zones()) && leader.zones().withoutSupport() != null) {
-            result.complete(Change.ZONES_UNSUPPORTED);
-          } else {
-            settings = to;
-            driver.links().change(to);
-            if (inherited) {
-              commit(to, timeoutNanos, result);
-            } else {
-              result.complete(Change.APPLIED);
-            }
-          }
-        });
-    return result;
+    return settings.change(from, to, inherited, timeoutNanos);
   }
 
-  private void commit(Settings to, long timeoutNanos, CompletableFuture<Change> result) {
-    long now = System.nanoTime();
-    driver
-        .core()
-        .changeSettings(
-            new ClusterSettings(
-                to.writeQuorum(), to.minDelayNanos(), to.maxDelayNanos(), to.zones()),
-            now + timeoutNanos,
-            committed -> result.complete(committed ? Change.APPLIED : Change.UNCOMMITTED),
-            now);
-  }
-
-  /** Whether this leadership is still the current one. Runs on the loop. */
-  private boolean isCurrent() {
-    return driver.core().role() instanceof LeaderRole leading && leading.leader() == leader;
+  @Override
+  public CompletionStage<ClusterChangeOutcome> changeQuorums(
+      QuorumChange change, long timeoutNanos) {
+    return settings.changeQuorums(change, timeoutNanos);
   }
 
   @Override
@@ -450,19 +329,19 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
 
   @Override
   public CompletionStage<NodeStatus> status() {
-    return driver.onLoop(() -> reports.status(settings, System.nanoTime()));
+    return driver.onLoop(() -> reports.status(settings(), System.nanoTime()));
   }
 
   @Override
   public CompletionStage<Measures> measures() {
-    return driver.onLoop(() -> reports.measures(settings, System.nanoTime()));
+    return driver.onLoop(() -> reports.measures(settings(), System.nanoTime()));
   }
 
   @Override
   public CompletionStage<Convergence> convergence(long timeoutNanos) {
     long deadline = System.nanoTime() + timeoutNanos;
     Supplier<ConvergenceCheck.ClusterState> clusterState =
-        () -> reports.clusterState(isCurrent(), System.nanoTime());
+        () -> reports.clusterState(driver.isLeader(leader), System.nanoTime());
     ConvergenceCheck check =
         new ConvergenceCheck(new ComparedNodes(loop, leader, links, clusterState, deadline));
     return new ConvergenceWait(loop, clusterState, () -> comparisons.call(check::compare), deadline)
@@ -479,53 +358,8 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
   @Override
   public CompletionStage<ClusterChangeResult> switchOver(String to, long timeoutNanos) {
     CompletableFuture<ClusterChangeResult> result = new CompletableFuture<>();
-    loop.execute(() -> switchOver(to, timeoutNanos, result));
+    loop.execute(() -> switchovers.submit(to, timeoutNanos, result));
     return result;
-  }
-
-  private void switchOver(
-      String to, long timeoutNanos, CompletableFuture<ClusterChangeResult> result) {
-    if (!isCurrent()) {
-      // A later leadership may number its followers differently.
-      result.complete(new ClusterChangeResult.Refused(ServingState.Basic.STEPPED_DOWN.describe()));
-      return;
-    }
-    int follower = reports.isAmbiguous(to) ? -1 : reports.followerOf(to);
-    if (follower < 0) {
-      result.complete(new ClusterChangeResult.UnknownTarget(reports.unknownFollowerMessage(to)));
-      return;
-    }
-    String id = links.get(follower).nodeId();
-    long now = System.nanoTime();
-    driver
-        .core()
-        .switchOver(
-            follower,
-            now + timeoutNanos,
-            outcome -> {
-              driver.refreshRole();
-              result.complete(toResult(outcome, follower, id));
-            },
-            now);
-  }
-
-  private ClusterChangeResult toResult(ClusterChangeOutcome outcome, int follower, String id) {
-    return switch (outcome.kind()) {
-      case DONE ->
-          new ClusterChangeResult.Transferred(
-              driver.identity().id(), id, outcome.epoch(), outcome.pausedNanos());
-      case REFUSED ->
-          new ClusterChangeResult.Refused(
-              id + ": " + outcome.reason() + describeFollower(follower));
-      case UNKNOWN ->
-          new ClusterChangeResult.TimedOut(
-              id + ": " + outcome.reason() + describeFollower(follower));
-    };
-  }
-
-  /** A message suffix that describes a follower; empty once the leadership has ended. */
-  private String describeFollower(int follower) {
-    return isCurrent() ? "; it " + reports.describeFollower(follower, System.nanoTime()) : "";
   }
 
   @Override
@@ -543,6 +377,6 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
 
   @Override
   public long defaultTimeoutNanos() {
-    return settings.writeTimeoutNanos();
+    return settings().writeTimeoutNanos();
   }
 }

@@ -68,7 +68,7 @@ final class LeaderReports {
         leader.lastVersion(),
         leader.lastVersion(),
         leader.confirmedVersion(),
-        heldBack(leader.status().heldBackBy()),
+        heldBack(leader.writes().status().heldBackBy()),
         settings.writeQuorum(),
         settings.minDelayNanos(),
         settings.maxDelayNanos(),
@@ -81,15 +81,15 @@ final class LeaderReports {
         followers(nowNanos),
         driver.persistence().status(),
         driver.electionStatus(
-            leaseLeftNanos(nowNanos),
+            readLeaseLeftNanos(nowNanos),
             leader.servingState().isServing(),
             Math.max(0, leader.followers().failuresTolerated(nowNanos)),
             leader.faultTolerance(nowNanos)));
   }
 
   /** Null when confirmed reads need no lease. */
-  private @Nullable Long leaseLeftNanos(long nowNanos) {
-    long until = leader.readableUntilNanos();
+  private @Nullable Long readLeaseLeftNanos(long nowNanos) {
+    long until = leader.contact().readableUntilNanos();
     if (until == Long.MAX_VALUE) {
       return null;
     }
@@ -102,7 +102,8 @@ final class LeaderReports {
       List<Completed> followers = new ArrayList<>();
       for (int follower = 0; follower < links.size(); follower++) {
         followers.add(
-            new Completed(links.get(follower).nodeId(), leader.completions(required, follower)));
+            new Completed(
+                links.get(follower).nodeId(), leader.writes().completions(required, follower)));
       }
       QuorumCompletions quorumCompletions = new QuorumCompletions(required, followers);
       if (quorumCompletions.writes() > 0) {
@@ -114,7 +115,7 @@ final class LeaderReports {
 
   /** Samples the newest version, for the lag metrics. Call this at every tick. */
   void sampleVersions(long nowNanos) {
-    long through = Math.min(leader.confirmedVersion(), leader.status().minAcknowledged());
+    long through = Math.min(leader.confirmedVersion(), leader.writes().status().minAcknowledged());
     versionTimes.sample(leader.lastVersion(), through, nowNanos);
   }
 
@@ -131,8 +132,8 @@ final class LeaderReports {
     }
     Measures.OfLeader ofLeader =
         new Measures.OfLeader(
-            leader.status().load(),
-            driver.core().queuedWrites(),
+            leader.writes().status().load(),
+            driver.core().clients().queuedWrites(),
             versionTimes.lagNanos(leader.confirmedVersion(), nowNanos),
             followers);
     return new Measures(status(settings, nowNanos), driver.persistence().measures(), ofLeader);
@@ -288,7 +289,7 @@ final class LeaderReports {
     if (view.lag() > 0) {
       return "is " + view.lag() + " versions behind";
     }
-    LeaderStatus.Pending waiting = leader.status().heldBackBy();
+    LeaderStatus.Pending waiting = leader.writes().status().heldBackBy();
     return "has caught up"
         + (waiting == null
             ? ""

@@ -5,8 +5,8 @@ import io.netty.channel.EventLoop;
 import io.quorate.core.Node;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
-import io.quorate.core.feed.VersionWaitOutcome;
 import io.quorate.core.feed.WatchedKeys;
+import io.quorate.core.response.VersionWaitOutcome;
 import io.quorate.core.role.PromotionOutcome;
 import io.quorate.core.store.FaultInjector;
 import io.quorate.core.store.Store;
@@ -47,7 +47,7 @@ final class LocalServices implements NodeServices {
   @Override
   public void onReplicationProgress() {
     if (!loop.isShuttingDown()) {
-      loop.execute(() -> core.onIncomingTransfer(System.nanoTime()));
+      loop.execute(() -> core.peers().onIncomingTransfer(System.nanoTime()));
     }
   }
 
@@ -57,14 +57,15 @@ final class LocalServices implements NodeServices {
     loop.execute(
         () -> {
           long now = System.nanoTime();
-          core.promote(
-              force,
-              now + timeoutNanos,
-              outcome -> {
-                driver.refreshRole();
-                result.complete(toResult(outcome));
-              },
-              now);
+          core.operator()
+              .promote(
+                  force,
+                  now + timeoutNanos,
+                  outcome -> {
+                    driver.refreshRole();
+                    result.complete(toResult(outcome));
+                  },
+                  now);
           driver.refreshRole();
         });
     return result;
@@ -85,20 +86,26 @@ final class LocalServices implements NodeServices {
   }
 
   @Override
-  public CompletableFuture<VersionWaitOutcome> awaitVersion(Revision revision, long timeoutNanos) {
+  public CompletableFuture<VersionWaitOutcome> awaitVersion(
+      Revision revision, long timeoutNanos, long requestBytes) {
     CompletableFuture<VersionWaitOutcome> result = new CompletableFuture<>();
     long deadline = System.nanoTime() + timeoutNanos;
-    loop.execute(() -> awaitVersion(revision, deadline, result));
+    loop.execute(() -> awaitVersion(revision, deadline, requestBytes, result));
     return result;
   }
 
   private void awaitVersion(
-      Revision revision, long deadlineNanos, CompletableFuture<VersionWaitOutcome> result) {
+      Revision revision,
+      long deadlineNanos,
+      long requestBytes,
+      CompletableFuture<VersionWaitOutcome> result) {
     if (result.isCancelled()) {
       return;
     }
     Runnable cancel =
-        core.awaitVersion(revision, deadlineNanos, result::complete, System.nanoTime());
+        core.clients()
+            .awaitVersion(
+                revision, deadlineNanos, requestBytes, result::complete, System.nanoTime());
     result.whenComplete(
         (reached, failure) -> {
           if (result.isCancelled()) {

@@ -50,7 +50,8 @@ final class MembershipRequests {
     MembershipChangeRequest request =
         new MembershipChangeRequest(add == null ? null : add.toString(), removedUrl);
     String outdated = reports.outdatedFollowerMessage(now);
-    String rejection = outdated == null ? driver.core().rejection(request, now) : outdated;
+    String rejection =
+        outdated == null ? driver.core().operator().rejection(request, now) : outdated;
     if (rejection != null && areFollowersReconnecting(now)) {
       driver
           .loop()
@@ -88,6 +89,7 @@ final class MembershipRequests {
       CompletableFuture<ClusterChangeResult> result) {
     driver
         .core()
+        .operator()
         .changeMembers(
             request,
             deadlineNanos,

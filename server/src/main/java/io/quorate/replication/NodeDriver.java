@@ -9,6 +9,7 @@ import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.SettingsOverride;
 import io.quorate.core.identity.ClusterIdentity;
+import io.quorate.core.leader.Leader;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.VoteRequest;
 import io.quorate.core.role.NodeListener;
@@ -181,7 +182,7 @@ public final class NodeDriver {
 
   /** As {@link Node#overrideSettings}. Any thread may call. */
   public void overrideSettings(@Nullable SettingsOverride override) {
-    loop.execute(() -> core.overrideSettings(override));
+    loop.execute(() -> core.operator().overrideSettings(override));
   }
 
   private final class CoreListener implements NodeListener {
@@ -228,6 +229,11 @@ public final class NodeDriver {
         failureHandler.accept(bug);
       }
     }
+  }
+
+  /** Whether this leadership is still the current one. Runs on the loop. */
+  boolean isLeader(Leader leader) {
+    return core.role() instanceof LeaderRole leading && leading.leader().equals(leader);
   }
 
   /** Updates what other threads read of the core. Runs on the loop. */
@@ -343,7 +349,8 @@ public final class NodeDriver {
             result.complete(null);
           } else {
             long deadline = now + nodeSettings.limits().linkTimeoutNanos();
-            core.switchOver(transferTarget, deadline, outcome -> result.complete(null), now);
+            core.operator()
+                .switchOver(transferTarget, deadline, outcome -> result.complete(null), now);
           }
         });
     return result;
@@ -401,7 +408,7 @@ public final class NodeDriver {
   }
 
   NodeStatus.ElectionStatus electionStatus(
-      @Nullable Long leaseLeftNanos,
+      @Nullable Long readLeaseLeftNanos,
       @Nullable Boolean serving,
       @Nullable Integer spareNodes,
       @Nullable FaultTolerance tolerance) {
@@ -411,8 +418,8 @@ public final class NodeDriver {
         state.epochState().unclean(),
         state.votedFor().epoch(),
         core.quorums(),
-        nodeSettings.leaseNanos(),
-        leaseLeftNanos,
+        nodeSettings.readLeaseNanos(),
+        readLeaseLeftNanos,
         serving,
         failover.isAutomatic(),
         spareNodes,
@@ -435,7 +442,7 @@ public final class NodeDriver {
    */
   CompletionStage<Optional<String>> probeJoiningNode(
       HttpUrl joiningUrl, @Nullable String replacedUrl, long deadlineNanos) {
-    Heartbeat probe = Heartbeat.probe(nodeSettings.initialMinimum(), nodeSettings.leaseNanos());
+    Heartbeat probe = Heartbeat.probe(nodeSettings.initialMinimum(), nodeSettings.readLeaseNanos());
     return links.probeJoiningNode(joiningUrl, replacedUrl, probe, deadlineNanos);
   }
 

@@ -136,15 +136,15 @@ final class PeerRequestDispatcher {
           heartbeat(message, sender, responder, now);
         }
         case ReplicationFormat.APPEND ->
-            core.onAppend(ReplicationFormat.readAppend(body), responder, now);
+            core.peers().onAppend(ReplicationFormat.readAppend(body), responder, now);
         case ReplicationFormat.SNAPSHOT ->
-            core.onSnapshot(ReplicationFormat.readSnapshot(body), responder, now);
+            core.peers().onSnapshot(ReplicationFormat.readSnapshot(body), responder, now);
         case ReplicationFormat.VOTE ->
-            core.onVoteRequest(ReplicationFormat.readVoteRequest(body), responder, now);
+            core.peers().onVoteRequest(ReplicationFormat.readVoteRequest(body), responder, now);
         case ReplicationFormat.PULL ->
-            core.onPull(ReplicationFormat.readPull(body), responder::pulled, now);
+            core.peers().onPull(ReplicationFormat.readPull(body), responder::pulled, now);
         case ReplicationFormat.INVITE ->
-            core.onTimeoutNow(ReplicationFormat.readInvite(body), responder, now);
+            core.peers().onTimeoutNow(ReplicationFormat.readInvite(body), responder, now);
         case ArrivalsFormat.PATH -> {
           return arrivals();
         }
@@ -237,8 +237,9 @@ final class PeerRequestDispatcher {
       HeartbeatMessage message, @Nullable ClusterHeader sender, Responder onReply, long now) {
     LeaderInfo leaderInfo = message.leaderInfo().with(leader);
     Leadership leadership = message.heartbeat().leadership();
-    core.onHeartbeat(message.heartbeat(), leaderInfo.address(), leaderInfo.members(), onReply, now);
-    core.onClusterTime(leadership, message.sentMillis(), now);
+    core.peers()
+        .onHeartbeat(message.heartbeat(), leaderInfo.address(), leaderInfo.members(), onReply, now);
+    core.peers().onClusterTime(leadership, message.sentMillis(), now);
     core.failStop().run(() -> core.guard().onHeartbeat(sender, leadership));
     if (sender != null && sender.isBlank() && core.state().isUninitialised()) {
       problems.checkCandidate(leaderInfo.id(), leaderInfo.members(), now);
@@ -265,7 +266,7 @@ final class PeerRequestDispatcher {
     }
     return () -> {
       if (!loop.isShuttingDown()) {
-        loop.execute(() -> core.onDisconnected(leadership));
+        loop.execute(() -> core.peers().onDisconnected(leadership));
       }
     };
   }

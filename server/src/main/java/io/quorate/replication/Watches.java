@@ -177,7 +177,7 @@ final class Watches {
 
     LeaderStatus.Pending write =
         core.role() instanceof LeaderRole leading && leading.leader().servingState().isServing()
-            ? leading.leader().status().heldBackBy()
+            ? leading.leader().writes().status().heldBackBy()
             : null;
     return write == null
         ? "held back: confirmed through "

@@ -9,15 +9,15 @@ import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.data.Revision;
-import io.quorate.core.feed.VersionWaitOutcome;
-import io.quorate.core.leader.Change;
+import io.quorate.core.kv.Change;
+import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.leader.Leader;
-import io.quorate.core.leader.WriteRequest;
 import io.quorate.core.membership.ClusterChangeOutcome;
 import io.quorate.core.membership.QuorumChange;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.SnapshotChunk;
-import io.quorate.core.role.WaitingWrite;
+import io.quorate.core.queue.WaitingWrite;
+import io.quorate.core.response.VersionWaitOutcome;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.ServingState;
@@ -98,15 +98,15 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
   public CompletionStage<ClusterChangeResult> change = new CompletableFuture<>();
 
   /** Controls the result of {@link #confirmedReadState}; the hook below runs first. */
-  public boolean leaseExpired;
+  public boolean readLeaseExpired;
 
   public Runnable beforeLeaseIsRead = () -> {};
 
   /** Runs at the start of {@link #servingState}. */
   public Runnable beforeServingStateIsRead = () -> {};
 
-  /** What {@link #awaitLease} does before it reports whether the lease holds. */
-  public Runnable whileAwaitingLease = () -> {};
+  /** What {@link #awaitReadLease} does before it reports whether the lease holds. */
+  public Runnable whileAwaitingReadLease = () -> {};
 
   /** What {@link #deleteExpired} returned while mutations are held. The test completes it. */
   public CompletableFuture<Boolean> expiryRetry = new CompletableFuture<>();
@@ -131,7 +131,7 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
       new TestNode(this::store) {
         @Override
         public CompletableFuture<VersionWaitOutcome> awaitVersion(
-            Revision revision, long timeoutNanos) {
+            Revision revision, long timeoutNanos, long requestBytes) {
           return awaitInCore(revision, timeoutNanos);
         }
       };
@@ -195,13 +195,14 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
   private void arrive(Undelivered pending) {
     calls.add(
         () ->
-            core.onAppendReply(
-                pending.follower(),
-                Cores.send(
-                    followers.get(pending.follower()),
-                    leader.newAppendRequest(pending.process(), pending.write()),
-                    nowNanos),
-                nowNanos));
+            core.peers()
+                .onAppendReply(
+                    pending.follower(),
+                    Cores.send(
+                        followers.get(pending.follower()),
+                        leader.replicator().newAppendRequest(pending.process(), pending.write()),
+                        nowNanos),
+                    nowNanos));
   }
 
   public synchronized void passTime(long nanos) {
@@ -217,7 +218,7 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
   /** Makes a request to this follower fail; later ones get no response. */
   public synchronized void lose(int follower) {
     lost.add(follower);
-    core.onRequestFailed(follower, sessions.getOrDefault(follower, 0L), nowNanos);
+    core.peers().onRequestFailed(follower, sessions.getOrDefault(follower, 0L), nowNanos);
   }
 
   public long lastVersion() {
@@ -243,11 +244,12 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
     }
     calls.add(
         () ->
-            core.onHeartbeatReply(
-                follower,
-                heartbeatNumber,
-                Cores.send(followers.get(follower), heartbeat, nowNanos),
-                nowNanos));
+            core.peers()
+                .onHeartbeatReply(
+                    follower,
+                    heartbeatNumber,
+                    Cores.send(followers.get(follower), heartbeat, nowNanos),
+                    nowNanos));
   }
 
   @Override
@@ -264,8 +266,12 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
   public void snapshot(int follower, SnapshotChunk chunk) {
     calls.add(
         () ->
-            core.onSnapshotReply(
-                follower, chunk, Cores.send(followers.get(follower), chunk, nowNanos), nowNanos));
+            core.peers()
+                .onSnapshotReply(
+                    follower,
+                    chunk,
+                    Cores.send(followers.get(follower), chunk, nowNanos),
+                    nowNanos));
   }
 
   @Override
@@ -312,14 +318,15 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
       return;
     }
     long timeoutNanos = request.deadlineNanos() - System.nanoTime();
-    core.propose(
-        new WriteRequest(
-            request.changes(),
-            request.idempotency(),
-            request.writeQuorum(),
-            nowNanos + timeoutNanos,
-            request.waiter()),
-        nowNanos);
+    core.clients()
+        .propose(
+            new WriteRequest(
+                request.changes(),
+                request.idempotency(),
+                request.writeQuorum(),
+                nowNanos + timeoutNanos,
+                request.waiter()),
+            nowNanos);
     run();
   }
 
@@ -393,7 +400,7 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
   private synchronized CompletableFuture<VersionWaitOutcome> awaitInCore(
       Revision revision, long timeoutNanos) {
     CompletableFuture<VersionWaitOutcome> reached = new CompletableFuture<>();
-    core.awaitVersion(revision, nowNanos + timeoutNanos, reached::complete, nowNanos);
+    core.clients().awaitVersion(revision, nowNanos + timeoutNanos, 0, reached::complete, nowNanos);
     return reached;
   }
 
@@ -418,7 +425,7 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
             STATUS,
             null,
             new Measures.OfLeader(
-                leader.status().load(), 0, 2_000_000_000L, List.of(follower, follower))));
+                leader.writes().status().load(), 0, 2_000_000_000L, List.of(follower, follower))));
   }
 
   @Override
@@ -457,13 +464,13 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
   @Override
   public ServingState confirmedReadState() {
     beforeLeaseIsRead.run();
-    return leaseExpired ? ServingState.Basic.LEASE_EXPIRED : servingState();
+    return readLeaseExpired ? ServingState.Basic.READ_LEASE_EXPIRED : servingState();
   }
 
   @Override
-  public CompletionStage<Boolean> awaitLease(long deadlineNanos) {
-    whileAwaitingLease.run();
-    return CompletableFuture.completedStage(!leaseExpired);
+  public CompletionStage<Boolean> awaitReadLease(long deadlineNanos, long requestBytes) {
+    whileAwaitingReadLease.run();
+    return CompletableFuture.completedStage(!readLeaseExpired);
   }
 
   @Override
@@ -473,7 +480,8 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
 
   @Override
   public synchronized CompletionStage<?> deleteExpired(List<Key> keys, long deadlineNanos) {
-    keys.forEach(key -> core.deleteIfExpired(key, TimeUnit.MILLISECONDS.toNanos(clusterMillis)));
+    keys.forEach(
+        key -> core.clients().deleteIfExpired(key, TimeUnit.MILLISECONDS.toNanos(clusterMillis)));
     run();
     expiryRetry = delivers ? CompletableFuture.completedFuture(true) : new CompletableFuture<>();
     return expiryRetry;

@@ -4,8 +4,8 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
-import io.quorate.core.feed.VersionWaitOutcome;
 import io.quorate.core.feed.WatchedKeys;
+import io.quorate.core.response.VersionWaitOutcome;
 import io.quorate.core.store.FaultInjector;
 import io.quorate.core.store.Store;
 import io.quorate.replication.api.ClusterChangeResult;
@@ -119,7 +119,8 @@ public class TestNode implements NodeServices {
   }
 
   @Override
-  public CompletableFuture<VersionWaitOutcome> awaitVersion(Revision revision, long timeoutNanos) {
+  public CompletableFuture<VersionWaitOutcome> awaitVersion(
+      Revision revision, long timeoutNanos, long requestBytes) {
     awaited.add(revision + " " + timeoutNanos);
     return reached;
   }

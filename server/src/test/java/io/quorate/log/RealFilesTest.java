@@ -240,16 +240,16 @@ final class RealFilesTest {
   @Test
   void directoryRemembersTheLatestLeaseDuration() throws Exception {
     try (DataDirectory data = DataDirectory.open(temporary, 1, 5)) {
-      assertThat(data.leaseNanos()).isZero();
+      assertThat(data.readLeaseNanos()).isZero();
       data.storeLease(5_000);
     }
     try (DataDirectory data = DataDirectory.open(temporary, 1, 6)) {
-      assertThat(data.leaseNanos()).isEqualTo(5_000);
+      assertThat(data.readLeaseNanos()).isEqualTo(5_000);
       assertThat(data.incarnation()).isEqualTo(5);
       data.storeLease(700);
     }
     try (DataDirectory data = DataDirectory.open(temporary, 1, 6)) {
-      assertThat(data.leaseNanos()).isEqualTo(700);
+      assertThat(data.readLeaseNanos()).isEqualTo(700);
     }
   }
 

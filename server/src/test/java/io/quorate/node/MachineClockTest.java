@@ -144,7 +144,7 @@ final class MachineClockTest {
     store(WALL_MILLIS, 0);
     assertThat(formatOfTheDirectory()).isEqualTo((byte) 3);
     try (DataDirectory directory = directory()) {
-      assertThat(directory.leaseNanos()).isEqualTo(77);
+      assertThat(directory.readLeaseNanos()).isEqualTo(77);
     }
   }
 

@@ -151,9 +151,9 @@ class NodeConfigTest {
 
   @Test
   void leaseDefaultsToTheLinkTimeout() throws InvalidVariableException {
-    assertThat(leader().leaseNanos()).isEqualTo(2_000_000_000L);
-    assertThat(leader("LINK_TIMEOUT_MS", "300").leaseNanos()).isEqualTo(300_000_000L);
-    assertThat(leader("LEASE_MS", "700", "LINK_TIMEOUT_MS", "300").leaseNanos())
+    assertThat(leader().readLeaseNanos()).isEqualTo(2_000_000_000L);
+    assertThat(leader("LINK_TIMEOUT_MS", "300").readLeaseNanos()).isEqualTo(300_000_000L);
+    assertThat(leader("LEASE_MS", "700", "LINK_TIMEOUT_MS", "300").readLeaseNanos())
         .isEqualTo(700_000_000L);
     assertThatThrownBy(() -> leader("LINK_TIMEOUT_MS", "1"))
         .hasMessageStartingWith("LINK_TIMEOUT_MS: ");
@@ -180,7 +180,7 @@ class NodeConfigTest {
   void shortLeaseIsStillRenewedSeveralTimes() throws InvalidVariableException {
     NodeConfig config =
         NodeConfig.read(new Environment(Map.of("ROLE", "leader", "LEASE_MS", "100")));
-    assertThat(config.limits().heartbeatNanos()).isEqualTo(config.leaseNanos() / 4);
+    assertThat(config.limits().heartbeatNanos()).isEqualTo(config.readLeaseNanos() / 4);
   }
 
   @Test

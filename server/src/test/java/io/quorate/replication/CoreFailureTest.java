@@ -9,10 +9,10 @@ import static org.awaitility.Awaitility.await;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.data.Revision;
-import io.quorate.core.leader.Condition;
-import io.quorate.core.leader.Waiter;
-import io.quorate.core.leader.Write;
-import io.quorate.core.leader.WriteRequest;
+import io.quorate.core.kv.Condition;
+import io.quorate.core.kv.Waiter;
+import io.quorate.core.kv.WriteRequest;
+import io.quorate.core.kv.WriteResult;
 import io.quorate.core.membership.ClusterChangeOutcome;
 import io.quorate.replication.api.Settings;
 import java.util.List;
@@ -34,7 +34,7 @@ final class CoreFailureTest {
   private final Waiter throwing =
       new Waiter() {
         @Override
-        public void completed(Write write, Outcome outcome) {
+        public void completed(WriteResult write, Outcome outcome) {
           throw planted;
         }
 
@@ -82,8 +82,10 @@ final class CoreFailureTest {
         () ->
             driver
                 .core()
+                .clients()
                 .awaitVersion(
                     Revision.NONE,
+                    0,
                     0,
                     outcome -> {
                       throw planted;
@@ -120,7 +122,8 @@ final class CoreFailureTest {
     NodeDriver driver = leader.driver();
     driver
         .loop()
-        .execute(() -> driver.core().switchOver(1, 0, outcome::complete, System.nanoTime()));
+        .execute(
+            () -> driver.core().operator().switchOver(1, 0, outcome::complete, System.nanoTime()));
 
     assertThat(join(outcome).kind()).isEqualTo(ClusterChangeOutcome.Kind.REFUSED);
   }

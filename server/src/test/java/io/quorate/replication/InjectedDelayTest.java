@@ -6,10 +6,10 @@ import static org.awaitility.Awaitility.await;
 import io.netty.channel.EventLoop;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Refusal;
-import io.quorate.core.leader.Condition;
-import io.quorate.core.leader.Waiter;
-import io.quorate.core.leader.Write;
-import io.quorate.core.leader.WriteRequest;
+import io.quorate.core.kv.Condition;
+import io.quorate.core.kv.Waiter;
+import io.quorate.core.kv.WriteRequest;
+import io.quorate.core.kv.WriteResult;
 import io.quorate.replication.api.LeaderReplica;
 import io.quorate.replication.api.NodeStatus;
 import io.quorate.replication.api.Settings;
@@ -212,7 +212,7 @@ class InjectedDelayTest {
 
   private final class Counter implements Waiter {
     @Override
-    public void completed(Write write, Outcome outcome) {
+    public void completed(WriteResult write, Outcome outcome) {
       if (outcome == Outcome.CONFIRMED) {
         confirmed.incrementAndGet();
       }

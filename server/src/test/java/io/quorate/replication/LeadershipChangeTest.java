@@ -211,7 +211,7 @@ final class LeadershipChangeTest {
         driver.onLoop(
             () -> {
               assertThat(old.confirmedReadState().isServing()).isTrue();
-              driver.core().onVoteRequest(request, onReply, System.nanoTime());
+              driver.core().peers().onVoteRequest(request, onReply, System.nanoTime());
               return true;
             }));
     assertThat(join(refusedInTime)).isTrue();

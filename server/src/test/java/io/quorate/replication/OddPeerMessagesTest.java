@@ -20,7 +20,7 @@ import io.quorate.core.data.Receipt;
 import io.quorate.core.data.SnapshotHead;
 import io.quorate.core.data.Zoning;
 import io.quorate.core.feed.WatchedKeys;
-import io.quorate.core.leader.Waiter;
+import io.quorate.core.kv.Waiter;
 import io.quorate.core.message.Append;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.Pull;
@@ -104,7 +104,7 @@ final class OddPeerMessagesTest {
       Node core = driver.core();
       long now = System.nanoTime();
       if (random.nextInt(20) == 0) {
-        core.promote(true, now + TIMEOUT_NANOS, outcome -> {}, now);
+        core.operator().promote(true, now + TIMEOUT_NANOS, outcome -> {}, now);
       }
       core.tick(now);
       driver.refreshRole();

@@ -70,7 +70,7 @@ final class OneVersionExportTest {
           Mutation mutation = new Mutation(Key.of("k" + version), bytes("v"), 1, version);
           Append append =
               new Append(core.state().epochState().leadership(), process, 0, 0, List.of(mutation));
-          core.onAppend(append, OneVersionExportTest::accepted, System.nanoTime());
+          core.peers().onAppend(append, OneVersionExportTest::accepted, System.nanoTime());
         });
   }
 
@@ -89,7 +89,7 @@ final class OneVersionExportTest {
           SnapshotHead head =
               new SnapshotHead(epochState.leadership(), 1_000, 2, since, 0, epochState);
           SnapshotChunk chunk = new SnapshotChunk(head, process, number, last, List.of(mutations));
-          core.onSnapshot(chunk, OneVersionExportTest::accepted, System.nanoTime());
+          core.peers().onSnapshot(chunk, OneVersionExportTest::accepted, System.nanoTime());
         });
   }
 

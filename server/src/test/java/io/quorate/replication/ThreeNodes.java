@@ -6,10 +6,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Refusal;
-import io.quorate.core.leader.Condition;
-import io.quorate.core.leader.Waiter;
-import io.quorate.core.leader.Write;
-import io.quorate.core.leader.WriteRequest;
+import io.quorate.core.kv.Condition;
+import io.quorate.core.kv.Waiter;
+import io.quorate.core.kv.WriteRequest;
+import io.quorate.core.kv.WriteResult;
 import io.quorate.core.store.Entry;
 import io.quorate.replication.api.Settings;
 import java.util.List;
@@ -95,7 +95,7 @@ final class ThreeNodes implements BeforeEachCallback, AfterEachCallback {
     final CompletableFuture<String> result = new CompletableFuture<>();
 
     @Override
-    public void completed(Write write, Outcome outcome) {
+    public void completed(WriteResult write, Outcome outcome) {
       result.complete(outcome.name());
     }
 

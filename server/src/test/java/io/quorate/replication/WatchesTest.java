@@ -14,12 +14,12 @@ import io.quorate.core.data.Refusal;
 import io.quorate.core.data.Revision;
 import io.quorate.core.feed.WatchedKeys;
 import io.quorate.core.identity.ClusterIdentity;
-import io.quorate.core.leader.Change;
-import io.quorate.core.leader.Condition;
-import io.quorate.core.leader.Waiter;
-import io.quorate.core.leader.Waiter.Outcome;
-import io.quorate.core.leader.Write;
-import io.quorate.core.leader.WriteRequest;
+import io.quorate.core.kv.Change;
+import io.quorate.core.kv.Condition;
+import io.quorate.core.kv.Waiter;
+import io.quorate.core.kv.Waiter.Outcome;
+import io.quorate.core.kv.WriteRequest;
+import io.quorate.core.kv.WriteResult;
 import io.quorate.replication.api.EventTexts;
 import io.quorate.replication.api.Settings;
 import io.quorate.replication.api.StreamAbortedException;
@@ -56,7 +56,7 @@ final class WatchesTest {
   private static final Waiter NO_OP_WAITER =
       new Waiter() {
         @Override
-        public void completed(Write write, Outcome outcome) {}
+        public void completed(WriteResult write, Outcome outcome) {}
 
         @Override
         public void refused(Refusal refusal) {}

@@ -21,6 +21,12 @@ public record Refusal(
     int changeNumber,
     long timeMillis) {
 
+  /** The log has no space at the moment. A client gets this only after its write has waited. */
+  public static final Refusal LOG_BUSY =
+      new Refusal(
+          Kind.QUEUE_TIMEOUT,
+          "the leader's log has not caught up with earlier writes in time; send the write again");
+
   /** A refusal without a redirect. */
   public Refusal(Kind kind, String reason) {
     this(kind, reason, null, null, 0, 0);
@@ -87,6 +93,8 @@ public record Refusal(
     TOO_FEW_CONNECTED,
     /** A limit on pending writes is reached. */
     TOO_MANY_WAITING,
+    /** The write has timed out while it waited for the log or for its turn. */
+    QUEUE_TIMEOUT,
     /** The store is full, and accepts only writes that do not make it grow. */
     STORE_FULL,
     /** The disk is full. */

@@ -8,15 +8,15 @@ import io.quorate.core.data.Membership;
 import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.data.SettingsOverride;
 import io.quorate.core.follower.Follower;
-import io.quorate.core.leader.LeaderSettings;
 import io.quorate.core.message.Outbox;
 import io.quorate.core.message.Reply;
 import io.quorate.core.message.SnapshotChunk;
+import io.quorate.core.replicate.LeaderSettings;
 import io.quorate.core.state.Capacity.Fit;
 import io.quorate.core.state.LeaderLimits;
-import io.quorate.core.state.Lease;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.PersistenceWaits;
+import io.quorate.core.state.ReadLeasePromise;
 import io.quorate.core.state.RequestNumbers;
 import io.quorate.core.state.Tally;
 import io.quorate.core.view.PreVoteStatus;
@@ -294,7 +294,8 @@ public final class Election {
   }
 
   private long stuckTimeoutNanos() {
-    return STUCK_TIMEOUTS * limits.linkTimeoutNanos() + Lease.withMargin(settings.leaseNanos());
+    return STUCK_TIMEOUTS * limits.linkTimeoutNanos()
+        + ReadLeasePromise.withMargin(settings.readLeaseNanos());
   }
 
   private void enter(Stage next, long nowNanos) {
@@ -378,7 +379,7 @@ public final class Election {
     VoteCollector collector = voteCollector;
     if (collector != null) {
       collector.request(nowNanos);
-      if (collector.isBlockedByLease()) {
+      if (collector.isBlockedByReadLease()) {
         reason = "a leader still holds a lease from this node";
       }
       loseIfVoteFailed(collector);
@@ -481,9 +482,9 @@ public final class Election {
   }
 
   private boolean isUnclean() {
-    boolean ignoredLease = voteCollector != null && voteCollector.ignoredLease();
+    boolean ignoredReadLease = voteCollector != null && voteCollector.ignoredReadLease();
     return withoutQuorum
-        || ignoredLease
+        || ignoredReadLease
         || !settings.durable()
         || (state.epochState().unclean() && !newCluster);
   }
@@ -544,7 +545,7 @@ public final class Election {
         true,
         state.epochState().unclean(),
         settings.initialMinimum(),
-        settings.leaseNanos(),
+        settings.readLeaseNanos(),
         settings.availability(),
         withoutQuorum,
         newCluster

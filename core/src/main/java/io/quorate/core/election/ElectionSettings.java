@@ -15,8 +15,8 @@ import io.quorate.core.state.LeaderLimits;
  * @param leadershipId random
  * @param durable whether the nodes have disks; without them, confirmed writes may always be lost
  * @param initialMinimum the minimum write quorum with which the cluster was created
- * @param leaseNanos how long a vote stays valid after it was requested. A node that loses its data
- *     after voting is admitted to an older epoch only after that time
+ * @param readLeaseNanos how long a vote stays valid after it was requested. A node that loses its
+ *     data after voting is admitted to an older epoch only after that time
  */
 public record ElectionSettings(
     Cause cause,
@@ -25,7 +25,7 @@ public record ElectionSettings(
     long leadershipId,
     boolean durable,
     int initialMinimum,
-    long leaseNanos,
+    long readLeaseNanos,
     AvailabilitySettings availability) {
 
   /** Why a node starts an election. */

@@ -1,6 +1,6 @@
 package io.quorate.core.election;
 
-import io.quorate.core.state.Lease;
+import io.quorate.core.state.ReadLeasePromise;
 
 /**
  * The election timeout: measures how long neither a leader nor a candidate has contacted this node.
@@ -9,10 +9,10 @@ import io.quorate.core.state.Lease;
  */
 public final class ElectionTimer {
   /** After all nodes have restarted, the last leader may be the slowest to start. */
-  private static final int LEASES_AT_START = 5;
+  private static final int READ_LEASES_AT_START = 5;
 
   /** With a heartbeat every half lease, the timeout tolerates the loss of two. */
-  private static final double LEASES_PER_TIMEOUT = 1.6;
+  private static final double READ_LEASES_PER_TIMEOUT = 1.6;
 
   /** This node's own disk extends the wait to at most this many of the longest timeouts. */
   private static final int TIMEOUTS_FOR_DISK = 3;
@@ -33,18 +33,18 @@ public final class ElectionTimer {
   private boolean awaitsCandidate;
 
   private long contactNanos;
-  private long leaseEndNanos;
+  private long readLeaseEndNanos;
 
   /**
-   * @param leaseNanos the cluster's full lease
+   * @param readLeaseNanos the cluster's full lease
    */
-  public ElectionTimer(long leaseNanos) {
-    this.maxTimeoutNanos = Lease.withMargin(leaseNanos);
+  public ElectionTimer(long readLeaseNanos) {
+    this.maxTimeoutNanos = ReadLeasePromise.withMargin(readLeaseNanos);
   }
 
   /** Starts the timer with the longer timeout that applies after startup. */
   public void start(long nowNanos) {
-    deadlineNanos = nowNanos + LEASES_AT_START * maxTimeoutNanos;
+    deadlineNanos = nowNanos + READ_LEASES_AT_START * maxTimeoutNanos;
   }
 
   /** This node no longer waits for its leader's heartbeats, and gives a candidate time to win. */
@@ -62,11 +62,11 @@ public final class ElectionTimer {
   }
 
   /** The leader has made contact, and has requested this lease. */
-  public void onHeartbeat(long leaseNanos, long nowNanos) {
-    timeoutNanos = Math.min(Math.round(LEASES_PER_TIMEOUT * leaseNanos), maxTimeoutNanos);
+  public void onHeartbeat(long readLeaseNanos, long nowNanos) {
+    timeoutNanos = Math.min(Math.round(READ_LEASES_PER_TIMEOUT * readLeaseNanos), maxTimeoutNanos);
     awaitsCandidate = false;
     contactNanos = nowNanos;
-    leaseEndNanos = nowNanos + Lease.withMargin(leaseNanos);
+    readLeaseEndNanos = nowNanos + ReadLeasePromise.withMargin(readLeaseNanos);
     deadlineNanos = nowNanos + timeoutNanos;
   }
 
@@ -105,7 +105,7 @@ public final class ElectionTimer {
   public void onDisconnected() {
     if (timeoutNanos > 0) {
       timeoutNanos = 0;
-      deadlineNanos = Math.min(deadlineNanos, leaseEndNanos);
+      deadlineNanos = Math.min(deadlineNanos, readLeaseEndNanos);
     }
   }
 

@@ -266,7 +266,7 @@ final class Electorate {
         eligiblePeers(
             peer -> peer.preVoteReply,
             reply ->
-                reply.leaseLeftNanos() == 0
+                reply.readLeaseLeftNanos() == 0
                     || reply.votedFor().equals(current)
                     || reply.votedFor().equals(abandoned)));
   }
@@ -283,7 +283,7 @@ final class Electorate {
             peer -> peer.preVoteReply,
             reply ->
                 reply.candidate()
-                    && reply.leaseLeftNanos() > 0
+                    && reply.readLeaseLeftNanos() > 0
                     && reply.votedFor().epoch() > entered);
     return active.isEmpty() ? null : active.get(0);
   }
@@ -318,7 +318,7 @@ final class Electorate {
 
   /** The names of the peers from which a leader still holds a lease. */
   String leasedNames() {
-    return names(peer -> peer.preVoteReply != null && peer.preVoteReply.leaseLeftNanos() > 0);
+    return names(peer -> peer.preVoteReply != null && peer.preVoteReply.readLeaseLeftNanos() > 0);
   }
 
   /** The current leader, if it responds; else null. */

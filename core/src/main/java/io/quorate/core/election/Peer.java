@@ -77,17 +77,18 @@ final class Peer {
     preVoteReply = reply;
     reachableNanos = Math.max(0, sentNanos - firstReplyNanos);
     roundTripNanos = nowNanos - sentNanos;
-    retryWhenLeaseEnds(reply, nowNanos);
+    retryWhenReadLeaseEnds(reply, nowNanos);
   }
 
   /**
    * If a lease binds the peer, times a request to arrive when that expires. No earlier request may
    * still be in flight by then.
    */
-  void retryWhenLeaseEnds(Reply reply, long nowNanos) {
+  void retryWhenReadLeaseEnds(Reply reply, long nowNanos) {
     long tripNanos = nowNanos - sentNanos;
-    long dueNanos = sentNanos + reply.leaseLeftNanos() + tripNanos / SLACK_DIVISOR;
-    if (reply.leaseLeftNanos() > 0 && dueNanos < Math.max(nowNanos, nextRequestNanos) + tripNanos) {
+    long dueNanos = sentNanos + reply.readLeaseLeftNanos() + tripNanos / SLACK_DIVISOR;
+    if (reply.readLeaseLeftNanos() > 0
+        && dueNanos < Math.max(nowNanos, nextRequestNanos) + tripNanos) {
       nextRequestNanos = dueNanos;
     }
   }
@@ -135,9 +136,9 @@ final class Peer {
   static String describeRefusal(Reply reply) {
     return switch (reply.verdict()) {
       case ACCEPTED -> "has no usable data";
-      case BLOCKED_BY_LEASE -> "is still bound by a leader's lease";
+      case BLOCKED_BY_READ_LEASE -> "is still bound by a leader's lease";
       case MIN_WRITE_QUORUM_MISMATCH -> "has a different MIN_WRITE_QUORUM";
-      case LEASE_MISMATCH -> "has a different LEASE_MS from this node, or no DATA_DIR";
+      case READ_LEASE_MISMATCH -> "has a different LEASE_MS from this node, or no DATA_DIR";
       case OTHER_LEADERSHIP ->
           "has voted for another candidate in epoch " + reply.votedFor().epoch();
       case WRONG_PROCESS, UNEXPECTED_CHUNK -> "has restarted";

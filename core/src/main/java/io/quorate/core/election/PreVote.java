@@ -87,7 +87,7 @@ final class PreVote {
         outbox.heartbeat(
             peer.index,
             peer.requestNumber,
-            Heartbeat.probe(settings.initialMinimum(), settings.leaseNanos())
+            Heartbeat.probe(settings.initialMinimum(), settings.readLeaseNanos())
                 .with(new LeaderHealth(0, false, isTakeover()), QuorumMarks.NONE));
       }
     }
@@ -149,7 +149,8 @@ final class PreVote {
                 + electorate.silentNames()
             : electorate.describeShortfall(reachable, "can reach", peer -> peer.preVoteReply);
     boolean enough = reachable.isEnough() && (!isTakeover() || electorate.canTakeOver());
-    Tally free = electorate.freeToVote(settings.resigned(), localVoter.leaseLeftNanos(nowNanos));
+    Tally free =
+        electorate.freeToVote(settings.resigned(), localVoter.readLeaseLeftNanos(nowNanos));
     boolean winnable = enough && free.isEnough();
     winnableSinceNanos = winnable ? Math.min(winnableSinceNanos, nowNanos) : Long.MAX_VALUE;
     boolean waited = settings.hasWaited(sinceNanos, limits, nowNanos);
@@ -180,7 +181,7 @@ final class PreVote {
     if (enough) {
       // Voting for itself would depose the current leader, so wait until a quorum is free to vote.
       votes = free;
-      reason = describeLeases();
+      reason = describeReadLeases();
       return Verdict.PENDING;
     }
     // A membership change waits only briefly for optional voters, but longer for those it needs.
@@ -284,7 +285,7 @@ final class PreVote {
     return nowNanos - winnableSinceNanos >= electorate.peersAhead() * turnNanos + jitterNanos;
   }
 
-  private String describeLeases() {
+  private String describeReadLeases() {
     String others = electorate.leasedNames();
     String leased = others.isEmpty() ? "this node" : others;
     return settings.retriesUnattended()

@@ -29,8 +29,8 @@ final class VoteCollector {
 
   private boolean selfVoted;
   private boolean selfPersisted;
-  private boolean blockedByLease;
-  private boolean ignoredLease;
+  private boolean blockedByReadLease;
+  private boolean ignoredReadLease;
 
   /** Why the vote has failed; null unless it has. */
   private @Nullable String failure;
@@ -82,7 +82,7 @@ final class VoteCollector {
    */
   private static boolean isAwaited(Peer peer) {
     boolean undecided =
-        peer.voteReply == null || peer.voteReply.verdict() == Reply.Verdict.BLOCKED_BY_LEASE;
+        peer.voteReply == null || peer.voteReply.verdict() == Reply.Verdict.BLOCKED_BY_READ_LEASE;
     return undecided && !peer.failed;
   }
 
@@ -107,7 +107,7 @@ final class VoteCollector {
         resigned,
         settings.force(),
         settings.initialMinimum(),
-        settings.leaseNanos(),
+        settings.readLeaseNanos(),
         electorate.membersEpoch());
   }
 
@@ -123,24 +123,24 @@ final class VoteCollector {
    */
   private boolean hasRecentVote(Peer peer, long nowNanos, int divisor) {
     return peer.hasVotedFor(proposed)
-        && (settings.leaseNanos() == 0
-            || nowNanos - peer.voteRequestedNanos <= settings.leaseNanos() / divisor);
+        && (settings.readLeaseNanos() == 0
+            || nowNanos - peer.voteRequestedNanos <= settings.readLeaseNanos() / divisor);
   }
 
   private void voteForSelf(long nowNanos) {
     Reply reply = localVoter.onVoteRequest(request(), nowNanos);
-    blockedByLease = reply.verdict() == Reply.Verdict.BLOCKED_BY_LEASE;
+    blockedByReadLease = reply.verdict() == Reply.Verdict.BLOCKED_BY_READ_LEASE;
     if (reply.verdict() == Reply.Verdict.OTHER_LEADERSHIP) {
       failure = "this node has voted for another candidate in epoch " + reply.votedFor().epoch();
     } else if (reply.verdict() == Reply.Verdict.ACCEPTED) {
       selfVoted = true;
-      ignoredLease |= overridesLease(reply);
+      ignoredReadLease |= overridesReadLease(reply);
       persistence.afterPersisted(() -> selfPersisted = true);
     }
   }
 
-  private boolean overridesLease(Reply reply) {
-    return settings.force() && resigned.equals(Leadership.NONE) && reply.leaseLeftNanos() > 0;
+  private boolean overridesReadLease(Reply reply) {
+    return settings.force() && resigned.equals(Leadership.NONE) && reply.readLeaseLeftNanos() > 0;
   }
 
   /** Handles the reply to a vote request. */
@@ -150,9 +150,9 @@ final class VoteCollector {
     from.voteReply = reply;
     electorate.recordPolicy(from, reply);
     from.voteRequestedNanos = from.sentNanos;
-    from.retryWhenLeaseEnds(reply, nowNanos);
+    from.retryWhenReadLeaseEnds(reply, nowNanos);
     if (reply.verdict() == Reply.Verdict.ACCEPTED) {
-      ignoredLease |= overridesLease(reply);
+      ignoredReadLease |= overridesReadLease(reply);
       if (from.preVoteReply != null && from.preVoteReply.leading()) {
         resigned = from.preVoteReply.leadership();
       }
@@ -191,15 +191,15 @@ final class VoteCollector {
   }
 
   /** Whether a leader's lease still keeps this node from voting for itself. */
-  boolean isBlockedByLease() {
-    return blockedByLease;
+  boolean isBlockedByReadLease() {
+    return blockedByReadLease;
   }
 
   /**
    * Whether a forced election made some node vote while a leader may still hold a lease from it.
    */
-  boolean ignoredLease() {
-    return ignoredLease;
+  boolean ignoredReadLease() {
+    return ignoredReadLease;
   }
 
   @Nullable String failure() {

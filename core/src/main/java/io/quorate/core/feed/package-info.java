@@ -1,4 +1,4 @@
-/** The confirmed writes in order, for watches, and the readers that wait for a version. */
+/** The confirmed writes in order, for watches. */
 @NullMarked
 package io.quorate.core.feed;
 

@@ -13,8 +13,8 @@ import io.quorate.core.message.Reply;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.message.VoteRequest;
 import io.quorate.core.state.Capacity.Fit;
-import io.quorate.core.state.Lease;
 import io.quorate.core.state.NodeState;
+import io.quorate.core.state.ReadLeasePromise;
 import io.quorate.core.state.SnapshotInstall;
 import io.quorate.core.store.Store;
 import java.util.List;
@@ -36,8 +36,8 @@ public final class Follower {
   private final ProcessIdentity process;
   private final NodeState state;
   private final int initialMinimum;
-  private final long leaseNanos;
-  private final Lease lease;
+  private final long readLeaseNanos;
+  private final ReadLeasePromise lease;
   private final ArrivalOrder arrivals = new ArrivalOrder();
   private long confirmedVersion;
 
@@ -63,24 +63,26 @@ public final class Follower {
   /**
    * @param initialMinimum the minimum write quorum with which the cluster was created, the same on
    *     all nodes
-   * @param leaseNanos the longest lease that a reply gives the leader, the same on all nodes
-   * @param priorLeaseNanos how long a lease that an earlier process gave may still run
+   * @param readLeaseNanos the longest lease that a reply gives the leader, the same on all nodes
+   * @param priorReadLeaseNanos how long a lease that an earlier process gave may still run
    * @param startNanos when this process began
    */
   public Follower(
       ProcessIdentity process,
       NodeState state,
       int initialMinimum,
-      long leaseNanos,
-      long priorLeaseNanos,
+      long readLeaseNanos,
+      long priorReadLeaseNanos,
       long startNanos) {
     this.process = process;
     this.state = state;
     this.initialMinimum = initialMinimum;
-    this.leaseNanos = leaseNanos;
+    this.readLeaseNanos = readLeaseNanos;
     boolean wasLeader =
         state.epochState().ledBySelf() && state.epochState().leadership().equals(state.votedFor());
-    this.lease = new Lease(priorLeaseNanos, startNanos, !state.isUninitialised() && !wasLeader);
+    this.lease =
+        new ReadLeasePromise(
+            priorReadLeaseNanos, startNanos, !state.isUninitialised() && !wasLeader);
   }
 
   /** Follows the heartbeat's leadership if allowed, and replies with this node's progress. */
@@ -92,7 +94,7 @@ public final class Follower {
       return reply(Reply.Verdict.OTHER_LEADERSHIP, nowNanos);
     }
     follow(heartbeat);
-    lease.renew(heartbeat.leadership(), heartbeat.requestedLeaseNanos(), nowNanos);
+    lease.renew(heartbeat.leadership(), heartbeat.requestedReadLeaseNanos(), nowNanos);
     if (hasEnteredEpoch()) {
       state.store().receipts().forgetThrough(heartbeat.receiptFloor());
     }
@@ -103,11 +105,11 @@ public final class Follower {
   }
 
   /** Compares the settings that all nodes must share; null if they match. */
-  public Reply.@Nullable Verdict settingsMismatch(int otherQuorum, long otherLeaseNanos) {
+  public Reply.@Nullable Verdict settingsMismatch(int otherQuorum, long otherReadLeaseNanos) {
     if (otherQuorum != initialMinimum) {
       return Reply.Verdict.MIN_WRITE_QUORUM_MISMATCH;
     }
-    return otherLeaseNanos == leaseNanos ? null : Reply.Verdict.LEASE_MISMATCH;
+    return otherReadLeaseNanos == readLeaseNanos ? null : Reply.Verdict.READ_LEASE_MISMATCH;
   }
 
   /**
@@ -285,7 +287,7 @@ public final class Follower {
       if (lease.isOver(request.resigned(), nowNanos)) {
         lease.end(nowNanos);
       } else if (!request.force()) {
-        return reply(Reply.Verdict.BLOCKED_BY_LEASE, nowNanos);
+        return reply(Reply.Verdict.BLOCKED_BY_READ_LEASE, nowNanos);
       }
       state.voteFor(request.proposed());
       lastVote = request.proposed();
@@ -359,7 +361,7 @@ public final class Follower {
   }
 
   /** How long a leader still holds a lease from this node. */
-  public long leaseLeftNanos(long nowNanos) {
+  public long readLeaseLeftNanos(long nowNanos) {
     return lease.leftNanos(nowNanos);
   }
 

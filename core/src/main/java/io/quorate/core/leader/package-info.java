@@ -1,7 +1,4 @@
-/**
- * What a leader does with writes: it admits them, assigns each its version, sends them to the
- * followers and confirms them once they have their quorum.
- */
+/** One leadership: connects the write path, replication and quorums, and runs their timers. */
 @NullMarked
 package io.quorate.core.leader;
 

@@ -35,7 +35,7 @@ public final class MembershipChange {
     IDLE,
     /** Heartbeats show whether this node would be re-elected. Writes continue. */
     CHECKING,
-    /** New writes are held until the pending ones have completed. */
+    /** New writes are held while the streaming followers confirm the pending ones. */
     DRAINING,
     /** The next epoch is being elected, and writes are still held. */
     ELECTING
@@ -238,7 +238,10 @@ public final class MembershipChange {
   private boolean isReady(Step next, Leader serving, long nowNanos) {
     Membership members = Objects.requireNonNull(state.membership());
     IntPredicate caughtUp = follower -> serving.followers().isCaughtUp(follower, nowNanos);
-    return serving.isDrained()
+    // Pending writes get a link timeout to be confirmed, whichever followers they wait for.
+    boolean drained =
+        serving.writes().isDrained() || nowNanos - sinceNanos > limits.linkTimeoutNanos();
+    return drained
         && (next.mustCatchUp() == JointConfig.NO_NODE || caughtUp.test(next.mustCatchUp()))
         && MembershipRules.checkZoneCopies(members, next.members(), serving, caughtUp, nowNanos)
             == null;

@@ -2,8 +2,8 @@ package io.quorate.core.membership;
 
 import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Membership;
-import io.quorate.core.leader.Followers;
 import io.quorate.core.leader.Leader;
+import io.quorate.core.replicate.Followers;
 import io.quorate.core.state.ElectionQuorum;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +51,7 @@ public record MembershipRules(boolean durable, int initialMinimum) {
 
   private static @Nullable String checkAddition(Membership members, Leader leader, long nowNanos) {
     int followers = members.config().size() - 1;
-    return followers >= Leader.MAX_FOLLOWERS
+    return followers >= Followers.MAX
         ? "the leader has " + followers + " followers, which is the limit"
         : checkElectionQuorum(leader.followers().failuresTolerated(nowNanos));
   }

@@ -2,8 +2,8 @@ package io.quorate.core.membership;
 
 import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Leadership;
-import io.quorate.core.leader.Followers;
 import io.quorate.core.leader.Leader;
+import io.quorate.core.replicate.Followers;
 import io.quorate.core.role.NodeListener;
 import io.quorate.core.role.RoleManager;
 import io.quorate.core.role.RoleState.LeaderRole;
@@ -42,7 +42,7 @@ public final class PreferredZone {
   private Leadership observed = Leadership.NONE;
 
   /** For each follower: since when it has been eligible without interruption. */
-  private final long[] eligibleSinceNanos = new long[Leader.MAX_FOLLOWERS];
+  private final long[] eligibleSinceNanos = new long[Followers.MAX];
 
   /** The leader's last version, sampled once in a link timeout. */
   private long sampledVersion;

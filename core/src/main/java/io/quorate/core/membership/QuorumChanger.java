@@ -2,9 +2,9 @@ package io.quorate.core.membership;
 
 import io.quorate.core.data.Plural;
 import io.quorate.core.data.QuorumPolicy;
-import io.quorate.core.leader.Followers;
 import io.quorate.core.leader.Leader;
-import io.quorate.core.leader.MinimumQuorum;
+import io.quorate.core.quorum.MinimumQuorum;
+import io.quorate.core.replicate.Followers;
 import io.quorate.core.role.RoleManager;
 import io.quorate.core.role.RoleState.LeaderRole;
 import io.quorate.core.state.NodeState;

@@ -3,10 +3,10 @@ package io.quorate.core.membership;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.follower.LeaderAddress;
-import io.quorate.core.leader.Followers;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.message.Outbox;
 import io.quorate.core.message.Reply;
+import io.quorate.core.replicate.Followers;
 import io.quorate.core.role.ClusterChangeSlot;
 import io.quorate.core.role.ClusterChangeSlot.Kind;
 import io.quorate.core.role.RoleManager;
@@ -136,7 +136,7 @@ public final class Switchover {
               : ClusterChangeOutcome.refused("the follower is out of reach"));
       return;
     } else if (!invited
-        && role.leader().isDrained()
+        && isDrained(role.leader(), current, nowNanos)
         && role.leader().followers().isCaughtUp(current.to(), nowNanos)) {
       invited = true;
       outbox.timeoutNow(current.to(), current.from());
@@ -148,6 +148,12 @@ public final class Switchover {
               : ClusterChangeOutcome.refused("the follower could not catch up in time");
       complete(current, outcome);
     }
+  }
+
+  /** Pending writes get a link timeout to be confirmed, whichever followers they wait for. */
+  private boolean isDrained(Leader leader, Transfer current, long nowNanos) {
+    return leader.writes().isDrained()
+        || nowNanos - current.startedNanos() > limits.linkTimeoutNanos();
   }
 
   /** Whether the target has been unreachable for longer than a single failed request explains. */

@@ -19,7 +19,7 @@ import io.quorate.core.data.ProcessIdentity;
  * @param tombstoneFloor tombstones at or below this version may be removed
  * @param receiptFloor receipts at or below this version have expired
  * @param initialMinimum the minimum write quorum with which the cluster was created
- * @param leaseNanos the cluster's full lease; 0 without disks
+ * @param readLeaseNanos the cluster's full lease; 0 without disks
  * @param health the leader's contact with its followers, and the lease that it requests
  * @param marks how far each write quorum has been reached
  */
@@ -34,7 +34,7 @@ public record Heartbeat(
     long tombstoneFloor,
     long receiptFloor,
     int initialMinimum,
-    long leaseNanos,
+    long readLeaseNanos,
     LeaderHealth health,
     QuorumMarks marks) {
   /** A heartbeat that reports nothing about the leader's health. */
@@ -49,7 +49,7 @@ public record Heartbeat(
       long tombstoneFloor,
       long receiptFloor,
       int initialMinimum,
-      long leaseNanos) {
+      long readLeaseNanos) {
     this(
         leadership,
         process,
@@ -61,7 +61,7 @@ public record Heartbeat(
         tombstoneFloor,
         receiptFloor,
         initialMinimum,
-        leaseNanos,
+        readLeaseNanos,
         LeaderHealth.UNREPORTED,
         QuorumMarks.NONE);
   }
@@ -78,20 +78,22 @@ public record Heartbeat(
         tombstoneFloor,
         receiptFloor,
         initialMinimum,
-        leaseNanos,
+        readLeaseNanos,
         reported,
         reached);
   }
 
   /** How long after its reply the receiver votes for no other node. */
-  public long requestedLeaseNanos() {
-    return health.leaseNanos() > 0 ? Math.min(health.leaseNanos(), leaseNanos) : leaseNanos;
+  public long requestedReadLeaseNanos() {
+    return health.readLeaseNanos() > 0
+        ? Math.min(health.readLeaseNanos(), readLeaseNanos)
+        : readLeaseNanos;
   }
 
   /**
    * Requests the state of the receiver and changes nothing there: a pre-vote, or a first contact.
    */
-  public static Heartbeat probe(int initialMinimum, long leaseNanos) {
+  public static Heartbeat probe(int initialMinimum, long readLeaseNanos) {
     return new Heartbeat(
         Leadership.NONE,
         ProcessIdentity.NONE,
@@ -103,6 +105,6 @@ public record Heartbeat(
         0,
         0,
         initialMinimum,
-        leaseNanos);
+        readLeaseNanos);
   }
 }

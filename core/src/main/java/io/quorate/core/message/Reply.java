@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param leading whether the node is a leader
  * @param candidate whether the node is a candidate
  * @param removed whether the node was removed from its cluster; set only in pre-vote replies
- * @param leaseLeftNanos how long a leader's lease still keeps the node from voting
+ * @param readLeaseLeftNanos how long a leader's lease still keeps the node from voting
  * @param install progress of the incoming snapshot
  * @param acknowledged the versions of an append that the node applied, or skipped because it has
  *     something newer
@@ -46,7 +46,7 @@ public record Reply(
     boolean leading,
     boolean candidate,
     boolean removed,
-    long leaseLeftNanos,
+    long readLeaseLeftNanos,
     Install install,
     VersionRanges acknowledged,
     @Nullable Membership members,
@@ -71,11 +71,11 @@ public record Reply(
     /** The node does not expect this snapshot chunk. */
     UNEXPECTED_CHUNK,
     /** The node cannot vote yet, because a leader may still hold a lease from it. */
-    BLOCKED_BY_LEASE,
+    BLOCKED_BY_READ_LEASE,
     /** The node has a different minimum write quorum. */
     MIN_WRITE_QUORUM_MISMATCH,
     /** The node has a different lease duration, or none because it has no disk. */
-    LEASE_MISMATCH,
+    READ_LEASE_MISMATCH,
     /** The node's disk or store is full. */
     FULL,
     /** The candidate has missed the latest membership change. */
@@ -124,7 +124,7 @@ public record Reply(
       long lastVersion,
       boolean intact,
       boolean leading,
-      long leaseLeftNanos,
+      long readLeaseLeftNanos,
       Install install,
       VersionRanges acknowledged) {
     this(
@@ -138,7 +138,7 @@ public record Reply(
         leading,
         false,
         false,
-        leaseLeftNanos,
+        readLeaseLeftNanos,
         install,
         acknowledged,
         null,
@@ -150,22 +150,22 @@ public record Reply(
 
   /** A copy that marks the node as a leader. */
   public Reply asLeader() {
-    return with(true, false, removed, leaseLeftNanos, members, policy, settings, marks);
+    return with(true, false, removed, readLeaseLeftNanos, members, policy, settings, marks);
   }
 
   /** A copy that marks the node as a candidate. */
   public Reply asCandidate() {
-    return with(false, true, removed, leaseLeftNanos, members, policy, settings, marks);
+    return with(false, true, removed, readLeaseLeftNanos, members, policy, settings, marks);
   }
 
   /** A copy that marks the node as removed from its cluster. */
   public Reply asRemoved() {
-    return with(leading, candidate, true, leaseLeftNanos, members, policy, settings, marks);
+    return with(leading, candidate, true, readLeaseLeftNanos, members, policy, settings, marks);
   }
 
   /** A copy that includes a membership that the requester has missed. */
   public Reply with(Membership newer) {
-    return with(leading, candidate, removed, leaseLeftNanos, newer, policy, settings, marks);
+    return with(leading, candidate, removed, readLeaseLeftNanos, newer, policy, settings, marks);
   }
 
   /**
@@ -177,7 +177,7 @@ public record Reply(
         leading,
         candidate,
         removed,
-        leaseLeftNanos,
+        readLeaseLeftNanos,
         members,
         stored == null ? QuorumPolicy.NONE : stored.policy(),
         stored == null ? null : stored.settings(),
@@ -186,7 +186,8 @@ public record Reply(
 
   /** A copy that includes the node's quorum marks. */
   public Reply with(QuorumMarks reached) {
-    return with(leading, candidate, removed, leaseLeftNanos, members, policy, settings, reached);
+    return with(
+        leading, candidate, removed, readLeaseLeftNanos, members, policy, settings, reached);
   }
 
   /** A copy in which the node is not free to vote for at least this long. */
@@ -195,7 +196,7 @@ public record Reply(
         leading,
         candidate,
         removed,
-        Math.max(leaseLeftNanos, nanos),
+        Math.max(readLeaseLeftNanos, nanos),
         members,
         policy,
         settings,
@@ -215,7 +216,7 @@ public record Reply(
         leading,
         candidate,
         removed,
-        leaseLeftNanos,
+        readLeaseLeftNanos,
         install,
         acknowledged,
         members,
@@ -270,7 +271,7 @@ public record Reply(
    * requester, has entered an epoch, and still has everything that it acknowledged.
    */
   public boolean hasIntactData() {
-    if (verdict == Verdict.MIN_WRITE_QUORUM_MISMATCH || verdict == Verdict.LEASE_MISMATCH) {
+    if (verdict == Verdict.MIN_WRITE_QUORUM_MISMATCH || verdict == Verdict.READ_LEASE_MISMATCH) {
       return false;
     }
     return intact && !isUninitialised();

@@ -12,7 +12,7 @@ import io.quorate.core.data.Leadership;
  *     its leases; else {@link Leadership#NONE}
  * @param force whether to ignore leases, at the risk of losing confirmed writes
  * @param initialMinimum the minimum write quorum with which the cluster was created
- * @param leaseNanos the cluster's lease duration
+ * @param readLeaseNanos the cluster's lease duration
  * @param membersEpoch the {@link JointConfig#epoch} of the candidate's membership
  */
 public record VoteRequest(
@@ -20,5 +20,5 @@ public record VoteRequest(
     Leadership resigned,
     boolean force,
     int initialMinimum,
-    long leaseNanos,
+    long readLeaseNanos,
     long membersEpoch) {}

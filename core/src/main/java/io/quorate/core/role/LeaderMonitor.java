@@ -38,7 +38,7 @@ final class LeaderMonitor {
 
   void onHeartbeat(LeaderHealth health, long nowNanos) {
     shortOfQuorum = health.shortOfQuorum();
-    distant = health.leaseNanos() > settings.availability().shortLeaseNanos();
+    distant = health.readLeaseNanos() > settings.availability().shortReadLeaseNanos();
     disconnected = false;
     if (!health.stalled()) {
       workingNanos = nowNanos;
@@ -85,6 +85,6 @@ final class LeaderMonitor {
 
   boolean isStale(long nowNanos) {
     return (nowNanos - workingNanos) / TIMEOUTS_UNTIL_STALE
-        > Math.max(settings.limits().linkTimeoutNanos(), settings.leaseNanos());
+        > Math.max(settings.limits().linkTimeoutNanos(), settings.readLeaseNanos());
   }
 }

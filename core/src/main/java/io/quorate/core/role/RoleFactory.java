@@ -4,10 +4,11 @@ import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.election.Election;
 import io.quorate.core.election.ElectionSettings;
-import io.quorate.core.feed.VersionWaits;
 import io.quorate.core.follower.Follower;
 import io.quorate.core.leader.Leader;
+import io.quorate.core.leader.LeaderFactory;
 import io.quorate.core.message.Outbox;
+import io.quorate.core.response.PendingResponses;
 import io.quorate.core.state.ClusterClock;
 import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;
@@ -23,7 +24,7 @@ public final class RoleFactory {
   private final PersistenceWaits persistence;
   private final Outbox outbox;
   private final ClusterClock clock;
-  private final VersionWaits waits;
+  private final LeaderFactory leaders;
   private final RequestNumbers numbers = new RequestNumbers();
 
   public RoleFactory(
@@ -33,14 +34,16 @@ public final class RoleFactory {
       PersistenceWaits persistence,
       Outbox outbox,
       ClusterClock clock,
-      VersionWaits waits) {
+      PendingResponses responses) {
     this.settings = settings;
     this.state = state;
     this.follower = follower;
     this.persistence = persistence;
     this.outbox = outbox;
     this.clock = clock;
-    this.waits = waits;
+    this.leaders =
+        new LeaderFactory(
+            state, settings.zone(), settings.limits(), clock, responses, outbox, numbers);
   }
 
   /** A leader without disks, which has yet to claim its epoch. */
@@ -49,20 +52,14 @@ public final class RoleFactory {
     state.clusterIdentity().beginElection();
     outbox.open(members.others());
     Leader leader =
-        Leader.inMemory(
-            state,
+        leaders.inMemory(
             settings.process(),
-            settings.zone(),
             members.others().stream().map(Membership::name).toList(),
             settings.ids().getAsLong(),
             settings.startQuorum(),
             settings.initialMinimum(),
-            settings.limits(),
-            clock,
-            outbox,
-            numbers,
             nowNanos);
-    leader.setConfirmListener(waits::confirmed);
+
     leader.advance(nowNanos); // at once if there are no followers to poll
     return leader;
   }
@@ -89,7 +86,7 @@ public final class RoleFactory {
             settings.ids().getAsLong(),
             settings.durable(),
             settings.initialMinimum(),
-            settings.leaseNanos(),
+            settings.readLeaseNanos(),
             settings.availability()),
         state,
         follower,
@@ -109,20 +106,10 @@ public final class RoleFactory {
     }
     follower.stopFollowing();
     clock.onBecameLeader(nowNanos);
-    Leader leader =
-        Leader.elected(
-            state,
-            members,
-            settings.zone(),
-            won.leaderSettings(),
-            settings.limits(),
-            clock,
-            outbox,
-            numbers,
-            nowNanos);
+    Leader leader = leaders.elected(members, won.leaderSettings(), nowNanos);
     leader.followers().assumeRoundTrips(won::roundTripNanos);
-    leader.onPersisted(persistence.persisted());
-    leader.setConfirmListener(waits::confirmed);
+    leader.writes().onPersisted(persistence.persisted());
+
     return leader;
   }
 }

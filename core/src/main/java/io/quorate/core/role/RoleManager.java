@@ -16,10 +16,10 @@ import io.quorate.core.message.VoteRequest;
 import io.quorate.core.role.RoleState.CandidateRole;
 import io.quorate.core.role.RoleState.FollowerRole;
 import io.quorate.core.role.RoleState.LeaderRole;
-import io.quorate.core.state.Lease;
 import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.PersistenceWaits;
+import io.quorate.core.state.ReadLeasePromise;
 import io.quorate.core.state.ServingState;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -69,7 +69,7 @@ public final class RoleManager {
     this.persistence = persistence;
     this.outbox = outbox;
     this.listener = listener;
-    this.electionTimer = new ElectionTimer(settings.leaseNanos());
+    this.electionTimer = new ElectionTimer(settings.readLeaseNanos());
     this.monitor = new LeaderMonitor(settings);
     this.schedule = new ElectionSchedule(settings.limits());
   }
@@ -117,7 +117,7 @@ public final class RoleManager {
     leaderLost |= isElectionFor(Cause.TIMEOUT) && electionTimer.hasExpired(nowNanos);
     Membership moved = schedule.dueAddressChange(nowNanos);
     if (role instanceof LeaderRole leading) {
-      if (leading.isServing() && leading.leader().hasQuorumContact(nowNanos)) {
+      if (leading.isServing() && leading.leader().contact().hasQuorumContact(nowNanos)) {
         monitor.reset(nowNanos);
         schedule.resetBackoff();
       }
@@ -192,8 +192,8 @@ public final class RoleManager {
     advanceElection(nowNanos);
     if (role instanceof LeaderRole leading) {
       Leader leader = leading.leader();
-      if (leader.settings().elected() && leader.newerLeadership() != null) {
-        stepDown("a follower has voted for " + leader.newerLeadership(), nowNanos);
+      if (leader.settings().elected() && leader.replicator().newerLeadership() != null) {
+        stepDown("a follower has voted for " + leader.replicator().newerLeadership(), nowNanos);
       } else if (promotion.isPending() && leader.isServing()) {
         promotion.complete(PromotionOutcome.done(state.epochState()));
       }
@@ -350,10 +350,10 @@ public final class RoleManager {
   /** This node has accepted a leader's heartbeat. */
   public void onFollowing(Heartbeat heartbeat, long nowNanos) {
     Leadership leadership = heartbeat.leadership();
-    if (heartbeat.health().leaseNanos() == LeaderHealth.NO_LEASE_NANOS) {
+    if (heartbeat.health().readLeaseNanos() == LeaderHealth.NO_READ_LEASE_NANOS) {
       electionTimer.reset(nowNanos);
     } else {
-      electionTimer.onHeartbeat(heartbeat.requestedLeaseNanos(), nowNanos);
+      electionTimer.onHeartbeat(heartbeat.requestedReadLeaseNanos(), nowNanos);
     }
     monitor.onHeartbeat(heartbeat.health(), nowNanos);
     leaderLost = false;
@@ -403,7 +403,7 @@ public final class RoleManager {
       return forLeaderNanos;
     }
     return role instanceof CandidateRole candidate && candidate.election().hasOwnVote()
-        ? settings.leaseNanos()
+        ? settings.readLeaseNanos()
         : Math.max(forLeaderNanos, electionTimer.candidateLeftNanos(nowNanos));
   }
 
@@ -492,8 +492,9 @@ public final class RoleManager {
     return role instanceof LeaderRole leading
         && leading.leader().hasEpoch()
         && (!isAutomaticFailover()
-            || leading.leader().hasQuorumContact(nowNanos)
-            || nowNanos - leading.sinceNanos() < Lease.withMargin(settings.leaseNanos()));
+            || leading.leader().contact().hasQuorumContact(nowNanos)
+            || nowNanos - leading.sinceNanos()
+                < ReadLeasePromise.withMargin(settings.readLeaseNanos()));
   }
 
   /** Whether the nodes are going to elect a leader. */
@@ -501,7 +502,7 @@ public final class RoleManager {
     return !stopped && isAutomaticFailover() && state.membership() != null && !isRemoved();
   }
 
-  boolean hasLostLeader() {
+  public boolean hasLostLeader() {
     return leaderLost;
   }
 
@@ -514,7 +515,7 @@ public final class RoleManager {
    * Whether this node is a new leader that does not serve yet, or whose followers for a write with
    * this quorum may still be connecting.
    */
-  boolean isBecomingLeader(int writeQuorum, int zones, long nowNanos) {
+  public boolean isBecomingLeader(int writeQuorum, int zones, long nowNanos) {
     if (stopped || !(role instanceof LeaderRole leading) || !leading.leader().hasEpoch()) {
       return false;
     }

@@ -132,7 +132,7 @@ public sealed interface RoleState {
 
     @Override
     public void onAppendReply(int peer, Reply reply, long nowNanos) {
-      leader.onAppendReply(peer, reply, nowNanos);
+      leader.replicator().onAppendReply(peer, reply, nowNanos);
     }
 
     @Override
@@ -142,7 +142,7 @@ public sealed interface RoleState {
 
     @Override
     public void onRequestFailed(int peer, long session, long nowNanos) {
-      leader.onRequestFailed(peer, session, nowNanos);
+      leader.replicator().onRequestFailed(peer, session, nowNanos);
     }
 
     @Override
@@ -152,7 +152,7 @@ public sealed interface RoleState {
 
     @Override
     public void onPersisted(long position) {
-      leader.onPersisted(position);
+      leader.writes().onPersisted(position);
     }
   }
 }

@@ -131,7 +131,7 @@ public final class Backlog {
   /**
    * Appends the mutation with the next version, and drops the oldest ones above the limit.
    *
-   * @param quorum the write's quorum, at most {@code Leader.MAX_FOLLOWERS}
+   * @param quorum the write's quorum, at most {@code Followers.MAX}
    */
   void append(Mutation mutation, int quorum) {
     last++;

@@ -7,11 +7,12 @@ import io.quorate.core.store.Store;
  *
  * @param storeBytes approximate limit of the store; puts that would exceed it are refused
  * @param backlogBytes the newest mutations kept for lagging followers
- * @param waitingWrites the maximum number of writes that wait for their quorum
+ * @param waitingWrites the maximum number of pending responses of writes, of those of reads, and of
+ *     held writes
  * @param queuedWrites the maximum number of writes that wait for their condition
- * @param pendingBytes the maximum bytes of unconfirmed writes
- * @param overdueWrites the maximum number of writes past their deadline; above it, writes that the
- *     streaming followers cannot confirm are refused
+ * @param pendingBytes the heap that unfinished requests may retain, see {@link RequestBudget}
+ * @param overdueWrites the maximum number of writes that are stuck or have timed out; above it,
+ *     writes that the streaming followers cannot confirm are refused
  * @param windowVersions the maximum number of unacknowledged mutations per follower
  * @param windowBytes the maximum bytes of such mutations
  * @param chunkBytes approximate bytes of mutations in one snapshot chunk

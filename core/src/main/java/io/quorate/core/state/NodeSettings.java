@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
  * @param automatic whether automatic failover is currently enabled; applies only with disks
  * @param initialMinimum the minimum write quorum with which the cluster was created, the same on
  *     all nodes. A {@code QuorumPolicy} overrides it
- * @param leaseNanos the longest time that a reply to a heartbeat allows confirmed reads, the same
- *     on all nodes; 0 without disks
- * @param priorLeaseNanos how long a lease that an earlier process of this node gave may still run;
- *     at least {@code leaseNanos}
+ * @param readLeaseNanos the longest time that a reply to a heartbeat allows confirmed reads, the
+ *     same on all nodes; 0 without disks
+ * @param priorReadLeaseNanos how long a lease that an earlier process of this node gave may still
+ *     run; at least {@code readLeaseNanos}
  * @param wall the machine's wall clock
  * @param ids a source of random numbers
  * @param zone this node's zone; empty if it has none
@@ -31,8 +31,8 @@ public record NodeSettings(
     boolean durable,
     BooleanSupplier automatic,
     int initialMinimum,
-    long leaseNanos,
-    long priorLeaseNanos,
+    long readLeaseNanos,
+    long priorReadLeaseNanos,
     AvailabilitySettings availability,
     LeaderLimits limits,
     WallClock wall,

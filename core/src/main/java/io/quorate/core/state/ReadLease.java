@@ -1,9 +1,9 @@
 package io.quorate.core.state;
 
 /**
- * The leader's side of a {@link Lease}. The monotonic clock stops while the machine is suspended,
- * but the wall clock does not. So any change of the offset between the two counts as time that has
- * passed. Setting the wall clock thus costs a renewal, and never extends a lease.
+ * The leader's side of a {@link ReadLeasePromise}. The monotonic clock stops while the machine is
+ * suspended, but the wall clock does not. So any change of the offset between the two counts as
+ * time that has passed. Setting the wall clock thus costs a renewal, and never extends a lease.
  *
  * @param untilNanos when the lease expires if the offset stays the same; {@link Long#MIN_VALUE} if
  *     there is no lease, and {@link Long#MAX_VALUE} if none is needed

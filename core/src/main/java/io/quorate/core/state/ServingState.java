@@ -21,7 +21,7 @@ public sealed interface ServingState {
     STEPPED_DOWN("this node no longer leads"),
     REMOVED("this node was removed from its cluster"),
     /** The node leads, but may not serve confirmed reads. */
-    LEASE_EXPIRED(
+    READ_LEASE_EXPIRED(
         "the lease has expired, because too few followers responded in time: another node may lead by now");
 
     private final String text;

@@ -621,4 +621,9 @@ public final class Store {
       keys += change;
     }
   }
+
+  /** The heap that this value occupies beyond its length, see {@link HeapRegions}. */
+  public long paddingBytes(byte @Nullable [] value) {
+    return value == null ? 0 : regions.footprint(value.length) - value.length;
+  }
 }

@@ -34,14 +34,20 @@ final class ElectionTest {
 
   private static final int MIN_WRITE_QUORUM = 1;
   private static final long TIMEOUT_NANOS = 1_000;
-  private static final long LEASE_NANOS = 2_000;
+  private static final long READ_LEASE_NANOS = 2_000;
   private static final Leadership HELD = new Leadership(1, 11);
   private static final LeaderLimits LIMITS =
       new TestLimits().linkTimeoutNanos(TIMEOUT_NANOS).heartbeatNanos(10, 10).make();
 
   private final NodeState state = new NodeState(1 << 20);
   private final Follower self =
-      new Follower(new ProcessIdentity(1, 1), state, MIN_WRITE_QUORUM, LEASE_NANOS, LEASE_NANOS, 0);
+      new Follower(
+          new ProcessIdentity(1, 1),
+          state,
+          MIN_WRITE_QUORUM,
+          READ_LEASE_NANOS,
+          READ_LEASE_NANOS,
+          0);
   private final SentRequests sent = new SentRequests();
 
   /** A candidate among three nodes, which needs two votes. */
@@ -63,7 +69,7 @@ final class ElectionTest {
             22,
             true,
             MIN_WRITE_QUORUM,
-            LEASE_NANOS,
+            READ_LEASE_NANOS,
             AvailabilitySettings.FIXED),
         state,
         self,
@@ -75,18 +81,18 @@ final class ElectionTest {
         0);
   }
 
-  private static Reply reply(int peer, Leadership votedFor, long version, long leaseLeftNanos) {
+  private static Reply reply(int peer, Leadership votedFor, long version, long readLeaseLeftNanos) {
     return Cores.accepted(new ProcessIdentity(10 + peer, 1), HELD, votedFor, version)
-        .boundFor(leaseLeftNanos);
+        .boundFor(readLeaseLeftNanos);
   }
 
-  private void replyToPreVote(Election election, int peer, long leaseLeftNanos, long nowNanos) {
+  private void replyToPreVote(Election election, int peer, long readLeaseLeftNanos, long nowNanos) {
     election.onPreVoteReply(
-        peer, sent.latest(peer), reply(peer, HELD, 5, leaseLeftNanos), nowNanos);
+        peer, sent.latest(peer), reply(peer, HELD, 5, readLeaseLeftNanos), nowNanos);
   }
 
   /** Both peers report an unexpired lease. */
-  private void bothReportLeases(Election election, long nowNanos) {
+  private void bothReportReadLeases(Election election, long nowNanos) {
     replyToPreVote(election, 0, 500, nowNanos);
     replyToPreVote(election, 1, 500, nowNanos);
   }
@@ -95,8 +101,8 @@ final class ElectionTest {
   void candidateGivesUpWhileAnUnreachableLeaderHoldsTooManyLeases() {
     Election election = election(false);
     election.tick(0);
-    bothReportLeases(election, 1);
-    long timeoutNanos = 3 * TIMEOUT_NANOS + LEASE_NANOS + LEASE_NANOS / 20;
+    bothReportReadLeases(election, 1);
+    long timeoutNanos = 3 * TIMEOUT_NANOS + READ_LEASE_NANOS + READ_LEASE_NANOS / 20;
     for (long now = 10; now <= timeoutNanos; now += 10) {
       repeatPreVote(election, now);
       assertThat(election.stage()).isEqualTo(Election.Stage.PRE_VOTE);
@@ -111,14 +117,14 @@ final class ElectionTest {
 
   private void repeatPreVote(Election election, long nowNanos) {
     election.tick(nowNanos);
-    bothReportLeases(election, nowNanos);
+    bothReportReadLeases(election, nowNanos);
   }
 
   @Test
   void lastLeaderWaitsUntilLeasesGivenToItExpire() {
     Election election = election(ElectionSettings.Cause.REELECTION, false);
     election.tick(0);
-    bothReportLeases(election, 1);
+    bothReportReadLeases(election, 1);
     for (long now = 10; now < 50 * TIMEOUT_NANOS; now += 10) {
       repeatPreVote(election, now);
     }
@@ -175,7 +181,7 @@ final class ElectionTest {
   void candidateProceedsOnceEnoughLeasesHaveExpired() {
     Election election = election(false);
     election.tick(0);
-    bothReportLeases(election, 1);
+    bothReportReadLeases(election, 1);
     election.tick(20);
     replyToPreVote(election, 0, 0, 20);
     assertThat(election.stage()).isEqualTo(Election.Stage.VOTING);
@@ -198,7 +204,7 @@ final class ElectionTest {
   void forcedCandidateOverridesLeases() {
     Election election = election(true);
     election.tick(0);
-    bothReportLeases(election, 1);
+    bothReportReadLeases(election, 1);
     assertThat(election.stage()).isEqualTo(Election.Stage.VOTING);
     assertThat(state.votedFor().id()).isEqualTo(22);
   }

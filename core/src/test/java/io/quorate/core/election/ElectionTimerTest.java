@@ -2,7 +2,7 @@ package io.quorate.core.election;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.state.Lease;
+import io.quorate.core.state.ReadLeasePromise;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -10,7 +10,7 @@ class ElectionTimerTest {
 
   private static final long LEASE = TimeUnit.SECONDS.toNanos(2);
 
-  private static final long SHORT_LEASE = LEASE / 4;
+  private static final long SHORT_READ_LEASE = LEASE / 4;
 
   private final ElectionTimer timer = new ElectionTimer(LEASE);
 
@@ -36,27 +36,28 @@ class ElectionTimerTest {
 
   @Test
   void shortLeaseGivesAShortTimeout() {
-    timer.onHeartbeat(SHORT_LEASE, 0);
+    timer.onHeartbeat(SHORT_READ_LEASE, 0);
     assertExpiresAfter(TimeUnit.MILLISECONDS.toNanos(800));
-    assertThat(timer.leaderLeftNanos(SHORT_LEASE)).isEqualTo(TimeUnit.MILLISECONDS.toNanos(300));
+    assertThat(timer.leaderLeftNanos(SHORT_READ_LEASE))
+        .isEqualTo(TimeUnit.MILLISECONDS.toNanos(300));
   }
 
   @Test
   void closedConnectionSkipsTheSilenceButNotTheLease() {
-    timer.onHeartbeat(SHORT_LEASE, 0);
+    timer.onHeartbeat(SHORT_READ_LEASE, 0);
     timer.onDisconnected();
-    timer.postpone(SHORT_LEASE);
-    assertExpiresAfter(Lease.withMargin(SHORT_LEASE));
+    timer.postpone(SHORT_READ_LEASE);
+    assertExpiresAfter(ReadLeasePromise.withMargin(SHORT_READ_LEASE));
     assertThat(timer.leaderLeftNanos(0)).isZero();
   }
 
   @Test
   void timeoutIsPostponedAtMostToTheFullLease() {
-    timer.onHeartbeat(SHORT_LEASE, 0);
-    for (long now = 0; now < 2 * LEASE; now += SHORT_LEASE) {
+    timer.onHeartbeat(SHORT_READ_LEASE, 0);
+    for (long now = 0; now < 2 * LEASE; now += SHORT_READ_LEASE) {
       timer.postpone(now);
     }
-    assertExpiresAfter(Lease.withMargin(LEASE));
+    assertExpiresAfter(ReadLeasePromise.withMargin(LEASE));
   }
 
   private void assertExpiresAfter(long nanos) {

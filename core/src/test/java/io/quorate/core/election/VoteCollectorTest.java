@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 final class VoteCollectorTest {
 
   private static final int MIN_WRITE_QUORUM = 1;
-  private static final long LEASE_NANOS = 1_000;
+  private static final long READ_LEASE_NANOS = 1_000;
   private static final long RETRY_NANOS = 10;
   private static final Leadership HELD = new Leadership(1, 11);
   private static final Leadership CANDIDATE = new Leadership(2, 22);
@@ -34,12 +34,18 @@ final class VoteCollectorTest {
           22,
           true,
           MIN_WRITE_QUORUM,
-          LEASE_NANOS,
+          READ_LEASE_NANOS,
           AvailabilitySettings.FIXED);
 
   private final NodeState state = new NodeState(1 << 20);
   private final Follower self =
-      new Follower(new ProcessIdentity(1, 1), state, MIN_WRITE_QUORUM, LEASE_NANOS, LEASE_NANOS, 0);
+      new Follower(
+          new ProcessIdentity(1, 1),
+          state,
+          MIN_WRITE_QUORUM,
+          READ_LEASE_NANOS,
+          READ_LEASE_NANOS,
+          0);
   private final Electorate electorate =
       new Electorate(
           state,
@@ -76,22 +82,22 @@ final class VoteCollectorTest {
 
   @Test
   void voteIsValidForOneLeaseFromItsRequestEvenIfItArrivesLate() {
-    receiveVote(LEASE_NANOS - 1);
-    assertThat(collector.eligibleVoters(LEASE_NANOS)).containsExactly(other);
-    assertThat(collector.eligibleVoters(LEASE_NANOS + 1)).isEmpty();
-    assertThat(collector.allVoted(LEASE_NANOS + 1)).isFalse();
+    receiveVote(READ_LEASE_NANOS - 1);
+    assertThat(collector.eligibleVoters(READ_LEASE_NANOS)).containsExactly(other);
+    assertThat(collector.eligibleVoters(READ_LEASE_NANOS + 1)).isEmpty();
+    assertThat(collector.allVoted(READ_LEASE_NANOS + 1)).isFalse();
   }
 
   @Test
   void candidateRenewsAVoteBeforeItExpires() {
     receiveVote(1);
-    long renewalNanos = LEASE_NANOS / 2 + 1;
+    long renewalNanos = READ_LEASE_NANOS / 2 + 1;
     collector.request(renewalNanos - 1);
     assertThat(other.acceptReply(other.requestNumber))
         .as("renewed while the vote is fresh")
         .isFalse();
     collector.request(renewalNanos);
     receiveVote(renewalNanos + 1);
-    assertThat(collector.eligibleVoters(renewalNanos + LEASE_NANOS)).containsExactly(other);
+    assertThat(collector.eligibleVoters(renewalNanos + READ_LEASE_NANOS)).containsExactly(other);
   }
 }

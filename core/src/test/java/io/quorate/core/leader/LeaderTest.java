@@ -15,9 +15,16 @@ import io.quorate.core.data.Receipt;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.data.Revision;
 import io.quorate.core.identity.ClusterIdentity;
+import io.quorate.core.kv.Change;
+import io.quorate.core.kv.Condition;
+import io.quorate.core.kv.Waiter;
+import io.quorate.core.kv.WriteRequest;
+import io.quorate.core.kv.WriteResult;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.Outbox;
 import io.quorate.core.message.QuorumMarks;
+import io.quorate.core.replicate.LeaderSettings;
+import io.quorate.core.response.PendingResponses;
 import io.quorate.core.state.AvailabilitySettings;
 import io.quorate.core.state.ClusterClock;
 import io.quorate.core.state.LeaderLimits;
@@ -44,7 +51,7 @@ final class LeaderTest {
   private static final long BEGAN_MILLIS = 1_000;
   private static final int RECEIPT_MILLIS = 60_000;
   private static final int WAITING = 3;
-  private static final int PENDING_BYTES = 4_000;
+  private static final int PENDING_BYTES = 6_000;
   private static final LeaderLimits LIMITS =
       new TestLimits()
           .waitingWrites(WAITING)
@@ -55,6 +62,7 @@ final class LeaderTest {
   private static final Receipt.Fingerprint PAYLOAD = new Receipt.Fingerprint(1, 2);
 
   private final NodeState state = new NodeState(1 << 20);
+  private final PendingResponses responses = new PendingResponses(LIMITS);
   private final Map<Integer, Long> heartbeats = new HashMap<>();
   private final Outbox outbox =
       new NoOpOutbox() {
@@ -65,7 +73,7 @@ final class LeaderTest {
       };
   private long base;
   private long nowNanos;
-  private long leaseNanos;
+  private long readLeaseNanos;
   private long sleptMillis;
   private final WallClock wall =
       new WallClock() {
@@ -84,25 +92,22 @@ final class LeaderTest {
   private Leader lead() {
     base = state.lastVersion();
     state.enterEpoch(new EpochState(CURRENT, base, true, false, List.of()));
+    var clock = new ClusterClock(wall, state.store(), 0);
+    var leaders =
+        new LeaderFactory(state, "", LIMITS, clock, responses, outbox, new RequestNumbers());
     Leader leader =
-        Leader.elected(
-            state,
+        leaders.elected(
             new Membership(List.of("http://l", "http://f0", "http://f1", "http://f2"), 0, 1, 0, 0),
-            "",
             new LeaderSettings(
                 new ProcessIdentity(8, 8),
                 base,
                 true,
                 false,
                 1,
-                leaseNanos,
+                readLeaseNanos,
                 AvailabilitySettings.FIXED,
                 false,
                 Set.of()),
-            LIMITS,
-            new ClusterClock(wall, state.store(), 0),
-            outbox,
-            new RequestNumbers(),
             nowNanos);
     leader.tick(nowNanos);
     return leader;
@@ -166,28 +171,33 @@ final class LeaderTest {
 
   private void passMillis(Leader leader, long millis) {
     nowNanos += millis * MILLI;
+    responses.expire(nowNanos);
     leader.tick(nowNanos);
   }
 
   private RecordingWaiter retry(Leader leader, String id, long timeoutMillis) {
     RecordingWaiter waiter = new RecordingWaiter();
-    leader.propose(
-        new WriteRequest(
-            List.of(new Change(Key.of(id), new byte[1], Condition.NONE, 0)),
-            new WriteRequest.Idempotency(id, PAYLOAD),
-            1,
-            nowNanos + timeoutMillis * MILLI,
-            waiter),
-        nowNanos);
+    leader
+        .writes()
+        .propose(
+            new WriteRequest(
+                List.of(new Change(Key.of(id), new byte[1], Condition.NONE, 0)),
+                new WriteRequest.Idempotency(id, PAYLOAD),
+                1,
+                nowNanos + timeoutMillis * MILLI,
+                waiter),
+            nowNanos);
     return waiter;
   }
 
   private RecordingWaiter put(Leader leader, String key, int valueBytes) {
     RecordingWaiter waiter = new RecordingWaiter();
-    leader.propose(
-        new WriteRequest(
-            Key.of(key), new byte[valueBytes], Condition.NONE, 1, nowNanos + MILLI, waiter),
-        nowNanos);
+    leader
+        .writes()
+        .propose(
+            new WriteRequest(
+                Key.of(key), new byte[valueBytes], Condition.NONE, 1, nowNanos + MILLI, waiter),
+            nowNanos);
     return waiter;
   }
 
@@ -198,9 +208,9 @@ final class LeaderTest {
     state.clusterIdentity().attach(new ClusterIdentity(5, 0, backup, CURRENT.epoch()), any -> true);
     Leader leader = lead();
     enters(leader, 0, 1);
-    leader.deleteExpired(nowNanos);
+    leader.writes().expirer().deleteDue(nowNanos);
     assertThat(isDeleted("lock")).isTrue();
-    assertThat(leader.largestQuorum()).isEqualTo(1);
+    assertThat(leader.writes().largestQuorum()).isEqualTo(1);
   }
 
   /** Records the outcomes of its writes. */
@@ -210,11 +220,11 @@ final class LeaderTest {
     private String reason = "";
 
     @Override
-    public void completed(Write write, Outcome outcome) {
+    public void completed(WriteResult write, Outcome outcome) {
       outcomes.add(
           outcome
               + " "
-              + write.last().revision()
+              + write.revision()
               + ", "
               + write.acknowledgements()
               + " of "
@@ -307,10 +317,10 @@ final class LeaderTest {
     Leader leader = lead();
     enters(leader, 0, 1);
     enters(leader, 1, 1);
-    leader.deleteExpired(nowNanos);
+    leader.writes().expirer().deleteDue(nowNanos);
     assertThat(isDeleted("lock")).isTrue();
-    assertThat(leader.largestQuorum()).isEqualTo(2);
-    assertThat(leader.everyWriteNeedsAFollower()).isTrue();
+    assertThat(leader.writes().largestQuorum()).isEqualTo(2);
+    assertThat(leader.writes().everyWriteNeedsAFollower()).isTrue();
   }
 
   @Test
@@ -321,9 +331,9 @@ final class LeaderTest {
     Leader leader = lead();
     enters(leader, 0, 1);
     for (int call = 0; call < WAITING; call++) {
-      leader.deleteExpired(nowNanos);
+      leader.writes().expirer().deleteDue(nowNanos);
     }
-    assertThat(leader.unconfirmed()).isPositive().isLessThan(WAITING);
+    assertThat(leader.writes().unconfirmed()).isPositive().isLessThan(WAITING);
   }
 
   @Test
@@ -332,7 +342,7 @@ final class LeaderTest {
     applyExpired("z", 1, 2);
     Leader leader = lead();
     enters(leader, 0, 1);
-    leader.deleteIfExpired(Key.of("z"), nowNanos);
+    leader.writes().expirer().deleteIfExpired(Key.of("z"), nowNanos);
     assertThat(isDeleted("z")).isTrue();
     assertThat(isDeleted("a")).isFalse();
   }
@@ -350,8 +360,7 @@ final class LeaderTest {
     assertThat(put(leader, "d", 2_000).outcomes).isEmpty();
     assertThat(put(leader, "e", 1).outcomes).containsExactly("TOO_MANY_WAITING");
     assertThat(put(leader, "e", 1).reason)
-        .startsWith("unconfirmed writes take ")
-        .endsWith(" bytes of 4000");
+        .isEqualTo("unfinished requests fill their share of 6000 bytes of memory");
   }
 
   @Test
@@ -372,21 +381,23 @@ final class LeaderTest {
   /** Proposes a write on the condition that the key exists, and collects its refusal. */
   private List<Refusal.Kind> replace(Leader leader, String key, long timeoutMillis) {
     RecordingWaiter waiter = new RecordingWaiter();
-    leader.propose(
-        new WriteRequest(
-            Key.of(key),
-            new byte[1],
-            new Condition(EntityTags.ANY, null),
-            1,
-            nowNanos + timeoutMillis * MILLI,
-            waiter),
-        nowNanos);
+    leader
+        .writes()
+        .propose(
+            new WriteRequest(
+                Key.of(key),
+                new byte[1],
+                new Condition(EntityTags.ANY, null),
+                1,
+                nowNanos + timeoutMillis * MILLI,
+                waiter),
+            nowNanos);
     return waiter.refusals;
   }
 
   @Test
   void afterASuspensionAConditionFailsOnlyOnceALaterHeartbeatHasRenewedTheLease() {
-    leaseNanos = 500 * MILLI;
+    readLeaseNanos = 500 * MILLI;
     Leader leader = lead();
     enters(leader, 0, 1);
     assertThat(replace(leader, "k", 1)).containsExactly(Refusal.Kind.CONDITION_UNMET);

@@ -57,7 +57,7 @@ final class AppendedCheck {
     Mutation last = mutations.get(mutations.size() - 1);
     List<ClientWrite> writes = ClientWrite.of(oracle, ledger, mutations, required);
 
-    int implied = oracle.keyLeases.impliedDeletes(ledger, writes);
+    int implied = oracle.leases.impliedDeletes(ledger, writes);
     List<Mutation> own = mutations.subList(implied, mutations.size());
     if (last.attributes().expiry()) {
       own.forEach(delete -> expiries.appended(ledger, delete, required, implied > 0));
@@ -69,7 +69,7 @@ final class AppendedCheck {
     oracle.serial.appended(writes.get(writes.size() - 1));
     writes.forEach(ledger::add);
     world.trace(() -> node + ": appended " + writes);
-    oracle.keyLeases.appended(ledger, writes);
+    oracle.leases.appended(ledger, writes);
   }
 
   private void appended(
@@ -82,7 +82,7 @@ final class AppendedCheck {
     oracle.waits.appended(ledger, request);
     last.batch.forEach(write -> write.skipsLog = request.skipsLog);
     expiries.appended(ledger, request, writes);
-    oracle.keyLeases.requested(ledger, request, writes);
+    oracle.leases.requested(ledger, request, writes);
     if (request.idempotency != null && request.idempotency.id() instanceof Sequence sequence) {
       oracle.sequences.appended(ledger, last, sequence, request.idempotency.timeMillis());
     }

@@ -2,7 +2,7 @@ package io.quorate.core.sim;
 
 import io.quorate.core.data.Receipt;
 import io.quorate.core.data.Sequence;
-import io.quorate.core.leader.Results;
+import io.quorate.core.kv.Results;
 import io.quorate.core.sim.InvariantViolation.Invariant;
 import io.quorate.core.store.ClientSlots;
 import io.quorate.core.store.Entry;

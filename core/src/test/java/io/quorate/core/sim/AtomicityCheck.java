@@ -69,7 +69,7 @@ final class AtomicityCheck {
           && entry.version() > above
           && entry.version() <= ledger.appended()) {
         require(where, ledger.get(entry.version()), entries);
-        oracle.keyLeases.held(where, ledger.get(entry.version()), entries);
+        oracle.leases.held(where, ledger.get(entry.version()), entries);
         oracle.serial.held(where, ledger.get(entry.version()).last(), entries);
       }
     }

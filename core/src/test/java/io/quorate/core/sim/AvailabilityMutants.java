@@ -26,7 +26,7 @@ final class AvailabilityMutants {
             "a policy is committed before the leader has persisted it",
             Invariant.MINIMUM_HOLDS,
             "MinimumQuorum.java",
-            "&& writes.isPersisted(issuedPosition)",
+            "&& progress.isPersisted(issuedPosition)",
             ""),
         Mutant.of(
             "the minimum rises before enough followers have the earlier writes",
@@ -80,7 +80,7 @@ final class AvailabilityMutants {
             "settings are reported before the leader has persisted them",
             Invariant.SETTINGS_INHERITED,
             "SettingsChanges.java",
-            "&& writes.isPersisted(change.position)",
+            "&& progress.isPersisted(change.position)",
             ""),
         Mutant.of(
             "settings change without a new policy",
@@ -90,16 +90,16 @@ final class AvailabilityMutants {
             "state.storeMembership(members().with(settings));"),
         Mutant.of(
             "the lease quorum ignores a higher minimum",
-            Invariant.LEASE,
+            Invariant.READ_LEASE,
             "MinimumQuorum.java",
             "ElectionQuorum.blocking(followers.size(), enforced())",
             "ElectionQuorum.blocking(followers.size(), settings.initialMinimum())"),
         Mutant.of(
             "the leader relies on the full lease after requesting a short one",
-            Invariant.LEASE,
+            Invariant.READ_LEASE,
             "Replicator.java",
-            "follower.requestedLeaseNanos = heartbeat.requestedLeaseNanos();",
-            "follower.requestedLeaseNanos = heartbeat.leaseNanos();"),
+            "follower.requestedReadLeaseNanos = heartbeat.requestedReadLeaseNanos();",
+            "follower.requestedReadLeaseNanos = heartbeat.readLeaseNanos();"),
         Mutant.of(
             "a lowered minimum never rises again",
             Invariant.AVAILABLE,
@@ -151,43 +151,85 @@ final class AvailabilityMutants {
         Mutant.of(
             "a stuck write holds back watches for good",
             Invariant.AVAILABLE,
-            "Leader.java",
-            "writes.releaseStuck(followers.streamingMask(), minimum.enforced());",
+            "WritePath.java",
+            "confirmer.releaseStuck(context.minimum().enforced());",
             ""),
+        Mutant.of(
+            "a visible write keeps its share of the budget",
+            Invariant.LIMITS,
+            "AppendedWrites.java",
+            "order.onVisible(write); budget.add(Account.PENDING, -write.chargedBytes);",
+            "order.onVisible(write);"),
+        Mutant.of(
+            "a busy log counts as a full disk",
+            Invariant.RESPONSES,
+            "Admission.java",
+            "return disk.isFull()",
+            "return disk != null"),
+        Mutant.of(
+            "a stuck write is reported as confirmed",
+            Invariant.RESPONSES,
+            "FirstResponse.java",
+            "write.state() == Write.State.CONFIRMED ?",
+            "write.state() != Write.State.PENDING ?"),
+        Mutant.of(
+            "a response that will be confirmed is evicted",
+            Invariant.RESPONSES,
+            "FirstResponse.java",
+            "write.state() == Write.State.STUCK",
+            "true"),
+        Mutant.of(
+            "stuck responses keep other writes out",
+            Invariant.LIVENESS,
+            "PendingResponses.java",
+            "if (stuck.isEmpty()) {",
+            "if (stuck != null) {"),
+        Mutant.of(
+            "a write that needs a lost zone is never stuck",
+            Invariant.LIVENESS,
+            "Confirmer.java",
+            "&& pending.mostZones() <= followers.zones().spannedBy(streaming)",
+            ""),
+        Mutant.of(
+            "a stuck write is visible only after its timeout",
+            Invariant.LIVENESS,
+            "Confirmer.java",
+            "(!write.hasQuorumWith(reachable) || crowded || !isAwaited(write) || holdsUp(write))",
+            "!isAwaited(write)"),
         Mutant.of(
             "a stuck write is visible on too few followers",
             Invariant.CONFIRMED_IS_A_PREFIX,
-            "AppendedWrites.java",
-            "&& write.acknowledgements() >= minimum",
+            "Confirmer.java",
+            "write.acknowledgements() >= minimum &&",
             ""),
         Mutant.of(
             "a stuck write is visible before its leader has persisted it",
             Invariant.CONFIRMED_IS_A_PREFIX,
-            "AppendedWrites.java",
-            ">= minimum && write.isPersisted(persistedPosition)",
+            "Confirmer.java",
+            ">= minimum && isPersisted(write)",
             ">= minimum"),
         Mutant.of(
-            "a write is visible without its quorum before it has timed out",
+            "a write is visible without its quorum although its followers stream",
             Invariant.CONFIRMED_IS_A_PREFIX,
-            "AppendedWrites.java",
-            "boolean stuck = write.isOverdue() &&",
-            "boolean stuck ="),
+            "Confirmer.java",
+            "return !write.hasQuorumWith(streaming)",
+            "return !write.hasQuorum()"),
         Mutant.of(
             "a retry of a stuck write succeeds without its quorum",
             Invariant.CONFIRMED_IS_HELD,
-            "AppendedWrites.java",
-            "underReplicated.add(write);",
-            ""),
+            "Confirmer.java",
+            "return write != null ? write : stuck.covering(version);",
+            "return write;"),
         Mutant.of(
             "an expiry waits for failed followers",
             Invariant.AVAILABLE,
-            "Expirer.java",
-            "Math.min(value.required(), followers.streaming());",
-            "value.required();"),
+            "MinimumQuorum.java",
+            "Math.min(wanted, followers.streaming());",
+            "wanted;"),
         Mutant.of(
             "a write below the minimum does not wait for it",
             Invariant.MINIMUM_HOLDS,
-            "AppendedWrites.java",
+            "Confirmer.java",
             "&& write.hasMinimum()",
             ""),
         Mutant.of(
@@ -199,28 +241,28 @@ final class AvailabilityMutants {
         Mutant.of(
             "a condition sees an expired value",
             Invariant.EXPIRY,
-            "Leader.java",
+            "Proposer.java",
             "refusal = expirer.deleteBeforeConditions(resolved, nowNanos);",
             ""),
         Mutant.of(
             "a leader that is cut off does not notice",
             Invariant.AVAILABLE,
             "RoleManager.java",
-            "leading.isServing() && leading.leader().hasQuorumContact(nowNanos)",
+            "leading.isServing() && leading.leader().contact().hasQuorumContact(nowNanos)",
             "leading.isServing()"),
         new Mutant(
             "a closed connection ends the lease",
-            Invariant.LEASE.name(),
+            Invariant.READ_LEASE.name(),
             List.of(
                 new Mutant.Edit(
-                    "Node.java",
+                    "PeerMessages.java",
                     "roles.onLeaderDisconnected();",
-                    "roles.onLeaderDisconnected(); follower.endLease();"),
+                    "roles.onLeaderDisconnected(); follower.endReadLease();"),
                 new Mutant.Edit(
-                    "ElectionTimer.java", "Math.min(deadlineNanos, leaseEndNanos)", "0"),
+                    "ElectionTimer.java", "Math.min(deadlineNanos, readLeaseEndNanos)", "0"),
                 new Mutant.Edit(
                     "Follower.java",
                     "public void stopFollowing() {",
-                    "public void endLease() { lease.end(0); } public void stopFollowing() {"))));
+                    "public void endReadLease() { lease.end(0); } public void stopFollowing() {"))));
   }
 }

@@ -4,10 +4,10 @@ import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Receipt;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.data.Revision;
-import io.quorate.core.leader.Change;
-import io.quorate.core.leader.Waiter;
-import io.quorate.core.leader.Write;
-import io.quorate.core.leader.WriteRequest;
+import io.quorate.core.kv.Change;
+import io.quorate.core.kv.Waiter;
+import io.quorate.core.kv.WriteRequest;
+import io.quorate.core.kv.WriteResult;
 import io.quorate.core.sim.InvariantViolation.Invariant;
 import java.util.Arrays;
 import java.util.List;
@@ -136,7 +136,7 @@ final class ClientRequest implements Waiter {
   }
 
   @Override
-  public void completed(Write write, Outcome newOutcome) {
+  public void completed(WriteResult write, Outcome newOutcome) {
     requireNotDone(newOutcome);
     oracle.observeAppended(node);
     outcome = newOutcome;
@@ -144,7 +144,7 @@ final class ClientRequest implements Waiter {
       throw new InvariantViolation(
           Invariant.RESPONSES, this + " confirmed with " + write.acknowledgements());
     }
-    Revision revision = write.last().revision();
+    Revision revision = write.revision();
     ClientWrite known = appended;
     if (idempotency != null) {
       node.pendingRequests.remove(this);

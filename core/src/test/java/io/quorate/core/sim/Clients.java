@@ -1,9 +1,9 @@
 package io.quorate.core.sim;
 
 import io.quorate.core.data.Receipt;
-import io.quorate.core.leader.Change;
-import io.quorate.core.leader.Condition;
-import io.quorate.core.leader.WriteRequest;
+import io.quorate.core.kv.Change;
+import io.quorate.core.kv.Condition;
+import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.store.EntityTags;
 import io.quorate.core.store.Entry;
 import java.nio.charset.StandardCharsets;
@@ -187,7 +187,7 @@ final class Clients {
     node.pendingRequests.add(request);
     outstanding.add(request);
     boolean leads = node.node().role().isLeader();
-    node.node().propose(request.toWriteRequest(), node.nowNanos());
+    node.node().clients().propose(request.toWriteRequest(), node.nowNanos());
     world.oracle.observeAppended(node);
     if (leads && request.idempotency == null && node.pendingRequests.contains(request)) {
       boolean unconditional =
@@ -275,8 +275,7 @@ final class Clients {
     for (int i = 0; i < count; i++) {
       changes.add(drawChange(node, (first + i) % all, count == 1 ? 80 : 8));
     }
-    return world.transactionClients.adapt(
-        node.node().store(), world.keyLeaseClients.adapt(changes));
+    return world.transactionClients.adapt(node.node().store(), world.leaseClients.adapt(changes));
   }
 
   private Change drawChange(SimNode node, int key, int maxPadding) {

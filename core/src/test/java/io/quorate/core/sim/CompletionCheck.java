@@ -43,7 +43,7 @@ final class CompletionCheck {
   void check(Leader leader) {
     for (int required = 1; required <= followers; required++) {
       for (int follower = 0; follower < followers; follower++) {
-        if (leader.completions(required, follower) < confirmations[required][follower]) {
+        if (leader.writes().completions(required, follower) < confirmations[required][follower]) {
           throw new InvariantViolation(
               Invariant.COMPLETIONS, describeMismatch(leader, required, follower));
         }
@@ -56,7 +56,7 @@ final class CompletionCheck {
     for (int required = 1; required <= followers; required++) {
       long sum = 0;
       for (int follower = 0; follower < followers; follower++) {
-        sum += leader.completions(required, follower);
+        sum += leader.writes().completions(required, follower);
       }
       if (sum != ledger.appendedWith(required)) {
         throw new InvariantViolation(
@@ -75,7 +75,7 @@ final class CompletionCheck {
     return "f"
         + follower
         + " completed "
-        + leader.completions(required, follower)
+        + leader.writes().completions(required, follower)
         + " writes with w="
         + required
         + ", but its replies confirmed "

@@ -1,8 +1,8 @@
 package io.quorate.core.sim;
 
 import io.quorate.core.data.Revision;
-import io.quorate.core.leader.Change;
-import io.quorate.core.leader.Condition;
+import io.quorate.core.kv.Change;
+import io.quorate.core.kv.Condition;
 import io.quorate.core.sim.InvariantViolation.Invariant;
 import io.quorate.core.store.EntityTags;
 import io.quorate.core.store.Entry;

@@ -1,6 +1,6 @@
 package io.quorate.core.sim;
 
-import io.quorate.core.leader.Followers;
+import io.quorate.core.replicate.Followers;
 import io.quorate.core.view.FollowerView;
 import java.util.ArrayList;
 import java.util.List;

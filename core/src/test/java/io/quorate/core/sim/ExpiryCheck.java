@@ -1,7 +1,7 @@
 package io.quorate.core.sim;
 
 import io.quorate.core.data.Mutation;
-import io.quorate.core.leader.Change;
+import io.quorate.core.kv.Change;
 import io.quorate.core.sim.InvariantViolation.Invariant;
 import io.quorate.core.store.Entry;
 import io.quorate.core.store.Store;
@@ -88,7 +88,7 @@ final class ExpiryCheck {
 
   /** Checks that a value which a write reads has not expired. */
   void requireNotExpired(Ledger ledger, ClientWrite conditional, int key) {
-    oracle.keyLeases.readByWrite(ledger, key);
+    oracle.leases.readByWrite(ledger, key);
     ClientWrite seen = newest(ledger, key);
     if (seen != null && seen.expiresAtMillis != 0 && seen.expiresAtMillis < ledger.millis() - 1) {
       throw new InvariantViolation(
@@ -131,6 +131,6 @@ final class ExpiryCheck {
         return "key" + key + " expired at " + held.expiresAtMillis() + " and is still stored";
       }
     }
-    return oracle.keyLeases.orphan(ledger);
+    return oracle.leases.orphan(ledger);
   }
 }

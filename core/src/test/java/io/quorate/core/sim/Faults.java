@@ -1,8 +1,8 @@
 package io.quorate.core.sim;
 
 import io.quorate.core.data.Membership;
-import io.quorate.core.leader.MinimumQuorum;
 import io.quorate.core.membership.QuorumChange;
+import io.quorate.core.quorum.MinimumQuorum;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
@@ -208,7 +208,7 @@ final class Faults {
     if (stopped) {
       return;
     }
-    if (leader == null || !leader.holdsLease()) {
+    if (leader == null || !leader.holdsReadLease()) {
       world.timeline.after(random.nextLong(5 * Plan.MILLI), () -> suspendLeader(random));
       return;
     }

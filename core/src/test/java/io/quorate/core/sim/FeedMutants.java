@@ -26,9 +26,9 @@ final class FeedMutants {
         Mutant.of(
             "a leader reports inherited writes as confirmed before it serves",
             Invariant.WATCHED,
-            "AppendedWrites.java",
-            "return serving ? confirmedVersion() : 0;",
-            "return confirmedVersion();"),
+            "ReplicationSource.java",
+            "progress.isServing() ? writes.confirmedVersion() : 0",
+            "writes.confirmedVersion()"),
         Mutant.of(
             "a snapshot of the newest entries is treated as a complete history",
             Invariant.WATCHED,

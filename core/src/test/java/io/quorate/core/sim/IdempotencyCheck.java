@@ -5,8 +5,8 @@ import io.quorate.core.data.Receipt;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.data.RequestId;
 import io.quorate.core.data.Revision;
-import io.quorate.core.leader.Waiter;
-import io.quorate.core.leader.WriteRequest;
+import io.quorate.core.kv.Waiter;
+import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.sim.InvariantViolation.Invariant;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.store.Entry;
@@ -218,7 +218,7 @@ final class IdempotencyCheck {
   /** Whether this refusal means that the node accepts no writes at present. */
   private static boolean appliesToAllWrites(Refusal.Kind kind) {
     return switch (kind) {
-      case NOT_LEADING, MOVED, TOO_MANY_WAITING -> true;
+      case NOT_LEADING, QUEUE_TIMEOUT, MOVED, TOO_MANY_WAITING -> true;
       case IMPOSSIBLE_QUORUM,
           TOO_FEW_CONNECTED,
           STORE_FULL,

@@ -81,7 +81,7 @@ final class InvariantViolation extends AssertionError {
     /** A disk returns what it has persisted. */
     RECOVERY,
     /** No node begins to lead while another leader may serve confirmed reads. */
-    LEASE,
+    READ_LEASE,
     /** A node that has voted in an epoch acknowledges nothing of an older one. */
     OLDER_REFUSED,
     /** A node votes once per epoch. */

@@ -49,7 +49,7 @@ final class LeadershipCheck {
     }
     requireVotes(world, begun);
     begun.late = before.stream().anyMatch(other -> !other.unclean && isEarlier(begun, other));
-    requireNoLease(world, begun);
+    requireNoReadLease(world, begun);
   }
 
   /**
@@ -69,7 +69,7 @@ final class LeadershipCheck {
     }
     for (SimNode node : world.nodes) {
       if (node != candidate
-          && node.hasHeldLeaseFor(STEADY_NANOS)
+          && node.hasHeldReadLeaseFor(STEADY_NANOS)
           && hasSteadyFollowers(world, node)) {
         throw new InvariantViolation(
             Invariant.LEADER_STABILITY,
@@ -103,7 +103,7 @@ final class LeadershipCheck {
       throw new InvariantViolation(
           Invariant.ONE_LEADERSHIP, serving.leadership + " serves, and began after a later one");
     }
-    requireNoLease(world, serving);
+    requireNoReadLease(world, serving);
   }
 
   static boolean isEarlier(Ledger one, Ledger other) {
@@ -111,14 +111,14 @@ final class LeadershipCheck {
   }
 
   /** No earlier leader may still serve confirmed reads. */
-  private static void requireNoLease(SimWorld world, Ledger leading) {
+  private static void requireNoReadLease(SimWorld world, Ledger leading) {
     for (SimNode node : world.nodes) {
       Ledger other = node.isServing() ? world.oracle.ledgerOf(node) : null;
       if (node != leading.leader && other != null && isEarlier(other, leading)) {
         other.replacedNanos = Math.min(other.replacedNanos, world.timeline.nowNanos());
-        if (node.holdsLease()) {
+        if (node.holdsReadLease()) {
           throw new InvariantViolation(
-              Invariant.LEASE,
+              Invariant.READ_LEASE,
               leading.leadership + " while " + node + " may serve " + other.leadership);
         }
       }

@@ -39,9 +39,9 @@ final class LeadershipMutants {
         Mutant.of(
             "the leader confirms what its own disk has not persisted",
             Invariant.PERSISTED_FIRST,
-            "Write.java",
-            "return diskPosition <= position;",
-            "return diskPosition <= position || writeQuorum >= 0;"),
+            "Confirmer.java",
+            "return progress.isPersisted(write.diskPosition);",
+            "return true;"),
         Mutant.of(
             "a node votes twice in an epoch",
             Invariant.ONE_VOTE_PER_EPOCH,
@@ -100,7 +100,7 @@ final class LeadershipMutants {
             "a partial snapshot is resumed although tombstones were collected",
             Invariant.APPLIED_IS_A_PREFIX,
             "CatchUp.java",
-            "\n        || retention.tombstoneFloor() > snapshot.tombstonesNeededAbove()",
+            "|| writes.tombstoneFloor() > snapshot.tombstonesNeededAbove()",
             ""),
         Mutant.of(
             "a chunk of another snapshot is accepted",
@@ -158,13 +158,13 @@ final class LeadershipMutants {
             "return 0;"),
         Mutant.of(
             "confirmed reads need no lease",
-            Invariant.LEASE,
-            "Leader.java",
-            "return contact.readableUntilNanos();",
+            Invariant.READ_LEASE,
+            "QuorumContact.java",
+            "return followers.readLeaseUntilNanos(minimum.readLeaseQuorum());",
             "return Long.MAX_VALUE;"),
         Mutant.of(
             "a follower votes despite a lease",
-            Invariant.LEASE,
+            Invariant.READ_LEASE,
             "Follower.java",
             "} else if (!request.force()) {",
             "} else if (nowNanos < 0) {"),
@@ -214,8 +214,8 @@ final class LeadershipMutants {
             "an old leader does not step down",
             Invariant.CONVERGENCE,
             "RoleManager.java",
-            "leader.settings().elected() && leader.newerLeadership() != null",
-            "leader.newerLeadership() != null && nowNanos < 0"),
+            "leader.settings().elected() && leader.replicator().newerLeadership() != null",
+            "nowNanos < 0"),
         Mutant.of(
             "inherited writes are served before followers have entered",
             Invariant.ENTERED_BEFORE_SERVICE,

@@ -4,6 +4,7 @@ import io.quorate.core.Cores;
 import io.quorate.core.data.Revision;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.sim.InvariantViolation.Invariant;
+import io.quorate.core.state.RequestBudget.Account;
 import io.quorate.core.view.FollowerView;
 import io.quorate.core.view.WriteView;
 import java.util.List;
@@ -29,6 +30,18 @@ final class LimitCheck {
     }
     links.forEach(SimLink::checkFollower);
     checkBacklog(world, leader);
+  }
+
+  /** In a converged cluster, only reads and the leader's responses to absent clients take heap. */
+  static void checkBudgetReturned(SimNode node) {
+    for (Account account : Account.values()) {
+      boolean mayBeUsed =
+          account == Account.READS || (account == Account.RESPONSES && node.isServing());
+      long used = node.node().budget().used(account);
+      if (used < 0 || (used > 0 && !mayBeUsed)) {
+        throw new InvariantViolation(Invariant.LIMITS, node + " has " + used + " bytes " + account);
+      }
+    }
   }
 
   /**

@@ -1,9 +1,9 @@
 package io.quorate.core.sim;
 
 import io.quorate.core.data.QuorumPolicy;
-import io.quorate.core.leader.MinimumQuorum;
 import io.quorate.core.membership.ClusterChangeOutcome;
 import io.quorate.core.membership.QuorumChange;
+import io.quorate.core.quorum.MinimumQuorum;
 import io.quorate.core.sim.InvariantViolation.Invariant;
 import io.quorate.core.state.NodeState;
 import java.util.ArrayList;

@@ -167,8 +167,8 @@ final class NodeMonitor {
    */
   void checkVoteReply(Leadership candidate, Reply reply) {
     if (reply.verdict() != Reply.Verdict.ACCEPTED) {
-      if (reply.verdict() == Reply.Verdict.BLOCKED_BY_LEASE) {
-        world.events.record(SimEvent.VOTE_BLOCKED_BY_LEASE);
+      if (reply.verdict() == Reply.Verdict.BLOCKED_BY_READ_LEASE) {
+        world.events.record(SimEvent.VOTE_BLOCKED_BY_READ_LEASE);
       }
       return;
     }

@@ -32,7 +32,7 @@ final class Operator {
   private static final int MAX_LEADERLESS_ROUNDS = 8;
 
   /** Longer than the longest lease, which a new leader may have to wait for. */
-  private static final int LEASE_WAIT_ROUNDS = 12;
+  private static final int READ_LEASE_WAIT_ROUNDS = 12;
 
   /** After this many refusals in the calm phase, the operator forces the promotion. */
   private static final int MAX_REFUSALS = 3;
@@ -100,7 +100,7 @@ final class Operator {
       }
       return;
     }
-    if (roundsWithoutLeader > (calm ? LEASE_WAIT_ROUNDS : MAX_LEADERLESS_ROUNDS)) {
+    if (roundsWithoutLeader > (calm ? READ_LEASE_WAIT_ROUNDS : MAX_LEADERLESS_ROUNDS)) {
       roundsWithoutLeader = 0;
       boolean force = calm && refusals > MAX_REFUSALS;
       promote(force ? mostUpToDate() : world.anyNode(random), force);
@@ -175,6 +175,7 @@ final class Operator {
     node.run(
         () ->
             node.node()
+                .operator()
                 .promote(
                     force,
                     node.nowNanos() + random.nextLong(50, 500) * Plan.MILLI,
@@ -205,6 +206,7 @@ final class Operator {
         () -> {
           from.clusterChanges++;
           from.node()
+              .operator()
               .switchOver(
                   to,
                   from.nowNanos() + timeoutNanos.getAsLong(),
@@ -247,6 +249,7 @@ final class Operator {
           leader.clusterChanges++;
           leader
               .node()
+              .operator()
               .changeMembers(
                   request,
                   leader.nowNanos() + timeoutNanos.getAsLong(),
@@ -271,6 +274,7 @@ final class Operator {
         () ->
             leader
                 .node()
+                .operator()
                 .changeQuorums(
                     change,
                     leader.nowNanos() + random.nextLong(5, 200) * Plan.MILLI,

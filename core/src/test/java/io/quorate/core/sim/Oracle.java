@@ -8,8 +8,8 @@ import io.quorate.core.data.Membership;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.data.Revision;
 import io.quorate.core.data.Sequence;
+import io.quorate.core.kv.Waiter;
 import io.quorate.core.leader.Leader;
-import io.quorate.core.leader.Waiter;
 import io.quorate.core.message.Reply;
 import io.quorate.core.sim.InvariantViolation.Invariant;
 import io.quorate.core.state.NodeState;
@@ -54,8 +54,8 @@ final class Oracle {
   final MembershipCheck members = new MembershipCheck();
   final MinimumCheck minimum;
   final SettingsCheck settings;
+  final ReadLeaseCheck readLeases;
   final LeaseCheck leases;
-  final KeyLeaseCheck keyLeases;
   final ZoneCheck zones;
   final WaitCheck waits;
   private final AppendedCheck appended;
@@ -72,8 +72,8 @@ final class Oracle {
     this.settings = new SettingsCheck(world);
     this.zones = new ZoneCheck(world);
     this.waits = new WaitCheck(world);
-    this.leases = new LeaseCheck(world);
-    this.keyLeases = new KeyLeaseCheck(world, this);
+    this.readLeases = new ReadLeaseCheck(world);
+    this.leases = new LeaseCheck(world, this);
     this.expiries = new ExpiryCheck(world, this);
     this.idempotency = new IdempotencyCheck(world, this);
     this.serial = new SerializabilityCheck(world, this);
@@ -116,7 +116,7 @@ final class Oracle {
       checkLeader(node.leader(), ledger);
       if (ledger.served) {
         atomicity.confirmed(node.leader(), ledger);
-        keyLeases.observeConfirmed(ledger);
+        leases.observeConfirmed(ledger);
         serial.observe(node.leader(), ledger);
       }
     } else {
@@ -157,7 +157,7 @@ final class Oracle {
     minimum.onBegin(begun, ledgers.values());
     ledgers.put(epochState.leadership(), begun);
     settings.onBegin(begun);
-    keyLeases.inherited(begun);
+    leases.inherited(begun);
     atomicity.inherited(begun);
     idempotency.inherited(begun);
     if (!begun.unclean && world.plan.durable()) {
@@ -362,8 +362,13 @@ final class Oracle {
           case SEQUENCE_UNSUPPORTED ->
               throw new InvariantViolation(Invariant.SEQUENCES, request + ": " + refusal);
           case NO_SUCH_LEASE, LEASE_CONFLICT, TOO_MANY_LEASED_KEYS -> SimEvent.REFUSED_FOR_LEASE;
+          case QUEUE_TIMEOUT -> SimEvent.TIMED_OUT_IN_QUEUE;
           case MOVED -> SimEvent.MOVED;
         });
+    if (refusal.kind() == Refusal.Kind.DISK_FULL && !request.node.node().state().disk().isFull()) {
+      throw new InvariantViolation(
+          Invariant.RESPONSES, request + " takes a busy log for a full disk");
+    }
     if (refusal.kind() == Refusal.Kind.CONDITION_UNMET) {
       conditions.unmet(ledgerOf(request.node), request);
     }
@@ -402,7 +407,7 @@ final class Oracle {
         && request.idempotency == null
         && write == write.last()
         && !ledger.mayHaveWaited(write)
-        && !keyLeases.concerns(write.key)) {
+        && !leases.concerns(write.key)) {
       boolean causedByReply = replyReceiver == request.node;
       ledger.completions.onConfirmed(
           write, causedByReply ? replyingFollower : CompletionCheck.NOBODY);
@@ -464,8 +469,8 @@ final class Oracle {
       return;
     }
     Entry entry = node.leader().store().confirmed(keys.get(key));
-    if (!node.holdsLease()) {
-      world.events.record(SimEvent.READ_WITHOUT_LEASE);
+    if (!node.holdsReadLease()) {
+      world.events.record(SimEvent.READ_WITHOUT_READ_LEASE);
       return;
     }
     reads.check(ledger, key, entry);

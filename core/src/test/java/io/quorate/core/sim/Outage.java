@@ -4,9 +4,9 @@ import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.data.Revision;
-import io.quorate.core.leader.Change;
-import io.quorate.core.leader.Condition;
-import io.quorate.core.leader.Waiter;
+import io.quorate.core.kv.Change;
+import io.quorate.core.kv.Condition;
+import io.quorate.core.kv.Waiter;
 import io.quorate.core.membership.QuorumChange;
 import io.quorate.core.sim.InvariantViolation.Invariant;
 import io.quorate.core.store.Entry;
@@ -120,7 +120,7 @@ final class Outage {
           return current != null
               && (locking.appended == null || entry == null || entry.isTombstone());
         });
-    if (world.plan.leaseNanos() <= Plan.LINK_TIMEOUT_NANOS) {
+    if (world.plan.readLeaseNanos() <= Plan.LINK_TIMEOUT_NANOS) {
       await(
           "a node does not notice that it is cut off",
           () ->
@@ -211,7 +211,7 @@ final class Outage {
         () -> {
           SimNode current = survivingLeader();
           return current != null
-              && current.leader().readableUntilNanos() > current.nowNanos()
+              && current.leader().contact().readableUntilNanos() > current.nowNanos()
               && !current.node().isCutOff(current.nowNanos())
               && current.node().feed().latest().compareTo(written) >= 0;
         });

@@ -13,7 +13,7 @@ import java.util.SplittableRandom;
  * @param initialMinimum the minimum write quorum with which the cluster is created
  * @param keys few, so that writes often hit the same key
  * @param persistNanos longest time that a disk takes to persist a write
- * @param leaseNanos lease for confirmed reads
+ * @param readLeaseNanos lease for confirmed reads
  * @param stormNanos faults and writes last at least this long, and for at least stormEvents events
  * @param writeEveryNanos mean time between requests of clients
  * @param faultEveryNanos mean time between faults
@@ -33,7 +33,7 @@ record Plan(
     int startQuorum,
     LeaderLimits limits,
     long persistNanos,
-    long leaseNanos,
+    long readLeaseNanos,
     long maxInjectedDelayNanos,
     long stormEvents,
     long stormNanos,
@@ -90,7 +90,7 @@ record Plan(
         durable && !automatic && random.nextBoolean()
             ? random.nextInt(1, Math.max(1, followers) + 1)
             : 1;
-    long leaseNanos =
+    long readLeaseNanos =
         random.nextInt(2) == 0 ? 40 * MILLI : random.nextLong(20 * MILLI, 250 * MILLI);
     return new Plan(
         followers,
@@ -100,7 +100,7 @@ record Plan(
         random.nextInt(0, followers + 1),
         drawLimits(random, longSnapshots),
         random.nextInt(3) == 0 ? 200 * MICRO : random.nextLong(20 * MILLI),
-        leaseNanos,
+        readLeaseNanos,
         random.nextInt(4) == 0 ? 0 : random.nextLong((random.nextInt(4) == 0 ? 10 : 3) * MILLI),
         random.nextLong(2_000, 3_500),
         durable ? random.nextLong(300 * MILLI, 900 * MILLI) : leaderRestarts ? 200 * MILLI : 0,
@@ -118,7 +118,9 @@ record Plan(
             automatic,
             automatic,
             random.nextLong(5 * MILLI, 60 * MILLI),
-            random.nextBoolean() ? leaseNanos : random.nextLong(20 * MILLI, leaseNanos + 1)),
+            random.nextBoolean()
+                ? readLeaseNanos
+                : random.nextLong(20 * MILLI, readLeaseNanos + 1)),
         durable && random.nextInt(3) == 0);
   }
 
@@ -133,7 +135,7 @@ record Plan(
         .storeBytes(smallStore ? random.nextLong(600, 2_500) : 1 << 24)
         .backlogBytes(smallBacklog ? random.nextLong(800, 4_000) : 64 * 1024)
         .waitingWrites(random.nextInt(6, 60))
-        .pendingBytes(random.nextLong(3_000, 20_000))
+        .pendingBytes(random.nextLong(18_000, 120_000))
         .overdueWrites(random.nextInt(2, 20))
         .window(random.nextInt(3, 40), random.nextLong(800, 8_000))
         .chunkBytes(longSnapshots ? 100 : random.nextInt(100, 500))

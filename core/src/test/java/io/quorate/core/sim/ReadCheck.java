@@ -24,7 +24,7 @@ final class ReadCheck {
     if (presence == Presence.ABSENT) {
       requireFinalAbsence(ledger, key);
     } else if (presence == Presence.PRESENT) {
-      oracle.keyLeases.read(ledger, key);
+      oracle.leases.read(ledger, key);
     }
     oracle
         .events()

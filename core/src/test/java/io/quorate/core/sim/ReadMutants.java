@@ -18,13 +18,13 @@ final class ReadMutants {
             "? ABSENT : PRESENT;"),
         Mutant.of(
             "a reader relies on a lease from before a suspension",
-            Invariant.LEASE,
+            Invariant.READ_LEASE,
             "ReadLease.java",
             "return nowNanos < endNanos(offsetMillis(wallMillis, nowNanos));",
             "return nowNanos < untilNanos;"),
         Mutant.of(
             "a reader gets a lease from a heartbeat that was sent before a suspension",
-            Invariant.LEASE,
+            Invariant.READ_LEASE,
             "Replicator.java",
             "follower.heartbeatInFlight = false;",
             "follower.heartbeatInFlight = false;"
@@ -32,8 +32,8 @@ final class ReadMutants {
         Mutant.of(
             "a condition, unlike a reader, needs no lease to fail",
             Invariant.CONDITIONS,
-            "Leader.java",
-            "resolved = refusals.guard(resolved);",
-            ""));
+            "Proposer.java",
+            "refusal.reportsState() && !contact.holdsReadLease(nowNanos)",
+            "false"));
   }
 }

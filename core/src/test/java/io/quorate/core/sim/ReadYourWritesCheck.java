@@ -1,6 +1,6 @@
 package io.quorate.core.sim;
 
-import io.quorate.core.feed.VersionWaitOutcome;
+import io.quorate.core.response.VersionWaitOutcome;
 import io.quorate.core.sim.InvariantViolation.Invariant;
 import io.quorate.core.store.Entry;
 import java.util.ArrayList;
@@ -41,9 +41,11 @@ final class ReadYourWritesCheck {
     }
     ClientWrite write = confirmed.get(random.nextInt(confirmed.size()));
     node.node()
+        .clients()
         .awaitVersion(
             write.revision,
             node.nowNanos() + 50 * Plan.MILLI,
+            /* requestBytes= */ 0,
             reached -> check(node, write, reached),
             node.nowNanos());
   }

@@ -3,7 +3,7 @@ package io.quorate.core.sim;
 import io.quorate.core.data.ClientSlot;
 import io.quorate.core.data.Receipt;
 import io.quorate.core.data.Sequence;
-import io.quorate.core.leader.WriteRequest;
+import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.state.NodeState;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;

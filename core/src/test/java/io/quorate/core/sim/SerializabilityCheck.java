@@ -1,12 +1,12 @@
 package io.quorate.core.sim;
 
 import io.quorate.core.data.Revision;
-import io.quorate.core.leader.Change;
-import io.quorate.core.leader.Condition;
+import io.quorate.core.kv.Change;
+import io.quorate.core.kv.Condition;
+import io.quorate.core.kv.Operation;
+import io.quorate.core.kv.ReadOnlyBatch;
+import io.quorate.core.kv.Results;
 import io.quorate.core.leader.Leader;
-import io.quorate.core.leader.Operation;
-import io.quorate.core.leader.ReadOnlyBatch;
-import io.quorate.core.leader.Results;
 import io.quorate.core.sim.InvariantViolation.Invariant;
 import io.quorate.core.store.Entry;
 import java.math.BigInteger;

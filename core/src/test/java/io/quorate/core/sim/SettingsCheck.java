@@ -29,6 +29,7 @@ final class SettingsCheck {
           world.trace(() -> "operator sends " + leader + " " + settings);
           leader
               .node()
+              .operator()
               .changeSettings(
                   settings,
                   leader.nowNanos() + 2 * Plan.LINK_TIMEOUT_NANOS,

@@ -22,8 +22,12 @@ final class SimEncoder {
         end++;
       }
       long first = batch.get(begin).version();
-      if (!leader.encoded(
-          first, first + end - begin - 1, (array, from, bytes) -> read(array, from, bytes, sent))) {
+      if (!leader
+          .replicator()
+          .encoded(
+              first,
+              first + end - begin - 1,
+              (array, from, bytes) -> read(array, from, bytes, sent))) {
         sent.addAll(batch.subList(begin, end));
       }
       begin = end;

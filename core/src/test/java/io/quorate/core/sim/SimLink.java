@@ -141,9 +141,9 @@ final class SimLink {
                 Invariant.CONVERGENCE, target + " refuses the list " + sentMembers);
           }
           long now = target.nowNanos();
-          world.oracle.leases.onHeartbeat(target, message);
-          node.onHeartbeat(message, address, sentMembers, respond, now);
-          node.onClusterTime(message.leadership(), sentMillis, now);
+          world.oracle.readLeases.onHeartbeat(target, message);
+          node.peers().onHeartbeat(message, address, sentMembers, respond, now);
+          node.peers().onClusterTime(message.leadership(), sentMillis, now);
           node.guard().onHeartbeat(sender, message.leadership());
         },
         target::checkReply,
@@ -154,7 +154,7 @@ final class SimLink {
           }
           request.done = true;
           recordAcknowledged(reply);
-          owner.node().onHeartbeatReply(peer, number, reply, owner.nowNanos());
+          owner.node().peers().onHeartbeatReply(peer, number, reply, owner.nowNanos());
         });
   }
 
@@ -165,15 +165,16 @@ final class SimLink {
         (node, respond) -> {
           Leadership before = node.state().votedFor();
           boolean isRepeated = before.equals(message.proposed());
-          node.onVoteRequest(
-              message,
-              reply -> {
-                if (!isRepeated) {
-                  LeaseCheck.onVoteReply(message, reply);
-                }
-                respond.accept(reply);
-              },
-              target.nowNanos());
+          node.peers()
+              .onVoteRequest(
+                  message,
+                  reply -> {
+                    if (!isRepeated) {
+                      ReadLeaseCheck.onVoteReply(message, reply);
+                    }
+                    respond.accept(reply);
+                  },
+                  target.nowNanos());
           if (!isRepeated && node.state().votedFor().equals(message.proposed())) {
             target.votesCast++;
             MembershipCheck.onVote(node, message);
@@ -185,7 +186,7 @@ final class SimLink {
         },
         reply -> {
           request.done = true;
-          owner.node().onVoteReply(peer, number, reply, owner.nowNanos());
+          owner.node().peers().onVoteReply(peer, number, reply, owner.nowNanos());
         });
   }
 
@@ -193,23 +194,23 @@ final class SimLink {
     Request request = newControlRequest(number);
     this.<@Nullable SnapshotChunk>transmit(
         request,
-        (node, respond) -> node.onPull(message, respond, target.nowNanos()),
+        (node, respond) -> node.peers().onPull(message, respond, target.nowNanos()),
         chunk -> {},
         chunk -> {
           request.done = true;
           if (chunk != null) {
             world.events.record(SimEvent.STATE_PULLED);
           }
-          owner.node().onPullReply(peer, number, chunk, owner.nowNanos());
+          owner.node().peers().onPullReply(peer, number, chunk, owner.nowNanos());
         });
   }
 
   void invite(Leadership leadership) {
     this.<Reply>transmit(
         new Request(session),
-        (node, respond) -> node.onTimeoutNow(leadership, respond, target.nowNanos()),
+        (node, respond) -> node.peers().onTimeoutNow(leadership, respond, target.nowNanos()),
         reply -> {},
-        reply -> owner.node().onTimeoutNowReply(reply, owner.nowNanos()));
+        reply -> owner.node().peers().onTimeoutNowReply(reply, owner.nowNanos()));
   }
 
   private @Nullable ClusterHeader requestHeader() {
@@ -277,7 +278,8 @@ final class SimLink {
     if (closed || receiver == null || leader == null || batch.isEmpty()) {
       return;
     }
-    Append message = leader.newAppendRequest(receiver, SimEncoder.asSent(leader, batch));
+    Append message =
+        leader.replicator().newAppendRequest(receiver, SimEncoder.asSent(leader, batch));
     world.oracle.atomicity.sent(message);
     LimitCheck.observeTombstoneFloor(world, owner, message.tombstoneFloor());
     this.<Reply>transmit(
@@ -288,12 +290,12 @@ final class SimLink {
           if (!disk.isFull() && disk.freeBytes() <= Mutation.sizeBytes(message.mutations())) {
             world.events.record(SimEvent.APPEND_FOUND_LOG_BUSY);
           }
-          node.onAppend(message, respond, target.nowNanos());
+          node.peers().onAppend(message, respond, target.nowNanos());
         },
         reply -> target.monitor().checkAppendReply(message, reply),
         reply -> {
           recordAcknowledged(reply);
-          owner.node().onAppendReply(peer, reply, owner.nowNanos());
+          owner.node().peers().onAppendReply(peer, reply, owner.nowNanos());
         });
   }
 
@@ -344,7 +346,7 @@ final class SimLink {
         request,
         (node, respond) -> {
           world.oracle.recordQuorums();
-          node.onSnapshot(chunk, respond, target.nowNanos());
+          node.peers().onSnapshot(chunk, respond, target.nowNanos());
         },
         target::checkReply,
         reply -> {
@@ -363,7 +365,7 @@ final class SimLink {
           }
           request.done = true;
           recordAcknowledged(reply);
-          owner.node().onSnapshotReply(peer, chunk, reply, owner.nowNanos());
+          owner.node().peers().onSnapshotReply(peer, chunk, reply, owner.nowNanos());
         });
   }
 
@@ -433,7 +435,7 @@ final class SimLink {
 
   private void receiveClusterTime(@Nullable Object response, long sentMillis) {
     if (response instanceof Reply reply) {
-      owner.node().onClusterTime(reply, sentMillis, owner.nowNanos());
+      owner.node().peers().onClusterTime(reply, sentMillis, owner.nowNanos());
     }
   }
 
@@ -461,7 +463,7 @@ final class SimLink {
         () -> {
           if (!closed && !request.done && request.session == session) {
             request.done = true;
-            owner.node().onRequestFailed(peer, session, owner.nowNanos());
+            owner.node().peers().onRequestFailed(peer, session, owner.nowNanos());
           }
         });
   }

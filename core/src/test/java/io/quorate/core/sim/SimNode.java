@@ -65,7 +65,7 @@ final class SimNode implements Outbox {
   private long sleptNanos;
 
   /** Since when this leader has held its lease, on its own clock; null if it holds none. */
-  private @Nullable Long leaseSinceNanos;
+  private @Nullable Long readLeaseSinceNanos;
 
   /** Since when this follower has had uninterrupted leader contact, on its own clock; or null. */
   private @Nullable Long leaderContactSinceNanos;
@@ -121,8 +121,8 @@ final class SimNode implements Outbox {
   }
 
   /** Whether a reader on another thread would find that this leader has its lease. */
-  boolean holdsLease() {
-    return leader().readLease().holds(wall.millis(nowNanos()), nowNanos());
+  boolean holdsReadLease() {
+    return leader().contact().readLease().holds(wall.millis(nowNanos()), nowNanos());
   }
 
   SimWorld world() {
@@ -237,8 +237,8 @@ final class SimNode implements Outbox {
             world.plan.durable(),
             world.plan::automatic,
             world.plan.initialMinimum(),
-            world.plan.durable() ? world.plan.leaseNanos() : 0,
-            world.plan.durable() ? world.plan.leaseNanos() : 0,
+            world.plan.durable() ? world.plan.readLeaseNanos() : 0,
+            world.plan.durable() ? world.plan.readLeaseNanos() : 0,
             world.plan.availability(),
             world.plan.limits(),
             wall,
@@ -273,7 +273,7 @@ final class SimNode implements Outbox {
         resetConnections();
       }
       node = null;
-      leaseSinceNanos = null;
+      readLeaseSinceNanos = null;
       leaderContactSinceNanos = null;
       links = List.of();
       pendingRequests.clear();
@@ -292,7 +292,7 @@ final class SimNode implements Outbox {
     for (SimNode other : world.nodes) {
       world.timeline.after(
           random.nextLong(Plan.MILLI),
-          () -> other.run(() -> other.node().onDisconnected(leadership)));
+          () -> other.run(() -> other.node().peers().onDisconnected(leadership)));
     }
   }
 
@@ -358,14 +358,14 @@ final class SimNode implements Outbox {
           tickedNanos = nowNanos();
           node().tick(nowNanos());
           // At least until the next tick, so that no break in between is missed.
-          boolean holdsLease =
-              isServing() && leader().readableUntilNanos() > nowNanos() + Plan.TICK_NANOS;
-          leaseSinceNanos = since(holdsLease, leaseSinceNanos);
+          boolean holdsReadLease =
+              isServing() && leader().contact().readableUntilNanos() > nowNanos() + Plan.TICK_NANOS;
+          readLeaseSinceNanos = since(holdsReadLease, readLeaseSinceNanos);
           leaderContactSinceNanos =
               since(
                   node().hasLiveLeader(nowNanos() + 2 * Plan.TICK_NANOS), leaderContactSinceNanos);
           LimitCheck.check(world, this, links);
-          world.oracle.leases.check(this);
+          world.oracle.readLeases.check(this);
         });
     ticks++;
     if (node != null && ticks % RECEIPT_CHECK_INTERVAL_TICKS == 0) {
@@ -379,8 +379,8 @@ final class SimNode implements Outbox {
   }
 
   /** Whether this node leads and has held its lease without interruption for this long. */
-  boolean hasHeldLeaseFor(long nanos) {
-    return hasLasted(leaseSinceNanos, nanos);
+  boolean hasHeldReadLeaseFor(long nanos) {
+    return hasLasted(readLeaseSinceNanos, nanos);
   }
 
   /** Whether this node has had uninterrupted leader contact for this long. */

@@ -19,7 +19,7 @@ final class SimWorld {
   final Oracle oracle;
   final SequenceClients sequenceClients;
   final TransactionClients transactionClients;
-  final KeyLeaseClients keyLeaseClients;
+  final LeaseClients leaseClients;
   final List<SimNode> nodes = new ArrayList<>();
   private final boolean traced;
   private long requests;
@@ -38,7 +38,7 @@ final class SimWorld {
     this.sequenceClients = new SequenceClients(randomFor("sequences"));
     this.oracle = new Oracle(this);
     this.transactionClients = new TransactionClients(this);
-    this.keyLeaseClients = new KeyLeaseClients(this);
+    this.leaseClients = new LeaseClients(this);
     trace(plan::toString);
     trace(zones::toString);
     for (int index = 0; index < plan.totalNodes(); index++) {

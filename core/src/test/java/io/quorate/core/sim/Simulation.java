@@ -99,6 +99,7 @@ final class Simulation {
     }
     SimNode leader = world.leader();
     if (leader != null) {
+      LimitCheck.checkBudgetReturned(leader);
       for (int key = 0; key < world.plan.keys(); key++) {
         world.oracle.readConfirmed(leader, key);
       }
@@ -137,14 +138,15 @@ final class Simulation {
           + " at "
           + oldest.node;
     }
-    if (world.oracle.waits.anyWaiting() || node.node().queuedWrites() > 0) {
+    if (world.oracle.waits.anyWaiting() || node.node().clients().queuedWrites() > 0) {
       return "writes still wait for their conditions or their responses";
     }
     if (members.config().isChanging()) {
       return "a membership change is in progress: " + members;
     }
     List<FollowerView> views = leader.followers().views(node.nowNanos());
-    if (leader.confirmedVersion() != ledger.appended() || leader.status().heldBackBy() != null) {
+    if (leader.confirmedVersion() != ledger.appended()
+        || leader.writes().status().heldBackBy() != null) {
       return "confirmed through "
           + leader.confirmedVersion()
           + " of "

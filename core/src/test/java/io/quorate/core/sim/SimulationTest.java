@@ -97,7 +97,7 @@ final class SimulationTest {
                 MembershipMutants.all(),
                 AvailabilityMutants.all(),
                 FeedMutants.all(),
-                KeyLeaseMutants.all(),
+                LeaseMutants.all(),
                 ReadMutants.all(),
                 SequenceMutants.all(),
                 TransactionMutants.all(),

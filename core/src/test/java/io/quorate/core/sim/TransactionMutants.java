@@ -14,7 +14,7 @@ final class TransactionMutants {
             "transaction: a dependent write is sent at once",
             Invariant.SOURCES_SURVIVE,
             "CatchUp.java",
-            "writes.barriers().of(write) > follower.acknowledged.through()",
+            "writes.barrierOf(write) > follower.acknowledged.through()",
             "false"),
         Mutant.of(
             "transaction: a transfer overtakes the one before",
@@ -81,9 +81,21 @@ final class TransactionMutants {
         Mutant.of(
             "transaction: a stuck write is shown out of order",
             Invariant.SERIALIZABLE,
-            "AppendedWrites.java",
-            "streamingZones) && isNextInOrder(write)",
-            "streamingZones) && pending.get(write.version()) != null"),
+            "Confirmer.java",
+            "isPersisted(write) && isNextInOrder(write)",
+            "isPersisted(write)"),
+        Mutant.of(
+            "transaction: a retry omits the reads of a stuck write",
+            Invariant.RESULTS,
+            "Retries.java",
+            "? earlier.results",
+            "? new Results(List.of(), receipt.sums())"),
+        Mutant.of(
+            "transaction: a retry omits the reads of a pending write",
+            Invariant.RESULTS,
+            "Retries.java",
+            "return write.reads().results();",
+            "return new Results(List.of(), receipt.sums());"),
         Mutant.of(
             "transaction: a blocked write is forgotten",
             Invariant.CONVERGENCE,
@@ -105,9 +117,9 @@ final class TransactionMutants {
         Mutant.of(
             "transaction: a get beside a write misses pending writes",
             Invariant.RESULTS,
-            "Leader.java",
-            "store()::newest",
-            "store()::confirmed"),
+            "Proposer.java",
+            "store::newest",
+            "store::confirmed"),
         Mutant.of(
             "transaction: the sums are not replicated",
             Invariant.RESULTS,
@@ -123,8 +135,8 @@ final class TransactionMutants {
         Mutant.of(
             "transaction: a condition fails for a write that may be lost",
             Invariant.CONDITIONS,
-            "UnmetConditions.java",
-            "unmet.seenVersion == mutation.version()",
+            "HeldRefusal.java",
+            "pending.covering(seen.seenVersion()) == null",
             "true"));
   }
 }

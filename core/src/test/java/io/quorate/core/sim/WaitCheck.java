@@ -1,10 +1,11 @@
 package io.quorate.core.sim;
 
+import io.quorate.core.data.Disk;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Refusal;
-import io.quorate.core.leader.Change;
-import io.quorate.core.leader.Followers;
+import io.quorate.core.kv.Change;
+import io.quorate.core.replicate.Followers;
 import io.quorate.core.sim.InvariantViolation.Invariant;
 import io.quorate.core.state.ServingState;
 import io.quorate.core.view.FollowerState;
@@ -124,10 +125,10 @@ final class WaitCheck {
   }
 
   /**
-   * A ready waiter may stay queued while the node hands over its leadership, while its quorum is in
-   * doubt, or behind an earlier request that is held up and shares a key. Such a chain begins at a
-   * ready reserved place or at a quorum in doubt. A reason that has ended counts until the next
-   * tick.
+   * A ready waiter may stay queued while the node hands over its leadership or its log is busy,
+   * while its quorum is in doubt, or behind an earlier request that is held up and shares a key.
+   * Such a chain begins at a ready reserved place or at a quorum in doubt. A reason that has ended
+   * counts until the next tick.
    */
   private void requireServed(Ledger ledger) {
     SimNode node = ledger.leader;
@@ -143,7 +144,10 @@ final class WaitCheck {
           heldUp.addAll(keys(earlier));
         }
       }
-      if (!client.queued || isHandingOver(node) || isHeldUp(client.request, heldUp, ledger)) {
+      if (!client.queued
+          || isHandingOver(node)
+          || isLogBusy(node)
+          || isHeldUp(client.request, heldUp, ledger)) {
         client.excusedAtTickNanos = node.tickedNanos;
       }
       if (client.excusedAtTickNanos != node.tickedNanos) {
@@ -168,6 +172,11 @@ final class WaitCheck {
         && (isNew
             || followers.views(nowNanos).stream()
                 .anyMatch(view -> !view.connected() && view.state() != FollowerState.PROBING));
+  }
+
+  private static boolean isLogBusy(SimNode node) {
+    Disk disk = node.node().state().disk();
+    return disk.freeBytes() < Long.MAX_VALUE && !disk.isFull();
   }
 
   /** A leader also starts a switchover itself, to reach its zone or to be replaced. */

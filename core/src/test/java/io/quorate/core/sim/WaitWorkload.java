@@ -1,10 +1,10 @@
 package io.quorate.core.sim;
 
 import io.quorate.core.data.Receipt;
-import io.quorate.core.leader.Change;
-import io.quorate.core.leader.Condition;
-import io.quorate.core.leader.WriteRequest;
-import io.quorate.core.role.WaitingWrite;
+import io.quorate.core.kv.Change;
+import io.quorate.core.kv.Condition;
+import io.quorate.core.kv.WriteRequest;
+import io.quorate.core.queue.WaitingWrite;
 import io.quorate.core.store.EntityTags;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -84,7 +84,7 @@ final class WaitWorkload {
     var options =
         new WaitingWrite.Options(0, endNanos, endNanos, RESERVE_NANOS, Plan.LONG_TIMEOUT_NANOS);
     var client = new WaitingClient(request, options, this::pollAgain);
-    node.run(() -> node.node().enqueue(client.write, node.nowNanos()));
+    node.run(() -> node.node().clients().enqueue(client.write, node.nowNanos()));
     if (random.nextBoolean()) {
       world.timeline.after(
           random.nextLong(2 * Plan.LINK_TIMEOUT_NANOS), () -> node.run(() -> disconnect(client)));
@@ -99,7 +99,7 @@ final class WaitWorkload {
     var options =
         new WaitingWrite.Options(ticket, endNanos, pollEndNanos, RESERVE_NANOS, timeoutNanos);
     var client = new WaitingClient(request, options, this::pollAgain);
-    node.node().enqueue(client.write, node.nowNanos());
+    node.node().clients().enqueue(client.write, node.nowNanos());
     if (random.nextInt(4) == 0) {
       later(client, 30 * Plan.MILLI, () -> disconnect(client));
     }
@@ -119,7 +119,7 @@ final class WaitWorkload {
     client.abandoned = true;
     client.reservedBy = null;
     SimNode node = client.request.node;
-    node.node().withdraw(client.write, /* abandoned= */ true, node.nowNanos());
+    node.node().clients().withdraw(client.write, /* abandoned= */ true, node.nowNanos());
     world.oracle.waits.add(client);
   }
 

@@ -1,11 +1,11 @@
 package io.quorate.core.sim;
 
 import io.quorate.core.data.Refusal;
-import io.quorate.core.leader.Change;
-import io.quorate.core.leader.Condition;
-import io.quorate.core.leader.Waiter;
-import io.quorate.core.leader.Write;
-import io.quorate.core.role.WaitingWrite;
+import io.quorate.core.kv.Change;
+import io.quorate.core.kv.Condition;
+import io.quorate.core.kv.Waiter;
+import io.quorate.core.kv.WriteResult;
+import io.quorate.core.queue.WaitingWrite;
 import io.quorate.core.store.EntityTags;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,7 +76,7 @@ final class WaitingClient implements Waiter, WaitingWrite.Listener {
 
   /** Announces the deletes that the oracle will accept. */
   @Override
-  public Waiter onRevoking() {
+  public Waiter onRevoking(int writeQuorum) {
     check.revoking(this);
     revoked = true;
     SimNode node = request.node;
@@ -86,7 +86,7 @@ final class WaitingClient implements Waiter, WaitingWrite.Listener {
       deletes.add(new Change(node.world().oracle.keys.get(put.key), null, unchanged, 0));
     }
     var revocation =
-        new ClientRequest(node.world(), node, deletes, null, request.required, node.nowNanos());
+        new ClientRequest(node.world(), node, deletes, null, writeQuorum, node.nowNanos());
     node.pendingRequests.add(revocation);
     check.revocations.add(revocation);
     return revocation;
@@ -98,7 +98,7 @@ final class WaitingClient implements Waiter, WaitingWrite.Listener {
   }
 
   @Override
-  public void completed(Write applied, Outcome outcome) {
+  public void completed(WriteResult applied, Outcome outcome) {
     request.completed(applied, outcome);
   }
 

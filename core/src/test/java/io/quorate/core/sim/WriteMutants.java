@@ -47,7 +47,7 @@ final class WriteMutants {
         Mutant.of(
             "a follower ignores its leader's time",
             Invariant.CONVERGENCE,
-            "Node.java",
+            "PeerMessages.java",
             "failStop.run(() -> clock.syncToLeader(clusterMillis, nowNanos));",
             ""),
         Mutant.of(
@@ -65,7 +65,7 @@ final class WriteMutants {
         Mutant.of(
             "a value is deleted with no quorum",
             Invariant.EXPIRY,
-            "Expirer.java",
+            "Proposer.java",
             "return value.required() == 0",
             "return value.required() >= 0"),
         Mutant.of(
@@ -157,33 +157,31 @@ final class WriteMutants {
         Mutant.of(
             "a retry is applied again under a later leadership",
             Invariant.IDEMPOTENCY,
-            "AppendedWrites.java",
-            "if (idempotency == null || original == null || receipt == null) {",
-            "if (idempotency == null || original == null || receipt == null || "
-                + "original.epoch() != epoch()) {"),
+            "Proposer.java",
+            "if (original != null) {",
+            "if (original != null && original.epoch() == state.epochState().leadership().epoch()) {"),
         Mutant.of(
             "a retry is applied again once its write is confirmed",
             Invariant.IDEMPOTENCY,
-            "AppendedWrites.java",
-            "DuplicateRequests.completeConfirmed(original, "
-                + "followers.ackMaskOf(original.version()), request);",
-            "      return false;"),
+            "Proposer.java",
+            "if (original != null) {",
+            "if (original != null && confirmer.withoutQuorum(original.version()) != null) {"),
         Mutant.of(
             "a retry presumes the quorum of an inherited write",
             Invariant.IDEMPOTENCY,
-            "DuplicateRequests.java",
-            "return !marks.hasReached(",
-            "return marks.isEmpty() && !marks.hasReached("),
+            "Retries.java",
+            "return !isInherited(original) ||",
+            "return !isInherited(original) || !marks.isEmpty() ||"),
         Mutant.of(
             "a retry completes before its write is confirmed",
             Invariant.CONFIRMED_IS_HELD,
-            "AppendedWrites.java",
-            "inherited ? null : withoutQuorum(original.version());",
+            "Retries.java",
+            "isInherited(original) ? null : confirmer.withoutQuorum(original.version());",
             "null;"),
         Mutant.of(
             "the payload of a retry is not compared",
             Invariant.IDEMPOTENCY,
-            "AppendedWrites.java",
+            "Retries.java",
             "if (!receipt.fingerprint().equals(idempotency.fingerprint())) {",
             "if (receipt.fingerprint() == null) {"),
         Mutant.of(

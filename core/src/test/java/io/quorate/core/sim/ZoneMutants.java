@@ -15,7 +15,7 @@ final class ZoneMutants {
             "a confirmation ignores zones",
             Invariant.ZONE_LOSS_SURVIVED,
             "Write.java",
-            "&& reachedZones() >= requiredZones",
+            "&& zonesOf(holders) >= requiredZones",
             ""),
         Mutant.of(
             "the leader's zone counts twice",
@@ -32,8 +32,8 @@ final class ZoneMutants {
         Mutant.of(
             "a retry ignores zones",
             Invariant.ZONES_REACHED,
-            "ZonedRetries.java",
-            "write.requireZones(zones, writes.zones());",
-            ""));
+            "Retries.java",
+            "this.zones = request.zones();",
+            "this.zones = 1;"));
   }
 }

@@ -2,11 +2,9 @@ package io.quorate.core.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.Writes;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.MutationCodec;
-import io.quorate.core.leader.Write;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -29,16 +27,15 @@ final class BacklogTest {
       SplittableRandom random = new SplittableRandom(seed);
       long limitBytes = random.nextLong(100, 400_000);
       Backlog backlog = new Backlog(limitBytes, 0);
-      ArrayDeque<Write> model = new ArrayDeque<>();
+      ArrayDeque<Mutation> model = new ArrayDeque<>();
       long modelBytes = 0;
       for (long version = 1; version <= 6_000; version++) {
-        Write write =
-            Writes.put("key", random.nextInt(random.nextInt(20) == 0 ? 500 : 20), version);
-        backlog.append(write.last(), (int) (version % 7));
+        Mutation write = put(random.nextInt(random.nextInt(20) == 0 ? 500 : 20), version);
+        backlog.append(write, (int) (version % 7));
         model.add(write);
-        modelBytes += write.last().sizeBytes();
+        modelBytes += write.sizeBytes();
         while (modelBytes > limitBytes && model.size() > 1) {
-          modelBytes -= model.remove().last().sizeBytes();
+          modelBytes -= model.remove().sizeBytes();
         }
         assertThat(backlog.sizeBytes())
             .as("seed %s, version %s", seed, version)
@@ -46,8 +43,8 @@ final class BacklogTest {
         assertThat(backlog.first()).isEqualTo(model.element().version());
         assertThat(backlog.last()).isEqualTo(version);
       }
-      for (Write write : model) {
-        assertSame(held(backlog, write.version()), write.last());
+      for (Mutation write : model) {
+        assertSame(held(backlog, write.version()), write);
         assertThat(backlog.required(write.version())).isEqualTo((int) (write.version() % 7));
       }
       assertThat(backlog.get(backlog.first() - 1)).isNull();
@@ -56,7 +53,7 @@ final class BacklogTest {
   }
 
   private static void append(Backlog backlog, int valueBytes, long version) {
-    backlog.append(Writes.put("key", valueBytes, version).last(), 1);
+    backlog.append(put(valueBytes, version), 1);
   }
 
   private static Mutation held(Backlog backlog, long version) {
@@ -171,7 +168,7 @@ final class BacklogTest {
   void byteCountBetweenVersionsIncludesOnlyKeptWrites() {
     Backlog backlog = new Backlog(400, 0);
     assertThat(backlog.bytesBetween(0, 0)).isZero();
-    long each = Writes.put("key", 33, 1).last().sizeBytes();
+    long each = put(33, 1).sizeBytes();
     for (long version = 1; version <= 6; version++) {
       append(backlog, 33, version);
     }
@@ -182,5 +179,9 @@ final class BacklogTest {
     assertThat(backlog.bytesBetween(0, 6)).isEqualTo(4 * each);
     assertThat(backlog.bytesBetween(0, 1)).isZero();
     assertThat(backlog.bytesBetween(5, 3)).isZero();
+  }
+
+  private static Mutation put(int valueBytes, long version) {
+    return new Mutation(Key.of("key"), new byte[valueBytes], 1, version);
   }
 }

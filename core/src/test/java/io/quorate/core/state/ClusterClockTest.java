@@ -10,10 +10,10 @@ import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Revision;
-import io.quorate.core.leader.Change;
-import io.quorate.core.leader.Condition;
-import io.quorate.core.leader.Waiter;
-import io.quorate.core.leader.WriteRequest;
+import io.quorate.core.kv.Change;
+import io.quorate.core.kv.Condition;
+import io.quorate.core.kv.Waiter;
+import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.store.Entry;
 import io.quorate.core.store.Store;
 import java.util.List;
@@ -93,7 +93,7 @@ final class ClusterClockTest {
 
   private static void putWithTimeToLive(Node node) {
     List<Change> changes = List.of(new Change(KEY, new byte[1], Condition.NONE, TTL_MILLIS));
-    node.propose(new WriteRequest(changes, null, 0, MILLI, Waiter.NONE), 0);
+    node.clients().propose(new WriteRequest(changes, null, 0, MILLI, Waiter.NONE), 0);
   }
 
   @ParameterizedTest

@@ -5,12 +5,12 @@ import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.identity.ClusterIdentity;
-import io.quorate.core.leader.Change;
-import io.quorate.core.leader.Condition;
+import io.quorate.core.kv.Change;
+import io.quorate.core.kv.Condition;
+import io.quorate.core.kv.Waiter;
+import io.quorate.core.kv.WriteRequest;
+import io.quorate.core.kv.WriteResult;
 import io.quorate.core.leader.Leader;
-import io.quorate.core.leader.Waiter;
-import io.quorate.core.leader.Write;
-import io.quorate.core.leader.WriteRequest;
 import io.quorate.core.state.NodeState;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -156,7 +156,7 @@ final class MixUpOracle {
     Leader leader = Cores.leaderOrNull(node.node());
     return leader != null
         && leader.servingState().isServing()
-        && leader.readableUntilNanos() > story.nowNanos();
+        && leader.contact().readableUntilNanos() > story.nowNanos();
   }
 
   void check() {
@@ -240,7 +240,7 @@ final class MixUpOracle {
     }
 
     @Override
-    public void completed(Write write, Outcome outcome) {
+    public void completed(WriteResult write, Outcome outcome) {
       if (outcome == Outcome.CONFIRMED) {
         confirmed.add(key);
       }

@@ -4,10 +4,10 @@ import io.quorate.core.Cores;
 import io.quorate.core.Writes;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
-import io.quorate.core.leader.Change;
-import io.quorate.core.leader.Condition;
-import io.quorate.core.leader.Waiter;
-import io.quorate.core.leader.WriteRequest;
+import io.quorate.core.kv.Change;
+import io.quorate.core.kv.Condition;
+import io.quorate.core.kv.Waiter;
+import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.state.AvailabilitySettings;
 import io.quorate.core.state.TestLimits;
 import java.util.ArrayList;
@@ -69,7 +69,7 @@ final class SlowCluster {
     if (closesConnections) {
       after(
           roundTripMillis / 2 + STEP_MILLIS,
-          () -> running().forEach(node -> node.node().onDisconnected(leadership)));
+          () -> running().forEach(node -> node.node().peers().onDisconnected(leadership)));
     }
   }
 

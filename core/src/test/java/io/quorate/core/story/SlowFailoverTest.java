@@ -68,7 +68,8 @@ final class SlowFailoverTest {
   void closedConnectionsDoNotDeposeADistantLeader() throws ReflectiveOperationException {
     SlowCluster cluster = cluster(3, 200, 0);
     for (int round = 0; round < 10; round++) {
-      cluster.nodes.forEach(each -> each.node().onDisconnected(each.node().state().votedFor()));
+      cluster.nodes.forEach(
+          each -> each.node().peers().onDisconnected(each.node().state().votedFor()));
       cluster.nodes.forEach(StoryNode::tick);
       assertThat(cluster.nodes.get(1).node().view().leaderAddress()).isPresent();
       cluster.run(300);
@@ -84,7 +85,7 @@ final class SlowFailoverTest {
     cluster.run(120_000);
     cluster.nodes.get(1).start();
 
-    long leaseAfterRestart = 2_100;
-    assertThat(cluster.millisUntilConfirmedWrite()).isLessThan(leaseAfterRestart + 700);
+    long readLeaseAfterRestart = 2_100;
+    assertThat(cluster.millisUntilConfirmedWrite()).isLessThan(readLeaseAfterRestart + 700);
   }
 }

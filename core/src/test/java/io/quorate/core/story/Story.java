@@ -4,11 +4,11 @@ import io.quorate.core.data.Key;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Receipt;
 import io.quorate.core.data.ZoneSettings;
-import io.quorate.core.leader.Change;
-import io.quorate.core.leader.Condition;
-import io.quorate.core.leader.MinimumQuorum;
-import io.quorate.core.leader.Operation;
-import io.quorate.core.leader.WriteRequest;
+import io.quorate.core.kv.Change;
+import io.quorate.core.kv.Condition;
+import io.quorate.core.kv.Operation;
+import io.quorate.core.kv.WriteRequest;
+import io.quorate.core.quorum.MinimumQuorum;
 import io.quorate.core.state.AvailabilitySettings;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.TestLimits;
@@ -40,6 +40,7 @@ import java.util.function.Predicate;
  * put ttl=100 a=1 at n0             keys after the ttl expire in that many ms
  * put lease=s a=1 at n0             keys after the lease belong to it
  * put if=absent a=1 at n0           keys after the condition must not exist
+ * put a=1 timeout=60000 at n0       waits that many ms for its response, instead of 1000
  * delete a w=2 at n0
  * read a at n1                      a confirmed read at the leader, a local read at a follower
  * promote n1                        also "promote n1 by force"
@@ -143,7 +144,7 @@ final class Story {
     return story.lines;
   }
 
-  private void execute(String command) throws ReflectiveOperationException {
+  void execute(String command) throws ReflectiveOperationException {
     List<String> arguments = List.of(command.split(" ", -1));
     List<String> rest = arguments.subList(1, arguments.size());
     String last = arguments.get(arguments.size() - 1);
@@ -227,6 +228,7 @@ final class Story {
     int required = 1;
     int requiredZones = 1;
     long ttlMillis = 0;
+    long timeoutNanos = limits.linkTimeoutNanos();
     Key lease = null;
     Condition condition = Condition.NONE;
     WriteRequest.Idempotency once = null;
@@ -238,6 +240,7 @@ final class Story {
         case "w" -> required = Integer.parseInt(value);
         case "zones" -> requiredZones = Integer.parseInt(value);
         case "if" -> condition = new Condition(null, EntityTags.ANY);
+        case "timeout" -> timeoutNanos = Long.parseLong(value) * MILLI;
         case "ttl" -> ttlMillis = Long.parseLong(value);
         case "lease" -> lease = Key.of(value);
         case "id" -> once = new WriteRequest.Idempotency(value, new Receipt.Fingerprint(0, 0));
@@ -249,7 +252,7 @@ final class Story {
       }
     }
     StoryNode node = node(arguments.get(arguments.size() - 1));
-    long deadlineNanos = nowNanos + limits.linkTimeoutNanos();
+    long deadlineNanos = nowNanos + timeoutNanos;
     node.put(
         new WriteRequest(changes, once, required, deadlineNanos, node).withZones(requiredZones));
   }

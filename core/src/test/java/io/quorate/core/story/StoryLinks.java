@@ -80,7 +80,7 @@ final class StoryLinks extends NoOpOutbox {
     Runnable lost =
         () -> {
           if (owner.isRunning(process) && opened == sessions && session == sessions[peer]) {
-            owner.run(() -> process.onRequestFailed(peer, session, story.nowNanos()));
+            owner.run(() -> process.peers().onRequestFailed(peer, session, story.nowNanos()));
           }
         };
     Consumer<T> respond =
@@ -99,7 +99,7 @@ final class StoryLinks extends NoOpOutbox {
                       lost.run();
                       return;
                     }
-                    process.onClusterTime(response, sentMillis, story.nowNanos());
+                    process.peers().onClusterTime(response, sentMillis, story.nowNanos());
                   }
                   owner.run(() -> onReply.accept(reply));
                 }
@@ -148,27 +148,32 @@ final class StoryLinks extends NoOpOutbox {
         peer,
         Wording.of(heartbeat),
         (to, respond) -> {
-          to.onHeartbeat(
-              heartbeat, new LeaderAddress(owner.name, url), members, respond, story.nowNanos());
-          to.onClusterTime(heartbeat.leadership(), sentMillis, story.nowNanos());
+          to.peers()
+              .onHeartbeat(
+                  heartbeat,
+                  new LeaderAddress(owner.name, url),
+                  members,
+                  respond,
+                  story.nowNanos());
+          to.peers().onClusterTime(heartbeat.leadership(), sentMillis, story.nowNanos());
           to.guard().onHeartbeat(sender, heartbeat.leadership());
         },
         Wording::heartbeatReply,
-        reply -> owner.node().onHeartbeatReply(peer, number, reply, story.nowNanos()));
+        reply -> owner.node().peers().onHeartbeatReply(peer, number, reply, story.nowNanos()));
   }
 
   @Override
   public void append(int peer, ProcessIdentity process, List<Mutation> write) {
-    Append append = Cores.leaderOf(owner.node()).newAppendRequest(process, write);
+    Append append = Cores.leaderOf(owner.node()).replicator().newAppendRequest(process, write);
     this.<Reply>send(
         peer,
         "append " + Wording.of(write),
         (to, respond) -> {
-          to.onAppend(append, respond, story.nowNanos());
+          to.peers().onAppend(append, respond, story.nowNanos());
           Wording.skipped(write, to.state()).forEach(peers.get(peer)::print);
         },
         Wording::acknowledged,
-        reply -> owner.node().onAppendReply(peer, reply, story.nowNanos()));
+        reply -> owner.node().peers().onAppendReply(peer, reply, story.nowNanos()));
   }
 
   @Override
@@ -176,9 +181,9 @@ final class StoryLinks extends NoOpOutbox {
     this.<Reply>send(
         peer,
         Wording.of(chunk),
-        (to, respond) -> to.onSnapshot(chunk, respond, story.nowNanos()),
+        (to, respond) -> to.peers().onSnapshot(chunk, respond, story.nowNanos()),
         reply -> Wording.of(reply, "snapshot accepted"),
-        reply -> owner.node().onSnapshotReply(peer, chunk, reply, story.nowNanos()));
+        reply -> owner.node().peers().onSnapshotReply(peer, chunk, reply, story.nowNanos()));
   }
 
   @Override
@@ -186,9 +191,9 @@ final class StoryLinks extends NoOpOutbox {
     this.<Reply>send(
         peer,
         "vote request for epoch " + request.proposed().epoch(),
-        (to, respond) -> to.onVoteRequest(request, respond, story.nowNanos()),
+        (to, respond) -> to.peers().onVoteRequest(request, respond, story.nowNanos()),
         reply -> Wording.of(reply, "votes in epoch " + request.proposed().epoch()),
-        reply -> owner.node().onVoteReply(peer, number, reply, story.nowNanos()));
+        reply -> owner.node().peers().onVoteReply(peer, number, reply, story.nowNanos()));
   }
 
   @Override
@@ -196,9 +201,9 @@ final class StoryLinks extends NoOpOutbox {
     this.<@Nullable SnapshotChunk>send(
         peer,
         "pull versions above " + pull.since(),
-        (to, respond) -> to.onPull(pull, respond, story.nowNanos()),
+        (to, respond) -> to.peers().onPull(pull, respond, story.nowNanos()),
         Wording::of,
-        chunk -> owner.node().onPullReply(peer, number, chunk, story.nowNanos()));
+        chunk -> owner.node().peers().onPullReply(peer, number, chunk, story.nowNanos()));
   }
 
   @Override
@@ -206,8 +211,8 @@ final class StoryLinks extends NoOpOutbox {
     this.<Reply>send(
         peer,
         "leadership transfer",
-        (to, respond) -> to.onTimeoutNow(from, respond, story.nowNanos()),
+        (to, respond) -> to.peers().onTimeoutNow(from, respond, story.nowNanos()),
         reply -> Wording.of(reply, "election started"),
-        reply -> owner.node().onTimeoutNowReply(reply, story.nowNanos()));
+        reply -> owner.node().peers().onTimeoutNowReply(reply, story.nowNanos()));
   }
 }

@@ -8,10 +8,10 @@ import io.quorate.core.data.Membership;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.data.ZoneSettings;
+import io.quorate.core.kv.Waiter;
+import io.quorate.core.kv.WriteRequest;
+import io.quorate.core.kv.WriteResult;
 import io.quorate.core.leader.Leader;
-import io.quorate.core.leader.Waiter;
-import io.quorate.core.leader.Write;
-import io.quorate.core.leader.WriteRequest;
 import io.quorate.core.membership.ClusterChangeOutcome;
 import io.quorate.core.membership.MembershipChangeRequest;
 import io.quorate.core.membership.QuorumChange;
@@ -55,7 +55,7 @@ final class StoryNode implements Waiter {
   /** Starts a process that is configured with this membership. */
   void start(Membership members) throws ReflectiveOperationException {
     boolean durable = story.isDurable();
-    long leaseNanos = durable ? limits.linkTimeoutNanos() : 0;
+    long readLeaseNanos = durable ? limits.linkTimeoutNanos() : 0;
     NodeSettings settings =
         new NodeSettings(
             new ProcessIdentity(disk.incarnation, story.nextId()),
@@ -64,8 +64,8 @@ final class StoryNode implements Waiter {
             durable,
             story::isAutomatic,
             1,
-            leaseNanos,
-            leaseNanos,
+            readLeaseNanos,
+            readLeaseNanos,
             story.availability,
             limits,
             nowNanos -> Cores.WALL.millis(nowNanos) + wallOffsetMillis,
@@ -168,18 +168,18 @@ final class StoryNode implements Waiter {
   }
 
   void put(WriteRequest request) {
-    run(() -> node().propose(request, story.nowNanos()));
+    run(() -> node().clients().propose(request, story.nowNanos()));
   }
 
   @Override
-  public void completed(Write write, Outcome outcome) {
+  public void completed(WriteResult write, Outcome outcome) {
     String result =
         switch (outcome) {
           case CONFIRMED -> "confirmed ";
           case UNCONFIRMED -> "timed out waiting to confirm ";
           case UNKNOWN -> "outcome unknown for ";
         };
-    print(result + write.last().revision() + ", w=" + write.writeQuorum());
+    print(result + write.revision() + ", w=" + write.writeQuorum());
   }
 
   @Override
@@ -190,7 +190,7 @@ final class StoryNode implements Waiter {
   void promote(boolean force) {
     long now = story.nowNanos();
     long deadlineNanos = now + 10 * limits.linkTimeoutNanos();
-    run(() -> node().promote(force, deadlineNanos, this::promoted, now));
+    run(() -> node().operator().promote(force, deadlineNanos, this::promoted, now));
   }
 
   private void promoted(PromotionOutcome outcome) {
@@ -204,7 +204,7 @@ final class StoryNode implements Waiter {
     int follower = members.followerOf(members.find(Story.SCHEME + to));
     long now = story.nowNanos();
     long deadlineNanos = now + 10 * limits.linkTimeoutNanos();
-    run(() -> node().switchOver(follower, deadlineNanos, this::transferred, now));
+    run(() -> node().operator().switchOver(follower, deadlineNanos, this::transferred, now));
   }
 
   /** Adds, removes or replaces a node. */
@@ -212,7 +212,9 @@ final class StoryNode implements Waiter {
     long now = story.nowNanos();
     long deadlineNanos = now + 10 * limits.linkTimeoutNanos();
     MembershipChangeRequest request = new MembershipChangeRequest(url(added), url(removed));
-    run(() -> node().changeMembers(request, deadlineNanos, this::membershipChanged, now));
+    run(
+        () ->
+            node().operator().changeMembers(request, deadlineNanos, this::membershipChanged, now));
   }
 
   private static @Nullable String url(@Nullable String name) {
@@ -225,6 +227,7 @@ final class StoryNode implements Waiter {
     run(
         () ->
             node()
+                .operator()
                 .changeQuorums(
                     new QuorumChange(minimum, null), deadlineNanos, this::minimumChanged, now));
   }
@@ -264,6 +267,7 @@ final class StoryNode implements Waiter {
     run(
         () ->
             node()
+                .operator()
                 .changeSettings(
                     settings,
                     now + 10 * limits.linkTimeoutNanos(),
@@ -306,7 +310,9 @@ final class StoryNode implements Waiter {
   void read(Key key) {
     Leader leader = Cores.leaderOrNull(node());
     boolean readable =
-        leader == null ? node().isCaughtUp() : story.nowNanos() < leader.readableUntilNanos();
+        leader == null
+            ? node().isCaughtUp()
+            : story.nowNanos() < leader.contact().readableUntilNanos();
     Entry held = leader == null ? node().store().newest(key) : node().store().confirmed(key);
     if (!readable) {
       print(node().view().removed() ? "was removed, and serves no reads" : "serves no reads");

@@ -95,7 +95,7 @@ final class Wording {
     return switch (reply.verdict()) {
       case ACCEPTED -> accepted;
       case OTHER_LEADERSHIP -> "refused, has voted in epoch " + reply.votedFor().epoch();
-      case BLOCKED_BY_LEASE -> "refused, a leader's lease has not expired";
+      case BLOCKED_BY_READ_LEASE -> "refused, a leader's lease has not expired";
       default -> "refused, " + reply.verdict().name().toLowerCase(Locale.ROOT).replace('_', ' ');
     };
   }

@@ -99,12 +99,12 @@ final class NodeMetrics {
           tolerance.failures());
       zones(tolerance);
     }
-    Long leaseLeft = state.leaseLeftNanos();
-    if (leaseLeft != null) {
+    Long readLeaseLeft = state.readLeaseLeftNanos();
+    if (readLeaseLeft != null) {
       families.gauge(
           "quorate_lease_left_seconds",
           "How long this leader may still serve confirmed reads if no follower replies.",
-          MetricFamilies.seconds(leaseLeft));
+          MetricFamilies.seconds(readLeaseLeft));
     }
   }
 

@@ -103,9 +103,9 @@ public final class StatusJson {
         "min_write_quorum_mode", state.quorums().mode().name().toLowerCase(Locale.ROOT));
     json.writeStringField(
         "write_quorum_mode", state.quorums().automaticDefault() ? "automatic" : "fixed");
-    JsonText.millis(json, "lease_ms", state.leaseNanos());
-    if (state.leaseLeftNanos() != null) {
-      JsonText.millis(json, "lease_left_ms", state.leaseLeftNanos());
+    JsonText.millis(json, "lease_ms", state.readLeaseNanos());
+    if (state.readLeaseLeftNanos() != null) {
+      JsonText.millis(json, "lease_left_ms", state.readLeaseLeftNanos());
     }
     if (state.serving() != null) {
       json.writeBooleanField("serving", state.serving());

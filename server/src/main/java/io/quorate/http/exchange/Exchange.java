@@ -18,6 +18,7 @@ import io.quorate.http.text.ValidationErrors;
 import io.quorate.replication.api.NodeServices;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,6 +37,12 @@ public final class Exchange {
 
   private static final Logger LOG = LoggerFactory.getLogger(Exchange.class);
   private static final byte[] NO_BODY = {};
+
+  /** The heap of an exchange with an empty head. */
+  private static final long BYTES = 350;
+
+  /** The heap of a header field, beyond its name and value. */
+  private static final long FIELD_BYTES = 120;
 
   private final Connection connection;
   private final HttpMethod method;
@@ -281,6 +288,21 @@ public final class Exchange {
   /** Returns the complete body. Empty after dispatch, and for routes without a body. */
   public byte[] body() {
     return body;
+  }
+
+  /** Returns about how much heap the request retains while it waits, without its body. */
+  public long heapBytes() {
+    long bytes = BYTES + query().heapBytes();
+    if (head == null) {
+      int keyBytes = fastPathKey == null ? 0 : fastPathKey.length;
+      return bytes + keyBytes + (authorizations.isEmpty() ? 0 : authorizations.get(0).length());
+    }
+    bytes += 2L * head.uri().length();
+    for (var fields = headers.iteratorCharSequence(); fields.hasNext(); ) {
+      Map.Entry<CharSequence, CharSequence> field = fields.next();
+      bytes += FIELD_BYTES + field.getKey().length() + field.getValue().length();
+    }
+    return bytes;
   }
 
   /** Whether an earlier write of keys on this connection has no response yet. */

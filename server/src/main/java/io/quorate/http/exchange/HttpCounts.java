@@ -1,6 +1,6 @@
 package io.quorate.http.exchange;
 
-import io.quorate.core.leader.Leader;
+import io.quorate.core.replicate.Followers;
 import io.quorate.metrics.DurationCounts;
 import io.quorate.metrics.Durations;
 import java.util.EnumMap;
@@ -23,7 +23,7 @@ public final class HttpCounts {
    * loop.
    */
   private final AtomicReferenceArray<Durations> writes =
-      new AtomicReferenceArray<>(Leader.MAX_FOLLOWERS + 1);
+      new AtomicReferenceArray<>(Followers.MAX + 1);
 
   /** Open connections, including those being rejected. */
   public final AtomicInteger connections = new AtomicInteger();

@@ -1,7 +1,7 @@
 package io.quorate.http.keys;
 
-import io.quorate.core.leader.Change;
-import io.quorate.core.leader.ReadOnlyBatch;
+import io.quorate.core.kv.Change;
+import io.quorate.core.kv.ReadOnlyBatch;
 import io.quorate.core.state.ServingState;
 import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;

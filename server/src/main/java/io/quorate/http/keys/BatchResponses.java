@@ -4,9 +4,9 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.data.Revision;
-import io.quorate.core.leader.Change;
-import io.quorate.core.leader.Results;
-import io.quorate.core.leader.Write;
+import io.quorate.core.kv.Change;
+import io.quorate.core.kv.Results;
+import io.quorate.core.kv.WriteResult;
 import io.quorate.core.store.Store;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
@@ -36,10 +36,14 @@ final class BatchResponses implements WriteResponder.ResponseFormat {
    */
   record Item(Key key, Kind kind, boolean weak) {}
 
+  /** An item in its list, and the objects around its key. */
+  private static final long ITEM_BYTES = 70;
+
   private final List<Item> items;
   private final Store store;
   private int writes;
   private boolean hasResults;
+  private long heapBytes;
 
   BatchResponses(List<Change> changes, Store store) {
     this.items = new ArrayList<>(changes.size());
@@ -48,6 +52,7 @@ final class BatchResponses implements WriteResponder.ResponseFormat {
       items.add(new Item(change.key(), kindOf(change), change.condition().matchIsWeak()));
       writes += change.writes() ? 1 : 0;
       hasResults |= change.hasResult();
+      heapBytes += ITEM_BYTES + change.key().bytes().length;
     }
   }
 
@@ -56,6 +61,11 @@ final class BatchResponses implements WriteResponder.ResponseFormat {
       return change.isAdd() ? Kind.ADD : Kind.QUERY;
     }
     return change.value() == null ? Kind.DELETE : Kind.PUT;
+  }
+
+  @Override
+  public long formatBytes() {
+    return heapBytes;
   }
 
   boolean isReadOnly() {
@@ -72,13 +82,13 @@ final class BatchResponses implements WriteResponder.ResponseFormat {
    * write.
    */
   @Override
-  public Response confirmed(Write write) {
-    var before = new Revision(write.last().epoch(), write.version() - writes);
+  public Response confirmed(WriteResult write) {
+    var before = new Revision(write.revision().epoch(), write.revision().version() - writes);
     byte[] head =
         JsonText.object(
             json -> {
-              json.writeNumberField("epoch", write.last().epoch());
-              json.writeNumberField("version", write.version());
+              json.writeNumberField("epoch", write.revision().epoch());
+              json.writeNumberField("version", write.revision().version());
               json.writeNumberField("acks", write.acknowledgements());
               json.writeNumberField("required", write.writeQuorum());
               json.writeArrayFieldStart("writes");
@@ -86,8 +96,7 @@ final class BatchResponses implements WriteResponder.ResponseFormat {
               json.writeEndArray();
             });
     return hasResults
-        ? BatchResults.response(head, items, write.results(), before, store)
-            .of(write.last().revision())
+        ? BatchResults.response(head, items, write.results(), before, store).of(write.revision())
         : WriteResponses.confirmed(write, head);
   }
 

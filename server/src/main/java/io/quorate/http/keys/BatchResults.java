@@ -3,7 +3,7 @@ package io.quorate.http.keys;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
-import io.quorate.core.leader.Results;
+import io.quorate.core.kv.Results;
 import io.quorate.core.store.Entry;
 import io.quorate.core.store.Store;
 import io.quorate.http.exchange.Response;

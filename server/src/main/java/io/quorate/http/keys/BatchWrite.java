@@ -1,7 +1,7 @@
 package io.quorate.http.keys;
 
 import io.quorate.access.Role;
-import io.quorate.core.leader.Change;
+import io.quorate.core.kv.Change;
 import io.quorate.http.access.AccessControl;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Exchange;

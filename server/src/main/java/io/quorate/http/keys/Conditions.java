@@ -3,7 +3,7 @@ package io.quorate.http.keys;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.quorate.core.data.Revision;
-import io.quorate.core.leader.Condition;
+import io.quorate.core.kv.Condition;
 import io.quorate.core.store.EntityTags;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.text.Parameters;

@@ -6,7 +6,7 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.util.AsciiString;
 import io.quorate.core.data.Key;
-import io.quorate.core.leader.Condition;
+import io.quorate.core.kv.Condition;
 import io.quorate.core.store.Entry;
 import io.quorate.core.store.Store;
 import io.quorate.http.exchange.Exchange;

@@ -76,14 +76,14 @@ public final class LeaderRead implements Action {
    */
   static void refuseOrRepeat(
       Exchange exchange, LeaderReplica leader, ServingState serving, Runnable reading) {
-    if (serving != ServingState.Basic.LEASE_EXPIRED) {
+    if (serving != ServingState.Basic.READ_LEASE_EXPIRED) {
       exchange.refuse(refused(serving));
       return;
     }
     AsyncResponse.then(
         exchange,
         leader
-            .awaitLease(deadlineNanos(exchange, leader))
+            .awaitReadLease(deadlineNanos(exchange, leader), exchange.heapBytes())
             .thenApplyAsync(Function.identity(), exchange.loop()),
         renewed -> {
           if (renewed) {
@@ -164,7 +164,7 @@ public final class LeaderRead implements Action {
   private static Problem refused(ServingState serving) {
     return Problem.unavailable(serving.describe())
         .countedAs(
-            serving == ServingState.Basic.LEASE_EXPIRED
+            serving == ServingState.Basic.READ_LEASE_EXPIRED
                 ? RequestOutcome.NO_LEASE
                 : RequestOutcome.NOT_LEADING);
   }

@@ -2,7 +2,7 @@ package io.quorate.http.keys;
 
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.core.data.Revision;
-import io.quorate.core.feed.VersionWaitOutcome;
+import io.quorate.core.response.VersionWaitOutcome;
 import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
@@ -27,7 +27,7 @@ final class MinVersion {
     long now = System.nanoTime();
     long remainingNanos = Math.max(0, read.timeoutNanos() - (now - exchange.startNanos(now)));
     CompletableFuture<VersionWaitOutcome> awaited =
-        replica.node().awaitVersion(revision, remainingNanos);
+        replica.node().awaitVersion(revision, remainingNanos, exchange.heapBytes());
     exchange.whenDropped(() -> awaited.cancel(false));
     AsyncResponse.then(
         exchange,

@@ -3,13 +3,12 @@ package io.quorate.http.keys;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.MutationCodec;
-import io.quorate.core.data.Receipt;
 import io.quorate.core.data.Refusal;
-import io.quorate.core.leader.Change;
-import io.quorate.core.leader.Condition;
-import io.quorate.core.leader.Waiter;
-import io.quorate.core.leader.Write;
-import io.quorate.core.leader.WriteRequest;
+import io.quorate.core.kv.Change;
+import io.quorate.core.kv.Condition;
+import io.quorate.core.kv.Waiter;
+import io.quorate.core.kv.WriteRequest;
+import io.quorate.core.kv.WriteResult;
 import io.quorate.core.store.KeyPage;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Exchange;
@@ -42,6 +41,9 @@ import org.jspecify.annotations.Nullable;
 public final class PrefixDelete implements Action {
   private static final byte LAST_PAGE = (byte) 0xfe;
   private static final byte HAS_NEXT = (byte) 0xff;
+
+  /** A key in its list, beyond its bytes. */
+  private static final long KEY_BYTES = 44;
 
   private final LeaderReplica leader;
   private final HttpCounts counts;
@@ -185,6 +187,9 @@ public final class PrefixDelete implements Action {
     /** Null if the page cannot be split. */
     private final @Nullable Runnable retryWithHalf;
 
+    /** The heap of the page, which {@link #retryWithHalf} retains. */
+    private final long pageBytes;
+
     private boolean replayed;
 
     Responder(
@@ -203,8 +208,19 @@ public final class PrefixDelete implements Action {
                       .loop()
                       .execute(() -> deleteHalf(exchange, read, options, found, startNanos));
       this.next = next;
+      this.pageBytes = found.stream().mapToLong(key -> KEY_BYTES + key.bytes().length).sum();
       this.responder =
           new WriteResponder(exchange, options.responses(this), counts, startNanos, redispatch);
+    }
+
+    @Override
+    public void onProposed(long nowNanos) {
+      responder.onProposed(nowNanos);
+    }
+
+    @Override
+    public long heapBytes() {
+      return pageBytes + responder.heapBytes();
     }
 
     @Override
@@ -214,7 +230,7 @@ public final class PrefixDelete implements Action {
     }
 
     @Override
-    public void completed(Write write, Waiter.Outcome outcome) {
+    public void completed(WriteResult write, Waiter.Outcome outcome) {
       responder.completed(write, outcome);
     }
 
@@ -233,24 +249,21 @@ public final class PrefixDelete implements Action {
     }
 
     @Override
-    public Response confirmed(Write write) {
+    public Response confirmed(WriteResult write) {
       return WriteResponses.confirmed(write, body(write));
     }
 
-    private byte[] body(Write write) {
-      if (write.last().key().isInternal()) {
-        return nothingDeleted(decodeNext(prefix, write.last().key()));
+    private byte[] body(WriteResult write) {
+      if (write.key().isInternal()) {
+        return nothingDeleted(decodeNext(prefix, write.key()));
       }
-      Receipt receipt = write.last().attributes().receipt();
+
       return JsonText.object(
           json -> {
             // A receipt does not say whether its page was the last one.
-            writeProgress(
-                json,
-                receipt == null ? write.mutations().size() : receipt.mutationCount(),
-                replayed ? write.last().key() : next);
-            json.writeNumberField("epoch", write.last().epoch());
-            json.writeNumberField("version", write.version());
+            writeProgress(json, write.mutationCount(), replayed ? write.key() : next);
+            json.writeNumberField("epoch", write.revision().epoch());
+            json.writeNumberField("version", write.revision().version());
             json.writeNumberField("acks", write.acknowledgements());
             json.writeNumberField("required", write.writeQuorum());
           });

@@ -2,7 +2,7 @@ package io.quorate.http.keys;
 
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
-import io.quorate.core.leader.Condition;
+import io.quorate.core.kv.Condition;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.text.Parameters;
 import io.quorate.http.text.Parameters.Consistency;

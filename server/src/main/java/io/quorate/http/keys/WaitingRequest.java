@@ -2,10 +2,10 @@ package io.quorate.http.keys;
 
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.core.data.Refusal;
-import io.quorate.core.leader.Change;
-import io.quorate.core.leader.Waiter;
-import io.quorate.core.leader.Write;
-import io.quorate.core.role.WaitingWrite;
+import io.quorate.core.kv.Change;
+import io.quorate.core.kv.Waiter;
+import io.quorate.core.kv.WriteResult;
+import io.quorate.core.queue.WaitingWrite;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpCounts;
@@ -28,12 +28,22 @@ final class WaitingRequest implements Waiter, WaitingWrite.Listener {
   /** How long a place is kept between polls. A free lock stays unused for at most this long. */
   private static final long RESERVE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+  private static final byte[] NO_BODY = {};
+
+  /** This object, its parameters and its callbacks. */
+  private static final long BYTES = 150;
+
   private final Exchange exchange;
   private final WriteResponder.ResponseFormat format;
   private final @Nullable Action redispatch;
   private final WriteResponder responder;
   private final long startNanos;
-  private final byte[] body;
+
+  /** For {@link #redispatch}. Empty without one, and once the leader has taken the request. */
+  private byte[] body;
+
+  /** How much of the body is retained beyond the request's changes. */
+  private int bodyBytes;
 
   /** Gets its ticket before any outcome. */
   private WaitParameters parameters;
@@ -51,7 +61,8 @@ final class WaitingRequest implements Waiter, WaitingWrite.Listener {
     this.parameters = parameters;
     this.format = format;
     this.redispatch = redispatch;
-    this.body = exchange.body();
+    this.body = redispatch == null ? NO_BODY : exchange.body();
+    this.bodyBytes = redispatch == null ? 0 : WriteResponder.extraBodyBytes(exchange);
     this.startNanos = exchange.startNanos(System.nanoTime());
     this.responder = new WriteResponder(exchange, format, counts, startNanos, null);
   }
@@ -114,10 +125,17 @@ final class WaitingRequest implements Waiter, WaitingWrite.Listener {
   @Override
   public void onProposed(long nowNanos) {
     responder.measureFrom(nowNanos);
+    body = NO_BODY;
+    bodyBytes = 0;
   }
 
   @Override
-  public Waiter onRevoking() {
+  public long heapBytes() {
+    return BYTES + responder.heapBytes() + bodyBytes;
+  }
+
+  @Override
+  public Waiter onRevoking(int writeQuorum) {
     return Waiter.NONE; // if the delete fails, the time to live releases the lock
   }
 
@@ -127,7 +145,7 @@ final class WaitingRequest implements Waiter, WaitingWrite.Listener {
   }
 
   @Override
-  public void completed(Write write, Outcome outcome) {
+  public void completed(WriteResult write, Outcome outcome) {
     responder.completed(write, outcome);
   }
 

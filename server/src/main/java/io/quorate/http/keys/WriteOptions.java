@@ -1,9 +1,9 @@
 package io.quorate.http.keys;
 
 import io.quorate.core.data.Refusal;
-import io.quorate.core.leader.Change;
-import io.quorate.core.leader.Waiter;
-import io.quorate.core.leader.WriteRequest;
+import io.quorate.core.kv.Change;
+import io.quorate.core.kv.Waiter;
+import io.quorate.core.kv.WriteRequest;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.text.Parameters;

@@ -1,8 +1,9 @@
 package io.quorate.http.keys;
 
+import io.netty.handler.codec.http.HttpMethod;
 import io.quorate.core.data.Refusal;
-import io.quorate.core.leader.Waiter;
-import io.quorate.core.leader.Write;
+import io.quorate.core.kv.Waiter;
+import io.quorate.core.kv.WriteResult;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpCounts;
@@ -19,18 +20,28 @@ final class WriteResponder implements Waiter {
   interface ResponseFormat {
 
     /** Returns the response to a write that reached its quorum. */
-    Response confirmed(Write write);
+    Response confirmed(WriteResult write);
 
     /** Returns the problem for a rejected write. */
     Problem refused(Refusal refusal, Exchange exchange);
+
+    /** The heap that this format retains for one request. */
+    default long formatBytes() {
+      return 0;
+    }
 
     /** This format, with another problem for one kind of refusal. */
     default ResponseFormat replacing(Refusal.Kind kind, Supplier<Problem> problem) {
       ResponseFormat delegate = this;
       return new ResponseFormat() {
         @Override
-        public Response confirmed(Write write) {
+        public Response confirmed(WriteResult write) {
           return delegate.confirmed(write);
+        }
+
+        @Override
+        public long formatBytes() {
+          return delegate.formatBytes();
         }
 
         @Override
@@ -41,15 +52,25 @@ final class WriteResponder implements Waiter {
     }
   }
 
+  /** This object and its callbacks. */
+  private static final long BYTES = 100;
+
   private final Exchange exchange;
   private final ResponseFormat format;
   private final HttpCounts counts;
   private long startNanos;
 
   /**
-   * Dispatches the request again if this node has lost leadership; null if clients are redirected.
+   * Dispatches the request again if this node has lost leadership. Null if clients are redirected,
+   * and once the leader has taken the request.
    */
-  private final @Nullable Runnable redispatch;
+  private @Nullable Runnable redispatch;
+
+  /** The heap of the request without its body. */
+  private final long requestBytes;
+
+  /** The body that {@link #redispatch} retains beyond the request's changes. */
+  private final int bodyBytes;
 
   private boolean replayed;
 
@@ -69,6 +90,13 @@ final class WriteResponder implements Waiter {
     this.counts = counts;
     this.startNanos = startNanos;
     this.redispatch = currentRole == null ? null : redispatch(exchange, startNanos, currentRole);
+    this.requestBytes = BYTES + exchange.heapBytes() + format.formatBytes();
+    this.bodyBytes = currentRole == null ? 0 : extraBodyBytes(exchange);
+  }
+
+  /** The body of a PUT is its change's value. That of a batch is retained a second time. */
+  static int extraBodyBytes(Exchange exchange) {
+    return exchange.method().equals(HttpMethod.PUT) ? 0 : exchange.body().length;
   }
 
   private static Runnable redispatch(Exchange exchange, long startNanos, Action currentRole) {
@@ -86,12 +114,22 @@ final class WriteResponder implements Waiter {
   }
 
   @Override
+  public void onProposed(long nowNanos) {
+    redispatch = null;
+  }
+
+  @Override
+  public long heapBytes() {
+    return requestBytes + (redispatch == null ? 0 : bodyBytes);
+  }
+
+  @Override
   public void onDuplicate() {
     replayed = true;
   }
 
   @Override
-  public void completed(Write write, Waiter.Outcome outcome) {
+  public void completed(WriteResult write, Waiter.Outcome outcome) {
     try {
       counts.recordWrite(write.writeQuorum(), System.nanoTime() - startNanos);
       var response = WriteResponses.completed(write, outcome, format);

@@ -5,11 +5,10 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.util.AsciiString;
 import io.quorate.core.data.Key;
-import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.data.Revision;
-import io.quorate.core.leader.Waiter;
-import io.quorate.core.leader.Write;
+import io.quorate.core.kv.Waiter;
+import io.quorate.core.kv.WriteResult;
 import io.quorate.core.store.Store;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Paths;
@@ -49,7 +48,7 @@ final class WriteResponses {
   static WriteResponder.ResponseFormat ofKey(Store store, boolean weak) {
     return new WriteResponder.ResponseFormat() {
       @Override
-      public Response confirmed(Write write) {
+      public Response confirmed(WriteResult write) {
         return WriteResponses.confirmed(write, json(write, store));
       }
 
@@ -67,13 +66,12 @@ final class WriteResponses {
   }
 
   /**
-   * Returns the response to a write that was assigned a version. Call on the leader's event loop,
-   * which owns the write.
+   * Returns the response to a write that was assigned a version.
    *
    * @param format produces the response for a confirmed write
    */
   static Response completed(
-      Write write, Waiter.Outcome outcome, WriteResponder.ResponseFormat format) {
+      WriteResult write, Waiter.Outcome outcome, WriteResponder.ResponseFormat format) {
     return switch (outcome) {
       case CONFIRMED -> format.confirmed(write);
       case UNCONFIRMED -> unconfirmed(write);
@@ -102,7 +100,7 @@ final class WriteResponses {
               HttpResponseStatus.CONFLICT;
           // The quorum was valid when the request was parsed, but a node has since been removed.
           case IMPOSSIBLE_QUORUM -> HttpResponseStatus.SERVICE_UNAVAILABLE;
-          case NOT_LEADING, TOO_FEW_CONNECTED, CONDITION_UNCERTAIN ->
+          case NOT_LEADING, TOO_FEW_CONNECTED, CONDITION_UNCERTAIN, QUEUE_TIMEOUT ->
               HttpResponseStatus.SERVICE_UNAVAILABLE;
           case TOO_MANY_WAITING, TOO_MANY_RECEIPTS -> HttpResponseStatus.TOO_MANY_REQUESTS;
           case STORE_FULL, DISK_FULL -> HttpResponseStatus.INSUFFICIENT_STORAGE;
@@ -142,7 +140,7 @@ final class WriteResponses {
     return switch (refusal.kind()) {
       case MOVED ->
           refusal.location() == null ? RequestOutcome.NOT_LEADING : RequestOutcome.REDIRECTED;
-      case IMPOSSIBLE_QUORUM -> RequestOutcome.UNAVAILABLE;
+      case IMPOSSIBLE_QUORUM, QUEUE_TIMEOUT -> RequestOutcome.UNAVAILABLE;
       case NOT_LEADING -> RequestOutcome.NOT_LEADING;
       case TOO_FEW_CONNECTED -> RequestOutcome.TOO_FEW_CONNECTED;
       case TOO_MANY_WAITING, TOO_MANY_RECEIPTS -> RequestOutcome.TOO_MANY_WAITING;
@@ -160,16 +158,16 @@ final class WriteResponses {
     };
   }
 
-  static Response confirmed(Write write, byte[] body) {
+  static Response confirmed(WriteResult write, byte[] body) {
     return new Response(
         HttpResponseStatus.OK,
         Response.JSON,
-        write.last().revision(),
+        write.revision(),
         AsciiString.EMPTY_STRING,
         Unpooled.wrappedBuffer(body));
   }
 
-  private static Response unconfirmed(Write write) {
+  private static Response unconfirmed(WriteResult write) {
     return withDetails(
             write,
             Problem.of(
@@ -190,11 +188,11 @@ final class WriteResponses {
                             + " or an earlier write of its keys,")
                     + " and may yet be confirmed"),
             Problem.Outcome.UNCONFIRMED)
-        .header(HttpHeaderNames.LOCATION, Paths.WRITES + write.last().revision())
+        .header(HttpHeaderNames.LOCATION, Paths.WRITES + write.revision())
         .toResponse();
   }
 
-  private static Response unknown(Write write) {
+  private static Response unknown(WriteResult write) {
     return withDetails(
             write,
             Problem.unavailable(
@@ -204,7 +202,7 @@ final class WriteResponses {
         .toResponse();
   }
 
-  private static Problem withDetails(Write write, Problem problem, Problem.Outcome outcome) {
+  private static Problem withDetails(WriteResult write, Problem problem, Problem.Outcome outcome) {
     if (write.requiredZones() > 1) {
       problem.number("zones", write.reachedZones()).number("required_zones", write.requiredZones());
     }
@@ -212,17 +210,17 @@ final class WriteResponses {
         .outcome(outcome)
         .number("acked", write.acknowledgements())
         .number("required", write.writeQuorum())
-        .number("version", write.version())
-        .number("epoch", write.last().epoch());
+        .number("version", write.revision().version())
+        .number("epoch", write.revision().epoch());
   }
 
   /** Built by hand, because it is most of what a loaded leader sends. */
-  private static byte[] json(Write write, Store store) {
-    Mutation mutation = write.last();
-    AsciiBuilder text = AsciiBuilder.begin().add(KEY).add(quoted(mutation.key()));
-    text.add(VERSION).add(mutation.version()).add(EPOCH).add(mutation.epoch());
+  private static byte[] json(WriteResult write, Store store) {
+    Revision revision = write.revision();
+    AsciiBuilder text = AsciiBuilder.begin().add(KEY).add(quoted(write.key()));
+    text.add(VERSION).add(revision.version()).add(EPOCH).add(revision.epoch());
     text.add(ACKS).add(write.acknowledgements()).add(REQUIRED).add(write.writeQuorum());
-    long expiresAtMillis = mutation.attributes().expiresAtMillis();
+    long expiresAtMillis = write.expiresAtMillis();
     if (expiresAtMillis != 0) {
       text.add(EXPIRES).add(store.wallMillis(expiresAtMillis));
     }

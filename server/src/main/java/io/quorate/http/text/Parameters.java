@@ -4,7 +4,7 @@ import io.quorate.command.Durations;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
 import io.quorate.core.data.ZoneSettings;
-import io.quorate.core.leader.Change;
+import io.quorate.core.kv.Change;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;

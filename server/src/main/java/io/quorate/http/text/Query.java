@@ -51,6 +51,11 @@ public final class Query {
     return text;
   }
 
+  /** The heap of the text, of the values that were looked up in it, and of the index. */
+  public long heapBytes() {
+    return 2L * text.length() + 3L * Integer.BYTES * ends.length;
+  }
+
   public boolean isEmpty() {
     return text.isEmpty();
   }

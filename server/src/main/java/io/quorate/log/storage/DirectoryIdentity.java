@@ -5,14 +5,18 @@ package io.quorate.log.storage;
  *
  * @param incarnation a random ID, chosen when the directory was created
  * @param minWriteQuorum the {@code MIN_WRITE_QUORUM} with which the cluster was created
- * @param leaseNanos how long a leader may rely on a response from the node's latest process; 0
+ * @param readLeaseNanos how long a leader may rely on a response from the node's latest process; 0
  *     before the first
  * @param clockOffsetMillis how far the cluster time is ahead of the machine's wall clock
  * @param logFormat the oldest directory format that has everything in the log; 0 if every format
  *     does
  */
 public record DirectoryIdentity(
-    long incarnation, int minWriteQuorum, long leaseNanos, long clockOffsetMillis, int logFormat) {
+    long incarnation,
+    int minWriteQuorum,
+    long readLeaseNanos,
+    long clockOffsetMillis,
+    int logFormat) {
 
   /** For a directory that no process has used yet. */
   public DirectoryIdentity(long incarnation, int floor) {

@@ -3,7 +3,7 @@ package io.quorate.node.config;
 import io.quorate.access.Credentials;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.ZoneSettings;
-import io.quorate.core.leader.Leader;
+import io.quorate.core.replicate.Followers;
 import io.quorate.core.state.AvailabilitySettings;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.http.exchange.HttpOptions;
@@ -36,7 +36,7 @@ import java.util.concurrent.TimeUnit;
  * @param transfersLeadershipOnStop whether this node transfers leadership before it stops
  * @param settings for a leader of {@code followerUrls}; a promoted follower inherits those of the
  *     previous leader
- * @param leaseNanos the longest time that a follower's response lets its leader serve confirmed
+ * @param readLeaseNanos the longest time that a follower's response lets its leader serve confirmed
  *     reads
  * @param automaticFailover whether the nodes elect a new leader automatically; empty: the cluster's
  *     setting
@@ -64,7 +64,7 @@ public record NodeConfig(
     Settings settings,
     LeaderLimits limits,
     int clientSlots,
-    long leaseNanos,
+    long readLeaseNanos,
     AvailabilitySettings availability,
     Optional<Boolean> automaticFailover,
     boolean forwardsToLeader,
@@ -103,10 +103,10 @@ public record NodeConfig(
   /** A new cluster waits this long for an existing one to make contact, so the backoff is short. */
   private static final long MAX_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-  private static final long SHORT_LEASE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+  private static final long SHORT_READ_LEASE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   /** A longer LEASE_MS is never shortened, because its operator expects long pauses. */
-  private static final long MAX_SHORTENED_LEASE_NANOS = TimeUnit.SECONDS.toNanos(2);
+  private static final long MAX_SHORTENED_READ_LEASE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private static final long RAISE_MINIMUM_AFTER_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -124,7 +124,7 @@ public record NodeConfig(
             ? List.of()
             : isFirst
                 ? cluster.subList(1, cluster.size())
-                : environment.nodeUrls(Variable.FOLLOWER_URLS, Leader.MAX_FOLLOWERS);
+                : environment.nodeUrls(Variable.FOLLOWER_URLS, Followers.MAX);
     List<HttpUrl> spareFor = spareFor(environment);
     boolean expectsPeers =
         !cluster.isEmpty()
@@ -153,7 +153,7 @@ public record NodeConfig(
         settings(environment, role, followerUrls.size()),
         limits(environment, followerUrls.size()),
         clientSlots(environment),
-        leaseNanos(environment),
+        readLeaseNanos(environment),
         availability(environment),
         automaticFailover(environment),
         environment.flag(Variable.FOLLOWER_WRITES, "forward", "redirect"),
@@ -170,7 +170,7 @@ public record NodeConfig(
 
   /** The initial members from CLUSTER_URLS; empty if that variable is not set. */
   private static List<HttpUrl> cluster(Environment environment) throws InvalidVariableException {
-    List<HttpUrl> urls = environment.nodeUrls(Variable.CLUSTER_URLS, Leader.MAX_FOLLOWERS + 1);
+    List<HttpUrl> urls = environment.nodeUrls(Variable.CLUSTER_URLS, Followers.MAX + 1);
     boolean isCompatible =
         environment.get(Variable.NODE_URL).isPresent()
             && environment.get(Variable.ROLE).isEmpty()
@@ -183,7 +183,7 @@ public record NodeConfig(
   }
 
   private static List<HttpUrl> spareFor(Environment environment) throws InvalidVariableException {
-    List<HttpUrl> urls = environment.nodeUrls(Variable.SPARE_FOR, Leader.MAX_FOLLOWERS + 1);
+    List<HttpUrl> urls = environment.nodeUrls(Variable.SPARE_FOR, Followers.MAX + 1);
     if (!urls.isEmpty() && environment.path(Variable.DATA_DIR).isEmpty()) {
       throw new InvalidVariableException(Variable.SPARE_FOR, environment.text(Variable.SPARE_FOR));
     }
@@ -294,7 +294,7 @@ public record NodeConfig(
         isAuto(environment, Variable.WRITE_QUORUM)
             ? MAJORITY
             : environment.text(Variable.WRITE_QUORUM);
-    int max = role == Role.LEADER ? followers : Leader.MAX_FOLLOWERS;
+    int max = role == Role.LEADER ? followers : Followers.MAX;
     int quorum =
         switch (text) {
           case MAJORITY -> Membership.majority(followers);
@@ -314,7 +314,7 @@ public record NodeConfig(
   /** A leader without followers accepts only 1, although that quorum is unreachable. */
   private static int minWriteQuorum(Environment environment, Role role, int followers)
       throws InvalidVariableException {
-    int max = role == Role.LEADER ? Math.max(1, followers) : Leader.MAX_FOLLOWERS;
+    int max = role == Role.LEADER ? Math.max(1, followers) : Followers.MAX;
     return isAuto(environment, Variable.MIN_WRITE_QUORUM)
         ? 1
         : (int) environment.number(Variable.MIN_WRITE_QUORUM, 1, max);
@@ -326,14 +326,14 @@ public record NodeConfig(
 
   private static AvailabilitySettings availability(Environment environment)
       throws InvalidVariableException {
-    long leaseNanos = leaseNanos(environment);
+    long readLeaseNanos = readLeaseNanos(environment);
     return new AvailabilitySettings(
         isAuto(environment, Variable.MIN_WRITE_QUORUM),
         isAuto(environment, Variable.WRITE_QUORUM),
         RAISE_MINIMUM_AFTER_NANOS,
-        leaseNanos > MAX_SHORTENED_LEASE_NANOS
-            ? leaseNanos
-            : Math.min(leaseNanos, SHORT_LEASE_NANOS));
+        readLeaseNanos > MAX_SHORTENED_READ_LEASE_NANOS
+            ? readLeaseNanos
+            : Math.min(readLeaseNanos, SHORT_READ_LEASE_NANOS));
   }
 
   /** With disks, a heartbeat also renews the short lease when half of it is left. */
@@ -341,14 +341,14 @@ public record NodeConfig(
       throws InvalidVariableException {
     long nanos =
         Math.min(
-            Math.min(linkTimeoutNanos, leaseNanos(environment)) / HEARTBEATS_PER_TIMEOUT,
+            Math.min(linkTimeoutNanos, readLeaseNanos(environment)) / HEARTBEATS_PER_TIMEOUT,
             MAX_HEARTBEAT_NANOS);
     return environment.get(Variable.DATA_DIR).isEmpty()
         ? nanos
-        : Math.min(nanos, availability(environment).shortLeaseNanos() / 2);
+        : Math.min(nanos, availability(environment).shortReadLeaseNanos() / 2);
   }
 
-  private static long leaseNanos(Environment environment) throws InvalidVariableException {
+  private static long readLeaseNanos(Environment environment) throws InvalidVariableException {
     Variable given =
         environment.get(Variable.LEASE_MS).isPresent()
             ? Variable.LEASE_MS

@@ -40,7 +40,7 @@ public record DamageHandler(long timeoutNanos, Consumer<Consumer<ClusterHeader>>
   public static DamageHandler of(NodeConfig config, Consumer<Consumer<ClusterHeader>> peers) {
     boolean alone = config.role() == Role.LEADER && config.followerUrls().isEmpty();
     long electionNanos =
-        TIMEOUTS_TO_WAIT * Math.max(config.limits().linkTimeoutNanos(), config.leaseNanos());
+        TIMEOUTS_TO_WAIT * Math.max(config.limits().linkTimeoutNanos(), config.readLeaseNanos());
     return new DamageHandler(alone ? 0 : Math.max(MIN_TIMEOUT_NANOS, electionNanos), peers);
   }
 

@@ -29,7 +29,7 @@ public final class SpareController {
   private static final long POLL_INTERVAL_MILLIS = 1_000;
 
   /** A node may be down for this many leases, so that a restart does not get it replaced. */
-  private static final int LOST_LEASES = 5;
+  private static final int LOST_READ_LEASES = 5;
 
   private static final int MAX_LOGGED_CHARACTERS = 400;
 
@@ -57,7 +57,7 @@ public final class SpareController {
   public SpareController(
       List<HttpUrl> cluster,
       String ownUrl,
-      long leaseNanos,
+      long readLeaseNanos,
       BooleanSupplier settled,
       LeaderConnections connections,
       EventLoop loop) {
@@ -66,7 +66,9 @@ public final class SpareController {
     this.failureDetector =
         new FailureDetector(
             Math.max(
-                1, TimeUnit.NANOSECONDS.toMillis(LOST_LEASES * leaseNanos) / POLL_INTERVAL_MILLIS));
+                1,
+                TimeUnit.NANOSECONDS.toMillis(LOST_READ_LEASES * readLeaseNanos)
+                    / POLL_INTERVAL_MILLIS));
     this.settled = settled;
     this.connections = connections;
     this.loop = loop;

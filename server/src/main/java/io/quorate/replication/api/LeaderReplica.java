@@ -2,10 +2,10 @@ package io.quorate.replication.api;
 
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
-import io.quorate.core.leader.WriteRequest;
+import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.membership.ClusterChangeOutcome;
 import io.quorate.core.membership.QuorumChange;
-import io.quorate.core.role.WaitingWrite;
+import io.quorate.core.queue.WaitingWrite;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.ServingState;
 import io.quorate.core.view.ArrivalCounts;
@@ -83,9 +83,11 @@ public interface LeaderReplica extends Replica {
   /**
    * Waits briefly for the renewal of an expired lease.
    *
-   * @return false if the lease was not renewed by the deadline, which is a {@link System#nanoTime}
+   * @param requestBytes the heap that the waiting request retains
+   * @return false if the read lease was not renewed by the deadline, which is a {@link
+   *     System#nanoTime}
    */
-  CompletionStage<Boolean> awaitLease(long deadlineNanos);
+  CompletionStage<Boolean> awaitReadLease(long deadlineNanos, long requestBytes);
 
   /**
    * The cluster time. It is too late for a moment after the wall clock was set forward, which looks
@@ -125,7 +127,7 @@ public interface LeaderReplica extends Replica {
   /** As {@link #write}, once the conditions hold. */
   void enqueue(WaitingWrite write);
 
-  /** As {@code Node.withdraw}. Also works after this leadership has ended. */
+  /** As {@code ClientRequests.withdraw}. Also works after this leadership has ended. */
   void withdraw(WaitingWrite write, boolean abandoned);
 
   /**

@@ -3,9 +3,9 @@ package io.quorate.replication.api;
 import io.netty.buffer.ByteBuf;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
-import io.quorate.core.feed.VersionWaitOutcome;
 import io.quorate.core.feed.WatchedKeys;
 import io.quorate.core.identity.ClusterHeader;
+import io.quorate.core.response.VersionWaitOutcome;
 import io.quorate.core.store.Store;
 import io.quorate.replication.format.Formats;
 import io.quorate.replication.format.ReplicationFormat;
@@ -49,8 +49,11 @@ public interface NodeServices {
   /**
    * Waits until this node has reached the version: a leader has confirmed this write or all through
    * it, a follower has applied all through it. Cancel the future when nobody waits for it any more.
+   *
+   * @param requestBytes the heap that the waiting request retains
    */
-  CompletableFuture<VersionWaitOutcome> awaitVersion(Revision revision, long timeoutNanos);
+  CompletableFuture<VersionWaitOutcome> awaitVersion(
+      Revision revision, long timeoutNanos, long requestBytes);
 
   /**
    * Sends a client the confirmed writes as they are confirmed.

@@ -83,9 +83,9 @@ public record NodeStatus(
    *     that confirmed writes may have been lost
    * @param votedEpoch newest epoch that the node voted for or entered; the node rejects older ones
    * @param quorums the minimum write quorum, and which quorums are automatic
-   * @param leaseNanos the longest time that a follower's reply lets its leader serve confirmed
+   * @param readLeaseNanos the longest time that a follower's reply lets its leader serve confirmed
    *     reads
-   * @param leaseLeftNanos how much longer the leader may serve them; null on a follower
+   * @param readLeaseLeftNanos how much longer the leader may serve them; null on a follower
    * @param serving whether the leader accepts writes; null on a follower
    * @param automaticFailover whether the nodes elect a new leader by themselves
    * @param spareNodes how many nodes can be lost before no leader can be elected any more; null on
@@ -100,8 +100,8 @@ public record NodeStatus(
       boolean unclean,
       long votedEpoch,
       QuorumStatus quorums,
-      long leaseNanos,
-      @Nullable Long leaseLeftNanos,
+      long readLeaseNanos,
+      @Nullable Long readLeaseLeftNanos,
       @Nullable Boolean serving,
       boolean automaticFailover,
       @Nullable Integer spareNodes,

@@ -142,7 +142,7 @@ record PeerFields(
     }
     if (!health.equals(LeaderHealth.UNREPORTED)) {
       int flags = (health.stalled() ? 1 : 0) | (health.shortOfQuorum() ? 2 : 0);
-      Fields.write(out, HEALTH, value -> value.writeLong(health.leaseNanos()).writeByte(flags));
+      Fields.write(out, HEALTH, value -> value.writeLong(health.readLeaseNanos()).writeByte(flags));
     }
     if (settings != null && format >= Formats.FIRST_WITH_POLICY) {
       Fields.write(out, SETTINGS, value -> MembersFormat.write(value, settings));
@@ -195,9 +195,9 @@ record PeerFields(
   }
 
   private static LeaderHealth readHealth(ByteBuf in) {
-    long leaseNanos = need(in, Long.BYTES + 1).readLong();
+    long readLeaseNanos = need(in, Long.BYTES + 1).readLong();
     int flags = in.readByte();
-    return new LeaderHealth(leaseNanos, (flags & 1) != 0, (flags & 2) != 0);
+    return new LeaderHealth(readLeaseNanos, (flags & 1) != 0, (flags & 2) != 0);
   }
 
   private static final class FieldCollector implements Fields.Reader {

@@ -108,7 +108,7 @@ public final class ReplicationFormat {
     out.writeLong(heartbeat.lastVersion()).writeLong(heartbeat.confirmedVersion());
     out.writeLong(heartbeat.tombstoneFloor()).writeLong(heartbeat.receiptFloor());
     out.writeInt(heartbeat.initialMinimum());
-    out.writeLong(heartbeat.leaseNanos());
+    out.writeLong(heartbeat.readLeaseNanos());
     Bytes.writeText(out, leaderInfo.id());
     Bytes.writeText(out, leaderInfo.url());
     out.writeInt(members.writeQuorum());
@@ -273,7 +273,7 @@ public final class ReplicationFormat {
     Bytes.writeLeadership(out, request.proposed());
     Bytes.writeLeadership(out, request.resigned());
     out.writeByte(request.force() ? 1 : 0).writeInt(request.initialMinimum());
-    out.writeLong(request.leaseNanos());
+    out.writeLong(request.readLeaseNanos());
     if (Formats.supportsMembershipChanges(format)) {
       out.writeLong(request.membersEpoch());
     }
@@ -286,10 +286,11 @@ public final class ReplicationFormat {
     need(in, 13);
     boolean force = in.readByte() != 0;
     int minWriteQuorum = in.readInt();
-    long leaseNanos = in.readLong();
+    long readLeaseNanos = in.readLong();
     long membersEpoch = Formats.supportsMembershipChanges(format) ? need(in, 8).readLong() : 0;
     checkEnd(in);
-    return new VoteRequest(candidate, released, force, minWriteQuorum, leaseNanos, membersEpoch);
+    return new VoteRequest(
+        candidate, released, force, minWriteQuorum, readLeaseNanos, membersEpoch);
   }
 
   public static void writePull(ByteBuf out, int format, Pull pull) {

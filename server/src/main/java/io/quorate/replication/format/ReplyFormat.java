@@ -80,7 +80,7 @@ public final class ReplyFormat {
             | (reply.leading() ? 2 : 0)
             | (reply.candidate() ? 4 : 0)
             | (reply.removed() ? 8 : 0));
-    out.writeLong(reply.leaseLeftNanos());
+    out.writeLong(reply.readLeaseLeftNanos());
     out.writeLong(reply.install().attempt()).writeInt(reply.install().nextNumber());
     VersionRanges acknowledged = reply.acknowledged();
     out.writeInt(acknowledged.size());
@@ -121,7 +121,7 @@ public final class ReplyFormat {
     long appliedVersion = Bytes.readNumber(in, "applied version");
     long lastVersion = Bytes.readNumber(in, "last version");
     int flags = in.readByte();
-    long leaseLeftNanos = in.readLong();
+    long readLeaseLeftNanos = in.readLong();
     Reply.Install install = readInstall(in, before.install());
     VersionRanges acknowledged = readRanges(in);
     String nodeId = Bytes.readText(in, last.nodeId());
@@ -139,7 +139,7 @@ public final class ReplyFormat {
             (flags & 2) != 0,
             (flags & 4) != 0,
             (flags & 8) != 0,
-            leaseLeftNanos,
+            readLeaseLeftNanos,
             install,
             acknowledged,
             fields.members(),
@@ -181,9 +181,9 @@ public final class ReplyFormat {
       case WRONG_PROCESS -> 1;
       case OTHER_LEADERSHIP -> 2;
       case UNEXPECTED_CHUNK -> 3;
-      case BLOCKED_BY_LEASE -> 4;
+      case BLOCKED_BY_READ_LEASE -> 4;
       case MIN_WRITE_QUORUM_MISMATCH -> 5;
-      case LEASE_MISMATCH -> 7;
+      case READ_LEASE_MISMATCH -> 7;
       case FULL -> 6;
       case STALE_MEMBERSHIP -> Formats.supportsMembershipChanges(format) ? 8 : 2;
     };
@@ -195,9 +195,9 @@ public final class ReplyFormat {
       case 1 -> Reply.Verdict.WRONG_PROCESS;
       case 2 -> Reply.Verdict.OTHER_LEADERSHIP;
       case 3 -> Reply.Verdict.UNEXPECTED_CHUNK;
-      case 4 -> Reply.Verdict.BLOCKED_BY_LEASE;
+      case 4 -> Reply.Verdict.BLOCKED_BY_READ_LEASE;
       case 5 -> Reply.Verdict.MIN_WRITE_QUORUM_MISMATCH;
-      case 7 -> Reply.Verdict.LEASE_MISMATCH;
+      case 7 -> Reply.Verdict.READ_LEASE_MISMATCH;
       case 6 -> Reply.Verdict.FULL;
       case 8 -> Reply.Verdict.STALE_MEMBERSHIP;
       default -> throw new CorruptedFrameException("replication format: verdict is " + code);

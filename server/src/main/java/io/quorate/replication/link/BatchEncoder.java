@@ -68,7 +68,7 @@ public final class BatchEncoder {
     while (begin < mutations.size()) {
       int end = endOfRun(mutations, begin);
       long first = mutations.get(begin).version();
-      if (!leader.get().encoded(first, first + end - begin - 1, sink)) {
+      if (!leader.get().replicator().encoded(first, first + end - begin - 1, sink)) {
         mutations.subList(begin, end).forEach(mutation -> Bytes.writeMutation(out, mutation));
       }
       begin = end;

@@ -210,8 +210,9 @@ public final class BatchLane implements LanePriority.Lane {
       return false;
     }
     long now = System.nanoTime();
-    priority.recordUnconfirmed(leader.get().unconfirmed(), now);
-    if (!priority.isUnderLoad(now) || priority.isNeeded(this, leader.get().largestQuorum())) {
+    priority.recordUnconfirmed(leader.get().writes().unconfirmed(), now);
+    if (!priority.isUnderLoad(now)
+        || priority.isNeeded(this, leader.get().writes().largestQuorum())) {
       return false;
     }
     long leftNanos = oldest.dueNanos() + MAX_LINGER_NANOS - now;
@@ -287,7 +288,7 @@ public final class BatchLane implements LanePriority.Lane {
         ByteBufAllocator.DEFAULT.buffer(ReplicationFormat.APPEND_HEAD_BYTES + (shared ? 0 : bytes));
     try {
       ReplicationFormat.writeAppendHead(
-          body, format.getAsInt(), leader.get().newAppendRequest(target, mutations));
+          body, format.getAsInt(), leader.get().replicator().newAppendRequest(target, mutations));
       if (shared) {
         body = Unpooled.wrappedBuffer(body, encoder.encodeShared(mutations, bytes));
       } else {

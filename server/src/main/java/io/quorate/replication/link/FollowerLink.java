@@ -241,7 +241,7 @@ public final class FollowerLink {
         body,
         progress::sent,
         (reply, now) -> {
-          core.onAppendReply(follower, reply, now);
+          core.peers().onAppendReply(follower, reply, now);
           responseListener.accept(now);
           progress.onResponse(now);
         });
@@ -258,7 +258,7 @@ public final class FollowerLink {
                     message.leaderInfo().members().config().epoch(),
                     Formats.requiredBy(core.state())),
                 message),
-        (reply, now) -> core.onHeartbeatReply(follower, heartbeatNumber, reply, now));
+        (reply, now) -> core.peers().onHeartbeatReply(follower, heartbeatNumber, reply, now));
   }
 
   void requestVote(long number, VoteRequest request) {
@@ -270,7 +270,7 @@ public final class FollowerLink {
                 body,
                 format.next(request.membersEpoch(), Formats.requiredBy(core.state())),
                 request),
-        (reply, now) -> core.onVoteReply(follower, number, reply, now));
+        (reply, now) -> core.peers().onVoteReply(follower, number, reply, now));
   }
 
   void pull(long number, Pull pull) {
@@ -289,7 +289,7 @@ public final class FollowerLink {
         Stream.CONTROL,
         ReplicationFormat.INVITE,
         body -> ReplicationFormat.writeInvite(body, format.next(), ending),
-        core::onTimeoutNowReply);
+        core.peers()::onTimeoutNowReply);
   }
 
   /** A chunk is delayed like a mutation, but overtakes no other. */
@@ -312,7 +312,7 @@ public final class FollowerLink {
         chunk.number() == 0 && chunk.last() ? Stream.DATA : Stream.SNAPSHOT,
         ReplicationFormat.SNAPSHOT,
         body -> ReplicationFormat.writeSnapshot(body, format.next(), chunk),
-        (reply, now) -> core.onSnapshotReply(follower, chunk, reply, now));
+        (reply, now) -> core.peers().onSnapshotReply(follower, chunk, reply, now));
   }
 
   private void post(Stream stream, String path, Consumer<ByteBuf> writer, ReplyHandler onReply) {
@@ -355,7 +355,7 @@ public final class FollowerLink {
       LOG.info("follower {} {}", nodeId, problem);
     }
     loss = problem;
-    core.onRequestFailed(follower, requestSession, System.nanoTime());
+    core.peers().onRequestFailed(follower, requestSession, System.nanoTime());
   }
 
   /**
@@ -395,7 +395,7 @@ public final class FollowerLink {
     @Override
     public void onProgress(long nowNanos) {
       if (requestSession == session) {
-        core.onTransferProgress(follower, nowNanos);
+        core.peers().onTransferProgress(follower, nowNanos);
       }
     }
   }
@@ -465,7 +465,7 @@ public final class FollowerLink {
       if (message.advertiseUrl() != null) {
         advertiseUrl = message.advertiseUrl();
       }
-      core.onClusterTime(message.reply(), message.sentMillis(), now);
+      core.peers().onClusterTime(message.reply(), message.sentMillis(), now);
       if (message.reply().hasIntactData()) { // a new node does not have its cluster's setting yet
         failover.adoptIfUnset(message.automaticFailover());
       }
@@ -499,7 +499,7 @@ public final class FollowerLink {
         return;
       }
       if (session != CLOSED) {
-        core.onPullReply(follower, number, chunk, System.nanoTime());
+        core.peers().onPullReply(follower, number, chunk, System.nanoTime());
       }
     }
 

@@ -117,7 +117,7 @@ public final class Links implements Outbox {
     return flushes != null
         && flushes.isNewestWriteUnsent()
         && core().role() instanceof LeaderRole leading
-        && leading.leader().everyWriteNeedsAFollower();
+        && leading.leader().writes().everyWriteNeedsAFollower();
   }
 
   private Node core() {
@@ -283,7 +283,7 @@ public final class Links implements Outbox {
               ReplicationFormat.writeHeartbeat(body, Formats.SUPPORTED.oldest(), probe);
               return body;
             },
-            reply -> core().joinRejection(reply, replacedUrl, System.nanoTime()),
+            reply -> core().operator().joinRejection(reply, replacedUrl, System.nanoTime()),
             Formats.requiredBy(core().state()),
             deadlineNanos)
         .await();

@@ -145,24 +145,24 @@ final class ClusterChangeTest {
   @Test
   void onlyConfirmedReadsNeedALease() {
     toLeader.put("/v1/kv/k", "v");
-    leader.leaseExpired = true;
+    leader.readLeaseExpired = true;
     ReceivedResponse refused = toLeader.call("GET", "/v1/kv/k");
     refused.assertUnavailable();
     assertThat(refused.text()).contains("the lease has expired");
     assertThat(toLeader.call("GET", "/v1/kv/none").status()).isEqualTo(503);
     assertThat(toLeader.call("GET", "/v1/kv/k?consistency=local").text()).isEqualTo("v");
-    leader.leaseExpired = false;
+    leader.readLeaseExpired = false;
     assertThat(toLeader.call("GET", "/v1/kv/k").text()).isEqualTo("v");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"/v1/kv/k", "/v1/kv"})
   void confirmedReadIsRepeatedOnceTheLeaseIsRenewed(String target) {
-    leader.leaseExpired = true;
-    leader.whileAwaitingLease =
+    leader.readLeaseExpired = true;
+    leader.whileAwaitingReadLease =
         () -> {
           new Wire(leader).put("/v1/kv/k", "new");
-          leader.leaseExpired = false;
+          leader.readLeaseExpired = false;
         };
     ReceivedResponse read = toLeader.call("GET", target, "Accept: application/json");
     assertThat(read.status()).isEqualTo(200);

@@ -88,7 +88,7 @@ final class ResponseCountsTest {
 
   @Test
   void readsThatALeaderMayNotServeAreCountedByReason() {
-    leader.leaseExpired = true;
+    leader.readLeaseExpired = true;
     wire.callWithBody("GET", "/v1/kv/k", "");
     assertThat(counted(RequestKind.READ)).isEqualTo(Map.of(RequestOutcome.NO_LEASE, 1L));
     leader.stopLeading();

@@ -162,7 +162,7 @@ final class KeyListTest {
   @Test
   void leaderRefusesAPageWhenItsLeaseExpiresMeanwhile() {
     wire.put("/v1/kv/k", "v");
-    leader.beforeLeaseIsRead = () -> leader.leaseExpired = true;
+    leader.beforeLeaseIsRead = () -> leader.readLeaseExpired = true;
     ReceivedResponse refused = wire.call("GET", "/v1/kv");
     refused.assertUnavailable();
     assertThat(refused.text()).contains("the lease has expired");

@@ -3,11 +3,11 @@ package io.quorate.http.keys;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.data.Key;
-import io.quorate.core.leader.Change;
-import io.quorate.core.leader.Condition;
-import io.quorate.core.leader.Operation;
-import io.quorate.core.leader.Waiter;
-import io.quorate.core.leader.WriteRequest;
+import io.quorate.core.kv.Change;
+import io.quorate.core.kv.Condition;
+import io.quorate.core.kv.Operation;
+import io.quorate.core.kv.Waiter;
+import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.store.KeyPage;
 import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestFollower;

@@ -94,7 +94,7 @@ final class PrefixDeleteTest {
 
   @Test
   void leaderWithoutALeaseDoesNotClaimThatNothingIsLeft() {
-    leader.leaseExpired = true;
+    leader.readLeaseExpired = true;
     delete("prefix=a").assertNotApplied(503);
   }
 

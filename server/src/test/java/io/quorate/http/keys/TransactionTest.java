@@ -73,7 +73,7 @@ final class TransactionTest {
     assertThat(text(batch(GET, "Idempotency-Key: a")))
         .isEqualTo("{'writes':[],'results':[{'key':'n','value_base64':'/wA=','revision':'1.1'}]}");
     assertThat(leader.lastVersion()).isEqualTo(2);
-    leader.leaseExpired = true;
+    leader.readLeaseExpired = true;
     assertThat(batch(GET).status()).isEqualTo(503);
   }
 

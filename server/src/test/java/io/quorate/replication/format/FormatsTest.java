@@ -36,7 +36,7 @@ final class FormatsTest {
 
   private static final SentReply REPLY =
       ReplyFormatTest.reply(
-          Reply.Verdict.BLOCKED_BY_LEASE, false, true, ReplyFormatTest.ACKNOWLEDGED);
+          Reply.Verdict.BLOCKED_BY_READ_LEASE, false, true, ReplyFormatTest.ACKNOWLEDGED);
   private static final Consumer<ByteBuf> UNKNOWN_FIELD =
       out -> Fields.write(out, 255, value -> value.writeLong(7));
 

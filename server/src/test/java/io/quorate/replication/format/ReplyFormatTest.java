@@ -146,14 +146,14 @@ final class ReplyFormatTest {
   @Test
   void replyOfWrongLengthIsRefused() {
     AlteredBodies.expectCutsRefused(
-        written(reply(Reply.Verdict.BLOCKED_BY_LEASE, false, true, ACKNOWLEDGED)),
+        written(reply(Reply.Verdict.BLOCKED_BY_READ_LEASE, false, true, ACKNOWLEDGED)),
         ReplyFormatTest::read);
   }
 
   @Test
   void alteredBytesNeverBreakTheReader() {
     AlteredBodies.expectReadOrRefused(
-        written(reply(Reply.Verdict.BLOCKED_BY_LEASE, false, true, ACKNOWLEDGED)),
+        written(reply(Reply.Verdict.BLOCKED_BY_READ_LEASE, false, true, ACKNOWLEDGED)),
         ReplyFormatTest::read);
   }
 }

@@ -7,12 +7,10 @@ import io.netty.buffer.Unpooled;
 import io.quorate.core.Cores;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
-import io.quorate.core.data.Refusal;
-import io.quorate.core.leader.Condition;
+import io.quorate.core.kv.Condition;
+import io.quorate.core.kv.Waiter;
+import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.leader.Leader;
-import io.quorate.core.leader.Waiter;
-import io.quorate.core.leader.Write;
-import io.quorate.core.leader.WriteRequest;
 import io.quorate.core.state.TestLimits;
 import io.quorate.replication.format.Bytes;
 import java.util.ArrayList;
@@ -40,12 +38,12 @@ final class BatchEncoderTest {
   BatchEncoderTest() {
     for (int i = 0; i < WRITES; i++) {
       byte[] value = i % 7 == 0 ? null : new byte[i % 50];
-      leader.propose(
-          new WriteRequest(
-              Key.of("k" + i), value, Condition.NONE, 0, Long.MAX_VALUE, new RecordingWaiter()),
-          0);
+      Key key = Key.of("k" + i);
+      var request = new WriteRequest(key, value, Condition.NONE, 0, Long.MAX_VALUE, Waiter.NONE);
+      leader.writes().propose(request, 0);
+      written.add(new Mutation(key, value, leader.leadership().epoch(), leader.lastVersion()));
     }
-    assertThat(written).hasSize(WRITES);
+    assertThat(leader.confirmedVersion()).isEqualTo(WRITES);
   }
 
   @Test
@@ -86,19 +84,7 @@ final class BatchEncoderTest {
 
   @Test
   void backlogHoldsOnlySomeOfTheWrites() {
-    assertThat(leader.encoded(WRITES, WRITES, (array, offset, bytes) -> {})).isTrue();
-    assertThat(leader.encoded(1, 1, (array, offset, bytes) -> {})).isFalse();
-  }
-
-  private final class RecordingWaiter implements Waiter {
-    @Override
-    public void completed(Write write, Outcome outcome) {
-      written.addAll(write.mutations());
-    }
-
-    @Override
-    public void refused(Refusal refusal) {
-      throw new AssertionError(refusal.reason());
-    }
+    assertThat(leader.replicator().encoded(WRITES, WRITES, (array, offset, bytes) -> {})).isTrue();
+    assertThat(leader.replicator().encoded(1, 1, (array, offset, bytes) -> {})).isFalse();
   }
 }

@@ -1,0 +1,142 @@
+package io.quorate.core.kv;
+
+import io.quorate.core.data.AttributeCodec;
+import io.quorate.core.data.Key;
+import io.quorate.core.data.Refusal;
+import io.quorate.core.store.Entry;
+import java.util.Collection;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a request does with one key.
+ *
+ * @param value the value, which is not copied; null except for a put
+ * @param condition what must hold for the newest entry of the key
+ * @param ttlMillis the value's time to live; 0 if it never expires, or {@link #KEEP_TTL}
+ * @param lease the key of the lease that the value belongs to; null for none
+ */
+@SuppressWarnings("ArrayRecordComponent") // passed on, never compared
+public record Change(
+    Key key,
+    byte @Nullable [] value,
+    Condition condition,
+    long ttlMillis,
+    @Nullable Key lease,
+    Operation operation) {
+  /** The new value expires when the current one would have, or has the same lease. */
+  public static final long KEEP_TTL = -1;
+
+  /** This record, its operation, and the objects around its key, value and lease. */
+  private static final long BYTES = 160;
+
+  /** A put, delete or renewal. */
+  public Change(Key key, byte @Nullable [] value, Condition condition, long ttlMillis) {
+    this(key, value, condition, ttlMillis, null, Operation.Basic.WRITE);
+  }
+
+  /** An operation that takes no value. An add keeps the time to live. */
+  public static Change of(Operation operation, Key key, Condition condition) {
+    return new Change(
+        key, null, condition, operation instanceof Operation.Add ? KEEP_TTL : 0, null, operation);
+  }
+
+  public static List<Change> dependingOn(Collection<Key> keys) {
+    return keys.stream().map(key -> of(Operation.Basic.DEPEND, key, Condition.NONE)).toList();
+  }
+
+  /** Whether the change results in a mutation. */
+  public boolean writes() {
+    return operation == Operation.Basic.WRITE || operation == Operation.Basic.UPDATE || isAdd();
+  }
+
+  /** Whether the outcome of the resolved change depends on its key's entry. */
+  public boolean reads() {
+    return operation != Operation.Basic.WRITE || !condition.isNone();
+  }
+
+  public boolean isAdd() {
+    return operation instanceof Operation.Add;
+  }
+
+  /** Whether this is a check or a get. */
+  public boolean isQuery() {
+    return operation == Operation.Basic.CHECK || operation == Operation.Basic.GET;
+  }
+
+  /** Whether this is a check, a get or an add, which earlier releases lack. */
+  public boolean hasResult() {
+    return isQuery() || isAdd();
+  }
+
+  /** Why the change cannot be applied to this entry of its key; null if it can. */
+  public @Nullable Refusal refusal(@Nullable Entry entry) {
+    if (!condition.holds(entry)) {
+      return Condition.unmetAt(entry);
+    }
+    if (operation instanceof Operation.RequireLease) {
+      return Leases.checkIsLease(key, entry);
+    }
+    return operation instanceof Operation.Add add ? add.refusal(entry) : null;
+  }
+
+  /** The number of the client's change that a refusal of this one, at this position, names. */
+  public int reportedNumber(int position) {
+    return operation instanceof Operation.RequireLease required
+        ? required.changeNumber()
+        : position;
+  }
+
+  /**
+   * Whether the current value gets a new time to live. The condition must imply that there is one.
+   */
+  boolean isRenewal() {
+    return value == null && ttlMillis > 0 && !isAdd();
+  }
+
+  /** Whether the value or the time to live has to be taken from the key's entry. */
+  boolean isRelative() {
+    return isRenewal() || ttlMillis == KEEP_TTL || isAdd();
+  }
+
+  /** The plain put that this change amounts to. An expired value has no time to live to keep. */
+  Change resolve(@Nullable Entry newest, long timeMillis) {
+    if (isRenewal()) {
+      return newest == null ? this : resolved(newest.value(), ttlMillis, newest.lease());
+    }
+    byte[] newValue = operation instanceof Operation.Add add ? add.applyTo(newest) : value;
+    if (ttlMillis != KEEP_TTL) {
+      return isAdd() ? resolved(newValue, ttlMillis, lease) : this;
+    }
+    long expiresAtMillis = newest == null ? 0 : newest.expiresAtMillis();
+    long leftMillis = expiresAtMillis == 0 ? 0 : Math.max(0, expiresAtMillis - timeMillis);
+    return resolved(newValue, leftMillis, newest == null ? null : newest.lease());
+  }
+
+  private Change resolved(byte @Nullable [] newValue, long newTtlMillis, @Nullable Key newLease) {
+    return new Change(
+        key,
+        newValue,
+        condition,
+        newTtlMillis,
+        newLease,
+        isAdd() ? operation : Operation.Basic.UPDATE);
+  }
+
+  /** Bytes of the key, the value and the lease. */
+  long sizeBytes() {
+    return key.bytes().length
+        + (value == null ? 0L : value.length)
+        + AttributeCodec.leaseBytes(lease);
+  }
+
+  /** The heap that the change retains. */
+  public long heapBytes() {
+    return BYTES + sizeBytes() + condition.heapBytes();
+  }
+
+  /** A change that fails for the same entries as this one. */
+  public Change withoutValue() {
+    return of(operation, key, condition);
+  }
+}

@@ -1,0 +1,70 @@
+package io.quorate.core.kv;
+
+import io.quorate.core.data.Refusal;
+import io.quorate.core.data.Revision;
+import io.quorate.core.store.EntityTags;
+import io.quorate.core.store.Entry;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The precondition of a request on one key (RFC 9110, section 13.1). A deleted key has no revision.
+ *
+ * @param match the key must have one of these revisions; null for no such condition
+ * @param noneMatch the key must have none of these revisions; null for no such condition
+ */
+public record Condition(@Nullable EntityTags match, @Nullable EntityTags noneMatch) {
+
+  /** Always holds. */
+  public static final Condition NONE = new Condition(null, null);
+
+  /** A list of tags, and its share of this record. */
+  private static final long TAGS_BYTES = 100;
+
+  /** A revision in its list. */
+  private static final long TAG_BYTES = 40;
+
+  public boolean isNone() {
+    return match == null && noneMatch == null;
+  }
+
+  /** Whether {@link #match} has weak tags, which never match. */
+  public boolean matchIsWeak() {
+    return match != null && match.weak();
+  }
+
+  /** Whether {@link #match} holds for the key's entry, which is null if it has none. */
+  public boolean matches(@Nullable Entry entry) {
+    return match == null || matchesAny(match, entry);
+  }
+
+  /** Whether {@link #noneMatch} holds for the key's entry, which is null if it has none. */
+  public boolean matchesNone(@Nullable Entry entry) {
+    return noneMatch == null || !matchesAny(noneMatch, entry);
+  }
+
+  public boolean holds(@Nullable Entry entry) {
+    return matches(entry) && matchesNone(entry);
+  }
+
+  long heapBytes() {
+    return heapBytes(match) + heapBytes(noneMatch);
+  }
+
+  private static long heapBytes(@Nullable EntityTags tags) {
+    return tags == null ? 0 : TAGS_BYTES + TAG_BYTES * tags.revisions().size();
+  }
+
+  /** The refusal for an unmet condition, which reports this entry as the key's current one. */
+  static Refusal unmetAt(@Nullable Entry current) {
+    if (current == null || current.isTombstone()) {
+      return Refusal.conditionUnmet("the condition does not hold: there is no such key", null);
+    }
+    Revision revision = current.revision();
+    return Refusal.conditionUnmet(
+        "the condition does not hold: the key is at " + revision, revision);
+  }
+
+  private static boolean matchesAny(EntityTags tags, @Nullable Entry entry) {
+    return entry != null && !entry.isTombstone() && tags.matches(entry.revision());
+  }
+}

@@ -1,0 +1,86 @@
+package io.quorate.core.kv;
+
+import io.quorate.core.data.Refusal;
+import io.quorate.core.store.Entry;
+import java.nio.charset.StandardCharsets;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/** What a {@link Change} does with its key. */
+public sealed interface Operation {
+
+  /** The operations without an argument. */
+  enum Basic implements Operation {
+    /** A put, delete or renewal. */
+    WRITE,
+    /**
+     * A put that has taken its value or time to live from the key's entry, or a delete because of
+     * its lease.
+     */
+    UPDATE,
+    /** Only tests the condition. */
+    CHECK,
+    /** Tests the condition, and returns the value. */
+    GET,
+    /** Relies on the key's entry. Unlike after a check, later writes of the key do not wait. */
+    DEPEND
+  }
+
+  /**
+   * As {@link Basic#DEPEND}, and requires that the key is a lease.
+   *
+   * @param changeNumber of the first change that attaches a value to it, counted from 1
+   */
+  record RequireLease(int changeNumber) implements Operation {}
+
+  /** Adds to a 64-bit counter, which is stored as decimal text. An absent key counts as 0. */
+  record Add(long amount) implements Operation {
+
+    /** The length of the longest counter, {@link Long#MIN_VALUE}. */
+    public static final int MAX_VALUE_BYTES = 20;
+
+    /** The counter's next value; null if the entry is not a number, or the sum overflows. */
+    byte @Nullable [] applyTo(@Nullable Entry entry) {
+      OptionalLong count = count(entry);
+      return count.isEmpty() || overflows(count.getAsLong())
+          ? null
+          : Long.toString(count.getAsLong() + amount).getBytes(StandardCharsets.US_ASCII);
+    }
+
+    /** Why the amount cannot be added to this entry; null if it can. */
+    @Nullable Refusal refusal(@Nullable Entry entry) {
+      OptionalLong count = count(entry);
+      if (count.isEmpty()) {
+        return new Refusal(
+            Refusal.Kind.NOT_A_NUMBER,
+            "the value is not a 64-bit decimal integer; put a number or delete the key");
+      }
+      return overflows(count.getAsLong())
+          ? new Refusal(
+              Refusal.Kind.OVERFLOW,
+              "adding " + amount + " to " + count.getAsLong() + " overflows 64 bits")
+          : null;
+    }
+
+    private boolean overflows(long count) {
+      return amount > 0 ? count > Long.MAX_VALUE - amount : count < Long.MIN_VALUE - amount;
+    }
+
+    private static OptionalLong count(@Nullable Entry entry) {
+      return parse(entry == null ? null : entry.value());
+    }
+
+    static OptionalLong parse(byte @Nullable [] value) {
+      if (value == null) {
+        return OptionalLong.of(0);
+      }
+      try {
+        return value.length > MAX_VALUE_BYTES
+            ? OptionalLong.empty()
+            : OptionalLong.of(Long.parseLong(new String(value, StandardCharsets.US_ASCII)));
+      } catch (NumberFormatException notANumber) {
+        return OptionalLong.empty();
+      }
+    }
+  }
+}

@@ -1,0 +1,151 @@
+package io.quorate.core.kv;
+
+import io.quorate.core.data.Key;
+import io.quorate.core.data.Receipt;
+import io.quorate.core.data.RequestId;
+import io.quorate.core.store.Store;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A client's request to write.
+ *
+ * @param changes applied atomically. At least one writes, and no two write the same key
+ * @param idempotency identifies the request, so that it is executed once however often it is sent;
+ *     null if a retry may be executed again
+ * @param writeQuorum the quorum, in follower acknowledgements
+ * @param skipsLog whether the write is confirmed before the leader has persisted it. Only an
+ *     explicit {@code w=0} does that
+ * @param deadlineNanos when to stop waiting
+ * @param waiter receives the outcome
+ * @param zones in how many zones the write must be persisted, the leader's included. More than 1
+ *     takes a quorum above 0, since elections preserve no other writes
+ */
+public record WriteRequest(
+    List<Change> changes,
+    @Nullable Idempotency idempotency,
+    int writeQuorum,
+    boolean skipsLog,
+    long deadlineNanos,
+    Waiter waiter,
+    int zones) {
+
+  /** This record and its list. */
+  private static final long BYTES = 80;
+
+  /** An {@link Idempotency} with the longest key. */
+  private static final long IDEMPOTENCY_BYTES = 120 + Receipt.MAX_ID_LENGTH;
+
+  /**
+   * Identifies a request that its client may retry.
+   *
+   * @param id the idempotency key, the same for every retry
+   * @param fingerprint a digest of the request's content
+   * @param timeMillis for a sequenced write, the client's time of its first attempt
+   */
+  public record Idempotency(RequestId id, Receipt.Fingerprint fingerprint, long timeMillis) {
+
+    /** For an opaque key. */
+    public Idempotency(String key, Receipt.Fingerprint fingerprint) {
+      this(new RequestId.Text(key), fingerprint, 0);
+    }
+  }
+
+  /** A request that names its quorum as a number. */
+  public WriteRequest(
+      List<Change> changes,
+      @Nullable Idempotency idempotency,
+      int writeQuorum,
+      long deadlineNanos,
+      Waiter waiter) {
+    this(changes, idempotency, writeQuorum, writeQuorum == 0, deadlineNanos, waiter, 1);
+  }
+
+  /** A put, or a delete where the value is null, of one key. */
+  public WriteRequest(
+      Key key,
+      byte @Nullable [] value,
+      Condition condition,
+      int required,
+      long deadlineNanos,
+      Waiter waiter) {
+    this(List.of(new Change(key, value, condition, 0)), null, required, deadlineNanos, waiter);
+  }
+
+  public WriteRequest withZones(int count) {
+    return new WriteRequest(
+        changes, idempotency, writeQuorum, skipsLog, deadlineNanos, waiter, count);
+  }
+
+  public WriteRequest withWaiter(Waiter other, long otherDeadlineNanos) {
+    return new WriteRequest(
+        changes, idempotency, writeQuorum, skipsLog, otherDeadlineNanos, other, zones);
+  }
+
+  WriteRequest withChanges(List<Change> others) {
+    return new WriteRequest(
+        others, idempotency, writeQuorum, skipsLog, deadlineNanos, waiter, zones);
+  }
+
+  /** The changes that result in mutations. */
+  public List<Change> writes() {
+    return anyChange(change -> !change.writes())
+        ? changes.stream().filter(Change::writes).toList()
+        : changes;
+  }
+
+  /** The sum of each add of a resolved request, in order. */
+  public List<Long> sums() {
+    if (!anyChange(Change::isAdd)) {
+      return List.of();
+    }
+    List<Long> sums = new ArrayList<>(changes.size());
+    for (Change change : changes) {
+      if (change.isAdd()) {
+        sums.add(Operation.Add.parse(change.value()).orElseThrow());
+      }
+    }
+    return List.copyOf(sums);
+  }
+
+  public boolean anyChange(Predicate<Change> test) {
+    for (int i = 0; i < changes.size(); i++) {
+      if (test.test(changes.get(i))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Bytes of the keys and the values. */
+  public long sizeBytes() {
+    long bytes = 0;
+    for (Change change : changes) {
+      bytes += change.sizeBytes();
+    }
+    return bytes;
+  }
+
+  /** The heap that the request and its waiter retain. */
+  public long heapBytes(Store store) {
+    long bytes = BYTES + (idempotency == null ? 0 : IDEMPOTENCY_BYTES) + waiter.heapBytes();
+    for (Change change : changes) {
+      bytes += change.heapBytes() + store.paddingBytes(change.value());
+    }
+    return bytes;
+  }
+
+  /** The same request with the values that it writes, see {@link Change#resolve}. */
+  public WriteRequest resolve(Store store, long timeMillis) {
+    if (!anyChange(Change::isRelative)) {
+      return this;
+    }
+    List<Change> resolved = new ArrayList<>(changes.size());
+    for (Change change : changes) {
+      resolved.add(change.resolve(store.newest(change.key()), timeMillis));
+    }
+    return withChanges(resolved);
+  }
+}

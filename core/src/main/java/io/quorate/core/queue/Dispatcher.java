@@ -1,0 +1,331 @@
+package io.quorate.core.queue;
+
+import io.quorate.core.data.Disk;
+import io.quorate.core.data.Key;
+import io.quorate.core.data.Leadership;
+import io.quorate.core.data.Refusal;
+import io.quorate.core.data.Revision;
+import io.quorate.core.kv.Change;
+import io.quorate.core.kv.Waiter;
+import io.quorate.core.kv.WriteRequest;
+import io.quorate.core.kv.WriteResult;
+import io.quorate.core.leader.Leader;
+import io.quorate.core.queue.QueuedWrite.Requirement;
+import io.quorate.core.queue.QueuedWrite.State;
+import io.quorate.core.write.Proposal;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes queued writes to the leader in the order of their turns: first the lines, then the held
+ * writes, then a new request. The leader checks each like any other, so mutual exclusion does not
+ * depend on the queue.
+ */
+final class Dispatcher {
+
+  private final LeaderAvailability availability;
+  private final Disk disk;
+  private final QueuedWrites queued;
+  private final WaitLines lines;
+
+  /** Writes in line that have become retries. A retry writes nothing, so it needs no turn. */
+  private final ArrayDeque<QueuedWrite> retries = new ArrayDeque<>();
+
+  /** The leadership whose appends are reported to {@link #onAppended}. */
+  private Leadership observed = Leadership.NONE;
+
+  /** The leader that holds writes back. Invariant: null between steps. */
+  private @Nullable Leader handingOver;
+
+  /** Whether a line is stalled because its followers may still be connecting. */
+  private boolean awaitsFollowers;
+
+  /** Whether the next write did not fit into the log. No later write may pass it. */
+  private boolean logBusy;
+
+  private long freeBytesWhenBusy;
+
+  Dispatcher(LeaderAvailability availability, Disk disk, QueuedWrites queued) {
+    this.availability = availability;
+    this.disk = disk;
+    this.queued = queued;
+    this.lines = queued.lines();
+  }
+
+  boolean isLogBusy() {
+    return logBusy;
+  }
+
+  /** Tries again what has waited for followers or the log, neither of which sends an event. */
+  void tick() {
+    logBusy = false;
+    if (awaitsFollowers) {
+      awaitsFollowers = false;
+      lines.retryStalled();
+    }
+  }
+
+  /** Proposes, redirects or refuses the queued writes that need not wait any longer. */
+  void drain(long nowNanos) {
+    Leader leader = availability.openLeader();
+    if (logBusy) {
+      logBusy =
+          leader != null
+              && !queued.isEmpty()
+              && disk.freeBytes() <= freeBytesWhenBusy
+              && !disk.isFull();
+    }
+    if (leader != null) {
+      serveLines(leader, nowNanos);
+    } else if (!lines.isEmpty() && !availability.expectsLeader(nowNanos)) {
+      lines.writes().forEach(this::dismiss);
+    }
+    while (queued.anyHeld() && !logBusy) {
+      QueuedWrite next = queued.oldestHeld(request -> !availability.mustWait(request, nowNanos));
+      if (next == null) {
+        return;
+      }
+      if (leader == null) {
+        dismiss(next);
+      } else if (isBehindClaim(next.request, leader, nowNanos)) {
+        enterLine(next, nowNanos);
+      } else if (!logBusy) {
+        propose(next, leader, nowNanos);
+      }
+      if (leader != null) {
+        serveLines(leader, nowNanos);
+      }
+    }
+  }
+
+  /** Another node leads, or none will. */
+  private void dismiss(QueuedWrite write) {
+    if (write.state == State.RESERVED) {
+      queued.moveTo(write, State.ENDED);
+    } else {
+      queued.refuse(write, availability.redirect());
+    }
+  }
+
+  /**
+   * Proposes, redirects or refuses a new request, unless it has to wait. Call {@link #drain} first.
+   *
+   * @return the state in which the request has to wait, or {@link State#ENDED}
+   */
+  State offer(WriteRequest request, long nowNanos) {
+    if (availability.mustWait(request, nowNanos)) {
+      return State.HELD;
+    }
+    Leader leader = availability.openLeader();
+    if (leader == null) {
+      request.waiter().refused(availability.redirect());
+      return State.ENDED;
+    }
+    if (isBehindClaim(request, leader, nowNanos)) {
+      return State.IN_LINE;
+    }
+    return logBusy || propose(request, leader, nowNanos) == Proposal.DEFERRED
+        ? State.HELD
+        : State.ENDED;
+  }
+
+  /**
+   * Whether a write that does not wait for its conditions would take a key whose turn is another's.
+   * First passes the keys that have just expired to their lines.
+   */
+  private boolean isBehindClaim(WriteRequest request, Leader leader, long nowNanos) {
+    if (lines.isEmpty() || logBusy) {
+      return false;
+    }
+    for (Change change : request.changes()) {
+      if (lines.involves(change.key())) {
+        leader.writes().expirer().deleteIfExpired(change.key(), nowNanos);
+      }
+    }
+    serveLines(leader, nowNanos);
+    return !logBusy
+        && request.anyChange(change -> lines.claimant(change.key()) != null)
+        && !leader.writes().isRetry(request);
+  }
+
+  /** Puts a write behind the claims on its keys, whatever clock their tickets came from. */
+  void enterLine(QueuedWrite write, long nowNanos) {
+    write.ticket = queued.newTicket(nowNanos);
+    for (Change change : write.request.changes()) {
+      QueuedWrite claimant = lines.claimant(change.key());
+      write.ticket = Math.max(write.ticket, claimant == null ? 0 : claimant.ticket);
+    }
+    queued.moveTo(write, State.IN_LINE);
+  }
+
+  /** Serves the lines after a write has joined them. */
+  void onJoined(WaitingWrite write, Leader leader, long nowNanos) {
+    observe(leader);
+    if (leader.writes().isRetry(write.request)) {
+      retries.add(write);
+    }
+    write.keys.forEach(key -> leader.writes().expirer().deleteIfExpired(key, nowNanos));
+    serveLines(leader, nowNanos);
+  }
+
+  /**
+   * Ends a wait that is over. A write whose conditions fail is proposed all the same, so that its
+   * refusal is as certain as any other.
+   *
+   * @return false if the write still waits for followers or the log
+   */
+  boolean attemptLast(WaitingWrite write, Leader leader, long nowNanos) {
+    onJoined(write, leader, nowNanos);
+    Line line = write.line;
+    if (line == null) {
+      return true;
+    }
+    if (logBusy || availability.mustWait(write.request, nowNanos)) {
+      return false;
+    }
+    if (line.unmet(leader.store()) != null) {
+      return propose(write, leader, nowNanos);
+    }
+    Key claimed = lines.claimedKey(write);
+    if (claimed != null) {
+      List<Key> keys = write.request.changes().stream().map(Change::key).toList();
+      String reason = "the wait is over, and it is the turn of a write that has waited longer";
+      queued.refuse(
+          write, Refusal.conditionUnmet(reason, null).forChange(keys.indexOf(claimed) + 1));
+    }
+    return claimed != null;
+  }
+
+  private void serveLines(Leader leader, long nowNanos) {
+    if (lines.isEmpty()) {
+      retries.clear();
+      return;
+    }
+    observe(leader);
+    while (!logBusy) {
+      QueuedWrite retry = retries.poll();
+      if (retry != null) {
+        if (retry.state == State.IN_LINE && leader.writes().isRetry(retry.request)) {
+          propose(retry, leader, nowNanos);
+        }
+        continue;
+      }
+      QueuedWrite next = lines.next();
+      if (next == null) {
+        return;
+      }
+      takeTurn(next, leader, nowNanos);
+    }
+  }
+
+  private void takeTurn(QueuedWrite write, Leader leader, long nowNanos) {
+    if (write.state == State.RESERVED) {
+      lines.stall(write);
+    } else if (availability.mustWait(write.request, nowNanos)) {
+      awaitsFollowers = true;
+      lines.stall(write);
+    } else if (!deleteExpired(write, leader, nowNanos)) {
+      propose(write, leader, nowNanos);
+    }
+  }
+
+  /** Whether a key of the write had expired, so that it may be another write's turn. */
+  private static boolean deleteExpired(QueuedWrite write, Leader leader, long nowNanos) {
+    long before = leader.lastVersion();
+    for (Requirement required : Objects.requireNonNull(write.line).requirements) {
+      leader.writes().expirer().deleteIfExpired(required.key(), nowNanos);
+    }
+    return leader.lastVersion() != before;
+  }
+
+  /** Any key may have changed before this leadership, and any write may have become a retry. */
+  private void observe(Leader leader) {
+    if (!leader.leadership().equals(observed)) {
+      observed = leader.leadership();
+      leader.writes().setAppendListener(key -> onAppended(key, leader));
+      lines.retryAll();
+      retries.addAll(lines.writes());
+    }
+  }
+
+  /** Holds back a write that may free a key, so that it shares its round trip with the grant. */
+  private boolean onAppended(Key key, Leader leader) {
+    if (!lines.involves(key)) {
+      return false;
+    }
+    lines.onChanged(key);
+    handingOver = leader;
+    return true;
+  }
+
+  /** Sends the writes that were held back. Call this at the end of each step. */
+  void sendHandovers() {
+    if (handingOver != null && handingOver.isServing()) {
+      handingOver.writes().sendHandovers();
+    }
+    handingOver = null;
+  }
+
+  /** Whether the write has left the queue. */
+  private boolean propose(QueuedWrite write, Leader leader, long nowNanos) {
+    Proposal proposal = propose(write.attempt(new Attempt(write), nowNanos), leader, nowNanos);
+    if (proposal == Proposal.APPENDED && write instanceof WaitingWrite waiting) {
+      waiting.appended = new Revision(leader.leadership().epoch(), leader.lastVersion());
+    }
+    return proposal != Proposal.DEFERRED;
+  }
+
+  private Proposal propose(WriteRequest request, Leader leader, long nowNanos) {
+    Proposal proposal = leader.writes().propose(request, nowNanos);
+    if (proposal == Proposal.DEFERRED) {
+      logBusy = true;
+      freeBytesWhenBusy = disk.freeBytes();
+    } else if (proposal == Proposal.APPENDED && !lines.isEmpty()) {
+      retries.addAll(queued.copiesOf(request));
+    }
+    return proposal;
+  }
+
+  /** Takes a write from the queue as soon as the leader has not deferred it. */
+  private final class Attempt implements Waiter {
+
+    private final Waiter waiter;
+
+    /** Null once the write has left the queue, so that a pending response does not retain it. */
+    private @Nullable QueuedWrite write;
+
+    Attempt(QueuedWrite write) {
+      this.write = write;
+      this.waiter = write.request.waiter();
+    }
+
+    @Override
+    public void onProposed(long nowNanos) {
+      queued.moveTo(Objects.requireNonNull(write), State.ENDED);
+      write = null;
+      waiter.onProposed(nowNanos);
+    }
+
+    @Override
+    public long heapBytes() {
+      return waiter.heapBytes();
+    }
+
+    @Override
+    public void onDuplicate() {
+      waiter.onDuplicate();
+    }
+
+    @Override
+    public void completed(WriteResult result, Outcome outcome) {
+      waiter.completed(result, outcome);
+    }
+
+    @Override
+    public void refused(Refusal refusal) {
+      waiter.refused(refusal);
+    }
+  }
+}

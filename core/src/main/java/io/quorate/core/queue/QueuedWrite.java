@@ -1,0 +1,85 @@
+package io.quorate.core.queue;
+
+import io.quorate.core.data.Key;
+import io.quorate.core.kv.Condition;
+import io.quorate.core.kv.Waiter;
+import io.quorate.core.kv.WriteRequest;
+import io.quorate.core.state.Deadlines;
+import io.quorate.core.store.Store;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A request in the {@link WriteQueue}. It has no version yet. */
+public sealed class QueuedWrite permits WaitingWrite {
+
+  /** The order of the lines: by ticket, and then by arrival. */
+  static final Comparator<QueuedWrite> ORDER =
+      Comparator.<QueuedWrite>comparingLong(write -> write.ticket)
+          .thenComparingLong(write -> write.arrival);
+
+  /** This object and its places in the queue's indexes. */
+  private static final long BYTES = 350;
+
+  /** The place of one key in the lines. */
+  private static final long LINE_KEY_BYTES = 160;
+
+  enum State {
+    NEW,
+    /** Waits for a leader or for the log, behind the earlier writes with the same quorum. */
+    HELD,
+    /** Waits in the lines of its keys. */
+    IN_LINE,
+    /** The request has ended, and its place in the lines is kept for the next one. */
+    RESERVED,
+    /** Proposed or refused. */
+    ENDED
+  }
+
+  /** What must hold for a key before the write's turn comes. */
+  record Requirement(Key key, Condition condition) {}
+
+  final WriteRequest request;
+  State state = State.NEW;
+
+  /** Neither changes while the write is in a line. */
+  long ticket;
+
+  long arrival;
+
+  /** Invariant: set exactly while the write is held, in line or reserved. */
+  Deadlines.@Nullable Handle deadline;
+
+  /** Invariant: set exactly while the write is in line or reserved. */
+  @Nullable Line line;
+
+  /** What the budget was charged for the write. */
+  long chargedBytes;
+
+  QueuedWrite(WriteRequest request) {
+    this.request = request;
+  }
+
+  /** A write that does not wait for its conditions only needs its turn at each of its keys. */
+  List<Requirement> requirements() {
+    return request.changes().stream()
+        .map(change -> new Requirement(change.key(), Condition.NONE))
+        .toList();
+  }
+
+  /** When the current state ends. */
+  long deadlineNanos() {
+    return request.deadlineNanos();
+  }
+
+  /** The request as it is proposed now, with another waiter. */
+  WriteRequest attempt(Waiter waiter, long nowNanos) {
+    return request.withWaiter(waiter, request.deadlineNanos());
+  }
+
+  /** The heap that the write retains in its current state. */
+  long heapBytes(Store store) {
+    int lineKeys = line == null ? 0 : line.requirements.size();
+    return BYTES + request.heapBytes(store) + LINE_KEY_BYTES * lineKeys;
+  }
+}

@@ -1,0 +1,221 @@
+package io.quorate.core.queue;
+
+import io.quorate.core.data.Key;
+import io.quorate.core.data.Refusal;
+import io.quorate.core.data.RequestId;
+import io.quorate.core.kv.WriteRequest;
+import io.quorate.core.queue.QueuedWrite.State;
+import io.quorate.core.response.PendingResponses;
+import io.quorate.core.state.ClusterClock;
+import io.quorate.core.state.Deadlines;
+import io.quorate.core.state.LeaderLimits;
+import io.quorate.core.state.RequestBudget;
+import io.quorate.core.state.RequestBudget.Account;
+import io.quorate.core.store.Store;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** The contents of the {@link WriteQueue}, with their indexes and their share of the budget. */
+final class QueuedWrites {
+
+  /** What a held write may wait for. */
+  private record Quorum(int followers, int zones) {}
+
+  /** Tickets come from clients, so they may repeat. */
+  private record Reservation(long ticket, Key firstKey) {}
+
+  private static final int TICKETS_PER_MILLI = 1_000;
+
+  private final Store store;
+  private final ClusterClock clock;
+  private final LeaderLimits limits;
+  private final PendingResponses responses;
+  private final RequestBudget budget;
+  private final WaitLines lines;
+  private final Deadlines<QueuedWrite> deadlines = new Deadlines<>();
+
+  /** The held writes of each quorum, oldest first. Invariant: no set is empty. */
+  private final Map<Quorum, Set<QueuedWrite>> held = new LinkedHashMap<>();
+
+  private final Map<Reservation, WaitingWrite> reserved = new HashMap<>();
+
+  /** The writes in line that have an idempotency key. Invariant: no set is empty. */
+  private final Map<RequestId, Set<QueuedWrite>> copies = new HashMap<>();
+
+  /** One for each key with a condition, of each {@link WaitingWrite}. */
+  private int places;
+
+  /** How many other writes are queued. */
+  private int others;
+
+  private long arrivals;
+  private long lastTicket;
+
+  QueuedWrites(Store store, ClusterClock clock, LeaderLimits limits, PendingResponses responses) {
+    this.store = store;
+    this.clock = clock;
+    this.limits = limits;
+    this.responses = responses;
+    this.budget = responses.budget();
+    this.lines = new WaitLines(store);
+  }
+
+  WaitLines lines() {
+    return lines;
+  }
+
+  int places() {
+    return places;
+  }
+
+  boolean isEmpty() {
+    return deadlines.size() == 0;
+  }
+
+  boolean anyHeld() {
+    return !held.isEmpty();
+  }
+
+  /** Tickets follow the cluster time, so that they keep their order at the next leader. */
+  long newTicket(long nowNanos) {
+    lastTicket = Math.max(lastTicket + 1, clock.millis(nowNanos) * TICKETS_PER_MILLI);
+    return lastTicket;
+  }
+
+  /** Why a new write may not stay in the queue; null if it may. Call it before adding the write. */
+  @Nullable Refusal refusal(QueuedWrite write) {
+    if (write instanceof WaitingWrite waiting
+        && places + waiting.keys.size() > limits.queuedWrites()) {
+      return tooMany("the writes that wait for their condition take " + places + " places");
+    }
+    if (!(write instanceof WaitingWrite) && others >= limits.waitingWrites()) {
+      return tooMany(others + " writes wait for a leader, the log or their turn");
+    }
+    return responses.evictStuckWhile(() -> budget.isFull(Account.HELD))
+            && !budget.isFull(accountOf(write))
+        ? null
+        : new Refusal(Refusal.Kind.TOO_MANY_WAITING, budget.describeFull());
+  }
+
+  private static Refusal tooMany(String cause) {
+    return new Refusal(Refusal.Kind.TOO_MANY_WAITING, cause + ", and fill the queue");
+  }
+
+  private static Account accountOf(QueuedWrite write) {
+    return write instanceof WaitingWrite ? Account.WAITING : Account.HELD;
+  }
+
+  /** The oldest held write whose quorum passes the test; null if there is none. */
+  @Nullable QueuedWrite oldestHeld(Predicate<WriteRequest> test) {
+    QueuedWrite oldest = null;
+    for (Set<QueuedWrite> same : held.values()) {
+      QueuedWrite first = same.iterator().next();
+      if ((oldest == null || first.arrival < oldest.arrival) && test.test(first.request)) {
+        oldest = first;
+      }
+    }
+    return oldest;
+  }
+
+  /** The reserved place that this write returns to; null if there is none. */
+  @Nullable WaitingWrite reservedFor(WaitingWrite write) {
+    return reserved.get(reservationOf(write));
+  }
+
+  private static Reservation reservationOf(WaitingWrite write) {
+    return new Reservation(write.ticket, write.keys.get(0));
+  }
+
+  /** The writes in line with the same idempotency key as this request. */
+  Set<QueuedWrite> copiesOf(WriteRequest request) {
+    WriteRequest.Idempotency idempotency = request.idempotency();
+    return idempotency == null || copies.isEmpty()
+        ? Set.of()
+        : copies.getOrDefault(idempotency.id(), Set.of());
+  }
+
+  /** A write whose current state has ended; null if there is none. */
+  @Nullable QueuedWrite due(long nowNanos) {
+    return deadlines.due(nowNanos);
+  }
+
+  /** Ends the write's stay with a refusal. */
+  void refuse(QueuedWrite write, Refusal refusal) {
+    moveTo(write, State.ENDED);
+    write.request.waiter().refused(refusal);
+  }
+
+  /** Every change of a write's state or deadline goes through here. */
+  void moveTo(QueuedWrite write, State next) {
+    if (write.state == State.NEW) {
+      write.arrival = ++arrivals;
+    } else {
+      leave(write);
+    }
+    write.state = next;
+    boolean inLine = next == State.IN_LINE || next == State.RESERVED;
+    if (inLine && write.line == null) {
+      lines.add(write);
+    } else if (!inLine && write.line != null) {
+      lines.remove(write);
+    }
+    if (next != State.ENDED) {
+      enter(write);
+    }
+  }
+
+  private void enter(QueuedWrite write) {
+    write.deadline = deadlines.add(write.deadlineNanos(), write);
+    write.chargedBytes = write.heapBytes(store);
+    count(write, 1);
+    WriteRequest.Idempotency idempotency = write.request.idempotency();
+    if (write.state == State.HELD) {
+      held.computeIfAbsent(quorumOf(write), first -> new LinkedHashSet<>()).add(write);
+    } else if (write.state == State.RESERVED && write instanceof WaitingWrite waiting) {
+      reserved.put(reservationOf(waiting), waiting);
+    } else if (idempotency != null) {
+      copies.computeIfAbsent(idempotency.id(), first -> new LinkedHashSet<>(2)).add(write);
+    }
+  }
+
+  private void leave(QueuedWrite write) {
+    deadlines.remove(Objects.requireNonNull(write.deadline));
+    write.deadline = null;
+    count(write, -1);
+    WriteRequest.Idempotency idempotency = write.request.idempotency();
+    if (write.state == State.HELD) {
+      removeFrom(held, quorumOf(write), write);
+    } else if (write.state == State.RESERVED && write instanceof WaitingWrite waiting) {
+      reserved.remove(reservationOf(waiting), waiting);
+    } else if (idempotency != null) {
+      removeFrom(copies, idempotency.id(), write);
+    }
+  }
+
+  private void count(QueuedWrite write, int sign) {
+    budget.add(accountOf(write), sign * write.chargedBytes);
+    if (write instanceof WaitingWrite waiting) {
+      places += sign * waiting.keys.size();
+    } else {
+      others += sign;
+    }
+  }
+
+  private static Quorum quorumOf(QueuedWrite write) {
+    return new Quorum(write.request.writeQuorum(), write.request.zones());
+  }
+
+  private static <K> void removeFrom(Map<K, Set<QueuedWrite>> index, K key, QueuedWrite write) {
+    Set<QueuedWrite> same = Objects.requireNonNull(index.get(key));
+    same.remove(write);
+    if (same.isEmpty()) {
+      index.remove(key);
+    }
+  }
+}

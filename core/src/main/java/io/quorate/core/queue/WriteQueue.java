@@ -1,0 +1,228 @@
+package io.quorate.core.queue;
+
+import io.quorate.core.data.Key;
+import io.quorate.core.data.Refusal;
+import io.quorate.core.kv.WriteRequest;
+import io.quorate.core.leader.Leader;
+import io.quorate.core.queue.QueuedWrite.State;
+import io.quorate.core.response.PendingResponses;
+import io.quorate.core.state.ClusterClock;
+import io.quorate.core.state.LeaderLimits;
+import io.quorate.core.state.NodeState;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The only way from a client's request to the leader; see docs/design/waiting.md. A request waits
+ * here for a leader, for space in the log, or in the lines of its keys. Owned by {@code Node}, so
+ * the queue outlasts a change of epoch on the same node.
+ */
+public final class WriteQueue {
+
+  private static final Refusal WITHDRAWN =
+      new Refusal(Refusal.Kind.NOT_LEADING, "this node has ended the wait; send the write again");
+
+  private static final Refusal NO_TURN =
+      new Refusal(
+          Refusal.Kind.QUEUE_TIMEOUT,
+          "a key is reserved for a write that has waited longer; send the write again");
+
+  private final LeaderAvailability availability;
+  private final NodeState state;
+  private final QueuedWrites queued;
+  private final Dispatcher dispatcher;
+
+  /** The last tick at which this node accepted writes. */
+  private long lastOpenNanos = Long.MIN_VALUE;
+
+  public WriteQueue(
+      LeaderAvailability availability,
+      NodeState state,
+      ClusterClock clock,
+      LeaderLimits limits,
+      PendingResponses responses) {
+    this.availability = availability;
+    this.state = state;
+    this.queued = new QueuedWrites(state.store(), clock, limits, responses);
+    this.dispatcher = new Dispatcher(availability, state.disk(), queued);
+  }
+
+  /** The places in use: one for each key with a condition, of each write that waits for it. */
+  public int places() {
+    return queued.places();
+  }
+
+  /** Takes a write that is checked at once. No later write with the same quorum overtakes it. */
+  public void submit(WriteRequest request, long nowNanos) {
+    if (!queued.isEmpty() || dispatcher.isLogBusy()) {
+      dispatcher.drain(nowNanos);
+    }
+    State waitsAs = dispatcher.offer(request, nowNanos);
+    if (waitsAs == State.ENDED) {
+      return;
+    }
+    var write = new QueuedWrite(request);
+    Refusal full = queued.refusal(write);
+    if (full != null) {
+      request.waiter().refused(full);
+    } else if (waitsAs == State.IN_LINE) {
+      dispatcher.enterLine(write, nowNanos);
+    } else {
+      queued.moveTo(write, State.HELD);
+    }
+  }
+
+  /** Takes a write that is checked once its conditions hold, after those that came before it. */
+  public void submit(WaitingWrite write, long nowNanos) {
+    if (write.state != State.NEW) {
+      return; // withdrawn on its way here
+    }
+    write.arrivalNanos = nowNanos;
+    write.ticket =
+        write.options.ticket() == 0 ? queued.newTicket(nowNanos) : write.options.ticket();
+    WaitingWrite reserved = queued.reservedFor(write);
+    if (reserved != null) {
+      queued.moveTo(reserved, State.ENDED);
+    }
+    Refusal full = queued.refusal(write);
+    write.listener.onQueued(write.ticket);
+    queued.moveTo(write, State.IN_LINE);
+    Leader leader = availability.openLeader();
+    if (leader != null && !state.membersAreCurrent()) {
+      queued.refuse(write, Refusal.unsupported("waiting writes"));
+    } else if (leader != null) {
+      dispatcher.onJoined(write, leader, nowNanos);
+    }
+    dispatcher.drain(nowNanos);
+    if (full != null && write.state == State.IN_LINE) {
+      queued.refuse(write, full); // only now, because a write that need not wait takes no place
+    }
+  }
+
+  /** Refuses the write, unless its turn has come. */
+  public void withdraw(WaitingWrite write) {
+    if (write.state == State.RESERVED) {
+      queued.moveTo(write, State.ENDED);
+    } else if (write.state != State.ENDED) {
+      queued.refuse(write, WITHDRAWN);
+    }
+  }
+
+  /** Withdraws a write whose client will never get the outcome, or revokes it if it is too late. */
+  public void abandon(WaitingWrite write, long nowNanos) {
+    if (!write.abandoned) {
+      write.abandoned = true;
+      withdraw(write);
+      if (write.mustBeRevoked()) {
+        submit(write.revocation(revocationQuorum(write), nowNanos), nowNanos);
+      }
+    }
+  }
+
+  /** The lock must not stay because its client requested followers that are lost. */
+  private int revocationQuorum(WaitingWrite write) {
+    int requested = write.request.writeQuorum();
+    Leader leader = availability.openLeader();
+    return leader == null
+        ? requested
+        : Math.min(requested, leader.minimum().reachableQuorum(requested));
+  }
+
+  /** Proposes the writes whose turn has come. Call this at the end of each step. */
+  public void advance(long nowNanos) {
+    if (!queued.isEmpty()) {
+      dispatcher.drain(nowNanos);
+    }
+    dispatcher.sendHandovers();
+  }
+
+  /** Runs the timers, and deletes expired values. */
+  public void tick(long nowNanos) {
+    dispatcher.tick();
+    Leader leader = availability.openLeader();
+    if (leader != null) {
+      lastOpenNanos = nowNanos;
+    } else if (!queued.lines().isEmpty()) {
+      expireLeaderless(nowNanos);
+    }
+    dispatcher.drain(nowNanos);
+    for (QueuedWrite due = queued.due(nowNanos); due != null; due = queued.due(nowNanos)) {
+      if (due instanceof WaitingWrite waiting) {
+        onDue(waiting, leader, nowNanos);
+      } else {
+        queued.refuse(due, timedOut(due, nowNanos));
+      }
+    }
+    // The delete of an expired value must not overtake the writes that wait for this leader.
+    if (leader != null && (!queued.anyHeld() || dispatcher.isLogBusy())) {
+      leader.writes().expirer().deleteDue(nowNanos);
+    }
+  }
+
+  private void onDue(WaitingWrite write, @Nullable Leader leader, long nowNanos) {
+    WaitingWrite.Options options = write.options;
+    if (write.state == State.RESERVED) {
+      queued.moveTo(write, State.ENDED);
+    } else if (options.endNanos() <= nowNanos) {
+      endWait(write, leader, nowNanos);
+    } else if (leader != null) {
+      write.dueNanos = nowNanos + options.reserveNanos();
+      queued.moveTo(write, State.RESERVED);
+      write.listener.onPollEnded();
+    } else {
+      queued.refuse(write, availability.notLeading());
+    }
+  }
+
+  /** The last attempt keeps its place while it waits for a leader or the log. */
+  private void endWait(WaitingWrite write, @Nullable Leader leader, long nowNanos) {
+    if (leader != null && dispatcher.attemptLast(write, leader, nowNanos)) {
+      return;
+    }
+    if (nowNanos - write.options.endNanos() >= write.options.timeoutNanos()) {
+      queued.refuse(write, timedOut(write, nowNanos));
+    } else {
+      write.dueNanos = nowNanos + 1;
+      queued.moveTo(write, State.IN_LINE);
+    }
+  }
+
+  private Refusal timedOut(QueuedWrite write, long nowNanos) {
+    if (availability.openLeader() == null || availability.mustWait(write.request, nowNanos)) {
+      return availability.notLeading();
+    }
+    return write.state == State.HELD || dispatcher.isLogBusy() ? Refusal.LOG_BUSY : NO_TURN;
+  }
+
+  /** A node that is cut off must not keep its waiting writes from the new leader. */
+  private void expireLeaderless(long nowNanos) {
+    for (QueuedWrite write : queued.lines().writes()) {
+      if (write.state == State.IN_LINE
+          && write instanceof WaitingWrite waiting
+          && nowNanos - Math.max(lastOpenNanos, waiting.arrivalNanos)
+              >= waiting.options.timeoutNanos()) {
+        queued.refuse(write, availability.notLeading());
+      }
+    }
+  }
+
+  /** Deletes this key's value if it has expired, unless the leadership is being handed over. */
+  public void deleteIfExpired(Key key, long nowNanos) {
+    Leader leader = availability.openLeader();
+    if (leader != null) {
+      leader.writes().expirer().deleteIfExpired(key, nowNanos);
+    }
+  }
+
+  /** Refuses every queued write. */
+  public void stop() {
+    for (QueuedWrite write = queued.due(Long.MAX_VALUE);
+        write != null;
+        write = queued.due(Long.MAX_VALUE)) {
+      if (write instanceof WaitingWrite waiting) {
+        withdraw(waiting);
+      } else {
+        queued.refuse(write, availability.notLeading());
+      }
+    }
+  }
+}

@@ -1,0 +1,449 @@
+package io.quorate.core.replicate;
+
+import io.quorate.core.data.JointConfig;
+import io.quorate.core.data.ProcessIdentity;
+import io.quorate.core.data.QuorumPolicy;
+import io.quorate.core.data.Revision;
+import io.quorate.core.state.ElectionQuorum;
+import io.quorate.core.state.NodeState;
+import io.quorate.core.state.ReadLease;
+import io.quorate.core.state.ServingState;
+import io.quorate.core.state.WallClock;
+import io.quorate.core.view.FollowerState;
+import io.quorate.core.view.FollowerView;
+import io.quorate.core.view.ZoneStatus;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.IntToLongFunction;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** The progress of all of a leader's followers, and the quorum queries over it. */
+public final class Followers {
+
+  /** The maximum number of followers. */
+  public static final int MAX = 63;
+
+  /**
+   * How far a voter that has entered the epoch has come.
+   *
+   * @param through it has acknowledged all versions through this one
+   * @param initialRevision its newest revision in its first reply; null if it had lost data
+   */
+  public record Position(int follower, long through, @Nullable Revision initialRevision) {}
+
+  private final List<FollowerProgress> all;
+
+  /** The followers that count in election and write quorums. */
+  private final List<FollowerProgress> voters;
+
+  /**
+   * How many outgoing voters must store a membership change so that no candidate with the old
+   * membership can win; 0 if nothing has changed.
+   */
+  private final int membershipQuorum;
+
+  private final NodeState state;
+  private final Zones zones;
+  private final long linkTimeoutNanos;
+
+  /** The minimum write quorum unless the cluster has a policy. */
+  private final int initialMinimum;
+
+  /** The wall clock's offset by which leases are measured, see {@link ReadLease}. */
+  private long wallOffsetMillis;
+
+  /**
+   * @param zone the leader's zone; empty if it has none
+   */
+  public Followers(
+      List<FollowerProgress> all,
+      NodeState state,
+      String zone,
+      LeaderSettings settings,
+      long linkTimeoutNanos) {
+    this.all = List.copyOf(all);
+    this.state = state;
+    this.zones = new Zones(state, all, zone);
+    this.initialMinimum = settings.initialMinimum();
+    this.membershipQuorum = settings.membershipQuorum(state.membership());
+    this.voters = all.stream().filter(follower -> follower.voter).toList();
+    this.linkTimeoutNanos = linkTimeoutNanos;
+  }
+
+  public Zones zones() {
+    return zones;
+  }
+
+  private long lastVersion() {
+    return state.history().backlog().last();
+  }
+
+  List<FollowerProgress> all() {
+    return all;
+  }
+
+  FollowerProgress get(int follower) {
+    return all.get(follower);
+  }
+
+  /** The number of followers that are voters. */
+  public int size() {
+    return voters.size();
+  }
+
+  /**
+   * Another follower with this process's data directory, or null. One node under two names must
+   * count once.
+   */
+  @Nullable FollowerProgress aliasOf(FollowerProgress follower, ProcessIdentity process) {
+    for (FollowerProgress other : all) {
+      if (other != follower && other.sharesDataWith(process)) {
+        return other;
+      }
+    }
+    return null;
+  }
+
+  /** All followers have acknowledged all versions through this one. */
+  public long minAcknowledged() {
+    long min = lastVersion();
+    for (FollowerProgress follower : all) {
+      min = follower.leaving ? min : Math.min(min, follower.acknowledged.through());
+    }
+    return min;
+  }
+
+  /**
+   * Whether a snapshot in progress needs the tombstone with this version. Without it, the follower
+   * would keep the key, or drop it before it has the delete.
+   */
+  public boolean isNeededBySnapshot(long version) {
+    for (FollowerProgress follower : all) {
+      OutgoingSnapshot snapshot = follower.snapshot;
+      if (snapshot != null
+          && snapshot.tombstonesNeededAbove() < version
+          && !follower.acknowledged.contains(version)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** The voters that have entered the epoch and acknowledged this version: bit f is follower f. */
+  public long ackMaskOf(long version) {
+    long holders = 0;
+    for (FollowerProgress follower : voters) {
+      boolean holds = follower.entered && follower.acknowledged.contains(version);
+      holders |= holds ? 1L << follower.index : 0;
+    }
+    return holders;
+  }
+
+  /** The position of each voter that has entered the epoch. */
+  public List<Position> positions() {
+    return voters.stream()
+        .filter(voter -> voter.entered)
+        .map(
+            voter -> new Position(voter.index, voter.acknowledged.through(), voter.initialRevision))
+        .toList();
+  }
+
+  /** Whether a voter runs a release that would keep its own settings as a candidate. */
+  public boolean anyKeepsOwnSettings() {
+    return count(follower -> follower.keepsOwnSettings) > 0;
+  }
+
+  /** How many voters have entered the leader's epoch. */
+  public int entered() {
+    return count(follower -> follower.entered);
+  }
+
+  /** Whether no candidate with an older membership can win an election. */
+  public boolean isMembershipCommitted() {
+    return membershipHolders() >= membershipQuorum;
+  }
+
+  private int membershipHolders() {
+    return (int)
+        all.stream()
+            .filter(follower -> follower.outgoingVoter && follower.storedMembership)
+            .count();
+  }
+
+  /**
+   * Until when at least {@code count} voters have given a lease: {@link Long#MIN_VALUE} if fewer
+   * have given one, and {@link Long#MAX_VALUE} if the count is 0.
+   */
+  public long readLeaseUntilNanos(int count) {
+    if (count == 0) {
+      return Long.MAX_VALUE;
+    }
+    long[] ends = new long[voters.size()];
+    Arrays.setAll(ends, voter -> voters.get(voter).readLeaseUntilNanos(wallOffsetMillis));
+    Arrays.sort(ends);
+    return ends[ends.length - count];
+  }
+
+  public long wallOffsetMillis() {
+    return wallOffsetMillis;
+  }
+
+  /** Sets the wall clock's offset, and renews the leases that a step of it has ended. */
+  public void setWallOffset(long offsetMillis, long nowNanos) {
+    if (Math.abs(offsetMillis - wallOffsetMillis) >= WallClock.MIN_STEP_MILLIS) {
+      requestHeartbeats(nowNanos);
+    }
+    wallOffsetMillis = offsetMillis;
+  }
+
+  /** How many voters have stored this policy or a newer one. */
+  public int storing(QuorumPolicy policy) {
+    return count(follower -> !policy.isNewerThan(follower.storedPolicy));
+  }
+
+  /** How many voters have entered the epoch and acknowledged all versions through this one. */
+  public int holding(long version) {
+    return count(follower -> follower.entered && follower.acknowledged.through() >= version);
+  }
+
+  /** How many voters have sent any reply within this time. */
+  public int responding(long nowNanos, long withinNanos) {
+    return count(follower -> follower.contacted && !follower.isSilent(nowNanos, withinNanos));
+  }
+
+  private int count(Predicate<FollowerProgress> condition) {
+    int count = 0;
+    for (FollowerProgress follower : voters) {
+      count += condition.test(follower) ? 1 : 0;
+    }
+    return count;
+  }
+
+  /** The name of a follower that is not known to support quorum policies; null if all are. */
+  public @Nullable String withoutPolicySupport() {
+    return all.stream()
+        .filter(follower -> !follower.leaving && !follower.supportsPolicy)
+        .map(follower -> follower.name)
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** Sets the round trip of each follower, by index, from which its first lease is derived. */
+  public void assumeRoundTrips(IntToLongFunction nanos) {
+    all.forEach(follower -> follower.roundTripNanos = nanos.applyAsLong(follower.index));
+  }
+
+  /** Makes the next heartbeat to each connected follower due at once. */
+  public void requestHeartbeats(long nowNanos) {
+    for (FollowerProgress follower : all) {
+      if (follower.state != FollowerState.PROBING) {
+        follower.nextHeartbeatNanos = nowNanos;
+      }
+    }
+  }
+
+  /**
+   * Whether the follower has replied, with its data intact, to a heartbeat sent at this time or
+   * later.
+   */
+  public boolean hasRespondedSince(int follower, long sinceNanos) {
+    Long sentNanos = get(follower).readLeaseFromNanos;
+    return sentNanos != null && sentNanos >= sinceNanos;
+  }
+
+  /** Whether a connected follower has this process's data directory. */
+  public boolean includesDataOf(ProcessIdentity process, long nowNanos) {
+    return all.stream()
+        .anyMatch(follower -> isConnected(follower, nowNanos) && follower.sharesDataWith(process));
+  }
+
+  /**
+   * How many voters other than {@code except} have replied to a heartbeat sent at this time or
+   * later.
+   */
+  public int respondedSince(long sinceNanos, int except) {
+    return count(
+        follower -> follower.index != except && hasRespondedSince(follower.index, sinceNanos));
+  }
+
+  /** How many voters get each write as soon as it is appended. */
+  public int streaming() {
+    return count(follower -> follower.state == FollowerState.STREAMING);
+  }
+
+  /** The streaming voters: bit f is follower f. */
+  public long streamingMask() {
+    return mask(follower -> follower.state == FollowerState.STREAMING);
+  }
+
+  /** The voters that are streaming or catching up. The others are lost. */
+  public long reachableMask() {
+    return mask(follower -> follower.state != FollowerState.PROBING);
+  }
+
+  public long voterMask() {
+    return mask(follower -> true);
+  }
+
+  private long mask(Predicate<FollowerProgress> condition) {
+    long mask = 0;
+    for (FollowerProgress follower : voters) {
+      mask |= condition.test(follower) ? 1L << follower.index : 0;
+    }
+    return mask;
+  }
+
+  /** In how many zones the leader and the connected voters are; at least 1. */
+  public int connectedZones(long nowNanos) {
+    return zones.spannedBy(mask(follower -> isConnected(follower, nowNanos)));
+  }
+
+  public ZoneStatus zoneStatus(long nowNanos) {
+    return zones.status(mask(follower -> follower.entered && isConnected(follower, nowNanos)));
+  }
+
+  public int connected(long nowNanos) {
+    int connected = 0;
+    for (FollowerProgress follower : voters) {
+      connected += isConnected(follower, nowNanos) ? 1 : 0;
+    }
+    return connected;
+  }
+
+  /**
+   * Whether this quorum may depend on voters that seem silent but have not been disconnected, as
+   * after a pause of the leader itself.
+   */
+  public boolean isQuorumInDoubt(int quorum, long nowNanos) {
+    int connected = connected(nowNanos);
+    return connected < Math.min(quorum, size())
+        && connected < count(follower -> follower.state != FollowerState.PROBING);
+  }
+
+  /** The leader has not run for this long, which is no reason to disconnect a follower. */
+  public void onPaused(long pausedNanos) {
+    all.forEach(follower -> follower.pausedNanos += pausedNanos);
+  }
+
+  /** The follower reports that it is receiving a large request. */
+  public void onTransferProgress(int follower, long nowNanos) {
+    get(follower).recordContact(nowNanos);
+  }
+
+  boolean isConnected(FollowerProgress follower, long nowNanos) {
+    return follower.state != FollowerState.PROBING
+        && !follower.isSilent(nowNanos, linkTimeoutNanos);
+  }
+
+  public ServingState awaitingMembership() {
+    return new ServingState.AwaitingMembership(membershipHolders(), membershipQuorum);
+  }
+
+  /** Views of the voters and the learner. */
+  public List<FollowerView> views(long nowNanos) {
+    List<FollowerView> views = new ArrayList<>();
+    for (FollowerProgress follower : all) {
+      if (follower.leaving) {
+        break; // leaving followers come last
+      }
+      long through = follower.acknowledged.through();
+      views.add(
+          new FollowerView(
+              follower.state,
+              isConnected(follower, nowNanos),
+              through,
+              lastVersion() - through,
+              follower.state == FollowerState.PROBING ? 0 : follower.inFlight(),
+              follower.contacted ? follower.lastContactNanos : null,
+              follower.problem,
+              !follower.voter));
+    }
+    return views;
+  }
+
+  public boolean isConnected(int follower, long nowNanos) {
+    return isConnected(get(follower), nowNanos);
+  }
+
+  /** Whether the follower gets each write as soon as it is appended. */
+  public boolean isStreaming(int follower, long nowNanos) {
+    FollowerProgress progress = get(follower);
+    return progress.entered
+        && progress.state == FollowerState.STREAMING
+        && isConnected(follower, nowNanos);
+  }
+
+  /**
+   * The most up-to-date streaming voter, in the preferred zone if possible; {@link
+   * JointConfig#NO_NODE} if there is none.
+   */
+  public int transferTarget(long nowNanos) {
+    return all.stream()
+        .filter(follower -> follower.voter && isStreaming(follower.index, nowNanos))
+        .max(
+            Comparator.comparing(this::isInPreferredZone)
+                .thenComparingLong(follower -> follower.acknowledged.through()))
+        .map(follower -> follower.index)
+        .orElse(JointConfig.NO_NODE);
+  }
+
+  private boolean isInPreferredZone(FollowerProgress follower) {
+    String preferred = state.zoneSettings().leaderZone();
+    return !preferred.isEmpty() && preferred.equals(zones.of(follower.index));
+  }
+
+  /** Whether the follower is connected and has acknowledged every write. */
+  public boolean isCaughtUp(int follower, long nowNanos) {
+    FollowerProgress progress = get(follower);
+    return progress.entered
+        && progress.acknowledged.through() >= lastVersion()
+        && isConnected(follower, nowNanos);
+  }
+
+  /** Whether this follower's current process has acknowledged the version. */
+  public boolean hasAcknowledged(int follower, long version) {
+    return get(follower).acknowledged.contains(version);
+  }
+
+  /** The number of followers, including the learner and those that are being removed. */
+  public int sizeWithLeaving() {
+    return all.size();
+  }
+
+  /** The number of followers, including the learner. */
+  public int sizeWithLearner() {
+    return (int) all.stream().filter(follower -> !follower.leaving).count();
+  }
+
+  /**
+   * How many more nodes, this one included, may fail before the rest can no longer elect a leader;
+   * negative if they already cannot.
+   */
+  public int failuresTolerated(long nowNanos) {
+    return failuresTolerated(nowNanos, JointConfig.NO_NODE);
+  }
+
+  /**
+   * As {@link #failuresTolerated(long)}, after removing a follower; {@link JointConfig#NO_NODE}
+   * removes none.
+   */
+  public int failuresTolerated(long nowNanos, int without) {
+    int available = 1;
+    int voterCount = 0;
+    for (FollowerProgress follower : all) {
+      if (follower.voter && follower.index != without) {
+        voterCount++;
+        available += follower.entered && isConnected(follower, nowNanos) ? 1 : 0;
+      }
+    }
+    return available - ElectionQuorum.needed(voterCount, state.policy().minimumOr(initialMinimum));
+  }
+
+  /** How many voters are connected and have entered the epoch. */
+  public int available(long nowNanos) {
+    return count(follower -> follower.entered && isConnected(follower, nowNanos));
+  }
+}

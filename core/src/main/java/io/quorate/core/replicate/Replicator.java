@@ -1,0 +1,460 @@
+package io.quorate.core.replicate;
+
+import io.quorate.core.data.Leadership;
+import io.quorate.core.data.Mutation;
+import io.quorate.core.data.MutationCodec;
+import io.quorate.core.data.ProcessIdentity;
+import io.quorate.core.data.QuorumPolicy;
+import io.quorate.core.data.Revision;
+import io.quorate.core.data.VersionRanges;
+import io.quorate.core.kv.Reads;
+import io.quorate.core.message.Append;
+import io.quorate.core.message.Heartbeat;
+import io.quorate.core.message.LeaderHealth;
+import io.quorate.core.message.Outbox;
+import io.quorate.core.message.Reply;
+import io.quorate.core.message.SnapshotChunk;
+import io.quorate.core.state.LeaderLimits;
+import io.quorate.core.state.NodeState;
+import io.quorate.core.state.ReadLease;
+import io.quorate.core.state.ReadLeasePromise;
+import io.quorate.core.state.RequestNumbers;
+import io.quorate.core.view.FollowerState;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Drives replication to every follower: identifies its process, sends it the writes that it lacks
+ * from the backlog or in a snapshot, and counts that process's acknowledgements.
+ *
+ * <pre>
+ *          heartbeat accepted                all writes queued
+ *  PROBING ------------------> CATCHING_UP ----------------------> STREAMING
+ *     ^                            |   ^                               |
+ *     |  failure, other process or |   |  fell behind by a window,     |
+ *     +----- other leadership -----+   +---- or off the backlog -------+
+ * </pre>
+ *
+ * A streaming follower returns to PROBING for the same reasons as one that is catching up.
+ */
+public final class Replicator {
+  /** With each reply, a follower's longest recent round trip shrinks by one part in this many. */
+  private static final int ROUND_TRIP_DECAY = 4;
+
+  private final LeadershipClaim claim;
+  private final NodeState state;
+  private final ReplicatedWrites writes;
+  private final Followers followers;
+  private final LeaderStanding standing;
+  private final CatchUp catchUp;
+  private final Outbox outbox;
+  private final LeaderLimits limits;
+  private final LeaderSettings settings;
+  private final RequestNumbers numbers;
+  private @Nullable Leadership newerLeadership;
+
+  public Replicator(
+      LeadershipClaim claim,
+      LeaderSettings settings,
+      NodeState state,
+      ReplicatedWrites writes,
+      Followers followers,
+      LeaderStanding standing,
+      Outbox outbox,
+      LeaderLimits limits,
+      RequestNumbers numbers) {
+    this.claim = claim;
+    this.settings = settings;
+    this.writes = writes;
+    this.state = state;
+    this.followers = followers;
+    this.standing = standing;
+    this.catchUp = new CatchUp(claim, state, writes, outbox, limits, numbers);
+    this.outbox = outbox;
+    this.limits = limits;
+    this.numbers = numbers;
+  }
+
+  /**
+   * Queues a newly appended write for every follower whose window admits it.
+   *
+   * @param handover whether the write is held back until {@link #pumpAll}
+   */
+  public void replicate(List<Mutation> write, Reads reads, boolean handover) {
+    for (FollowerProgress follower : followers.all()) {
+      if (reads.barrier() > 0) {
+        follower.onRead(reads);
+      }
+      follower.onAppended(write);
+      if (follower.state != FollowerState.PROBING && follower.entered) {
+        catchUp.pump(follower, write, handover);
+      }
+    }
+  }
+
+  /**
+   * An append of these mutations to {@code process}, with the current confirmed version and
+   * tombstone floor.
+   */
+  public Append newAppendRequest(ProcessIdentity process, List<Mutation> mutations) {
+    return new Append(
+        claim.leadership(),
+        process,
+        writes.announcedConfirmedVersion(),
+        writes.tombstoneFloor(),
+        mutations);
+  }
+
+  /**
+   * Passes the mutations from version {@code first} to {@code last} to the sink, as {@link
+   * MutationCodec}. Passes nothing and returns false when the backlog no longer has them all.
+   */
+  public boolean encoded(long first, long last, MutationCodec.Sink sink) {
+    return state.history().backlog().encoded(first, last, sink);
+  }
+
+  /** Queues for every follower what it lacks, as far as its window allows. */
+  public void pumpAll() {
+    for (FollowerProgress follower : followers.all()) {
+      if (follower.entered && follower.state != FollowerState.PROBING) {
+        catchUp.pump(follower);
+      }
+    }
+  }
+
+  public void tick(long nowNanos) {
+    for (FollowerProgress follower : followers.all()) {
+      if (follower.state != FollowerState.PROBING
+          && follower.isSilent(nowNanos - follower.pausedNanos, limits.linkTimeoutNanos())) {
+        backOff(follower, nowNanos);
+      }
+      if (!follower.heartbeatInFlight && nowNanos >= follower.nextHeartbeatNanos) {
+        follower.heartbeatInFlight = true;
+        follower.heartbeatNumber = numbers.next();
+        follower.heartbeatSentNanos = nowNanos;
+        follower.heartbeatOffsetMillis = followers.wallOffsetMillis();
+        follower.nextHeartbeatNanos = nowNanos + limits.heartbeatNanos();
+        Heartbeat heartbeat = heartbeat(follower, nowNanos);
+        follower.requestedReadLeaseNanos = heartbeat.requestedReadLeaseNanos();
+        outbox.heartbeat(follower.index, follower.heartbeatNumber, heartbeat);
+      }
+    }
+  }
+
+  private Heartbeat heartbeat(FollowerProgress follower, long nowNanos) {
+    ProcessIdentity process = follower.process;
+    return claim.hasEpoch()
+        ? leaderHeartbeat(
+            process == null ? ProcessIdentity.NONE : process,
+            standing.health(follower.roundTripNanos, nowNanos))
+        : Heartbeat.probe(settings.initialMinimum(), settings.readLeaseNanos());
+  }
+
+  private Heartbeat leaderHeartbeat(ProcessIdentity process, LeaderHealth health) {
+    return new Heartbeat(
+        claim.leadership(),
+        process,
+        settings.startVersion(),
+        settings.elected(),
+        settings.unclean(),
+        state.history().backlog().last(),
+        writes.announcedConfirmedVersion(),
+        writes.tombstoneFloor(),
+        writes.receiptFloor(),
+        settings.initialMinimum(),
+        settings.readLeaseNanos(),
+        health,
+        state.quorumEvidence().marks());
+  }
+
+  /**
+   * Announces a new leadership: every follower gets a heartbeat at the next tick, even if one is in
+   * flight.
+   */
+  public void heartbeatAll(long nowNanos) {
+    for (FollowerProgress follower : followers.all()) {
+      follower.nextHeartbeatNanos = nowNanos;
+      resetLink(follower);
+    }
+  }
+
+  public void onHeartbeatReply(int index, long heartbeatNumber, Reply reply, long nowNanos) {
+    FollowerProgress follower = followers.get(index);
+    if (!follower.heartbeatInFlight || follower.heartbeatNumber != heartbeatNumber) {
+      return;
+    }
+    follower.heartbeatInFlight = false;
+    if (follower.isRetired(reply.process())) {
+      backOff(follower, nowNanos);
+      return;
+    }
+    String duplicate = duplicateReason(follower, reply.process());
+    if (duplicate != null) {
+      backOff(follower, nowNanos);
+      follower.problem = duplicate;
+      return;
+    }
+    follower.recordContact(nowNanos);
+    follower.problem = null;
+    follower.supportsPolicy = reply.policy() != null;
+    follower.roundTripNanos =
+        Math.max(
+            nowNanos - follower.heartbeatSentNanos,
+            follower.roundTripNanos - follower.roundTripNanos / ROUND_TRIP_DECAY);
+    String mismatch = describeMismatch(reply.verdict());
+    if (mismatch != null) {
+      backOff(follower, nowNanos);
+      recordNewerVote(follower, reply);
+      follower.problem = mismatch;
+      return;
+    }
+    if (!claim.hasEpoch()) {
+      follower.lastReply = reply;
+      follower.problem = reply.isEmpty() ? null : reply.describeData();
+      follower.retryNanos = limits.heartbeatNanos();
+      return;
+    }
+    if (!reply.process().equals(follower.process)) {
+      if (follower.process == null && reply.hasIntactData()) {
+        follower.initialRevision = new Revision(reply.leadership().epoch(), reply.lastVersion());
+      }
+      switchProcess(follower, reply.process(), nowNanos);
+      // The next heartbeat names this process: only then can it know when it has caught up.
+      follower.nextHeartbeatNanos = nowNanos;
+    }
+    followers.zones().record(index, reply.zone());
+    switch (reply.verdict()) {
+      case ACCEPTED -> onAccepted(follower, reply);
+      case OTHER_LEADERSHIP -> {
+        backOff(follower, nowNanos);
+        recordNewerVote(follower, reply);
+        follower.problem =
+            "follows another leadership, of epoch "
+                + reply.votedFor().epoch()
+                + ", "
+                + reply.describeData();
+      }
+      case FULL -> {
+        recordReadLease(follower, reply);
+        recordPolicy(follower, reply);
+        backOff(follower, nowNanos);
+        follower.problem = Reply.NO_CAPACITY;
+      }
+      case WRONG_PROCESS,
+          UNEXPECTED_CHUNK,
+          BLOCKED_BY_READ_LEASE,
+          MIN_WRITE_QUORUM_MISMATCH,
+          READ_LEASE_MISMATCH,
+          STALE_MEMBERSHIP ->
+          backOff(follower, nowNanos);
+    }
+  }
+
+  /** Why this process duplicates the leader or another follower; null if it does not. */
+  private @Nullable String duplicateReason(FollowerProgress follower, ProcessIdentity process) {
+    if (process.equals(settings.process())) {
+      return "is this leader itself, which cannot be its own follower";
+    }
+    if (process.sharesDataWith(settings.process())) {
+      return copyOf("this leader");
+    }
+    FollowerProgress alias = followers.aliasOf(follower, process);
+    if (alias == null) {
+      return null;
+    }
+    return alias.process == null || process.equals(alias.process)
+        ? "is the same node as " + alias.name
+        : copyOf(alias.name);
+  }
+
+  private static String copyOf(String original) {
+    return "has a copy of the DATA_DIR of " + original + ": start it with an empty one";
+  }
+
+  /**
+   * Describes the setting in which the follower differs from this leader; null if there is none.
+   */
+  private @Nullable String describeMismatch(Reply.Verdict verdict) {
+    return switch (verdict) {
+      case MIN_WRITE_QUORUM_MISMATCH ->
+          "has a different MIN_WRITE_QUORUM from this leader's " + settings.initialMinimum();
+      case READ_LEASE_MISMATCH ->
+          settings.readLeaseNanos() == 0
+              ? "has a DATA_DIR, and this leader has none"
+              : "has a different LEASE_MS from this leader's "
+                  + settings.readLeaseNanos() / 1_000_000
+                  + ", or no DATA_DIR";
+      default -> null;
+    };
+  }
+
+  private void onAccepted(FollowerProgress follower, Reply reply) {
+    follower.retryNanos = limits.heartbeatNanos();
+    recordReadLease(follower, reply);
+    recordPolicy(follower, reply);
+    follower.storedMembership |=
+        reply.hasIntactData() && reply.votedFor().equals(claim.leadership());
+    if (follower.leaving) {
+      return;
+    }
+    follower.entered = reply.leadership().equals(claim.leadership());
+    if (!follower.entered) {
+      if (reply.isUninitialised() && !mayEnter(follower, reply.process())) {
+        follower.problem =
+            "has lost its data: it rejoins once other followers confirm that there is no newer leader";
+        return;
+      }
+      follower.state = FollowerState.CATCHING_UP;
+      if (follower.snapshot == null && !catchUp.resume(follower, reply)) {
+        catchUp.beginEntering(follower, reply, settings.containsDataOf(reply.process()));
+      }
+      return;
+    }
+    catchUp.acknowledgeThrough(follower, reply.appliedVersion());
+    if (follower.state == FollowerState.PROBING) {
+      follower.next = follower.acknowledged.through() + 1;
+      follower.state = FollowerState.CATCHING_UP;
+      catchUp.resume(follower, reply);
+    }
+    catchUp.pump(follower);
+  }
+
+  private void recordPolicy(FollowerProgress follower, Reply reply) {
+    follower.keepsOwnSettings = reply.settings() == null;
+    QuorumPolicy stored = reply.policy();
+    if (stored != null && reply.hasIntactData() && stored.epoch() == claim.leadership().epoch()) {
+      follower.storedPolicy = stored;
+    }
+  }
+
+  /** With its reply, the follower has promised not to vote for another node during the lease. */
+  private static void recordReadLease(FollowerProgress follower, Reply reply) {
+    if (reply.hasIntactData()) {
+      follower.readLeaseFromNanos = follower.heartbeatSentNanos;
+      follower.lease =
+          follower.lease.renewedBy(
+              new ReadLease(
+                  follower.heartbeatSentNanos + follower.requestedReadLeaseNanos,
+                  follower.heartbeatOffsetMillis));
+    }
+  }
+
+  /**
+   * Whether a node that lost its data may enter the epoch. Before the loss, it may have voted in a
+   * later epoch for a candidate that is still collecting votes, but that vote expires after a
+   * lease. If enough other followers still follow this leader by then, the candidate has failed.
+   */
+  private boolean mayEnter(FollowerProgress follower, ProcessIdentity process) {
+    long sinceNanos =
+        follower.processSinceNanos + ReadLeasePromise.withMargin(settings.readLeaseNanos());
+    return !settings.elected()
+        || settings.unclean()
+        || settings.containsDataOf(process)
+        || (followers.isMembershipCommitted()
+            && standing.wasUnchallengedAt(sinceNanos, follower.index));
+  }
+
+  /** Records a follower's vote in a later epoch, which means that this leader must step down. */
+  private void recordNewerVote(FollowerProgress follower, Reply reply) {
+    if (!follower.leaving
+        && claim.hasEpoch()
+        && reply.votedFor().epoch() > claim.leadership().epoch()) {
+      newerLeadership = reply.votedFor();
+    }
+  }
+
+  /** A leadership of a later epoch that some follower has voted for; null if none is known. */
+  public @Nullable Leadership newerLeadership() {
+    return newerLeadership;
+  }
+
+  /** The follower has a new process, so the old one's acknowledgements no longer count. */
+  private void switchProcess(FollowerProgress follower, ProcessIdentity process, long nowNanos) {
+    writes.withdraw(follower.index);
+    follower.switchProcess(process);
+    follower.processSinceNanos = nowNanos;
+    resetLink(follower);
+  }
+
+  public void onAppendReply(int index, Reply reply, long nowNanos) {
+    FollowerProgress follower = followers.get(index);
+    if (!validateReply(follower, reply, nowNanos)) {
+      return;
+    }
+    follower.recordContact(nowNanos);
+    VersionRanges acknowledged = reply.acknowledged();
+    for (int range = 0; range < acknowledged.size(); range++) {
+      catchUp.acknowledge(follower, acknowledged.first(range), acknowledged.last(range));
+    }
+    catchUp.acknowledgeThrough(follower, reply.appliedVersion());
+    if (follower.state != FollowerState.PROBING) {
+      catchUp.pump(follower);
+    }
+  }
+
+  public void onSnapshotReply(int index, SnapshotChunk chunk, Reply reply, long nowNanos) {
+    FollowerProgress follower = followers.get(index);
+    OutgoingSnapshot snapshot = follower.snapshot;
+    if (snapshot == null
+        || !snapshot.isInFlight(chunk)
+        || !validateReply(follower, reply, nowNanos)) {
+      return;
+    }
+    follower.recordContact(nowNanos);
+    if (chunk.last()) {
+      follower.snapshot = null;
+      follower.entered = true;
+      catchUp.acknowledgeThrough(follower, reply.appliedVersion());
+      catchUp.pump(follower);
+    } else {
+      snapshot.acknowledge(chunk);
+      catchUp.sendChunks(follower, snapshot);
+    }
+  }
+
+  /**
+   * Whether the reply comes from the expected process and leadership. If not, the leader probes the
+   * follower again.
+   */
+  private boolean validateReply(FollowerProgress follower, Reply reply, long nowNanos) {
+    if (follower.isRetired(reply.process())) {
+      return false;
+    }
+    boolean sameProcess = reply.process().equals(follower.process);
+    if (sameProcess && reply.verdict() == Reply.Verdict.ACCEPTED) {
+      return reply.votedFor().equals(claim.leadership());
+    }
+    recordNewerVote(follower, reply);
+    boolean stale = sameProcess && reply.verdict() == Reply.Verdict.WRONG_PROCESS;
+    if (!stale && follower.state != FollowerState.PROBING) {
+      backOff(follower, nowNanos);
+      follower.problem = reply.verdict() == Reply.Verdict.FULL ? Reply.NO_CAPACITY : null;
+    }
+    return false;
+  }
+
+  public void onRequestFailed(int index, long session, long nowNanos) {
+    FollowerProgress follower = followers.get(index);
+    if (session == follower.session) {
+      backOff(follower, nowNanos);
+    }
+  }
+
+  private void backOff(FollowerProgress follower, long nowNanos) {
+    follower.nextHeartbeatNanos = nowNanos + follower.retryNanos;
+    follower.retryNanos = Math.min(2 * follower.retryNanos, limits.heartbeatMaxNanos());
+    follower.lastReply = null;
+    follower.problem = null;
+    resetLink(follower);
+    outbox.disconnect(follower.index);
+  }
+
+  private void resetLink(FollowerProgress follower) {
+    follower.state = FollowerState.PROBING;
+    if (follower.snapshot != null) {
+      follower.interrupted = follower.snapshot;
+      follower.snapshot = null;
+    }
+    catchUp.openSession(follower);
+  }
+}

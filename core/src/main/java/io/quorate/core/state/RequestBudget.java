@@ -1,0 +1,64 @@
+package io.quorate.core.state;
+
+/**
+ * The heap that a node's unfinished requests retain, against {@link LeaderLimits#pendingBytes}.
+ * Waiting writes and reads each have a share, so that they cannot keep out the write that they wait
+ * for.
+ */
+public final class RequestBudget {
+
+  /** What retains the heap. */
+  public enum Account {
+    /** Writes that wait for a leader, for the log, or for a reserved place to end. */
+    HELD,
+    /** Writes that wait for their conditions. */
+    WAITING,
+    /** Pending writes, and what they have read. */
+    PENDING,
+    /** The pending responses of writes. */
+    RESPONSES,
+    /** The pending responses of reads. */
+    READS
+  }
+
+  private final long limitBytes;
+
+  /** By {@link Account#ordinal}. */
+  private final long[] usedBytes = new long[Account.values().length];
+
+  public RequestBudget(long limitBytes) {
+    this.limitBytes = limitBytes;
+  }
+
+  /** Charges the account, or credits it if the amount is negative. */
+  public void add(Account account, long bytes) {
+    usedBytes[account.ordinal()] += bytes;
+  }
+
+  public long used(Account account) {
+    return usedBytes[account.ordinal()];
+  }
+
+  /**
+   * Whether the account takes no further request. Held writes do not count against the leader,
+   * because they have to get through it.
+   */
+  public boolean isFull(Account account) {
+    long waitingShare = limitBytes / 2;
+    long admitted =
+        used(Account.PENDING)
+            + used(Account.RESPONSES)
+            + Math.min(used(Account.WAITING), waitingShare);
+    return switch (account) {
+      case PENDING, RESPONSES -> admitted >= limitBytes;
+      case HELD -> admitted + used(Account.HELD) >= limitBytes;
+      case WAITING -> used(Account.WAITING) >= waitingShare || isFull(Account.HELD);
+      case READS -> used(Account.READS) >= limitBytes / 4;
+    };
+  }
+
+  /** The reason for a refusal because the budget is full. */
+  public String describeFull() {
+    return "unfinished requests fill their share of " + limitBytes + " bytes of memory";
+  }
+}

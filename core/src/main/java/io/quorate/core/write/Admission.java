@@ -1,0 +1,199 @@
+package io.quorate.core.write;
+
+import io.quorate.core.data.Disk;
+import io.quorate.core.data.Key;
+import io.quorate.core.data.MutationCodec;
+import io.quorate.core.data.Plural;
+import io.quorate.core.data.Refusal;
+import io.quorate.core.data.RequestId;
+import io.quorate.core.kv.Change;
+import io.quorate.core.kv.WriteRequest;
+import io.quorate.core.quorum.MinimumQuorum;
+import io.quorate.core.replicate.Followers;
+import io.quorate.core.response.PendingResponses;
+import io.quorate.core.state.LeaderLimits;
+import io.quorate.core.store.Store;
+import org.jspecify.annotations.Nullable;
+
+/** Decides whether a serving leader accepts a write. */
+final class Admission {
+
+  private static final long LARGEST_DELETE_BYTES = Key.MAX_BYTES + MutationCodec.MAX_OVERHEAD_BYTES;
+
+  private final Disk disk;
+  private final LeaderLimits limits;
+  private final MinimumQuorum minimum;
+  private final Store store;
+  private final Confirmer confirmer;
+  private final PendingResponses responses;
+  private final Followers followers;
+
+  Admission(Confirmer confirmer, LeaderContext context) {
+    this.disk = context.state().disk();
+    this.limits = context.limits();
+    this.minimum = context.minimum();
+    this.store = context.state().store();
+    this.confirmer = confirmer;
+    this.responses = context.responses();
+    this.followers = context.followers();
+  }
+
+  /** Why the write is refused, or {@link Refusal#LOG_BUSY}; null if it is admitted. */
+  @Nullable Refusal refusal(WriteRequest request, long nowNanos) {
+    Refusal refusal = checkQuorumAndLoad(request.writeQuorum(), nowNanos);
+    if (refusal == null && request.zones() > 1) {
+      refusal = checkZones(request.zones(), nowNanos);
+    }
+    if (refusal == null) {
+      refusal = checkCapacity(request);
+    }
+    return refusal == null ? checkReceiptLimit(request) : refusal;
+  }
+
+  /** Why the delete of this many expired values is refused; null if it is admitted. */
+  @Nullable Refusal refusal(int keys, int required, long nowNanos) {
+    Refusal refusal = checkQuorumAndLoad(required, nowNanos);
+    return refusal == null && disk.freeBytes() <= keys * LARGEST_DELETE_BYTES
+        ? lacksSpace()
+        : refusal;
+  }
+
+  private @Nullable Refusal checkQuorumAndLoad(int required, long nowNanos) {
+    Refusal refusal = checkQuorum(required, nowNanos);
+    return refusal == null ? checkPendingLimits(minimum.followersNeededFor(required)) : refusal;
+  }
+
+  private @Nullable Refusal checkQuorum(int required, long nowNanos) {
+    if (required < 0 || required > followers.size()) {
+      return new Refusal(
+          Refusal.Kind.IMPOSSIBLE_QUORUM,
+          "w="
+              + required
+              + " was requested, but there "
+              + (followers.size() == 1 ? "is only " : "are only ")
+              + Plural.of(followers.size(), "follower"));
+    }
+    if (required > 0 && required < minimum.fixed()) {
+      return new Refusal(
+          Refusal.Kind.IMPOSSIBLE_QUORUM,
+          "w=" + required + " was requested, but the minimum write quorum is " + minimum.fixed());
+    }
+
+    int connected = followers.connected(nowNanos);
+    if (connected < required) {
+      return new Refusal(
+          Refusal.Kind.TOO_FEW_CONNECTED,
+          "w="
+              + required
+              + " was requested, but only "
+              + Plural.of(connected, "follower is", "followers are")
+              + " connected");
+    }
+    int needed = minimum.followersNeededFor(required);
+    if (connected < needed) {
+      return new Refusal(
+          Refusal.Kind.TOO_FEW_CONNECTED,
+          "w="
+              + required
+              + " was requested, but the minimum write quorum is "
+              + needed
+              + ", and only "
+              + Plural.of(connected, "follower is", "followers are")
+              + " connected");
+    }
+    return null;
+  }
+
+  private @Nullable Refusal checkZones(int required, long nowNanos) {
+    int connected = followers.connectedZones(nowNanos);
+    if (connected >= required) {
+      return required > followers.zones().spannedBy(followers.streamingMask())
+          ? checkOverdue()
+          : null;
+    }
+    int possible = followers.zones().possible();
+    String needs = "the write needs " + required + " zones, but ";
+    return possible < required
+        ? new Refusal(
+            Refusal.Kind.IMPOSSIBLE_QUORUM,
+            needs
+                + "the nodes are in only "
+                + possible
+                + "; set ZONE on them, or lower write_zones")
+        : new Refusal(
+            Refusal.Kind.TOO_FEW_CONNECTED, needs + "the connected nodes are in only " + connected);
+  }
+
+  /** Why the write does not fit on the disk or in the store; null if it does. */
+  @Nullable Refusal checkCapacity(WriteRequest request) {
+    long overheadBytes = (long) MutationCodec.MAX_OVERHEAD_BYTES * request.changes().size();
+    if (disk.freeBytes() <= request.sizeBytes() + overheadBytes) {
+      return lacksSpace();
+    }
+
+    long maxGrowthBytes = Store.maxGrowthBytes(request.changes().size(), request.sizeBytes());
+    if (store.sizeBytes() + maxGrowthBytes <= limits.storeBytes()) {
+      return null; // which saves looking up each key
+    }
+    long growthBytes = 0;
+    for (Change change : request.writes()) {
+      byte[] value = change.value();
+      growthBytes +=
+          value == null
+              ? Math.max(0, store.growthBytes(change.key(), 0, false))
+              : store.growthBytes(change.key(), value.length, change.ttlMillis() != 0)
+                  + Store.leaseBytes(change.lease());
+    }
+    return growthBytes > 0 && store.sizeBytes() + growthBytes > limits.storeBytes()
+        ? new Refusal(Refusal.Kind.STORE_FULL, fullStore())
+        : null;
+  }
+
+  private String fullStore() {
+    String full = "the store takes " + store.sizeBytes() + " bytes of " + limits.storeBytes();
+    return store.tombstones() == 0
+        ? full
+        : full
+            + ", also for "
+            + Plural.of(store.tombstones(), "delete")
+            + " that not all followers have: that space is freed once the missing"
+            + " followers return or are removed";
+  }
+
+  private Refusal lacksSpace() {
+    return disk.isFull()
+        ? new Refusal(Refusal.Kind.DISK_FULL, "this node's disk " + Disk.problem(disk))
+        : Refusal.LOG_BUSY;
+  }
+
+  private @Nullable Refusal checkReceiptLimit(WriteRequest request) {
+    int kept = store.receipts().size();
+    WriteRequest.Idempotency idempotency = request.idempotency();
+    return idempotency != null
+            && idempotency.id() instanceof RequestId.Text
+            && kept >= limits.receipts()
+        ? new Refusal(
+            Refusal.Kind.TOO_MANY_RECEIPTS, kept + " idempotency keys are kept, which is the limit")
+        : null;
+  }
+
+  private @Nullable Refusal checkPendingLimits(int required) {
+    if (responses.isFull()
+        && (required > followers.streaming() || !responses.evictStuckWhile(responses::isFull))) {
+      return responses.fullRefusal();
+    }
+    Refusal overdue = checkOverdue();
+    return overdue != null && required > followers.streaming() ? overdue : null;
+  }
+
+  /** The limit for writes that the streaming followers cannot confirm. */
+  private @Nullable Refusal checkOverdue() {
+    int overdue = confirmer.overdue();
+    if (overdue >= limits.overdueWrites()) {
+      return new Refusal(
+          Refusal.Kind.TOO_MANY_WAITING,
+          overdue + " writes are stuck or past their deadline, which is the limit");
+    }
+    return null;
+  }
+}

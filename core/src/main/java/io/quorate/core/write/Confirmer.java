@@ -1,0 +1,267 @@
+package io.quorate.core.write;
+
+import io.quorate.core.quorum.LeaderProgress;
+import io.quorate.core.quorum.QuorumCompletionCounts;
+import io.quorate.core.replicate.Followers;
+import io.quorate.core.response.Evidence;
+import io.quorate.core.response.PendingResponses;
+import java.util.ArrayDeque;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counts acknowledgements, and decides when a write becomes visible: once it is persisted, is next
+ * in the {@link VisibilityOrder}, and either has its quorum, or is stuck and has the minimum write
+ * quorum.
+ */
+final class Confirmer {
+
+  private final AppendedWrites writes;
+  private final PendingWrites pending;
+  private final VisibilityOrder order;
+  private final LeaderProgress progress;
+  private final Followers followers;
+  private final PendingResponses responses;
+  private final QuorumCompletionCounts completions;
+  private final StuckWrites stuck = new StuckWrites();
+
+  /** Bit f is set if follower f is a voter. */
+  private final long voterMask;
+
+  /** Writes that are appended but not yet persisted on this node, oldest first. */
+  private final ArrayDeque<Write> unpersisted = new ArrayDeque<>();
+
+  /** An upper bound of {@link Write#minimum} over the pending writes. */
+  private int awaitedMinimum;
+
+  Confirmer(
+      AppendedWrites writes,
+      LeaderProgress progress,
+      Followers followers,
+      PendingResponses responses) {
+    this.writes = writes;
+    this.pending = writes.pending();
+    this.order = writes.order();
+    this.progress = progress;
+    this.followers = followers;
+    this.responses = responses;
+    this.completions = new QuorumCompletionCounts(followers.sizeWithLeaving());
+    this.voterMask = followers.voterMask();
+  }
+
+  /**
+   * Takes a new write, and confirms it if it needs nothing.
+   *
+   * @param minimum the minimum write quorum, which a write with a smaller quorum other than 0 also
+   *     waits for
+   */
+  void onAppended(Write write, int minimum) {
+    if (write.writeQuorum() > 0 && write.writeQuorum() < minimum) {
+      write.minimum = (byte) minimum;
+      awaitedMinimum = Math.max(awaitedMinimum, minimum);
+    }
+    if (!isPersisted(write)) {
+      unpersisted.add(write);
+    }
+    confirmWhenReady(write);
+  }
+
+  private boolean isPersisted(Write write) {
+    return progress.isPersisted(write.diskPosition);
+  }
+
+  /** Confirms the write if it is ready, and then the writes that waited for it. */
+  private void confirmWhenReady(Write write) {
+    for (Write next = write; next != null; next = order.nextUnblocked()) {
+      tryConfirm(next);
+    }
+  }
+
+  private void tryConfirm(Write write) {
+    boolean ready = write.hasQuorum() && isPersisted(write) && write.hasMinimum();
+    if (ready && isNextInOrder(write)) {
+      makeVisible(write);
+      confirm(write);
+    }
+  }
+
+  /** Whether the write is still pending, and need not wait for another. */
+  private boolean isNextInOrder(Write write) {
+    return write.state() == Write.State.PENDING && order.admit(write);
+  }
+
+  private void makeVisible(Write write) {
+    writes.makeVisible(write);
+    for (int i = 0; i < write.mutations().size(); i++) {
+      responses.signalVisible(write.mutations().get(i));
+    }
+  }
+
+  private void confirm(Write write) {
+    if (write.writeQuorum() > 0) {
+      completions.count(write.writeQuorum(), write.decidingFollower());
+    }
+    write.markConfirmed();
+    responses.signal(new Evidence.Quorum(write.version()));
+  }
+
+  /**
+   * Makes the stuck writes visible that every later leader would inherit. The newest go first,
+   * because one that has to wait for an older write makes that one hold up a request.
+   *
+   * @param minimum the minimum write quorum
+   */
+  void releaseStuck(int minimum) {
+    long streaming = followers.streamingMask();
+    if (pending.largestQuorum() <= Long.bitCount(streaming)
+        && pending.mostZones() <= followers.zones().spannedBy(streaming)) {
+      return;
+    }
+    long reachable = followers.reachableMask();
+    boolean crowded = responses.isFull();
+    ArrayDeque<Write> candidates = new ArrayDeque<>(pending.all());
+    while (!candidates.isEmpty()) {
+      Write write = candidates.removeLast();
+      if (write.state() == Write.State.PENDING && isStuck(write, streaming, reachable, crowded)) {
+        tryRelease(write, minimum);
+      } else {
+        tryConfirm(write);
+      }
+      for (Write next = order.nextUnblocked(); next != null; next = order.nextUnblocked()) {
+        candidates.add(next);
+      }
+    }
+  }
+
+  /**
+   * Whether the write needs a follower that is lost. A follower that is catching up is not lost,
+   * but may take minutes: the write waits for it only while that delays no other client.
+   */
+  private boolean isStuck(Write write, long streaming, long reachable, boolean crowded) {
+    return !write.hasQuorumWith(streaming)
+        && (!write.hasQuorumWith(reachable) || crowded || !isAwaited(write) || holdsUp(write));
+  }
+
+  private boolean isAwaited(Write write) {
+    return responses.isAwaited(new Evidence.Quorum(write.version()));
+  }
+
+  /** Whether another write, a refusal or a read waits for this write to become visible. */
+  private boolean holdsUp(Write write) {
+    return order.isBlocking(write)
+        || write.mutations().stream()
+            .anyMatch(
+                mutation ->
+                    responses.isAwaited(new Evidence.Visible(mutation.key()))
+                        || responses.isAwaited(new Evidence.Reached(mutation.revision())));
+  }
+
+  private void tryRelease(Write write, int minimum) {
+    if (write.acknowledgements() >= minimum && isPersisted(write) && isNextInOrder(write)) {
+      makeVisible(write);
+      stuck.add(write);
+      // The responses keep waiting, but now count as stuck.
+      responses.signal(new Evidence.Quorum(write.version()));
+    }
+  }
+
+  /** Whether no response waits for a write that the streaming followers are going to confirm. */
+  boolean isDrained() {
+    long streaming = followers.streamingMask();
+    for (Write write = pending.oldest(); write != null; write = write.newer) {
+      if (write.hasQuorumWith(streaming) && isAwaited(write)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Lets the pending writes wait for no more than this minimum write quorum, or their own. */
+  void relaxTo(int minimum) {
+    if (minimum >= awaitedMinimum) {
+      return;
+    }
+    awaitedMinimum = minimum;
+    for (Write write : pending.all()) {
+      if (write.minimum > minimum) {
+        write.minimum = (byte) minimum;
+        confirmWhenReady(write);
+      }
+    }
+  }
+
+  /** More of this node's log is persisted. */
+  void onPersisted() {
+    Write oldest = unpersisted.peek();
+    while (oldest != null && isPersisted(oldest)) {
+      unpersisted.remove();
+      confirmWhenReady(oldest);
+      oldest = unpersisted.peek();
+    }
+  }
+
+  /** Counts a voter's acknowledgement, and confirms the write if that completes its quorum. */
+  private void acknowledge(int follower, Write write) {
+    if (isVoter(follower)) {
+      write.acknowledge(follower);
+      confirmWhenReady(write);
+    }
+  }
+
+  /** Counts the follower's acknowledgement of this version. */
+  void acknowledge(int follower, long version) {
+    Write write = pending.get(version);
+    if (write != null) {
+      acknowledge(follower, write);
+    } else {
+      acknowledgeStuck(follower, version - 1, version);
+    }
+  }
+
+  /** Counts the follower's acknowledgement of all versions in (after, through]. */
+  void acknowledgeBetween(int follower, long after, long through) {
+    for (Write write : pending.between(after, through)) {
+      acknowledge(follower, write);
+    }
+    acknowledgeStuck(follower, after, through);
+  }
+
+  private void acknowledgeStuck(int follower, long after, long through) {
+    if (stuck.size() == 0 || !isVoter(follower)) {
+      return;
+    }
+    for (Write write : stuck.between(after, through)) {
+      write.acknowledge(follower);
+      if (write.hasQuorum()) {
+        stuck.remove(write);
+        confirm(write);
+      }
+    }
+  }
+
+  private boolean isVoter(int follower) {
+    return (voterMask >> follower & 1) != 0;
+  }
+
+  /** Withdraws a follower's acknowledgements, because its process has changed. */
+  void withdraw(int follower) {
+    for (Write write : pending.all()) {
+      write.withdraw(follower);
+    }
+    stuck.between(0, Long.MAX_VALUE).forEach(write -> write.withdraw(follower));
+  }
+
+  /** The write that contains this version, if it is pending or stuck. */
+  @Nullable Write withoutQuorum(long version) {
+    Write write = pending.covering(version);
+    return write != null ? write : stuck.covering(version);
+  }
+
+  /** How many writes are stuck, or pending after their response has timed out. */
+  int overdue() {
+    return pending.overdue() + stuck.size();
+  }
+
+  QuorumCompletionCounts completions() {
+    return completions;
+  }
+}

@@ -1,0 +1,192 @@
+package io.quorate.core.write;
+
+import io.quorate.core.data.Key;
+import io.quorate.core.data.Mutation;
+import io.quorate.core.kv.Expirer;
+import io.quorate.core.kv.WriteRequest;
+import io.quorate.core.replicate.Followers;
+import io.quorate.core.replicate.ReplicatedWrites;
+import io.quorate.core.replicate.Replicator;
+import io.quorate.core.response.PendingResponses;
+import io.quorate.core.view.LeaderLoad;
+import io.quorate.core.view.LeaderStatus;
+import io.quorate.core.view.WriteView;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The writes of one leadership; docs/design/writes.md has the diagram. The {@link Proposer} checks
+ * a request, {@link AppendedWrites} assigns its versions, the {@link Replicator} sends it, the
+ * {@link Confirmer} makes it visible, and its response waits in {@link PendingResponses}.
+ *
+ * <p>Requests and expiry may be passed only while the leader serves.
+ */
+public final class WritePath {
+
+  private final LeaderContext context;
+  private final AppendedWrites writes;
+  private final Confirmer confirmer;
+  private final Retention retention;
+
+  private final Replicator replicator;
+  private final Proposer proposer;
+
+  /** All versions that this leader assigns are above this one. */
+  private final long startVersion;
+
+  /**
+   * @param replicatorOf creates the replicator of these writes
+   */
+  public WritePath(
+      LeaderContext context, Function<ReplicatedWrites, Replicator> replicatorOf, long nowNanos) {
+    this.context = context;
+    this.startVersion = context.state().lastVersion();
+    this.writes =
+        new AppendedWrites(
+            context.state(), context.followers().zones(), context.responses().budget());
+    this.confirmer =
+        new Confirmer(writes, context.progress(), context.followers(), context.responses());
+    this.retention = new Retention(writes, context.limits(), context.clock().millis(nowNanos));
+    var source = new ReplicationSource(writes, confirmer, retention, context.progress());
+    this.replicator = replicatorOf.apply(source);
+    this.proposer = new Proposer(writes, confirmer, replicator, context);
+  }
+
+  public Replicator replicator() {
+    return replicator;
+  }
+
+  public Expirer expirer() {
+    return proposer.expirer();
+  }
+
+  /** Puts or deletes keys. The waiter may get the outcome before this method returns. */
+  public Proposal propose(WriteRequest request, long nowNanos) {
+    return proposer.propose(request, nowNanos);
+  }
+
+  /** Whether an earlier write has the request's idempotency key. */
+  public boolean isRetry(WriteRequest request) {
+    return proposer.isRetry(request);
+  }
+
+  /**
+   * Sets the listener that is called with the key of each appended mutation. It returns true if a
+   * write that depends on this one may follow in the same step, and then calls {@link
+   * #sendHandovers}.
+   */
+  public void setAppendListener(Predicate<Key> listener) {
+    writes.setAppendListener(listener);
+  }
+
+  /** Sends the writes that the append listener has held back. */
+  public void sendHandovers() {
+    replicator.pumpAll();
+  }
+
+  /** This node's log is persisted through this position. */
+  public void onPersisted(long position) {
+    context.progress().onPersisted(position);
+    confirmer.onPersisted();
+  }
+
+  /** Lets the pending writes wait for no more than the current minimum write quorum. */
+  public void relaxToMinimum() {
+    confirmer.relaxTo(context.minimum().enforced());
+  }
+
+  /** Releases stuck writes, and drops the receipts and tombstones that are no longer needed. */
+  public void tick(long nowNanos) {
+    Followers followers = context.followers();
+    confirmer.releaseStuck(context.minimum().enforced());
+    retention.forgetReceipts(context.clock().millis(nowNanos));
+    retention.collectTombstones(followers.minAcknowledged(), followers::isNeededBySnapshot);
+  }
+
+  /** Ends the pending responses, because this node will never know their outcome. */
+  public void abandon() {
+    writes.abandon();
+    context.responses().onLeadershipEnded();
+  }
+
+  /** Whether no response waits for a write that the streaming followers are going to confirm. */
+  public boolean isDrained() {
+    return confirmer.isDrained();
+  }
+
+  /** How many writes are pending, and have not timed out. */
+  public int unconfirmed() {
+    return writes.pending().waiting();
+  }
+
+  /**
+   * The most followers that any pending write waits for; 0 if there is none. A write that requires
+   * zones counts as waiting for all, because the fastest may share a zone.
+   */
+  public int largestQuorum() {
+    if (writes.pending().mostZones() > 1) {
+      return context.followers().sizeWithLearner();
+    }
+    int largest = writes.pending().largestQuorum();
+    return largest == 0 ? 0 : Math.max(largest, context.minimum().enforced());
+  }
+
+  /** Whether no pending write has {@code w=0}. */
+  public boolean everyWriteNeedsAFollower() {
+    return writes.pending().countWithQuorum(0) == 0;
+  }
+
+  /** All versions through this one are visible. */
+  public long confirmedVersion() {
+    return writes.confirmedVersion();
+  }
+
+  public boolean isVisible(long version) {
+    return version <= writes.lastVersion() && writes.pending().covering(version) == null;
+  }
+
+  /**
+   * The mutation that this leader appended with this version, while its write is pending or in the
+   * backlog; else null.
+   */
+  public @Nullable WriteView find(long version) {
+    if (version <= startVersion) {
+      return null;
+    }
+    Write write = writes.pending().covering(version);
+    if (write != null) {
+      return new WriteView(write.from(version).get(0), write.writeQuorum(), false);
+    }
+    Mutation mutation = writes.backlog().get(version);
+    return mutation == null
+        ? null
+        : new WriteView(
+            mutation, writes.backlog().required(version), confirmer.withoutQuorum(version) == null);
+  }
+
+  /**
+   * How many confirmed writes with a quorum of {@code required}, 1 and up, had that quorum
+   * completed by this follower. The sum over all followers is the number of all such writes,
+   * including those confirmed after their response has timed out.
+   */
+  public long completions(int required, int follower) {
+    return confirmer.completions().of(required, follower);
+  }
+
+  public LeaderStatus status() {
+    PendingWrites pending = writes.pending();
+    Write oldest = pending.oldest();
+    return new LeaderStatus(
+        context.followers().minAcknowledged(),
+        oldest == null
+            ? null
+            : new LeaderStatus.Pending(
+                oldest.last(), oldest.writeQuorum(), oldest.acknowledgements()),
+        new LeaderLoad(
+            pending.waiting() + context.responses().stuck(),
+            pending.overdue(),
+            pending.sizeBytes(),
+            writes.backlog().sizeBytes()));
+  }
+}

@@ -1,0 +1,8 @@
+/**
+ * The life of a write on the leader, from its admission to its confirmation. Start at {@code
+ * Proposer}.
+ */
+@NullMarked
+package io.quorate.core.write;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,152 @@
+package io.quorate.core;
+
+import io.quorate.core.data.Key;
+import io.quorate.core.data.Leadership;
+import io.quorate.core.data.Mutation;
+import io.quorate.core.data.ProcessIdentity;
+import io.quorate.core.kv.Change;
+import io.quorate.core.kv.Condition;
+import io.quorate.core.kv.WriteRequest;
+import io.quorate.core.message.Append;
+import io.quorate.core.message.Heartbeat;
+import io.quorate.core.message.Reply;
+import io.quorate.core.state.TestLimits;
+import io.quorate.core.store.Entry;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/** An in-memory leader and its followers, whose appends a test can hold back. */
+public final class ScriptedCluster extends NoOpOutbox {
+
+  public static final long MILLI = 1_000_000;
+  public static final long LINK_TIMEOUT_NANOS = 1_000 * MILLI;
+
+  /** Beyond the end of every test. */
+  public static final long LATE = 1L << 50;
+
+  public final Node leader;
+
+  /** How often the leader has invited a follower to take over. None ever does. */
+  public int invitations;
+
+  private final List<Node> followers = new ArrayList<>();
+  private final ArrayDeque<Runnable> messages = new ArrayDeque<>();
+
+  /** For each slow follower, the appends that have not arrived. Its heartbeats do. */
+  private final Map<Integer, List<Runnable>> delayed = new HashMap<>();
+
+  private final Set<Integer> dead = new HashSet<>();
+  private long nowNanos;
+
+  /** Starts a cluster in which all followers stream. */
+  public ScriptedCluster(int followerCount, TestLimits limits) {
+    List<String> names = new ArrayList<>();
+    for (int i = 0; i < followerCount; i++) {
+      names.add("f" + i);
+      followers.add(Cores.follower(new ProcessIdentity(i + 1, 1)));
+    }
+    limits.linkTimeoutNanos(LINK_TIMEOUT_NANOS).heartbeatNanos(10 * MILLI, 10 * MILLI);
+    leader = Cores.leader(names, 1, limits.make(), this);
+    leader.state().setMembersSupportSequences(true);
+    run(50 * MILLI);
+  }
+
+  public long nowNanos() {
+    return nowNanos;
+  }
+
+  /** Ticks every 10 ms, and delivers the messages in between. */
+  public void run(long nanos) {
+    for (long endNanos = nowNanos + nanos; nowNanos < endNanos; ) {
+      nowNanos += 10 * MILLI;
+      leader.tick(nowNanos);
+      deliver();
+    }
+  }
+
+  /** Sends a write and delivers its messages. The result records its outcome. */
+  public Writes.RecordingWaiter write(int writeQuorum, long timeoutNanos, Change... changes) {
+    var waiter = new Writes.RecordingWaiter();
+    var request =
+        new WriteRequest(List.of(changes), null, writeQuorum, nowNanos + timeoutNanos, waiter);
+    leader.clients().propose(request, nowNanos);
+    deliver();
+    return waiter;
+  }
+
+  public static Change put(String key) {
+    return put(key, Condition.NONE);
+  }
+
+  public static Change put(String key, Condition condition) {
+    return new Change(Key.of(key), new byte[1], condition, 0);
+  }
+
+  public static Change delete(String key) {
+    return new Change(Key.of(key), null, Condition.NONE, 0);
+  }
+
+  /** Whether confirmed reads find the key. */
+  public boolean shows(String key) {
+    Entry entry = leader.store().confirmed(Key.of(key));
+    return entry != null && !entry.isTombstone();
+  }
+
+  public void delayAppendsTo(int follower) {
+    delayed.put(follower, new ArrayList<>());
+  }
+
+  public void resumeAppendsTo(int follower) {
+    messages.addAll(Objects.requireNonNull(delayed.remove(follower)));
+    deliver();
+  }
+
+  /** The follower responds to nothing from now on. */
+  public void kill(int follower) {
+    dead.add(follower);
+  }
+
+  public void deliver() {
+    while (!messages.isEmpty()) {
+      messages.remove().run();
+    }
+  }
+
+  @Override
+  public void heartbeat(int peer, long number, Heartbeat heartbeat) {
+    if (!dead.contains(peer)) {
+      messages.add(
+          () -> {
+            Reply reply = Cores.send(followers.get(peer), heartbeat, nowNanos);
+            leader.peers().onHeartbeatReply(peer, number, reply, nowNanos);
+          });
+    }
+  }
+
+  @Override
+  public void append(int peer, ProcessIdentity process, List<Mutation> write) {
+    Append append = Cores.leaderOf(leader).replicator().newAppendRequest(process, write);
+    Runnable delivery =
+        () -> {
+          Reply reply = Cores.send(followers.get(peer), append, nowNanos);
+          leader.peers().onAppendReply(peer, reply, nowNanos);
+        };
+    List<Runnable> late = delayed.get(peer);
+    if (late != null) {
+      late.add(delivery);
+    } else if (!dead.contains(peer)) {
+      messages.add(delivery);
+    }
+  }
+
+  @Override
+  public void timeoutNow(int peer, Leadership leadership) {
+    invitations++;
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.core.queue;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.core.replicate;
+
+import org.jspecify.annotations.NullMarked;

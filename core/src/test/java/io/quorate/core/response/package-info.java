@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.core.response;
+
+import org.jspecify.annotations.NullMarked;

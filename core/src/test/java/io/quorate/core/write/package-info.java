@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.core.write;
+
+import org.jspecify.annotations.NullMarked;
