@@ -69,7 +69,9 @@ final class PurityTest {
 
   @Test
   void everyStepOfTheCoreStopsTheNodeIfItThrows() {
-    assertThat(CORE.get(Node.class).getMethods())
+    assertThat(
+            List.of(Node.class, ClientRequests.class, PeerMessages.class, OperatorRequests.class))
+        .flatMap(entryPoints -> CORE.get(entryPoints).getMethods())
         .filteredOn(method -> method.getModifiers().contains(JavaModifier.PUBLIC))
         .filteredOn(
             method ->
@@ -85,7 +87,8 @@ final class PurityTest {
         .anyMatch(
             call ->
                 call.getTargetOwner().isEquivalentTo(FailStop.class)
-                    || call.getName().equals("step"));
+                    || (call.getTargetOwner().isEquivalentTo(Steps.class)
+                        && call.getName().equals("run")));
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.quorate.replication;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.quorate.core.LeaderFixture;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
@@ -144,7 +145,7 @@ public final class LoopbackLeader implements LeaderReplica {
       acknowledged = appended;
       Reply reply = format.read(HttpResponseStatus.OK.code(), body).reply();
       long now = System.nanoTime();
-      fixture.leader().onAppendReply(follower, reply, now);
+      fixture.leader().replicator().onAppendReply(follower, reply, now);
       batch.onResponse(now);
     }
   }
@@ -156,7 +157,7 @@ public final class LoopbackLeader implements LeaderReplica {
 
   @Override
   public void write(WriteRequest request) {
-    fixture.leader().propose(request, System.nanoTime());
+    fixture.leader().writes().propose(request, System.nanoTime());
   }
 
   @Override

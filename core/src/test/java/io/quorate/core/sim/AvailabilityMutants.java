@@ -237,7 +237,7 @@ final class AvailabilityMutants {
             Invariant.PERSISTED_FIRST,
             "AppendedWrites.java",
             "request.skipsLog());",
-            "request.skipsLog() || voterMask == 0);"),
+            "request.skipsLog() || state.membership().others().isEmpty());"),
         Mutant.of(
             "a condition sees an expired value",
             Invariant.EXPIRY,

@@ -46,7 +46,7 @@ final class LeaseMutants {
             Invariant.LEASE_ENDS_KEYS,
             "Barriers.java",
             "if (change.reads()) {",
-            "if (change.reads() && !(change.operation() instanceof Operation.RequireLease)) {"),
+            "if (change.reads() && !(change.operation() instanceof io.quorate.core.kv.Operation.RequireLease)) {"),
         Mutant.of(
             "leased keys are deleted without the write that attached them",
             Invariant.SOURCES_SURVIVE,

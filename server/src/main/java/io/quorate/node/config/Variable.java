@@ -123,11 +123,11 @@ public enum Variable {
   MAX_PENDING_BYTES(
       "256 MiB, at most an eighth of the heap",
       "1024 to 1099511627776",
-      "size of all unconfirmed writes; beyond it, all writes are refused"),
+      "heap of waiting and unconfirmed writes; beyond it, all writes are refused"),
   MAX_UNCONFIRMED_WRITES(
       "10000",
       "1 to 16777216",
-      "unconfirmed writes past their timeout; beyond it, writes are refused if their w exceeds the"
+      "writes that are stuck or timed out; beyond it, writes are refused if their w exceeds the"
           + " number of streaming followers"),
   MAX_TOMBSTONES(
       "1000000, at most a quarter of the heap",
