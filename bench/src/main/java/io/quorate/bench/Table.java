@@ -20,10 +20,10 @@ import io.quorate.bench.rows.FsyncRows;
 import io.quorate.bench.rows.HeapRow;
 import io.quorate.bench.rows.IdleRows;
 import io.quorate.bench.rows.LargeStoreRows;
-import io.quorate.bench.rows.LeaseRow;
 import io.quorate.bench.rows.LoopsRow;
 import io.quorate.bench.rows.OpenLoopRow;
 import io.quorate.bench.rows.PostgresRow;
+import io.quorate.bench.rows.ReadLeaseRow;
 import io.quorate.bench.rows.ReadRows;
 import io.quorate.bench.rows.RestartRows;
 import io.quorate.bench.rows.RoundTripRows;
@@ -66,7 +66,7 @@ public final class Table {
         new IdleRows(),
         new ColdStartRow(),
         new HeapRow(),
-        new LeaseRow(),
+        new ReadLeaseRow(),
         new FailoverRows(),
         new FailoverRatioRows(),
         new RoundTripRows(),

@@ -285,7 +285,7 @@ public final class Node {
    * Whether this node has a complete state, possibly an old one, and knows of no serving leader.
    */
   public boolean isLeaderlessWithData(long nowNanos) {
-    // Without disks there are no leases, so a follower does not notice that its leader is gone.
+    // Without disks there are no read leases, so a follower does not notice a lost leader.
     boolean noLiveLeader =
         settings.durable() ? !hasLiveLeader(nowNanos) : roles.current().isCandidate();
     boolean leaderless = roles.current().isLeader() ? !roles.current().isServing() : noLiveLeader;

@@ -79,7 +79,7 @@ final class SettingsMismatchTest {
   }
 
   @Test
-  void followerRejectsALeaderWithAnotherMinWriteQuorumOrLease() {
+  void followerRejectsALeaderWithAnotherMinWriteQuorumOrReadLease() {
     assertThat(heartbeat(FIRST, MIN_WRITE_QUORUM + 1, READ_LEASE_NANOS))
         .isEqualTo(Reply.Verdict.MIN_WRITE_QUORUM_MISMATCH);
     for (long other : new long[] {0, READ_LEASE_NANOS - 1, READ_LEASE_NANOS + 1}) {
@@ -93,7 +93,7 @@ final class SettingsMismatchTest {
   }
 
   @Test
-  void followerDoesNotVoteForACandidateWithAnotherMinWriteQuorumOrLease() {
+  void followerDoesNotVoteForACandidateWithAnotherMinWriteQuorumOrReadLease() {
     assertThat(requestVote(MIN_WRITE_QUORUM + 1, READ_LEASE_NANOS))
         .isEqualTo(Reply.Verdict.MIN_WRITE_QUORUM_MISMATCH);
     assertThat(requestVote(MIN_WRITE_QUORUM, READ_LEASE_NANOS - 1))
@@ -103,7 +103,7 @@ final class SettingsMismatchTest {
   }
 
   @Test
-  void probeWithAnotherLeaseIsRejectedAndItsReplyDoesNotCount() {
+  void probeWithAnotherReadLeaseIsRejectedAndItsReplyDoesNotCount() {
     heartbeat(FIRST, MIN_WRITE_QUORUM, READ_LEASE_NANOS);
     assertThat(heartbeat(Leadership.NONE, MIN_WRITE_QUORUM, READ_LEASE_NANOS + 1))
         .isEqualTo(Reply.Verdict.READ_LEASE_MISMATCH);

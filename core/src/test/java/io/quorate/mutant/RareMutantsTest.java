@@ -193,7 +193,7 @@ final class RareMutantsTest {
               "newer"),
           Mutant.of(
               "an election without progress never times out",
-              "election.ElectionTest#candidateGivesUpWhileAnUnreachableLeaderHoldsTooManyLeases",
+              "election.ElectionTest#candidateGivesUpWhileAnUnreachableLeaderHoldsTooManyReadLeases",
               "Election.java",
               "nowNanos - progressNanos > timeoutNanos",
               "nowNanos < 0"),
@@ -205,7 +205,7 @@ final class RareMutantsTest {
               "follower.lastContactNanos + follower.requestedReadLeaseNanos"),
           Mutant.of(
               "a lease has no margin for clock drift",
-              "state.ReadLeasePromiseTest#followerDoesNotVoteBeforeItsLeaseExpires",
+              "state.ReadLeasePromiseTest#followerDoesNotVoteBeforeItsReadLeaseExpires",
               "ReadLeasePromise.java",
               "return readLeaseNanos + readLeaseNanos / DRIFT_DIVISOR;",
               "return readLeaseNanos;"),

@@ -49,7 +49,7 @@ final class ClusterCommand extends LoadCommand {
   private static final Duration STOP_GRACE = Duration.ofMillis(300);
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(2);
 
-  /** An election takes about one lease duration, 2 s. */
+  /** An election takes about one read lease duration, 2 s. */
   private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(10);
 
   private static final int MAX_PORT = 65_535;

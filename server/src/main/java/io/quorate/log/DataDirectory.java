@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *  0            8            12              20           24           32           36
  *  +------------+------------+---------------+------------+------------+------------+
- *  | "QUORDATA" | format i32 | incarnation   | floor i32  | lease ns   | CRC32C of  |
- *  |            |            | i64           |            | i64        | the rest   |
+ *  | "QUORDATA" | format i32 | incarnation   | floor i32  | read lease | CRC32C of  |
+ *  |            |            | i64           |            | ns i64     | the rest   |
  *  +------------+------------+---------------+------------+------------+------------+
  * </pre>
  *
@@ -138,7 +138,7 @@ public final class DataDirectory implements AutoCloseable {
    * Stores how long a leader may rely on a response from this process. Has no effect after {@link
    * #close}. Any thread.
    */
-  public synchronized void storeLease(long readLeaseNanos) throws IOException {
+  public synchronized void storeReadLease(long readLeaseNanos) throws IOException {
     updateIdentity(readLeaseNanos, identity.clockOffsetMillis(), identity.logFormat());
   }
 

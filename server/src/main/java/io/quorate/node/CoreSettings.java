@@ -18,8 +18,8 @@ final class CoreSettings {
   private CoreSettings() {}
 
   /**
-   * @param earlierReadLeaseNanos the lease that an earlier process of this node promised; 0 for
-   *     none
+   * @param earlierReadLeaseNanos the read lease that an earlier process of this node promised; 0
+   *     for none
    * @param failover whether automatic failover is currently enabled
    * @param nodeUrl where other nodes reach this one
    */

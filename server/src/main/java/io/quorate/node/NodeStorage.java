@@ -39,7 +39,8 @@ import org.slf4j.LoggerFactory;
  *
  * @param state the stored state
  * @param incarnation the random id of the data
- * @param earlierReadLeaseNanos the lease that an earlier process promised to a leader; 0 for none
+ * @param earlierReadLeaseNanos the read lease that an earlier process promised to a leader; 0 for
+ *     none
  * @param failover whether failover is automatic
  * @param clock resumes from the cluster time that an earlier process stored
  * @param variables the configured settings that an earlier process applied
@@ -144,7 +145,7 @@ record NodeStorage(
     DataDirectory directory = DataDirectory.open(path, config.minWriteQuorum(), newIncarnation);
     try {
       ClusterIdentity cluster = directory.cluster();
-      long earlierReadLeaseNanos = storeLease(directory, config.readLeaseNanos());
+      long earlierReadLeaseNanos = storeReadLease(directory, config.readLeaseNanos());
       Events events = new Events();
       Log log = new Log(directory, config.log(), System::nanoTime, events);
       RecoverySummary recovered = log.replay(state.replay(config.limits()), progress);
@@ -220,15 +221,17 @@ record NodeStorage(
   }
 
   /**
-   * Persists the lease duration. A partitioned leader may still rely on the lease that the previous
-   * process promised, so a shorter duration is stored only after that lease has expired.
+   * Persists the read lease duration. A partitioned leader may still rely on the read lease that
+   * the previous process promised, so a shorter duration is stored only after that read lease has
+   * expired.
    *
-   * @return the lease that the previous process promised
+   * @return the read lease that the previous process promised
    */
-  private static long storeLease(DataDirectory directory, long readLeaseNanos) throws IOException {
+  private static long storeReadLease(DataDirectory directory, long readLeaseNanos)
+      throws IOException {
     long earlierNanos = directory.readLeaseNanos();
     if (earlierNanos <= readLeaseNanos) {
-      directory.storeLease(readLeaseNanos);
+      directory.storeReadLease(readLeaseNanos);
       return earlierNanos;
     }
     // Twice as long, to more than cover the drift between two clocks.
@@ -243,7 +246,7 @@ record NodeStorage(
 
   private static void storeShorterReadLease(DataDirectory directory, long readLeaseNanos) {
     try {
-      directory.storeLease(readLeaseNanos);
+      directory.storeReadLease(readLeaseNanos);
     } catch (IOException failed) {
       LOG.warn(
           "cannot store LEASE_MS in {}; the longer value remains stored", directory.name(), failed);

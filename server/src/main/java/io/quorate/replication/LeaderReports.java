@@ -87,7 +87,7 @@ final class LeaderReports {
             leader.faultTolerance(nowNanos)));
   }
 
-  /** Null when confirmed reads need no lease. */
+  /** Null when confirmed reads need no read lease. */
   private @Nullable Long readLeaseLeftNanos(long nowNanos) {
     long until = leader.contact().readableUntilNanos();
     if (until == Long.MAX_VALUE) {

@@ -14,7 +14,7 @@ final class PublishedReadLease {
   private final LongSupplier nanoTime;
   private final LongSupplier wallMillis;
 
-  private volatile ReadLease lease = ReadLease.NONE;
+  private volatile ReadLease readLease = ReadLease.NONE;
 
   private volatile long clockOriginNanos;
 
@@ -25,7 +25,7 @@ final class PublishedReadLease {
 
   /** Runs on the loop. */
   void set(ReadLease current) {
-    lease = current;
+    readLease = current;
   }
 
   /**
@@ -36,7 +36,7 @@ final class PublishedReadLease {
   }
 
   boolean holds() {
-    ReadLease current = lease;
+    ReadLease current = readLease;
     return current.untilNanos() == Long.MAX_VALUE
         || current.holds(wallMillis.getAsLong(), nanoTime.getAsLong());
   }
@@ -45,7 +45,7 @@ final class PublishedReadLease {
   long clusterMillis() {
     long nowMillis = wallMillis.getAsLong();
     long nowNanos = nanoTime.getAsLong();
-    long stepMillis = ReadLease.offsetMillis(nowMillis, nowNanos) - lease.wallOffsetMillis();
+    long stepMillis = ReadLease.offsetMillis(nowMillis, nowNanos) - readLease.wallOffsetMillis();
     return (nowNanos - clockOriginNanos) / NANOS_PER_MILLI
         + (stepMillis < WallClock.MIN_STEP_MILLIS ? 0 : stepMillis);
   }

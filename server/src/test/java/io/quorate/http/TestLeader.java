@@ -100,12 +100,12 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
   /** Controls the result of {@link #confirmedReadState}; the hook below runs first. */
   public boolean readLeaseExpired;
 
-  public Runnable beforeLeaseIsRead = () -> {};
+  public Runnable beforeReadLeaseIsRead = () -> {};
 
   /** Runs at the start of {@link #servingState}. */
   public Runnable beforeServingStateIsRead = () -> {};
 
-  /** What {@link #awaitReadLease} does before it reports whether the lease holds. */
+  /** What {@link #awaitReadLease} does before it reports whether the read lease holds. */
   public Runnable whileAwaitingReadLease = () -> {};
 
   /** What {@link #deleteExpired} returned while mutations are held. The test completes it. */
@@ -463,7 +463,7 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
 
   @Override
   public ServingState confirmedReadState() {
-    beforeLeaseIsRead.run();
+    beforeReadLeaseIsRead.run();
     return readLeaseExpired ? ServingState.Basic.READ_LEASE_EXPIRED : servingState();
   }
 

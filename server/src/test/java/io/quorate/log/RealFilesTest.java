@@ -219,7 +219,7 @@ final class RealFilesTest {
     try (DataDirectory data = DataDirectory.open(temporary, 1, 78)) {
       assertThat(data.incarnation()).isEqualTo(77);
       assertThat(data.clockOffsetMillis()).isEqualTo(aheadMillis);
-      data.storeLease(5_000);
+      data.storeReadLease(5_000);
     }
     assertThat(formatOf(temporary)).as("after another change").isEqualTo(5);
     assertThat(Verify.of(temporary).valid()).isTrue();
@@ -238,15 +238,15 @@ final class RealFilesTest {
   }
 
   @Test
-  void directoryRemembersTheLatestLeaseDuration() throws Exception {
+  void directoryRemembersTheLatestReadLeaseDuration() throws Exception {
     try (DataDirectory data = DataDirectory.open(temporary, 1, 5)) {
       assertThat(data.readLeaseNanos()).isZero();
-      data.storeLease(5_000);
+      data.storeReadLease(5_000);
     }
     try (DataDirectory data = DataDirectory.open(temporary, 1, 6)) {
       assertThat(data.readLeaseNanos()).isEqualTo(5_000);
       assertThat(data.incarnation()).isEqualTo(5);
-      data.storeLease(700);
+      data.storeReadLease(700);
     }
     try (DataDirectory data = DataDirectory.open(temporary, 1, 6)) {
       assertThat(data.readLeaseNanos()).isEqualTo(700);

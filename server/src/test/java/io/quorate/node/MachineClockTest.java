@@ -138,7 +138,7 @@ final class MachineClockTest {
     store(WALL_MILLIS - YEAR_MILLIS, -YEAR_MILLIS);
     assertThat(formatOfTheDirectory()).isEqualTo((byte) 4);
     try (DataDirectory directory = directory()) {
-      directory.storeLease(77);
+      directory.storeReadLease(77);
       assertThat(directory.clockOffsetMillis()).isEqualTo(-YEAR_MILLIS);
     }
     store(WALL_MILLIS, 0);

@@ -150,7 +150,7 @@ class NodeConfigTest {
   }
 
   @Test
-  void leaseDefaultsToTheLinkTimeout() throws InvalidVariableException {
+  void readLeaseDefaultsToTheLinkTimeout() throws InvalidVariableException {
     assertThat(leader().readLeaseNanos()).isEqualTo(2_000_000_000L);
     assertThat(leader("LINK_TIMEOUT_MS", "300").readLeaseNanos()).isEqualTo(300_000_000L);
     assertThat(leader("LEASE_MS", "700", "LINK_TIMEOUT_MS", "300").readLeaseNanos())
@@ -177,7 +177,7 @@ class NodeConfigTest {
   }
 
   @Test
-  void shortLeaseIsStillRenewedSeveralTimes() throws InvalidVariableException {
+  void shortReadLeaseIsStillRenewedSeveralTimes() throws InvalidVariableException {
     NodeConfig config =
         NodeConfig.read(new Environment(Map.of("ROLE", "leader", "LEASE_MS", "100")));
     assertThat(config.limits().heartbeatNanos()).isEqualTo(config.readLeaseNanos() / 4);

@@ -15,8 +15,9 @@ final class FailoverTrials {
   private static final Duration MIN_LOAD = Duration.ofSeconds(1);
 
   /**
-   * A restarted node does not vote for 2.1 s, since its earlier process may have given a lease.
-   * Counted from the recovery, so that the time a JVM takes to start does not shorten the wait.
+   * A restarted node does not vote for 2.1 s, since its earlier process may have given a read
+   * lease. Counted from the recovery, so that the time a JVM takes to start does not shorten the
+   * wait.
    */
   private static final Duration MIN_UPTIME = Duration.ofMillis(2_500);
 

@@ -47,7 +47,7 @@ public final class Election {
     LOST
   }
 
-  /** Without progress, a candidate gives up after this many link timeouts and a lease. */
+  /** Without progress, a candidate gives up after this many link timeouts and a read lease. */
   private static final int STUCK_TIMEOUTS = 3;
 
   private final ElectionSettings settings;

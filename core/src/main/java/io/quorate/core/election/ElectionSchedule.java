@@ -36,7 +36,8 @@ public final class ElectionSchedule {
   private long lastDefeatNanos;
 
   /**
-   * The epoch that this node gave up for a membership change. Voters need not wait for its lease.
+   * The epoch that this node gave up for a membership change. Voters need not wait for its read
+   * lease.
    */
   private Leadership resigned = Leadership.NONE;
 

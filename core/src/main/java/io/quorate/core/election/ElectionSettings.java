@@ -9,8 +9,8 @@ import io.quorate.core.state.LeaderLimits;
  * The parameters of one election.
  *
  * @param cause why the election was started
- * @param force whether to win without an election quorum, and to ignore leases
- * @param resigned a leadership that this process gave up, which voids its leases; else {@link
+ * @param force whether to win without an election quorum, and to ignore read leases
+ * @param resigned a leadership that this process gave up, which voids its read leases; else {@link
  *     Leadership#NONE}
  * @param leadershipId random
  * @param durable whether the nodes have disks; without them, confirmed writes may always be lost

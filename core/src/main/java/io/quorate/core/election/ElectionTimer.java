@@ -4,14 +4,14 @@ import io.quorate.core.state.ReadLeasePromise;
 
 /**
  * The election timeout: measures how long neither a leader nor a candidate has contacted this node.
- * The timeout is somewhat longer than the lease that the leader requests, and at most the cluster's
- * full lease. Owned by {@code RoleManager}.
+ * The timeout is somewhat longer than the read lease that the leader requests, and at most the
+ * cluster's full read lease. Owned by {@code RoleManager}.
  */
 public final class ElectionTimer {
   /** After all nodes have restarted, the last leader may be the slowest to start. */
   private static final int READ_LEASES_AT_START = 5;
 
-  /** With a heartbeat every half lease, the timeout tolerates the loss of two. */
+  /** With a heartbeat every half read lease, the timeout tolerates the loss of two. */
   private static final double READ_LEASES_PER_TIMEOUT = 1.6;
 
   /** This node's own disk extends the wait to at most this many of the longest timeouts. */
@@ -36,7 +36,7 @@ public final class ElectionTimer {
   private long readLeaseEndNanos;
 
   /**
-   * @param readLeaseNanos the cluster's full lease
+   * @param readLeaseNanos the cluster's full read lease
    */
   public ElectionTimer(long readLeaseNanos) {
     this.maxTimeoutNanos = ReadLeasePromise.withMargin(readLeaseNanos);
@@ -61,7 +61,7 @@ public final class ElectionTimer {
     contactNanos = nowNanos;
   }
 
-  /** The leader has made contact, and has requested this lease. */
+  /** The leader has made contact, and has requested this read lease. */
   public void onHeartbeat(long readLeaseNanos, long nowNanos) {
     timeoutNanos = Math.min(Math.round(READ_LEASES_PER_TIMEOUT * readLeaseNanos), maxTimeoutNanos);
     awaitsCandidate = false;
@@ -99,8 +99,8 @@ public final class ElectionTimer {
   }
 
   /**
-   * The leader's connection has closed. The leader may still be alive and rely on its lease, so
-   * that is not cut short.
+   * The leader's connection has closed. The leader may still be alive and rely on its read lease,
+   * so that is not cut short.
    */
   public void onDisconnected() {
     if (timeoutNanos > 0) {

@@ -250,11 +250,11 @@ final class Electorate {
   }
 
   /**
-   * Counts the reachable voters that could vote now: no leader holds a lease from them, or the
+   * Counts the reachable voters that could vote now: no leader holds a read lease from them, or the
    * leader that does is reachable and can be made to vote first.
    *
-   * @param resigned a leadership that this node gave up, which voids its leases
-   * @param selfLeftNanos how long a leader still holds a lease from this node
+   * @param resigned a leadership that this node gave up, which voids its read leases
+   * @param selfLeftNanos how long a leader still holds a read lease from this node
    */
   Tally freeToVote(Leadership resigned, long selfLeftNanos) {
     Peer leader = leader();
@@ -316,8 +316,8 @@ final class Electorate {
     return eligible;
   }
 
-  /** The names of the peers from which a leader still holds a lease. */
-  String leasedNames() {
+  /** The names of the peers from which a leader still holds a read lease. */
+  String namesBoundByReadLease() {
     return names(peer -> peer.preVoteReply != null && peer.preVoteReply.readLeaseLeftNanos() > 0);
   }
 

@@ -81,8 +81,8 @@ final class Peer {
   }
 
   /**
-   * If a lease binds the peer, times a request to arrive when that expires. No earlier request may
-   * still be in flight by then.
+   * If a read lease binds the peer, times a request to arrive when that expires. No earlier request
+   * may still be in flight by then.
    */
   void retryWhenReadLeaseEnds(Reply reply, long nowNanos) {
     long tripNanos = nowNanos - sentNanos;

@@ -286,10 +286,10 @@ final class PreVote {
   }
 
   private String describeReadLeases() {
-    String others = electorate.leasedNames();
-    String leased = others.isEmpty() ? "this node" : others;
+    String others = electorate.namesBoundByReadLease();
+    String bound = others.isEmpty() ? "this node" : others;
     return settings.retriesUnattended()
-        ? "the leases from " + leased + " have not expired"
-        : "a leader that does not respond still holds a lease from " + leased;
+        ? "the leases from " + bound + " have not expired"
+        : "a leader that does not respond still holds a lease from " + bound;
   }
 }

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the votes for a candidate's epoch in three steps: from the current leader, which voids
- * its leases; from the candidate itself; and, once that vote is persisted, from the other nodes.
- * After an election timeout, the last two steps overlap. Owned by {@link Election}.
+ * its read leases; from the candidate itself; and, once that vote is persisted, from the other
+ * nodes. After an election timeout, the last two steps overlap. Owned by {@link Election}.
  */
 final class VoteCollector {
 
@@ -24,7 +24,7 @@ final class VoteCollector {
   private final Outbox outbox;
   private final long retryNanos;
 
-  /** A leadership whose leader has voted for this candidate, which voids its leases. */
+  /** A leadership whose leader has voted for this candidate, which voids its read leases. */
   private Leadership resigned;
 
   private boolean selfVoted;
@@ -78,7 +78,8 @@ final class VoteCollector {
   }
 
   /**
-   * Whether the peer may still vote: it has not responded yet, or is waiting for a lease to expire.
+   * Whether the peer may still vote: it has not responded yet, or is waiting for a read lease to
+   * expire.
    */
   private static boolean isAwaited(Peer peer) {
     boolean undecided =
@@ -119,7 +120,8 @@ final class VoteCollector {
   }
 
   /**
-   * Whether the peer has voted, for a request no older than the lease divided by {@code divisor}.
+   * Whether the peer has voted, for a request no older than the read lease divided by {@code
+   * divisor}.
    */
   private boolean hasRecentVote(Peer peer, long nowNanos, int divisor) {
     return peer.hasVotedFor(proposed)
@@ -190,13 +192,14 @@ final class VoteCollector {
     return selfPersisted;
   }
 
-  /** Whether a leader's lease still keeps this node from voting for itself. */
+  /** Whether a leader's read lease still keeps this node from voting for itself. */
   boolean isBlockedByReadLease() {
     return blockedByReadLease;
   }
 
   /**
-   * Whether a forced election made some node vote while a leader may still hold a lease from it.
+   * Whether a forced election made some node vote while a leader may still hold a read lease from
+   * it.
    */
   boolean ignoredReadLease() {
     return ignoredReadLease;

@@ -37,7 +37,7 @@ public final class Follower {
   private final NodeState state;
   private final int initialMinimum;
   private final long readLeaseNanos;
-  private final ReadLeasePromise lease;
+  private final ReadLeasePromise readLease;
   private final ArrivalOrder arrivals = new ArrivalOrder();
   private long confirmedVersion;
 
@@ -63,8 +63,9 @@ public final class Follower {
   /**
    * @param initialMinimum the minimum write quorum with which the cluster was created, the same on
    *     all nodes
-   * @param readLeaseNanos the longest lease that a reply gives the leader, the same on all nodes
-   * @param priorReadLeaseNanos how long a lease that an earlier process gave may still run
+   * @param readLeaseNanos the longest read lease that a reply gives the leader, the same on all
+   *     nodes
+   * @param priorReadLeaseNanos how long a read lease that an earlier process gave may still run
    * @param startNanos when this process began
    */
   public Follower(
@@ -80,7 +81,7 @@ public final class Follower {
     this.readLeaseNanos = readLeaseNanos;
     boolean wasLeader =
         state.epochState().ledBySelf() && state.epochState().leadership().equals(state.votedFor());
-    this.lease =
+    this.readLease =
         new ReadLeasePromise(
             priorReadLeaseNanos, startNanos, !state.isUninitialised() && !wasLeader);
   }
@@ -94,7 +95,7 @@ public final class Follower {
       return reply(Reply.Verdict.OTHER_LEADERSHIP, nowNanos);
     }
     follow(heartbeat);
-    lease.renew(heartbeat.leadership(), heartbeat.requestedReadLeaseNanos(), nowNanos);
+    readLease.renew(heartbeat.leadership(), heartbeat.requestedReadLeaseNanos(), nowNanos);
     if (hasEnteredEpoch()) {
       state.store().receipts().forgetThrough(heartbeat.receiptFloor());
     }
@@ -275,17 +276,17 @@ public final class Follower {
   }
 
   /**
-   * Votes at most once per epoch, and only above every earlier vote. An unexpired lease blocks the
-   * vote, unless the lease was released or this is a forced promotion. After voting, the node
-   * refuses every lower epoch.
+   * Votes at most once per epoch, and only above every earlier vote. An unexpired read lease blocks
+   * the vote, unless the read lease was released or this is a forced promotion. After voting, the
+   * node refuses every lower epoch.
    */
   public Reply onVoteRequest(VoteRequest request, long nowNanos) {
     if (!request.proposed().equals(state.votedFor())) {
       if (request.proposed().epoch() <= state.votedFor().epoch()) {
         return reply(Reply.Verdict.OTHER_LEADERSHIP, nowNanos);
       }
-      if (lease.isOver(request.resigned(), nowNanos)) {
-        lease.end(nowNanos);
+      if (readLease.isOver(request.resigned(), nowNanos)) {
+        readLease.end(nowNanos);
       } else if (!request.force()) {
         return reply(Reply.Verdict.BLOCKED_BY_READ_LEASE, nowNanos);
       }
@@ -340,7 +341,7 @@ public final class Follower {
         state.lastVersion(),
         state.isIntact(),
         false,
-        lease.leftNanos(nowNanos),
+        readLease.leftNanos(nowNanos),
         install == null || !install.head().leadership().equals(following)
             ? Reply.Install.NONE
             : new Reply.Install(install.head().attempt(), install.nextNumber()),
@@ -360,9 +361,9 @@ public final class Follower {
     return process;
   }
 
-  /** How long a leader still holds a lease from this node. */
+  /** How long a leader still holds a read lease from this node. */
   public long readLeaseLeftNanos(long nowNanos) {
-    return lease.leftNanos(nowNanos);
+    return readLease.leftNanos(nowNanos);
   }
 
   public void setLeaderAddress(LeaderAddress address) {

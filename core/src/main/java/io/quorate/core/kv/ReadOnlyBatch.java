@@ -9,7 +9,7 @@ import java.util.List;
 
 /**
  * The outcome of a batch of checks and gets. Like a confirmed read, such a batch sees the confirmed
- * entries, and is valid if the leader holds its lease afterwards.
+ * entries, and is valid if the leader holds its read lease afterwards.
  */
 public sealed interface ReadOnlyBatch {
 

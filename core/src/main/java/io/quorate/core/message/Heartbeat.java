@@ -19,8 +19,8 @@ import io.quorate.core.data.ProcessIdentity;
  * @param tombstoneFloor tombstones at or below this version may be removed
  * @param receiptFloor receipts at or below this version have expired
  * @param initialMinimum the minimum write quorum with which the cluster was created
- * @param readLeaseNanos the cluster's full lease; 0 without disks
- * @param health the leader's contact with its followers, and the lease that it requests
+ * @param readLeaseNanos the cluster's full read lease; 0 without disks
+ * @param health the leader's contact with its followers, and the read lease that it requests
  * @param marks how far each write quorum has been reached
  */
 public record Heartbeat(

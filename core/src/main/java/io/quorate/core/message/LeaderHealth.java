@@ -3,15 +3,15 @@ package io.quorate.core.message;
 /**
  * What a heartbeat reports about the leader's contact with its followers.
  *
- * @param readLeaseNanos the lease that the leader requests with this heartbeat; 0 for the cluster's
- *     full lease
+ * @param readLeaseNanos the read lease that the leader requests with this heartbeat; 0 for the
+ *     cluster's full read lease
  * @param stalled whether the leader does not serve, or so few followers respond that another node
  *     may lead
  * @param shortOfQuorum whether too few followers respond for a write with the default quorum. In a
  *     pre-vote request: whether the candidate wants to take over for that reason
  */
 public record LeaderHealth(long readLeaseNanos, boolean stalled, boolean shortOfQuorum) {
-  /** The shortest lease, which leaves the follower free to vote. */
+  /** The shortest read lease, which leaves the follower free to vote. */
   public static final long NO_READ_LEASE_NANOS = 1;
 
   /** Assumed if the sender reports nothing. */

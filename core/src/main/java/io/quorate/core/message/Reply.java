@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param leading whether the node is a leader
  * @param candidate whether the node is a candidate
  * @param removed whether the node was removed from its cluster; set only in pre-vote replies
- * @param readLeaseLeftNanos how long a leader's lease still keeps the node from voting
+ * @param readLeaseLeftNanos how long a leader's read lease still keeps the node from voting
  * @param install progress of the incoming snapshot
  * @param acknowledged the versions of an append that the node applied, or skipped because it has
  *     something newer
@@ -70,11 +70,11 @@ public record Reply(
     OTHER_LEADERSHIP,
     /** The node does not expect this snapshot chunk. */
     UNEXPECTED_CHUNK,
-    /** The node cannot vote yet, because a leader may still hold a lease from it. */
+    /** The node cannot vote yet, because a leader may still hold a read lease from it. */
     BLOCKED_BY_READ_LEASE,
     /** The node has a different minimum write quorum. */
     MIN_WRITE_QUORUM_MISMATCH,
-    /** The node has a different lease duration, or none because it has no disk. */
+    /** The node has a different read lease duration, or none because it has no disk. */
     READ_LEASE_MISMATCH,
     /** The node's disk or store is full. */
     FULL,
@@ -267,8 +267,8 @@ public record Reply(
   }
 
   /**
-   * Whether the node's vote or lease may count towards a quorum: it has the same settings as the
-   * requester, has entered an epoch, and still has everything that it acknowledged.
+   * Whether the node's vote or read lease may count towards a quorum: it has the same settings as
+   * the requester, has entered an epoch, and still has everything that it acknowledged.
    */
   public boolean hasIntactData() {
     if (verdict == Verdict.MIN_WRITE_QUORUM_MISMATCH || verdict == Verdict.READ_LEASE_MISMATCH) {

@@ -9,10 +9,10 @@ import io.quorate.core.data.Leadership;
  *
  * @param proposed the leadership to vote for
  * @param resigned a leadership whose own leader has already voted for the candidate, which voids
- *     its leases; else {@link Leadership#NONE}
- * @param force whether to ignore leases, at the risk of losing confirmed writes
+ *     its read leases; else {@link Leadership#NONE}
+ * @param force whether to ignore read leases, at the risk of losing confirmed writes
  * @param initialMinimum the minimum write quorum with which the cluster was created
- * @param readLeaseNanos the cluster's lease duration
+ * @param readLeaseNanos the cluster's read lease duration
  * @param membersEpoch the {@link JointConfig#epoch} of the candidate's membership
  */
 public record VoteRequest(

@@ -16,14 +16,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * A leader's minimum write quorum, which may change within its epoch.
  *
- * <p>The higher the minimum, the fewer votes an election needs. So writes and leases must satisfy
- * the highest minimum that any candidate could still use. A policy is <em>committed</em> once every
- * majority includes a node that has stored it. No candidate uses an older one from then on, because
- * each takes the newest among its voters.
+ * <p>The higher the minimum, the fewer votes an election needs. So writes and read leases must
+ * satisfy the highest minimum that any candidate could still use. A policy is <em>committed</em>
+ * once every majority includes a node that has stored it. No candidate uses an older one from then
+ * on, because each takes the newest among its voters.
  *
  * <pre>
  * lower:  issue the policy -> committed -> confirm with smaller quorums
- * raise:  enforce it for new writes -> enough followers have all writes and gave leases -> issue the policy
+ * raise:  enforce it for new writes -> enough followers have all writes and gave read leases
+ *         -> issue the policy
  * </pre>
  */
 public final class MinimumQuorum {
@@ -34,7 +35,7 @@ public final class MinimumQuorum {
    * A raise whose policy is not issued yet.
    *
    * @param version the last version that may have been assigned with a smaller quorum
-   * @param readLeaseUntilNanos until when readers may rely on the leases of fewer followers
+   * @param readLeaseUntilNanos until when readers may rely on the read leases of fewer followers
    */
   private record Raise(int minimum, long version, long readLeaseUntilNanos) {}
 
@@ -96,7 +97,7 @@ public final class MinimumQuorum {
     return state.policy().minimumOr(settings.initialMinimum());
   }
 
-  /** The minimum that writes and leases must satisfy now. */
+  /** The minimum that writes and read leases must satisfy now. */
   public int enforced() {
     return raise == null ? ceiling : Math.max(ceiling, raise.minimum());
   }
@@ -272,8 +273,8 @@ public final class MinimumQuorum {
   }
 
   /**
-   * How many followers' leases it takes to block every election. The leader itself does not vote
-   * while it leads.
+   * How many followers' read leases it takes to block every election. The leader itself does not
+   * vote while it leads.
    */
   int readLeaseQuorum() {
     return settings.readLeaseNanos() == 0

@@ -15,7 +15,8 @@ import io.quorate.core.state.ReadLease;
  */
 public final class QuorumContact implements LeaderStanding {
   /**
-   * A lease lasts at least this many round trips, so that a slow link or disk renews it in time.
+   * A read lease lasts at least this many round trips, so that a slow link or disk renews it in
+   * time.
    */
   private static final int ROUND_TRIPS_PER_READ_LEASE = 4;
 
@@ -76,8 +77,9 @@ public final class QuorumContact implements LeaderStanding {
   }
 
   /**
-   * The report for the next heartbeat to this follower. A leader that has long lacked its lease
-   * quorum requests no lease, which would only keep the follower from electing another leader.
+   * The report for the next heartbeat to this follower. A leader that has long lacked its read
+   * lease quorum requests no read lease, which would only keep the follower from electing another
+   * leader.
    */
   @Override
   public LeaderHealth health(long roundTripNanos, long nowNanos) {

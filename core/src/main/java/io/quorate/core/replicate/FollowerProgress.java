@@ -31,7 +31,9 @@ public final class FollowerProgress {
   final int index;
   final String name;
 
-  /** Whether the follower is an incoming voter. Only voters' acknowledgements and leases count. */
+  /**
+   * Whether the follower is an incoming voter. Only voters' acknowledgements and read leases count.
+   */
   boolean voter = true;
 
   /** Whether the follower was a voter before the membership change that began this epoch. */
@@ -115,13 +117,13 @@ public final class FollowerProgress {
    */
   @Nullable Long readLeaseFromNanos;
 
-  /** The lease that the latest heartbeat requested. */
+  /** The read lease that the latest heartbeat requested. */
   long requestedReadLeaseNanos;
 
   /** The wall clock's offset before the latest heartbeat was sent, see {@link ReadLease}. */
   long heartbeatOffsetMillis;
 
-  ReadLease lease = ReadLease.NONE;
+  ReadLease readLease = ReadLease.NONE;
 
   /** The longest recent round trip of a heartbeat. Decays with each reply. */
   long roundTripNanos;
@@ -183,13 +185,13 @@ public final class FollowerProgress {
   }
 
   /**
-   * When the follower's lease expires; {@link Long#MIN_VALUE} if it has given none. Not before the
-   * lease began, so that reads wait for its renewal however far the wall clock was set.
+   * When the follower's read lease expires; {@link Long#MIN_VALUE} if it has given none. Not before
+   * the read lease began, so that reads wait for its renewal however far the wall clock was set.
    */
   long readLeaseUntilNanos(long wallOffsetMillis) {
     return readLeaseFromNanos == null
         ? Long.MIN_VALUE
-        : Math.max(readLeaseFromNanos, lease.endNanos(wallOffsetMillis));
+        : Math.max(readLeaseFromNanos, readLease.endNanos(wallOffsetMillis));
   }
 
   void recordContact(long nowNanos) {
@@ -217,7 +219,7 @@ public final class FollowerProgress {
     if (process == null || process.incarnation() != newProcess.incarnation()) {
       interrupted = null;
       readLeaseFromNanos = null;
-      lease = ReadLease.NONE;
+      readLease = ReadLease.NONE;
       storedPolicy = QuorumPolicy.NONE;
       storedMembership = false;
     }

@@ -52,7 +52,7 @@ public final class Followers {
   /** The minimum write quorum unless the cluster has a policy. */
   private final int initialMinimum;
 
-  /** The wall clock's offset by which leases are measured, see {@link ReadLease}. */
+  /** The wall clock's offset by which read leases are measured, see {@link ReadLease}. */
   private long wallOffsetMillis;
 
   /**
@@ -174,8 +174,8 @@ public final class Followers {
   }
 
   /**
-   * Until when at least {@code count} voters have given a lease: {@link Long#MIN_VALUE} if fewer
-   * have given one, and {@link Long#MAX_VALUE} if the count is 0.
+   * Until when at least {@code count} voters have given a read lease: {@link Long#MIN_VALUE} if
+   * fewer have given one, and {@link Long#MAX_VALUE} if the count is 0.
    */
   public long readLeaseUntilNanos(int count) {
     if (count == 0) {
@@ -191,7 +191,7 @@ public final class Followers {
     return wallOffsetMillis;
   }
 
-  /** Sets the wall clock's offset, and renews the leases that a step of it has ended. */
+  /** Sets the wall clock's offset, and renews the read leases that a step of it has ended. */
   public void setWallOffset(long offsetMillis, long nowNanos) {
     if (Math.abs(offsetMillis - wallOffsetMillis) >= WallClock.MIN_STEP_MILLIS) {
       requestHeartbeats(nowNanos);
@@ -231,7 +231,7 @@ public final class Followers {
         .orElse(null);
   }
 
-  /** Sets the round trip of each follower, by index, from which its first lease is derived. */
+  /** Sets the round trip of each follower, by index, from which its first read lease is derived. */
   public void assumeRoundTrips(IntToLongFunction nanos) {
     all.forEach(follower -> follower.roundTripNanos = nanos.applyAsLong(follower.index));
   }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param unclean whether confirmed writes of earlier epochs may have been lost
  * @param initialMinimum the minimum write quorum with which the cluster was created
  * @param readLeaseNanos the longest time that a reply to a heartbeat allows confirmed reads; 0 if
- *     they need no lease
+ *     they need no read lease
  * @param forced whether the election lacked a quorum
  * @param merged the incarnations whose data, if they had any, is fully contained in the leader's
  *     initial state

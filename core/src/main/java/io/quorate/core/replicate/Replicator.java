@@ -327,12 +327,14 @@ public final class Replicator {
     }
   }
 
-  /** With its reply, the follower has promised not to vote for another node during the lease. */
+  /**
+   * With its reply, the follower has promised not to vote for another node during the read lease.
+   */
   private static void recordReadLease(FollowerProgress follower, Reply reply) {
     if (reply.hasIntactData()) {
       follower.readLeaseFromNanos = follower.heartbeatSentNanos;
-      follower.lease =
-          follower.lease.renewedBy(
+      follower.readLease =
+          follower.readLease.renewedBy(
               new ReadLease(
                   follower.heartbeatSentNanos + follower.requestedReadLeaseNanos,
                   follower.heartbeatOffsetMillis));
@@ -341,7 +343,7 @@ public final class Replicator {
 
   /**
    * Whether a node that lost its data may enter the epoch. Before the loss, it may have voted in a
-   * later epoch for a candidate that is still collecting votes, but that vote expires after a
+   * later epoch for a candidate that is still collecting votes, but that vote expires after a read
    * lease. If enough other followers still follow this leader by then, the candidate has failed.
    */
   private boolean mayEnter(FollowerProgress follower, ProcessIdentity process) {

@@ -9,7 +9,7 @@ import io.quorate.core.state.NodeSettings;
  */
 final class LeaderMonitor {
   /**
-   * After this many link timeouts or full leases without a working leader, this node's data is
+   * After this many link timeouts or full read leases without a working leader, this node's data is
    * presumed stale.
    */
   private static final int TIMEOUTS_UNTIL_STALE = 3;
@@ -24,7 +24,7 @@ final class LeaderMonitor {
   private long workingNanos;
   private boolean shortOfQuorum;
 
-  /** Whether the leader has extended its lease because round trips are long. */
+  /** Whether the leader has extended its read lease because round trips are long. */
   private boolean distant;
 
   /** Whether the connection has closed since the latest heartbeat and the latest early pre-vote. */
@@ -63,7 +63,7 @@ final class LeaderMonitor {
 
   /**
    * Whether to start the pre-vote before the election timeout, so that its connections open while
-   * the leases run out. True at most once after a distant leader's connection has closed.
+   * the read leases run out. True at most once after a distant leader's connection has closed.
    */
   boolean tryEarlyPreVote() {
     boolean due = distant && disconnected;

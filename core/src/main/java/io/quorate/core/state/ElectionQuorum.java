@@ -19,7 +19,7 @@ public final class ElectionQuorum {
 
   /**
    * How many followers, together with the leader, intersect every election quorum. No epoch can
-   * begin against their leases, or without the membership that they have stored.
+   * begin against their read leases, or without the membership that they have stored.
    */
   public static int blocking(int followers, int minWriteQuorum) {
     return followers + 1 - needed(followers, minWriteQuorum);

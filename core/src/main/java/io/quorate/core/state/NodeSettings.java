@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  *     all nodes. A {@code QuorumPolicy} overrides it
  * @param readLeaseNanos the longest time that a reply to a heartbeat allows confirmed reads, the
  *     same on all nodes; 0 without disks
- * @param priorReadLeaseNanos how long a lease that an earlier process of this node gave may still
- *     run; at least {@code readLeaseNanos}
+ * @param priorReadLeaseNanos how long a read lease that an earlier process of this node gave may
+ *     still run; at least {@code readLeaseNanos}
  * @param wall the machine's wall clock
  * @param ids a source of random numbers
  * @param zone this node's zone; empty if it has none

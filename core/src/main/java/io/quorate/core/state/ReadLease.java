@@ -3,10 +3,11 @@ package io.quorate.core.state;
 /**
  * The leader's side of a {@link ReadLeasePromise}. The monotonic clock stops while the machine is
  * suspended, but the wall clock does not. So any change of the offset between the two counts as
- * time that has passed. Setting the wall clock thus costs a renewal, and never extends a lease.
+ * time that has passed. Setting the wall clock thus costs a renewal, and never extends a read
+ * lease.
  *
- * @param untilNanos when the lease expires if the offset stays the same; {@link Long#MIN_VALUE} if
- *     there is no lease, and {@link Long#MAX_VALUE} if none is needed
+ * @param untilNanos when the read lease expires if the offset stays the same; {@link
+ *     Long#MIN_VALUE} if there is no read lease, and {@link Long#MAX_VALUE} if none is needed
  * @param wallOffsetMillis the offset, see {@link #offsetMillis}
  */
 public record ReadLease(long untilNanos, long wallOffsetMillis) {
@@ -14,7 +15,7 @@ public record ReadLease(long untilNanos, long wallOffsetMillis) {
 
   private static final long NANOS_PER_MILLI = 1_000_000;
 
-  /** Longer than any lease, and far from an overflow. */
+  /** Longer than any read lease, and far from an overflow. */
   private static final long MAX_STEP_MILLIS = Integer.MAX_VALUE;
 
   /** How far the wall clock is ahead of the monotonic clock. */
@@ -22,7 +23,7 @@ public record ReadLease(long untilNanos, long wallOffsetMillis) {
     return wallMillis - nowNanos / NANOS_PER_MILLI;
   }
 
-  /** When the lease expires, given the current offset. */
+  /** When the read lease expires, given the current offset. */
   public long endNanos(long offsetMillis) {
     if (untilNanos == Long.MIN_VALUE || untilNanos == Long.MAX_VALUE) {
       return untilNanos;
@@ -35,7 +36,7 @@ public record ReadLease(long untilNanos, long wallOffsetMillis) {
     return nowNanos < endNanos(offsetMillis(wallMillis, nowNanos));
   }
 
-  /** Whichever lasts longer: this lease, or one that was requested later. */
+  /** Whichever lasts longer: this read lease, or one that was requested later. */
   public ReadLease renewedBy(ReadLease later) {
     return endNanos(later.wallOffsetMillis) > later.untilNanos ? this : later;
   }

@@ -91,14 +91,14 @@ final class ElectionTest {
         peer, sent.latest(peer), reply(peer, HELD, 5, readLeaseLeftNanos), nowNanos);
   }
 
-  /** Both peers report an unexpired lease. */
+  /** Both peers report an unexpired read lease. */
   private void bothReportReadLeases(Election election, long nowNanos) {
     replyToPreVote(election, 0, 500, nowNanos);
     replyToPreVote(election, 1, 500, nowNanos);
   }
 
   @Test
-  void candidateGivesUpWhileAnUnreachableLeaderHoldsTooManyLeases() {
+  void candidateGivesUpWhileAnUnreachableLeaderHoldsTooManyReadLeases() {
     Election election = election(false);
     election.tick(0);
     bothReportReadLeases(election, 1);
@@ -121,7 +121,7 @@ final class ElectionTest {
   }
 
   @Test
-  void lastLeaderWaitsUntilLeasesGivenToItExpire() {
+  void lastLeaderWaitsUntilReadLeasesGivenToItExpire() {
     Election election = election(ElectionSettings.Cause.REELECTION, false);
     election.tick(0);
     bothReportReadLeases(election, 1);
@@ -133,7 +133,7 @@ final class ElectionTest {
   }
 
   @Test
-  void candidateIgnoresLeasesWhenTheirLeaderRespondsAndRequestsItsVoteFirst() {
+  void candidateIgnoresReadLeasesWhenTheirLeaderRespondsAndRequestsItsVoteFirst() {
     Election election = election(false);
     election.tick(0);
     replyToPreVote(election, 0, 500, 1);
@@ -155,7 +155,7 @@ final class ElectionTest {
   }
 
   @Test
-  void replyFromAnotherLeaderDoesNotOverrideLeases() {
+  void replyFromAnotherLeaderDoesNotOverrideReadLeases() {
     Election election = election(false);
     election.tick(0);
     Reply ofAnother = reply(0, new Leadership(4, 44), 5, 500);
@@ -178,7 +178,7 @@ final class ElectionTest {
   }
 
   @Test
-  void candidateProceedsOnceEnoughLeasesHaveExpired() {
+  void candidateProceedsOnceEnoughReadLeasesHaveExpired() {
     Election election = election(false);
     election.tick(0);
     bothReportReadLeases(election, 1);
@@ -201,7 +201,7 @@ final class ElectionTest {
   }
 
   @Test
-  void forcedCandidateOverridesLeases() {
+  void forcedCandidateOverridesReadLeases() {
     Election election = election(true);
     election.tick(0);
     bothReportReadLeases(election, 1);

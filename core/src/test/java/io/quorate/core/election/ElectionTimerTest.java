@@ -8,34 +8,34 @@ import org.junit.jupiter.api.Test;
 
 class ElectionTimerTest {
 
-  private static final long LEASE = TimeUnit.SECONDS.toNanos(2);
+  private static final long READ_LEASE = TimeUnit.SECONDS.toNanos(2);
 
-  private static final long SHORT_READ_LEASE = LEASE / 4;
+  private static final long SHORT_READ_LEASE = READ_LEASE / 4;
 
-  private final ElectionTimer timer = new ElectionTimer(LEASE);
+  private final ElectionTimer timer = new ElectionTimer(READ_LEASE);
 
   @Test
   void arrivingTransferPostponesTheElectionForAFewTimeouts() {
-    timer.onHeartbeat(LEASE / 4, 0);
+    timer.onHeartbeat(READ_LEASE / 4, 0);
     long now = 0;
-    while (!timer.hasExpired(now) && now < 100 * LEASE) {
+    while (!timer.hasExpired(now) && now < 100 * READ_LEASE) {
       timer.onTransfer(now);
-      now += LEASE / 10;
+      now += READ_LEASE / 10;
     }
-    assertThat(now).isBetween(5 * LEASE, 7 * LEASE);
+    assertThat(now).isBetween(5 * READ_LEASE, 7 * READ_LEASE);
   }
 
   @Test
-  void timerExpiresOneLeaseAfterTheLastLeaderContact() {
+  void timerExpiresOneReadLeaseAfterTheLastLeaderContact() {
     timer.start(0);
-    timer.reset(LEASE);
+    timer.reset(READ_LEASE);
 
-    assertThat(timer.hasExpired(2 * LEASE)).isFalse();
-    assertThat(timer.hasExpired(2 * LEASE + LEASE / 10)).isTrue();
+    assertThat(timer.hasExpired(2 * READ_LEASE)).isFalse();
+    assertThat(timer.hasExpired(2 * READ_LEASE + READ_LEASE / 10)).isTrue();
   }
 
   @Test
-  void shortLeaseGivesAShortTimeout() {
+  void shortReadLeaseGivesAShortTimeout() {
     timer.onHeartbeat(SHORT_READ_LEASE, 0);
     assertExpiresAfter(TimeUnit.MILLISECONDS.toNanos(800));
     assertThat(timer.leaderLeftNanos(SHORT_READ_LEASE))
@@ -43,7 +43,7 @@ class ElectionTimerTest {
   }
 
   @Test
-  void closedConnectionSkipsTheSilenceButNotTheLease() {
+  void closedConnectionSkipsTheSilenceButNotTheReadLease() {
     timer.onHeartbeat(SHORT_READ_LEASE, 0);
     timer.onDisconnected();
     timer.postpone(SHORT_READ_LEASE);
@@ -52,12 +52,12 @@ class ElectionTimerTest {
   }
 
   @Test
-  void timeoutIsPostponedAtMostToTheFullLease() {
+  void timeoutIsPostponedAtMostToTheFullReadLease() {
     timer.onHeartbeat(SHORT_READ_LEASE, 0);
-    for (long now = 0; now < 2 * LEASE; now += SHORT_READ_LEASE) {
+    for (long now = 0; now < 2 * READ_LEASE; now += SHORT_READ_LEASE) {
       timer.postpone(now);
     }
-    assertExpiresAfter(ReadLeasePromise.withMargin(LEASE));
+    assertExpiresAfter(ReadLeasePromise.withMargin(READ_LEASE));
   }
 
   private void assertExpiresAfter(long nanos) {
@@ -69,7 +69,7 @@ class ElectionTimerTest {
   void nodeThatHasJustStartedWaitsLongerForALeaderThatStartsSlowly() {
     timer.start(0);
 
-    assertThat(timer.hasExpired(5 * LEASE)).isFalse();
-    assertThat(timer.hasExpired(5 * LEASE + LEASE / 2)).isTrue();
+    assertThat(timer.hasExpired(5 * READ_LEASE)).isFalse();
+    assertThat(timer.hasExpired(5 * READ_LEASE + READ_LEASE / 2)).isTrue();
   }
 }

@@ -81,7 +81,7 @@ final class VoteCollectorTest {
   }
 
   @Test
-  void voteIsValidForOneLeaseFromItsRequestEvenIfItArrivesLate() {
+  void voteIsValidForOneReadLeaseFromItsRequestEvenIfItArrivesLate() {
     receiveVote(READ_LEASE_NANOS - 1);
     assertThat(collector.eligibleVoters(READ_LEASE_NANOS)).containsExactly(other);
     assertThat(collector.eligibleVoters(READ_LEASE_NANOS + 1)).isEmpty();

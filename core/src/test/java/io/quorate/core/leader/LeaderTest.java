@@ -396,7 +396,7 @@ final class LeaderTest {
   }
 
   @Test
-  void afterASuspensionAConditionFailsOnlyOnceALaterHeartbeatHasRenewedTheLease() {
+  void afterASuspensionAConditionFailsOnlyOnceALaterHeartbeatHasRenewedTheReadLease() {
     readLeaseNanos = 500 * MILLI;
     Leader leader = lead();
     enters(leader, 0, 1);

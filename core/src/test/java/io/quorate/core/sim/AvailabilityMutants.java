@@ -263,6 +263,6 @@ final class AvailabilityMutants {
                 new Mutant.Edit(
                     "Follower.java",
                     "public void stopFollowing() {",
-                    "public void endReadLease() { lease.end(0); } public void stopFollowing() {"))));
+                    "public void endReadLease() { readLease.end(0); } public void stopFollowing() {"))));
   }
 }

@@ -55,8 +55,8 @@ final class LeadershipCheck {
   /**
    * Checks a node that requests votes after an election timeout: no leader may have had steady
    * followers. A leader that has only just recovered is allowed, because the voters may have sent
-   * their pre-votes before its next heartbeat arrived. So is a leader that kept its lease through
-   * alternating followers, and any leader if the candidate was paused after its pre-vote.
+   * their pre-votes before its next heartbeat arrived. So is a leader that kept its read lease
+   * through alternating followers, and any leader if the candidate was paused after its pre-vote.
    */
   static void onElectionTimeout(SimWorld world, SimNode candidate, VoteRequest request) {
     if (request.force()) {

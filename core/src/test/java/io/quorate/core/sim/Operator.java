@@ -31,7 +31,7 @@ final class Operator {
   /** After this many rounds without a leader, the operator promotes a node. */
   private static final int MAX_LEADERLESS_ROUNDS = 8;
 
-  /** Longer than the longest lease, which a new leader may have to wait for. */
+  /** Longer than the longest read lease, which a new leader may have to wait for. */
   private static final int READ_LEASE_WAIT_ROUNDS = 12;
 
   /** After this many refusals in the calm phase, the operator forces the promotion. */

@@ -13,7 +13,7 @@ import java.util.SplittableRandom;
  * @param initialMinimum the minimum write quorum with which the cluster is created
  * @param keys few, so that writes often hit the same key
  * @param persistNanos longest time that a disk takes to persist a write
- * @param readLeaseNanos lease for confirmed reads
+ * @param readLeaseNanos read lease for confirmed reads
  * @param stormNanos faults and writes last at least this long, and for at least stormEvents events
  * @param writeEveryNanos mean time between requests of clients
  * @param faultEveryNanos mean time between faults

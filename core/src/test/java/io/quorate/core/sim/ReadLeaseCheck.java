@@ -6,11 +6,11 @@ import io.quorate.core.message.VoteRequest;
 import io.quorate.core.sim.InvariantViolation.Invariant;
 
 /**
- * Checks both sides of the lease: a leader relies only on what it requested, and a follower keeps
- * its promise.
+ * Checks both sides of the read lease: a leader relies only on what it requested, and a follower
+ * keeps its promise.
  */
 final class ReadLeaseCheck {
-  /** The margin that a follower adds to a lease, less the drift of its clock. */
+  /** The margin that a follower adds to a read lease, less the drift of its clock. */
   private static final double MARGIN = 1.05 / (1 + Plan.MAX_DRIFT);
 
   private final SimWorld world;
@@ -62,7 +62,7 @@ final class ReadLeaseCheck {
     if (reply.verdict() == Reply.Verdict.ACCEPTED
         && reply.readLeaseLeftNanos() > 0
         && !request.force()) {
-      throw new InvariantViolation(Invariant.READ_LEASE, "voted during a lease: " + reply);
+      throw new InvariantViolation(Invariant.READ_LEASE, "voted during a read lease: " + reply);
     }
   }
 }

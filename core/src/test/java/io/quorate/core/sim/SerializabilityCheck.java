@@ -212,7 +212,7 @@ final class SerializabilityCheck {
     return source != null && source.ledger == last.ledger ? source : null;
   }
 
-  /** Sends a batch that gets the first keys to a leader with a lease. */
+  /** Sends a batch that gets the first keys to a leader with a read lease. */
   void readBatch(SimNode node, Ledger ledger) {
     observe(node.leader(), ledger);
     List<Change> gets =

@@ -64,7 +64,7 @@ final class SimNode implements Outbox {
 
   private long sleptNanos;
 
-  /** Since when this leader has held its lease, on its own clock; null if it holds none. */
+  /** Since when this leader has held its read lease, on its own clock; null if it holds none. */
   private @Nullable Long readLeaseSinceNanos;
 
   /** Since when this follower has had uninterrupted leader contact, on its own clock; or null. */
@@ -120,7 +120,7 @@ final class SimNode implements Outbox {
     }
   }
 
-  /** Whether a reader on another thread would find that this leader has its lease. */
+  /** Whether a reader on another thread would find that this leader has its read lease. */
   boolean holdsReadLease() {
     return leader().contact().readLease().holds(wall.millis(nowNanos()), nowNanos());
   }
@@ -378,7 +378,7 @@ final class SimNode implements Outbox {
     return !holds ? null : before == null ? (Long) nowNanos() : before;
   }
 
-  /** Whether this node leads and has held its lease without interruption for this long. */
+  /** Whether this node leads and has held its read lease without interruption for this long. */
   boolean hasHeldReadLeaseFor(long nanos) {
     return hasLasted(readLeaseSinceNanos, nanos);
   }

@@ -37,8 +37,8 @@ final class SimWallClock implements WallClock {
   }
 
   /**
-   * A suspension is measured in milliseconds. The margin of a real lease covers that rounding, but
-   * simulated leases are too short.
+   * A suspension is measured in milliseconds. The margin of a real read lease covers that rounding,
+   * but simulated read leases are too short.
    */
   void coverRounding() {
     offsetMillis += 2;

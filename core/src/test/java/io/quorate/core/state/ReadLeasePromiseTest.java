@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** When a follower that is bound by its leader's lease may vote for another node. */
+/** When a follower that is bound by its leader's read lease may vote for another node. */
 final class ReadLeasePromiseTest {
 
   private static final int MIN_WRITE_QUORUM = 1;
@@ -64,7 +64,7 @@ final class ReadLeasePromiseTest {
   }
 
   @Test
-  void followerDoesNotVoteBeforeItsLeaseExpires() {
+  void followerDoesNotVoteBeforeItsReadLeaseExpires() {
     assertThat(requestVote(SECOND, Leadership.NONE, EXPIRY_NANOS - 1))
         .isEqualTo(Reply.Verdict.BLOCKED_BY_READ_LEASE);
     assertThat(requestVote(SECOND, Leadership.NONE, EXPIRY_NANOS))
@@ -72,18 +72,18 @@ final class ReadLeasePromiseTest {
   }
 
   @Test
-  void followerVotesAtOnceWhenItsLeaderReleasedTheLease() {
+  void followerVotesAtOnceWhenItsLeaderReleasedTheReadLease() {
     assertThat(requestVote(SECOND, FIRST, 1)).isEqualTo(Reply.Verdict.ACCEPTED);
   }
 
   @Test
-  void releasedLeaseDoesNotBlockTheNextCandidate() {
+  void releasedReadLeaseDoesNotBlockTheNextCandidate() {
     requestVote(SECOND, FIRST, 1);
     assertThat(requestVote(THIRD, SECOND, 2)).isEqualTo(Reply.Verdict.ACCEPTED);
   }
 
   @Test
-  void leaseOverriddenByForceStillBlocksOtherCandidates() {
+  void readLeaseOverriddenByForceStillBlocksOtherCandidates() {
     assertThat(requestVote(follower, SECOND, Leadership.NONE, true, 1))
         .isEqualTo(Reply.Verdict.ACCEPTED);
     assertThat(requestVote(THIRD, Leadership.NONE, 2))
@@ -91,7 +91,7 @@ final class ReadLeasePromiseTest {
   }
 
   @Test
-  void restartedFollowerHonoursALeaseItMayHaveGiven() {
+  void restartedFollowerHonoursAReadLeaseItMayHaveGiven() {
     Follower restarted = started(state);
     assertThat(requestVote(restarted, SECOND, Leadership.NONE, false, EXPIRY_NANOS - 1))
         .isEqualTo(Reply.Verdict.BLOCKED_BY_READ_LEASE);
@@ -100,7 +100,7 @@ final class ReadLeasePromiseTest {
   }
 
   @Test
-  void restartedLeaderIsBoundByNoLease() {
+  void restartedLeaderIsBoundByNoReadLease() {
     requestVote(SECOND, FIRST, 1);
     state.enterEpoch(new EpochState(SECOND, 1, true, false, List.of()));
     assertThat(requestVote(started(state), THIRD, Leadership.NONE, false, 0))

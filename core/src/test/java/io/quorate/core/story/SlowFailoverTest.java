@@ -52,7 +52,7 @@ final class SlowFailoverTest {
 
   /** Half for the last heartbeat and the pre-vote each; the vote, heartbeat, snapshot and write. */
   @Test
-  void failoverTakesALeaseAndFiveRoundTrips() throws ReflectiveOperationException {
+  void failoverTakesAReadLeaseAndFiveRoundTrips() throws ReflectiveOperationException {
     for (int seed = 0; seed < SEEDS; seed++) {
       SlowCluster cluster = cluster(3, 200, seed);
       cluster.crashLeader(true);

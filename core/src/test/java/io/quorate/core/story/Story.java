@@ -32,7 +32,7 @@ import java.util.function.Predicate;
  * <pre>
  * enable elections                  from now on, nodes do not wait for a promotion
  * use no disks                      a crash loses all data; the start quorum is one follower
- * choose automatic quorums          a lowered minimum rises after 3 s; leases are short
+ * choose automatic quorums          a lowered minimum rises after 3 s; read leases are short
  * send no cluster IDs               as older releases do
  * label n0=a n1=a n2=b              the zones of these nodes from their next start on
  * start n0 n1 n2                    the first is the leader

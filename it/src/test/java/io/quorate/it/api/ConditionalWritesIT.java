@@ -68,7 +68,7 @@ final class ConditionalWritesIT {
     for (int done = 0; done < times; tries++) {
       HttpResponse<String> read = send(Access.request(counter));
       if (read.statusCode() == 503) {
-        // So many clients can delay heartbeats until the leader's lease expires.
+        // So many clients can delay heartbeats until the leader's read lease expires.
         Eventually.asserted(
             () -> {
               HttpResponse<String> retry = send(Access.request(counter));

@@ -125,8 +125,8 @@ final class SwarmIT {
   }
 
   /**
-   * A leader that hands over is a follower when it stops, so nobody waits for its lease. Only a
-   * leader or a candidate logs why it is not leading.
+   * A leader that hands over is a follower when it stops, so nobody waits for its read lease. Only
+   * a leader or a candidate logs why it is not leading.
    */
   private static void assertStoppedAsFollower(Machine machine, String container) {
     Command logs = Command.run(machine.command("logs", container).redirectErrorStream(true));

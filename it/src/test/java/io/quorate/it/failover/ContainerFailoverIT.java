@@ -84,7 +84,7 @@ final class ContainerFailoverIT {
     long seed = Long.getLong("quorate.seed", System.nanoTime());
     System.out.println("seed of the faults: " + seed + " (-Dquorate.seed), rounds: " + ROUNDS);
     SplittableRandom random = new SplittableRandom(seed);
-    // With a short lease, more of the faults end in an election.
+    // With a short read lease, more of the faults end in an election.
     ClusterPlan plan =
         ClusterPlan.withDisks(2)
             .withElections()

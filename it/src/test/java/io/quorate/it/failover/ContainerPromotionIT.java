@@ -59,7 +59,7 @@ final class ContainerPromotionIT {
   }
 
   @Test
-  void isolatedLeaderStopsServingWithinItsLeaseAndLaterFollowsItsSuccessor() {
+  void isolatedLeaderStopsServingWithinItsReadLeaseAndLaterFollowsItsSuccessor() {
     ContainerCluster cluster = nodes.containers(ClusterPlan.withDisks(2), 1);
     EngineNetwork peerNetwork = cluster.peerNetworks().get(0);
     ContainerNode old = cluster.leader();

@@ -24,8 +24,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("soak")
 final class FailoverIT {
 
-  /** The lease of {@code ClusterPlan#withElections}. */
-  private static final long LEASE_NANOS = TimeUnit.SECONDS.toNanos(2);
+  /** The read lease of {@code ClusterPlan#withElections}. */
+  private static final long READ_LEASE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   @RegisterExtension private final Nodes nodes = new Nodes();
 
@@ -121,7 +121,7 @@ final class FailoverIT {
         nodes.processes(clock.applyToLeader(ClusterPlan.withDisks(2).withElections()));
     for (long days : new long[] {-1_000, 1_000, 0}) {
       clock.set(TimeUnit.DAYS.toSeconds(days));
-      LockSupport.parkNanos(2 * LEASE_NANOS);
+      LockSupport.parkNanos(2 * READ_LEASE_NANOS);
       assertThat(cluster.leader().client().put("key", "value", "w=2").status()).isEqualTo(200);
     }
     assertThat(Leadership.epochOf(cluster.leader())).isEqualTo(1);

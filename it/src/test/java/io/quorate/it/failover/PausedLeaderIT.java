@@ -89,7 +89,9 @@ final class PausedLeaderIT {
     }
   }
 
-  /** If its followers stop responding, a leader stops serving confirmed reads within its lease. */
+  /**
+   * If its followers stop responding, a leader stops serving confirmed reads within its read lease.
+   */
   @Test
   void leaderWithoutRepliesStopsConfirmedReadsButStillServesLocalOnes() {
     Cluster cluster = nodes.processes(ClusterPlan.withDisks(2));

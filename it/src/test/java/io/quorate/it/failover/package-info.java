@@ -1,4 +1,4 @@
-/** Tests of leader changes: elections, promotions, switchovers and leases. */
+/** Tests of leader changes: elections, promotions, switchovers and read leases. */
 @NullMarked
 package io.quorate.it.failover;
 

@@ -52,7 +52,7 @@ final class SpareIT {
       renewed.awaitLeader();
       assertIsVoterOnceReady(spare, renewed);
       assertThat(Duration.ofNanos(System.nanoTime() - killedNanos))
-          .as("a node has five leases to restart")
+          .as("a node has five read leases to restart")
           .isGreaterThan(Duration.ofSeconds(10));
       load.awaitConfirmed(30);
       load.stop();

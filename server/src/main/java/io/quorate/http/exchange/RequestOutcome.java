@@ -52,7 +52,7 @@ public enum RequestOutcome {
   /** The memory budget for unread responses is exhausted. */
   ANSWERS_FULL,
   NOT_LEADING,
-  /** The leader has no valid lease and cannot serve confirmed reads. */
+  /** The leader has no valid read lease and cannot serve confirmed reads. */
   NO_LEASE,
   /** A follower that has not caught up. */
   NOT_LEVEL,

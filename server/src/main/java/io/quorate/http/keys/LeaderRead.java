@@ -71,8 +71,8 @@ public final class LeaderRead implements Action {
   }
 
   /**
-   * Refuses a read that this serving state does not allow, or repeats it if an expired lease is
-   * renewed in time.
+   * Refuses a read that this serving state does not allow, or repeats it if an expired read lease
+   * is renewed in time.
    */
   static void refuseOrRepeat(
       Exchange exchange, LeaderReplica leader, ServingState serving, Runnable reading) {
@@ -141,10 +141,10 @@ public final class LeaderRead implements Action {
     Key key = read.key();
     boolean local = read.consistency() == Consistency.LOCAL;
     Entry entry = local ? leader.store().newest(key) : leader.store().confirmed(key);
-    // Read first, then check. If this node leads and its lease holds now, both were so when the
-    // value was read. No other leader can have confirmed a newer value by then, so the read is
-    // linearizable. In the other order, the lease could expire after the check, and another leader
-    // confirm a write before the value is read.
+    // Read first, then check. If this node leads and its read lease holds now, both were so when
+    // the value was read. No other leader can have confirmed a newer value by then, so the read is
+    // linearizable. In the other order, the read lease could expire after the check, and another
+    // leader confirm a write before the value is read.
     ServingState serving = local ? leader.servingState() : leader.confirmedReadState();
     if (!serving.isServing()) {
       refuseOrRepeat(exchange, leader, serving, () -> readAndCheck(exchange, read, cutoffMillis));

@@ -336,7 +336,7 @@ public record NodeConfig(
             : Math.min(readLeaseNanos, SHORT_READ_LEASE_NANOS));
   }
 
-  /** With disks, a heartbeat also renews the short lease when half of it is left. */
+  /** With disks, a heartbeat also renews the short read lease when half of it is left. */
   private static long heartbeatNanos(Environment environment, long linkTimeoutNanos)
       throws InvalidVariableException {
     long nanos =

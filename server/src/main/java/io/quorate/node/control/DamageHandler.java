@@ -32,7 +32,7 @@ public record DamageHandler(long timeoutNanos, Consumer<Consumer<ClusterHeader>>
 
   private static final Logger LOG = LoggerFactory.getLogger(DamageHandler.class);
 
-  /** Long enough for the others to replace a leader, in link timeouts or leases. */
+  /** Long enough for the others to replace a leader, in link timeouts or read leases. */
   private static final int TIMEOUTS_TO_WAIT = 5;
 
   private static final long MIN_TIMEOUT_NANOS = SECONDS.toNanos(10);

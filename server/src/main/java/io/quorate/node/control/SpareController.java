@@ -28,7 +28,7 @@ public final class SpareController {
 
   private static final long POLL_INTERVAL_MILLIS = 1_000;
 
-  /** A node may be down for this many leases, so that a restart does not get it replaced. */
+  /** A node may be down for this many read leases, so that a restart does not get it replaced. */
   private static final int LOST_READ_LEASES = 5;
 
   private static final int MAX_LOGGED_CHARACTERS = 400;

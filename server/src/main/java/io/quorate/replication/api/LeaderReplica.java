@@ -74,14 +74,14 @@ public interface LeaderReplica extends Replica {
   boolean isBetweenLeaders();
 
   /**
-   * Like {@link #servingState}, but the lease must hold, too. Call this after reading the value: a
-   * leader whose lease still holds was the only one at the time of the read (Ongaro's dissertation,
-   * section 6.4.1).
+   * Like {@link #servingState}, but the read lease must hold, too. Call this after reading the
+   * value: a leader whose read lease still holds was the only one at the time of the read (Ongaro's
+   * dissertation, section 6.4.1).
    */
   ServingState confirmedReadState();
 
   /**
-   * Waits briefly for the renewal of an expired lease.
+   * Waits briefly for the renewal of an expired read lease.
    *
    * @param requestBytes the heap that the waiting request retains
    * @return false if the read lease was not renewed by the deadline, which is a {@link

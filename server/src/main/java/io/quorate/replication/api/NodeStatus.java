@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param completions on the leader, for each quorum that has confirmed a write; null on a follower
  * @param followers on the leader, in the order of its configuration; null on a follower
  * @param durability which of its data survives the end of its process
- * @param election its vote and lease, and whether it serves
+ * @param election its vote and read lease, and whether it serves
  */
 public record NodeStatus(
     String id,
@@ -77,7 +77,7 @@ public record NodeStatus(
   }
 
   /**
-   * A node's vote and lease, and whether it serves.
+   * A node's vote and read lease, and whether it serves.
    *
    * @param unclean whether the epoch, or one that it builds on, began with a forced promotion, so
    *     that confirmed writes may have been lost

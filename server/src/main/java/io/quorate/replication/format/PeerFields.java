@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  *  config    u8 5 | u16   | config, as documented in {@link MembersFormat}
  *  members   u8 6 | u16   | members, as documented in {@link MembersFormat}
  *  policy    u8 7 | u16 19 | policy, as documented in {@link MembersFormat}; since format 9
- *  health    u8 8 | u16 9  | i64 requested lease ns | u8 flags (1 stalled, 2 short of its quorum)
+ *  health    u8 8 | u16 9  | i64 requested read lease ns | u8 flags (1 stalled, 2 short of its quorum)
  *  settings  u8 9 | u16 20 | settings, as documented in {@link MembersFormat}; only in replies
  *  marks     u8 10 | u16   | leadership | (i64 epoch | i64 version) for w = 1, 2, ...
  *  zones     tags 11 to 13, as documented in {@link ZoneFields}

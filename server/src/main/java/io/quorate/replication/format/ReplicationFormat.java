@@ -33,7 +33,7 @@ import java.util.List;
  *  heartbeat u8 format | leadership | process | i64 base
  *            | u8 flags (1 elected, 2 unclean, 4 all members support format 10)
  *            | i64 last version | i64 confirmed version | i64 tombstone floor | i64 receipt floor
- *            | i32 min quorum | i64 lease ns | text leader id | text leader url | i32 write quorum
+ *            | i32 min quorum | i64 read lease ns | text leader id | text leader url | i32 write quorum
  *            | i64 min delay ns | i64 max delay ns
  *            | u16 index of the receiver | u16 count | text node url ... | fields
  *
@@ -44,7 +44,7 @@ import java.util.List;
  *  pulled    the response to a pull: the same, or nothing if the node does not send its data
  *
  *  vote      u8 format | leadership of the candidate | leadership released | u8 force
- *            | i32 min quorum | i64 lease ns | since format 8: i64 epoch of the voter configuration
+ *            | i32 min quorum | i64 read lease ns | since format 8: i64 epoch of the voter configuration
  *
  *  pull      u8 format | leadership of the candidate | process | i64 attempt | i32 number
  *            | i64 since

@@ -21,13 +21,13 @@ import org.jspecify.annotations.Nullable;
  *  reply     u8 format | u8 verdict | process | leadership entered | leadership voted for
  *            | i64 applied version | i64 last version | u8 flags (1 complete, 2 leading,
  *            4 candidate, 8 removed)
- *            | i64 lease left ns | i64 attempt of the incoming snapshot | i32 its next chunk
+ *            | i64 read lease left ns | i64 attempt of the incoming snapshot | i32 its next chunk
  *            | i32 count | acknowledged range ... | text node id | fields
  *
  *  range     i64 first version | i64 last version
  *
- *  verdict   0 accepted, 1 other process, 2 other leadership, 3 other snapshot, 4 leased,
- *            5 other min quorum, 6 full, 7 other lease, since format 8: 8 other members
+ *  verdict   0 accepted, 1 other process, 2 other leadership, 3 other snapshot, 4 read lease,
+ *            5 other min quorum, 6 full, 7 other read lease, since format 8: 8 other members
  * </pre>
  */
 public final class ReplyFormat {

@@ -143,7 +143,7 @@ final class ClusterChangeTest {
   }
 
   @Test
-  void onlyConfirmedReadsNeedALease() {
+  void onlyConfirmedReadsNeedAReadLease() {
     toLeader.put("/v1/kv/k", "v");
     leader.readLeaseExpired = true;
     ReceivedResponse refused = toLeader.call("GET", "/v1/kv/k");
@@ -157,7 +157,7 @@ final class ClusterChangeTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"/v1/kv/k", "/v1/kv"})
-  void confirmedReadIsRepeatedOnceTheLeaseIsRenewed(String target) {
+  void confirmedReadIsRepeatedOnceTheReadLeaseIsRenewed(String target) {
     leader.readLeaseExpired = true;
     leader.whileAwaitingReadLease =
         () -> {
@@ -170,9 +170,9 @@ final class ClusterChangeTest {
   }
 
   @Test
-  void leaseIsCheckedAfterTheValueIsRead() {
+  void readLeaseIsCheckedAfterTheValueIsRead() {
     toLeader.put("/v1/kv/k", "old");
-    leader.beforeLeaseIsRead = () -> new Wire(leader).put("/v1/kv/k", "new");
+    leader.beforeReadLeaseIsRead = () -> new Wire(leader).put("/v1/kv/k", "new");
     assertThat(toLeader.call("GET", "/v1/kv/k").text()).isEqualTo("old");
     assertThat(leader.lastVersion()).isEqualTo(2);
   }

@@ -160,9 +160,9 @@ final class KeyListTest {
   }
 
   @Test
-  void leaderRefusesAPageWhenItsLeaseExpiresMeanwhile() {
+  void leaderRefusesAPageWhenItsReadLeaseExpiresMeanwhile() {
     wire.put("/v1/kv/k", "v");
-    leader.beforeLeaseIsRead = () -> leader.readLeaseExpired = true;
+    leader.beforeReadLeaseIsRead = () -> leader.readLeaseExpired = true;
     ReceivedResponse refused = wire.call("GET", "/v1/kv");
     refused.assertUnavailable();
     assertThat(refused.text()).contains("the lease has expired");

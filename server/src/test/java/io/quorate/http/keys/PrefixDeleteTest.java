@@ -93,7 +93,7 @@ final class PrefixDeleteTest {
   }
 
   @Test
-  void leaderWithoutALeaseDoesNotClaimThatNothingIsLeft() {
+  void leaderWithoutAReadLeaseDoesNotClaimThatNothingIsLeft() {
     leader.readLeaseExpired = true;
     delete("prefix=a").assertNotApplied(503);
   }

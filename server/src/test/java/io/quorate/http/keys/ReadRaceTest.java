@@ -22,7 +22,7 @@ final class ReadRaceTest {
     leader.store().put(new Mutation(Key.of("k"), new byte[1], 0, 1));
     leader.store().setLeaderEpoch(0);
     leader.earlierStates.add(ServingState.Basic.STARTING);
-    leader.beforeLeaseIsRead =
+    leader.beforeReadLeaseIsRead =
         () -> {
           leader.store().setLeaderEpoch(1);
           leader.earlierStates.clear();

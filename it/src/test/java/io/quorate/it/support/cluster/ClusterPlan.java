@@ -34,7 +34,7 @@ public record ClusterPlan(
 
   /**
    * A plan in which every node has a disk and can therefore become the leader. The link timeout and
-   * the lease are short. Failover is manual, unless {@link #withElections} is called.
+   * the read lease are short. Failover is manual, unless {@link #withElections} is called.
    */
   public static ClusterPlan withDisks(int followers) {
     return new ClusterPlan(followers, Map.of(), Map.of(), List.of(), HEAP_MEGABYTES, true)
@@ -45,7 +45,7 @@ public record ClusterPlan(
         .with("WRITE_QUORUM", "1");
   }
 
-  /** A copy with automatic failover and the default lease, which fast links shorten. */
+  /** A copy with automatic failover and the default read lease, which fast links shorten. */
   public ClusterPlan withElections() {
     return everywhere("FAILOVER", "")
         .everywhere("LEASE_MS", "2000")

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *  hello    u8 6 | i64 epoch | i64 leadership id | i64 incarnation | i64 boot | i64 base | u8 flags | i64 last | i64 confirmed
- *           | i64 tombstone floor | i64 receipt floor | i32 min quorum | i64 lease ns | text id | text url
+ *           | i64 tombstone floor | i64 receipt floor | i32 min quorum | i64 read lease ns | text id | text url
  *           | i32 write quorum | i64 min delay ns | i64 max delay ns | u16 node index
  *           | u16 count | text node url ...
  *  append   u8 6 | i64 epoch | i64 leadership id | i64 incarnation | i64 boot | i64 confirmed
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  *  mutation i64 epoch | i64 version | u16 key length | i32 value length, -1: delete | key | value
  *  reply    u8 6 | u8 verdict | i64 incarnation | i64 boot | i64 epoch | i64 leadership id
  *           | i64 voted epoch | i64 voted leadership id | i64 applied | i64 last | u8 flags
- *           | i64 lease left ns | i64 attempt | i32 next chunk | i32 count
+ *           | i64 read lease left ns | i64 attempt | i32 next chunk | i32 count
  *           | range acknowledged ... | text id
  *  range    i64 first version | i64 last version
  *  text     u16 length | UTF-8

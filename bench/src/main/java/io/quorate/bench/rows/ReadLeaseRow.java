@@ -14,10 +14,10 @@ import io.quorate.loadgen.cluster.LocalCluster;
 import java.util.Set;
 
 /**
- * GET of a leader with its data on disk, which serves reads only while its lease lasts, compared
- * with one with its data in memory only and no lease, in alternating turns.
+ * GET of a leader with its data on disk, which serves reads only while its read lease lasts,
+ * compared with one with its data in memory only and no read lease, in alternating turns.
  */
-public final class LeaseRow implements Experiment {
+public final class ReadLeaseRow implements Experiment {
   @Override
   public Set<Row> rows() {
     return Set.of(Row.GET_LEASE);
