@@ -35,6 +35,9 @@ public final class ScriptedCluster extends NoOpOutbox {
   /** How often the leader has invited a follower to take over. None ever does. */
   public int invitations;
 
+  /** The connection of the next writes; 0 gives each its own. */
+  public int connection;
+
   private final List<Node> followers = new ArrayList<>();
   private final ArrayDeque<Runnable> messages = new ArrayDeque<>();
 
@@ -73,6 +76,7 @@ public final class ScriptedCluster extends NoOpOutbox {
   /** Sends a write and delivers its messages. The result records its outcome. */
   public Writes.RecordingWaiter write(int writeQuorum, long timeoutNanos, Change... changes) {
     var waiter = new Writes.RecordingWaiter();
+    waiter.connection = connection;
     var request =
         new WriteRequest(List.of(changes), null, writeQuorum, nowNanos + timeoutNanos, waiter);
     leader.clients().propose(request, nowNanos);

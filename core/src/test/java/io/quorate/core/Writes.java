@@ -15,12 +15,18 @@ public final class Writes {
 
   /** Records the outcomes of its writes. */
   public static final class RecordingWaiter implements Waiter {
+    public int connection;
     public final List<Outcome> outcomes = new ArrayList<>();
     public final List<Refusal> refusals = new ArrayList<>();
 
     @Override
     public void completed(WriteResult write, Outcome outcome) {
       outcomes.add(outcome);
+    }
+
+    @Override
+    public int connection() {
+      return connection;
     }
 
     @Override

@@ -81,8 +81,8 @@ final class RareMutantsTest {
               "a switchover waits for a slow follower without limit",
               "write.StuckWriteTest#switchoverWaitsAtMostALinkTimeoutForAWriteToASlowFollower",
               "Switchover.java",
-              "|| nowNanos - current.startedNanos() > limits.linkTimeoutNanos()",
-              ""),
+              "Math.min(limits.linkTimeoutNanos(), halfNanos)",
+              "halfNanos"),
           Mutant.of(
               "a handover waits for a quorum that cannot come",
               "write.StuckWriteTest#onlyWritesThatStreamingFollowersWillConfirmDelayAHandover",
@@ -119,6 +119,24 @@ final class RareMutantsTest {
               "Confirmer.java",
               "long reachable = followers.reachableMask();",
               "long reachable = streaming;"),
+          Mutant.of(
+              "a renewal waits for a reserved place",
+              "queue.WriteQueueTest#renewalPassesAReservedPlaceThatChecksItsKey",
+              "QueuedWrite.java",
+              "!change.isRenewal()",
+              "true"),
+          Mutant.of(
+              "pipelined writes pass one that waits for its turn",
+              "queue.WriteQueueTest#writeThatWaitsForItsTurnHoldsUpOnlyItsOwnConnection",
+              "QueuedWrite.java",
+              "connection != 0",
+              "connection < 0"),
+          Mutant.of(
+              "a slow streaming follower holds up others without limit",
+              "write.StuckWriteTest#transactionThatWaitsForASlowStreamingFollowerHoldsUpAWriteForOneLinkTimeout",
+              "Confirmer.java",
+              "&& !ages.isOld(pending.oldest())",
+              ""),
           Mutant.of(
               "the state of voters in other epochs is merged",
               "election.StatePullTest#writesThatOnlyAnEarlierEpochHasAreNotMerged",

@@ -90,7 +90,7 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
     this.membershipRequests = new MembershipRequests(driver, leader, reports);
     this.switchovers = new SwitchoverRequests(driver, leader, links, reports);
     this.settings = new SettingsRequests(driver, leader, links, initial);
-    this.waitingReads = new WaitingReads(driver, leader);
+    this.waitingReads = new WaitingReads(driver, leader, readLease);
     this.fixedMinimum = leader.minimum().fixed();
     this.possibleZones = leader.zones().possible();
     this.samples = new WriteSamples(leader, links.size());

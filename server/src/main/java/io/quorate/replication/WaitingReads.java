@@ -23,8 +23,10 @@ final class WaitingReads {
 
   private final NodeDriver driver;
   private final Leader leader;
+  private final PublishedReadLease published;
 
-  WaitingReads(NodeDriver driver, Leader leader) {
+  WaitingReads(NodeDriver driver, Leader leader, PublishedReadLease published) {
+    this.published = published;
     this.driver = driver;
     this.leader = leader;
   }
@@ -44,7 +46,7 @@ final class WaitingReads {
     }
     Consumer<Boolean> resume =
         holds -> {
-          if (holds) {
+          if (holds && !published.holds()) {
             driver.refreshRole(); // the read checks the published read lease
           }
           renewed.complete(holds);

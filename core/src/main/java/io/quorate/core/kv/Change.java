@@ -90,7 +90,7 @@ public record Change(
   /**
    * Whether the current value gets a new time to live. The condition must imply that there is one.
    */
-  boolean isRenewal() {
+  public boolean isRenewal() {
     return value == null && ttlMillis > 0 && !isAdd();
   }
 

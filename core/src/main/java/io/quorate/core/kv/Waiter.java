@@ -34,6 +34,14 @@ public interface Waiter {
    */
   default void onProposed(long nowNanos) {}
 
+  /**
+   * Identifies the request's connection, whose writes keep their order; 0 for none. Two connections
+   * with the same number only wait for each other.
+   */
+  default int connection() {
+    return 0;
+  }
+
   /** The heap that this waiter retains now, beyond the request's changes. */
   default long heapBytes() {
     return 0;

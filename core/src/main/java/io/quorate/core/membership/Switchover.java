@@ -150,10 +150,14 @@ public final class Switchover {
     }
   }
 
-  /** Pending writes get a link timeout to be confirmed, whichever followers they wait for. */
+  /**
+   * Pending writes get a link timeout to be confirmed, whichever followers they wait for, but no
+   * more than half of the transfer's time.
+   */
   private boolean isDrained(Leader leader, Transfer current, long nowNanos) {
+    long halfNanos = (current.deadlineNanos() - current.startedNanos()) / 2;
     return leader.writes().isDrained()
-        || nowNanos - current.startedNanos() > limits.linkTimeoutNanos();
+        || nowNanos - current.startedNanos() > Math.min(limits.linkTimeoutNanos(), halfNanos);
   }
 
   /** Whether the target has been unreachable for longer than a single failed request explains. */

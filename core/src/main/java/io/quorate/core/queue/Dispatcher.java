@@ -146,15 +146,16 @@ final class Dispatcher {
     }
     serveLines(leader, nowNanos);
     return !logBusy
-        && request.anyChange(change -> lines.claimant(change.key()) != null)
+        && lines.anyClaims()
+        && QueuedWrite.turnsOf(request).stream().anyMatch(key -> lines.claimant(key) != null)
         && !leader.writes().isRetry(request);
   }
 
   /** Puts a write behind the claims on its keys, whatever clock their tickets came from. */
   void enterLine(QueuedWrite write, long nowNanos) {
     write.ticket = queued.newTicket(nowNanos);
-    for (Change change : write.request.changes()) {
-      QueuedWrite claimant = lines.claimant(change.key());
+    for (Key key : QueuedWrite.turnsOf(write.request)) {
+      QueuedWrite claimant = lines.claimant(key);
       write.ticket = Math.max(write.ticket, claimant == null ? 0 : claimant.ticket);
     }
     queued.moveTo(write, State.IN_LINE);

@@ -1,11 +1,14 @@
 package io.quorate.core.queue;
 
 import io.quorate.core.data.Key;
+import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.Waiter;
 import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.state.Deadlines;
 import io.quorate.core.store.Store;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +26,9 @@ public sealed class QueuedWrite permits WaitingWrite {
 
   /** The place of one key in the lines. */
   private static final long LINE_KEY_BYTES = 160;
+
+  /** Begins a key that no client can name, see {@link Key#isInternal}. */
+  private static final byte INTERNAL = (byte) 0xfe;
 
   enum State {
     NEW,
@@ -60,11 +66,28 @@ public sealed class QueuedWrite permits WaitingWrite {
     this.request = request;
   }
 
-  /** A write that does not wait for its conditions only needs its turn at each of its keys. */
+  /** A write that does not wait for its conditions only needs its turns. */
   List<Requirement> requirements() {
-    return request.changes().stream()
-        .map(change -> new Requirement(change.key(), Condition.NONE))
-        .toList();
+    return turnsOf(request).stream().map(key -> new Requirement(key, Condition.NONE)).toList();
+  }
+
+  /**
+   * The keys at which a write without a wait needs its turn. An internal key stands for its
+   * connection, so that the writes that follow it there do not pass it. A renewal needs no turn at
+   * its key, which might expire meanwhile.
+   */
+  static List<Key> turnsOf(WriteRequest request) {
+    List<Key> keys = new ArrayList<>();
+    request.changes().stream()
+        .filter(change -> !change.isRenewal())
+        .map(Change::key)
+        .forEach(keys::add);
+    int connection = request.waiter().connection();
+    if (connection != 0) {
+      keys.add(
+          new Key(ByteBuffer.allocate(1 + Integer.BYTES).put(INTERNAL).putInt(connection).array()));
+    }
+    return keys;
   }
 
   /** When the current state ends. */

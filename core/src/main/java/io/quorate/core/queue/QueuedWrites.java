@@ -97,10 +97,11 @@ final class QueuedWrites {
     if (!(write instanceof WaitingWrite) && others >= limits.waitingWrites()) {
       return tooMany(others + " writes wait for a leader, the log or their turn");
     }
-    return responses.evictStuckWhile(() -> budget.isFull(Account.HELD))
-            && !budget.isFull(accountOf(write))
-        ? null
-        : new Refusal(Refusal.Kind.TOO_MANY_WAITING, budget.describeFull());
+    boolean fits =
+        write instanceof WaitingWrite
+            ? !budget.isFull(Account.WAITING)
+            : responses.evictStuckFor(Account.HELD);
+    return fits ? null : new Refusal(Refusal.Kind.TOO_MANY_WAITING, budget.describeFull());
   }
 
   private static Refusal tooMany(String cause) {

@@ -230,9 +230,13 @@ final class WaitLines {
     return null;
   }
 
+  boolean anyClaims() {
+    return !claims.isEmpty();
+  }
+
   /** The stalled write whose turn it is at this key; null if there is none. */
   @Nullable QueuedWrite claimant(Key key) {
-    Line line = claims.isEmpty() ? null : claims.get(key);
+    Line line = claims.get(key);
     return line == null ? null : line.first();
   }
 }

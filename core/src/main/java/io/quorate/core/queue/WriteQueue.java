@@ -51,7 +51,7 @@ public final class WriteQueue {
     return queued.places();
   }
 
-  /** Takes a write that is checked at once. No later write with the same quorum overtakes it. */
+  /** As {@code ClientRequests.propose}. */
   public void submit(WriteRequest request, long nowNanos) {
     if (!queued.isEmpty() || dispatcher.isLogBusy()) {
       dispatcher.drain(nowNanos);

@@ -14,7 +14,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +40,9 @@ public final class PendingResponses {
    */
   private final Set<PendingResponse> stuck = new LinkedHashSet<>();
 
+  /** What they are charged for. */
+  private long stuckBytes;
+
   private int writes;
   private int reads;
 
@@ -56,7 +60,11 @@ public final class PendingResponses {
 
   /** Whether no further write may wait for its response. */
   public boolean isFull() {
-    return writes >= limit || budget.isFull(Account.RESPONSES);
+    return isFull(Account.RESPONSES);
+  }
+
+  private boolean isFull(Account account) {
+    return (account == Account.RESPONSES && writes >= limit) || budget.isFull(account);
   }
 
   public boolean isFullOfReads() {
@@ -76,10 +84,14 @@ public final class PendingResponses {
    * Times out the responses that have been stuck longest, until there is capacity. They may wait
    * for as long as their clients have chosen, which must not keep other clients out.
    *
+   * @param account {@link Account#RESPONSES} or {@link Account#HELD}
    * @return whether there is capacity
    */
-  public boolean evictStuckWhile(BooleanSupplier isFull) {
-    while (isFull.getAsBoolean()) {
+  public boolean evictStuckFor(Account account) {
+    if (budget.excessBytes(account) >= stuckBytes) {
+      return false;
+    }
+    while (isFull(account)) {
       if (stuck.isEmpty()) {
         return false;
       }
@@ -141,16 +153,12 @@ public final class PendingResponses {
       return;
     }
     List<PendingResponse> due = new ArrayList<>();
-    collect(oldest, version, due);
-    due.forEach(response -> advance(response, evidence));
-  }
-
-  private static void collect(PendingResponse oldest, long version, List<PendingResponse> found) {
-    PendingResponse response = oldest;
+    PendingResponse next = oldest;
     do {
-      found.add(response);
-      response = response.next;
-    } while (!response.equals(oldest) && response.fromVersion() <= version);
+      due.add(next);
+      next = next.next;
+    } while (!next.equals(oldest) && next.fromVersion() <= version);
+    due.forEach(response -> advance(response, evidence));
   }
 
   private void advance(PendingResponse response, Evidence arrived) {
@@ -195,30 +203,42 @@ public final class PendingResponses {
       return;
     }
     earliestDeadlineNanos = Long.MAX_VALUE;
-    for (PendingResponse response : all()) {
-      if (response.deadlineNanos > nowNanos) {
-        earliestDeadlineNanos = Math.min(earliestDeadlineNanos, response.deadlineNanos);
-      } else if (response.awaited != null) {
-        remove(response);
-        response.timeOut();
-      }
+    end(response -> isDue(response, nowNanos), PendingResponse::timeOut);
+  }
+
+  /** Also restores the lower bound of the deadlines. */
+  private boolean isDue(PendingResponse response, long nowNanos) {
+    if (response.deadlineNanos > nowNanos) {
+      earliestDeadlineNanos = Math.min(earliestDeadlineNanos, response.deadlineNanos);
+      return false;
     }
+    return true;
   }
 
   /** Ends the responses whose evidence only the current leadership could provide. */
   public void onLeadershipEnded() {
-    for (PendingResponse response : all()) {
-      if (response.awaited != null && !(response.awaited instanceof Evidence.Reached)) {
-        remove(response);
-        response.onLeadershipEnded();
-      }
-    }
+    end(
+        response -> !(response.awaited instanceof Evidence.Reached),
+        PendingResponse::onLeadershipEnded);
   }
 
-  private List<PendingResponse> all() {
-    List<PendingResponse> all = new ArrayList<>(writes + reads);
-    oldestByEvidence.values().forEach(oldest -> collect(oldest, Long.MAX_VALUE, all));
-    return all;
+  private void end(Predicate<PendingResponse> test, Consumer<PendingResponse> action) {
+    List<PendingResponse> ended = new ArrayList<>();
+    for (PendingResponse oldest : oldestByEvidence.values()) {
+      PendingResponse response = oldest;
+      do {
+        if (test.test(response)) {
+          ended.add(response);
+        }
+        response = response.next;
+      } while (!response.equals(oldest));
+    }
+    for (PendingResponse response : ended) {
+      if (response.awaited != null) {
+        remove(response);
+        action.accept(response);
+      }
+    }
   }
 
   private void count(PendingResponse response, int change) {
@@ -232,6 +252,7 @@ public final class PendingResponses {
   private void account(PendingResponse response, long heapBytes, boolean isStuck) {
     budget.add(
         response.isRead() ? Account.READS : Account.RESPONSES, heapBytes - response.chargedBytes);
+    stuckBytes += (isStuck ? heapBytes : 0) - (response.listedAsStuck ? response.chargedBytes : 0);
     response.chargedBytes = heapBytes;
     if (isStuck && !response.listedAsStuck) {
       stuck.add(response);

@@ -3,7 +3,7 @@ package io.quorate.core.state;
 /**
  * The heap that a node's unfinished requests retain, against {@link LeaderLimits#pendingBytes}.
  * Waiting writes and reads each have a share, so that they cannot keep out the write that they wait
- * for.
+ * for, and a burst of writes cannot keep them out.
  */
 public final class RequestBudget {
 
@@ -39,21 +39,26 @@ public final class RequestBudget {
     return usedBytes[account.ordinal()];
   }
 
-  /**
-   * Whether the account takes no further request. Held writes do not count against the leader,
-   * because they have to get through it.
-   */
+  /** Whether the account takes no further request. */
   public boolean isFull(Account account) {
+    return excessBytes(account) >= 0;
+  }
+
+  /**
+   * By how much the account is above its limit; negative if it is below. Held writes do not count
+   * against the leader, because they have to get through it.
+   */
+  public long excessBytes(Account account) {
     long waitingShare = limitBytes / 2;
     long admitted =
         used(Account.PENDING)
             + used(Account.RESPONSES)
             + Math.min(used(Account.WAITING), waitingShare);
     return switch (account) {
-      case PENDING, RESPONSES -> admitted >= limitBytes;
-      case HELD -> admitted + used(Account.HELD) >= limitBytes;
-      case WAITING -> used(Account.WAITING) >= waitingShare || isFull(Account.HELD);
-      case READS -> used(Account.READS) >= limitBytes / 4;
+      case PENDING, RESPONSES -> admitted - limitBytes;
+      case HELD -> admitted + used(Account.HELD) - limitBytes;
+      case WAITING -> used(Account.WAITING) - waitingShare;
+      case READS -> used(Account.READS) - limitBytes / 4;
     };
   }
 

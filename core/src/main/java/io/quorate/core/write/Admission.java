@@ -12,6 +12,7 @@ import io.quorate.core.quorum.MinimumQuorum;
 import io.quorate.core.replicate.Followers;
 import io.quorate.core.response.PendingResponses;
 import io.quorate.core.state.LeaderLimits;
+import io.quorate.core.state.RequestBudget.Account;
 import io.quorate.core.store.Store;
 import org.jspecify.annotations.Nullable;
 
@@ -179,7 +180,7 @@ final class Admission {
 
   private @Nullable Refusal checkPendingLimits(int required) {
     if (responses.isFull()
-        && (required > followers.streaming() || !responses.evictStuckWhile(responses::isFull))) {
+        && (required > followers.streaming() || !responses.evictStuckFor(Account.RESPONSES))) {
       return responses.fullRefusal();
     }
     Refusal overdue = checkOverdue();

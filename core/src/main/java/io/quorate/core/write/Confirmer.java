@@ -23,6 +23,7 @@ final class Confirmer {
   private final PendingResponses responses;
   private final QuorumCompletionCounts completions;
   private final StuckWrites stuck = new StuckWrites();
+  private final VersionAges ages;
 
   /** Bit f is set if follower f is a voter. */
   private final long voterMask;
@@ -37,7 +38,9 @@ final class Confirmer {
       AppendedWrites writes,
       LeaderProgress progress,
       Followers followers,
-      PendingResponses responses) {
+      PendingResponses responses,
+      long linkTimeoutNanos) {
+    this.ages = new VersionAges(linkTimeoutNanos);
     this.writes = writes;
     this.pending = writes.pending();
     this.order = writes.order();
@@ -110,10 +113,12 @@ final class Confirmer {
    *
    * @param minimum the minimum write quorum
    */
-  void releaseStuck(int minimum) {
+  void releaseStuck(int minimum, long nowNanos) {
+    ages.tick(writes.lastVersion(), nowNanos);
     long streaming = followers.streamingMask();
     if (pending.largestQuorum() <= Long.bitCount(streaming)
-        && pending.mostZones() <= followers.zones().spannedBy(streaming)) {
+        && pending.mostZones() <= followers.zones().spannedBy(streaming)
+        && !ages.isOld(pending.oldest())) {
       return;
     }
     long reachable = followers.reachableMask();
@@ -133,12 +138,15 @@ final class Confirmer {
   }
 
   /**
-   * Whether the write needs a follower that is lost. A follower that is catching up is not lost,
-   * but may take minutes: the write waits for it only while that delays no other client.
+   * Whether the write needs a follower that is lost. One that is catching up is not lost, nor is a
+   * streaming one that is more than a link timeout behind. But they may take minutes, so the write
+   * waits for them only while that delays no other client.
    */
   private boolean isStuck(Write write, long streaming, long reachable, boolean crowded) {
-    return !write.hasQuorumWith(streaming)
-        && (!write.hasQuorumWith(reachable) || crowded || !isAwaited(write) || holdsUp(write));
+    if (write.hasQuorumWith(streaming)) {
+      return !write.hasQuorum() && ages.isOld(write) && (crowded || holdsUp(write));
+    }
+    return !write.hasQuorumWith(reachable) || !isAwaited(write) || crowded || holdsUp(write);
   }
 
   private boolean isAwaited(Write write) {

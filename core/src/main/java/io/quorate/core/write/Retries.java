@@ -13,6 +13,7 @@ import io.quorate.core.replicate.Followers;
 import io.quorate.core.response.Evidence;
 import io.quorate.core.response.PendingResponses;
 import io.quorate.core.state.NodeState;
+import io.quorate.core.state.RequestBudget.Account;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -70,7 +71,7 @@ final class Retries {
   }
 
   private boolean hasCapacityFor(RetryResponse response) {
-    return response.isStuck() ? !responses.isFull() : responses.evictStuckWhile(responses::isFull);
+    return response.isStuck() ? !responses.isFull() : responses.evictStuckFor(Account.RESPONSES);
   }
 
   private boolean isInherited(Mutation original) {

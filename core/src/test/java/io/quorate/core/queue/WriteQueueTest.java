@@ -20,6 +20,7 @@ import io.quorate.core.kv.Waiter.Outcome;
 import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.state.TestLimits;
 import io.quorate.core.store.EntityTags;
+import io.quorate.core.store.Entry;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
@@ -192,6 +193,46 @@ final class WriteQueueTest implements WaitingWrite.Listener {
     assertThat(later.outcomes).containsExactly(Outcome.CONFIRMED);
     assertThat(cluster.shows("a")).isTrue();
     assertThat(cluster.shows("b")).isFalse();
+  }
+
+  @Test
+  void writeThatWaitsForItsTurnHoldsUpOnlyItsOwnConnection() {
+    freeReservedLock();
+    cluster.connection = 1;
+    write(put("a"));
+    RecordingWaiter pipelined = write(put("b"));
+    cluster.connection = 2;
+    assertThat(write(put("c")).outcomes).containsExactly(Outcome.CONFIRMED);
+    assertThat(pipelined.outcomes).isEmpty();
+    cluster.run(RESERVE);
+    assertThat(pipelined.outcomes).containsExactly(Outcome.CONFIRMED);
+    assertThat(cluster.leader.store().newest(Key.of("b")))
+        .extracting(Entry::version)
+        .isEqualTo(cluster.leader.state().lastVersion());
+  }
+
+  @Test
+  void renewalPassesAReservedPlaceThatChecksItsKey() {
+    var present = new Condition(EntityTags.ANY, null);
+    Key lease = Key.of("lease");
+    write(new Change(lease, new byte[1], Condition.NONE, 60_000), put("a"));
+    waits(1, LATE, TICK, Change.of(Operation.Basic.CHECK, lease, present), put("a", ABSENT));
+    cluster.run(TICK);
+    write(delete("a"));
+    assertThat(write(new Change(lease, null, present, 60_000)).outcomes)
+        .containsExactly(Outcome.CONFIRMED);
+  }
+
+  @Test
+  void burstOfHeldWritesKeepsNoWaiterOutAndEvictsNoResponseInVain() {
+    cluster.kill(1);
+    RecordingWaiter stuck = cluster.write(2, LATE, put("a"));
+    cluster.run(2 * LINK_TIMEOUT_NANOS);
+    beginSwitchover();
+    write(new Change(Key.of("b"), new byte[2 * BUDGET_BYTES], Condition.NONE, 0));
+    assertThat(write(put("c")).refusals).hasSize(1);
+    assertThat(stuck.outcomes).isEmpty();
+    assertThat(waits(1, LATE, LATE, put("a", ABSENT)).waiter().refusals).isEmpty();
   }
 
   @Test

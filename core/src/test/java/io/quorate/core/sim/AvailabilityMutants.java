@@ -152,7 +152,7 @@ final class AvailabilityMutants {
             "a stuck write holds back watches for good",
             Invariant.AVAILABLE,
             "WritePath.java",
-            "confirmer.releaseStuck(context.minimum().enforced());",
+            "confirmer.releaseStuck(context.minimum().enforced(), nowNanos);",
             ""),
         Mutant.of(
             "a visible write keeps its share of the budget",
@@ -188,14 +188,14 @@ final class AvailabilityMutants {
             "a write that needs a lost zone is never stuck",
             Invariant.LIVENESS,
             "Confirmer.java",
-            "&& pending.mostZones() <= followers.zones().spannedBy(streaming)",
-            ""),
+            "if (write.hasQuorumWith(streaming)) {",
+            "if (write.requiredZones() > 1) { return false; } else if (write.hasQuorumWith(streaming)) {"),
         Mutant.of(
             "a stuck write is visible only after its timeout",
             Invariant.LIVENESS,
             "Confirmer.java",
-            "(!write.hasQuorumWith(reachable) || crowded || !isAwaited(write) || holdsUp(write))",
-            "!isAwaited(write)"),
+            "return !write.hasQuorumWith(reachable) || !isAwaited(write) || crowded || holdsUp(write);",
+            "return !isAwaited(write);"),
         Mutant.of(
             "a stuck write is visible on too few followers",
             Invariant.CONFIRMED_IS_A_PREFIX,
@@ -212,8 +212,8 @@ final class AvailabilityMutants {
             "a write is visible without its quorum although its followers stream",
             Invariant.CONFIRMED_IS_A_PREFIX,
             "Confirmer.java",
-            "return !write.hasQuorumWith(streaming)",
-            "return !write.hasQuorum()"),
+            "!write.hasQuorum() && ages.isOld(write) && (crowded || holdsUp(write));",
+            "!write.hasQuorum();"),
         Mutant.of(
             "a retry of a stuck write succeeds without its quorum",
             Invariant.CONFIRMED_IS_HELD,

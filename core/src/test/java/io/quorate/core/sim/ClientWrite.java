@@ -54,6 +54,9 @@ final class ClientWrite {
    */
   List<ClientRequest> attempts = List.of();
 
+  /** When the leader appended the write, on its own clock. */
+  final long appendedNanos;
+
   /** Whether the write was reported to a client as confirmed. */
   boolean reportedConfirmed;
 
@@ -79,6 +82,7 @@ final class ClientWrite {
     this.isExpiry = mutation.attributes().expiry();
     this.batch = together;
     this.receipt = mutation.attributes().receipt();
+    this.appendedNanos = ledger.leader.nowNanos();
   }
 
   /** The mutations of one write. */

@@ -15,11 +15,13 @@ final class Copies {
 
   /**
    * Whether the followers that have acknowledged the write and the streaming ones cannot give it
-   * its quorum and zones. A leadership that has ended has no followers.
+   * its quorum and zones, or have failed to for a link timeout. A leadership that has ended has no
+   * followers.
    */
   static boolean isStuck(ClientWrite write) {
     SimNode leader = write.ledger.leader;
     return leader.world().oracle.ledgerOf(leader) != write.ledger
+        || leader.nowNanos() - write.appendedNanos > Plan.LINK_TIMEOUT_NANOS
         || !suffice(nodes(write, write.ledger, /* withStreaming= */ true), write, 1);
   }
 

@@ -183,8 +183,8 @@ final class ReplicationMutants {
             "a waiter is completed twice",
             Invariant.RESPONSES,
             "PendingResponses.java",
-            "remove(response); response.timeOut();",
-            "response.timeOut();"),
+            "remove(response); action.accept(response);",
+            "action.accept(response);"),
         Mutant.of(
             "a quorum counts for another follower than the one that completed it",
             Invariant.COMPLETIONS,

@@ -14,9 +14,9 @@ final class WaitMutants {
         Mutant.of(
             "the last waiter goes first",
             Invariant.WAIT_ORDER,
-            "Line.java",
-            "new TreeSet<>(QueuedWrite.ORDER)",
-            "new TreeSet<>(QueuedWrite.ORDER.reversed())"),
+            "QueuedWrite.java",
+            "write -> write.ticket",
+            "write -> -write.ticket"),
         Mutant.of(
             "a waiter for two keys checks only one line",
             Invariant.WAIT_ORDER,
@@ -63,8 +63,8 @@ final class WaitMutants {
             "a write that does not wait passes a reserved place",
             Invariant.WAIT_ORDER,
             "Dispatcher.java",
-            "lines.claimant(change.key()) != null)",
-            "change == null)"),
+            "&& lines.anyClaims()",
+            "&& request == null"),
         Mutant.of(
             "a last attempt passes an earlier waiter",
             Invariant.WAIT_ORDER,

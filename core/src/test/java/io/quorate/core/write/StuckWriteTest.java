@@ -99,6 +99,32 @@ final class StuckWriteTest {
   }
 
   @Test
+  void transactionThatWaitsForASlowStreamingFollowerHoldsUpAWriteForOneLinkTimeout() {
+    var wide = new ScriptedCluster(2, new TestLimits());
+    wide.delayAppendsTo(SLOW);
+    RecordingWaiter all = wide.write(2, LATE, put("a"), put("b"));
+    wide.write(2, LATE, put("c"));
+    wide.run(LINK_TIMEOUT_NANOS / 2);
+    RecordingWaiter later = wide.write(1, LATE, put("a"));
+    wide.run(TICK);
+    assertThat(later.outcomes).isEmpty();
+    wide.run(LINK_TIMEOUT_NANOS);
+    assertThat(later.outcomes).containsExactly(Outcome.CONFIRMED);
+    assertThat(all.outcomes).isEmpty();
+    assertThat(wide.shows("c")).as("a write that holds up nothing").isFalse();
+  }
+
+  @Test
+  void responsesThatWaitForASlowStreamingFollowerKeepWritesOutForOneLinkTimeout() {
+    var wide = new ScriptedCluster(2, new TestLimits().waitingWrites(1));
+    wide.delayAppendsTo(SLOW);
+    wide.write(2, LATE, put("a"));
+    assertThat(wide.write(1, LATE, put("b")).refusals).hasSize(1);
+    wide.run(LINK_TIMEOUT_NANOS + 2 * TICK);
+    assertThat(wide.write(1, LATE, put("b")).outcomes).containsExactly(Outcome.CONFIRMED);
+  }
+
+  @Test
   void writeBecomesVisibleOnceItsFollowerIsLostAndGetsNoSuccess() {
     cluster.kill(SLOW);
     RecordingWaiter all = cluster.write(2, LATE, put("a"));
@@ -132,6 +158,16 @@ final class StuckWriteTest {
     cluster.run(LINK_TIMEOUT_NANOS);
     assertThat(cluster.invitations).isZero();
     cluster.run(TICK);
+    assertThat(cluster.invitations).isOne();
+  }
+
+  @Test
+  void shortSwitchoverKeepsHalfOfItsTimeForTheTarget() {
+    cluster.delayAppendsTo(SLOW);
+    cluster.write(2, LATE, put("a"));
+    long now = cluster.nowNanos();
+    cluster.leader.operator().switchOver(0, now + 10 * TICK, outcome -> {}, now);
+    cluster.run(6 * TICK);
     assertThat(cluster.invitations).isOne();
   }
 }

@@ -310,6 +310,11 @@ public final class Exchange {
     return connection.hasPendingWriteBefore(this);
   }
 
+  /** Returns a number that is the same for all requests of this connection. Thread-safe. */
+  public int connectionNumber() {
+    return System.identityHashCode(connection);
+  }
+
   /** Returns the connection's event loop. */
   public EventLoop loop() {
     return connection.loop();

@@ -224,6 +224,11 @@ public final class PrefixDelete implements Action {
     }
 
     @Override
+    public int connection() {
+      return responder.connection();
+    }
+
+    @Override
     public void onDuplicate() {
       replayed = true;
       responder.onDuplicate();

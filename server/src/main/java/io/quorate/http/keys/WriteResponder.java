@@ -124,6 +124,11 @@ final class WriteResponder implements Waiter {
   }
 
   @Override
+  public int connection() {
+    return exchange.connectionNumber();
+  }
+
+  @Override
   public void onDuplicate() {
     replayed = true;
   }
