@@ -36,9 +36,11 @@ public final class Query {
     this.ends = new int[pairs];
     this.nameEnds = new int[pairs];
     this.values = new String[pairs];
+    int equalsSign = -1; // searched once for all pairs without one, which keeps this linear
     for (int pair = 0; pair < pairs; pair++) {
       ends[pair] = indexOrEnd('&', start(pair));
-      nameEnds[pair] = Math.min(ends[pair], indexOrEnd('=', start(pair)));
+      equalsSign = equalsSign < start(pair) ? indexOrEnd('=', start(pair)) : equalsSign;
+      nameEnds[pair] = Math.min(ends[pair], equalsSign);
     }
   }
 
