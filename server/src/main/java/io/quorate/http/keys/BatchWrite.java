@@ -68,7 +68,8 @@ public final class BatchWrite implements Action {
     }
     long now = exchange.startNanos(System.nanoTime());
     WriteResponder responder =
-        new WriteResponder(exchange, options.responses(responses), counts, now, redispatch);
+        new WriteResponder(
+            exchange, leader.store(), options.responses(responses), counts, now, redispatch);
     leader.write(options.request(changes, now, responder));
   }
 

@@ -81,7 +81,8 @@ public final class LeaderWrite implements Action {
           exchange, List.of(change), head.options(), format, leader, counts, redispatch);
       return;
     }
-    WriteResponder responder = new WriteResponder(exchange, format, counts, now, redispatch);
+    WriteResponder responder =
+        new WriteResponder(exchange, leader.store(), format, counts, now, redispatch);
     leader.write(head.options().request(List.of(change), now, responder));
   }
 

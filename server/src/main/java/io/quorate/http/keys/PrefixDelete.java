@@ -210,7 +210,8 @@ public final class PrefixDelete implements Action {
       this.next = next;
       this.pageBytes = found.stream().mapToLong(key -> KEY_BYTES + key.bytes().length).sum();
       this.responder =
-          new WriteResponder(exchange, options.responses(this), counts, startNanos, redispatch);
+          new WriteResponder(
+              exchange, leader.store(), options.responses(this), counts, startNanos, redispatch);
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Waiter;
 import io.quorate.core.kv.WriteResult;
 import io.quorate.core.queue.WaitingWrite;
+import io.quorate.core.store.Store;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpCounts;
@@ -42,8 +43,11 @@ final class WaitingRequest implements Waiter, WaitingWrite.Listener {
   /** For {@link #redispatch}. Empty without one, and once the leader has taken the request. */
   private byte[] body;
 
-  /** How much of the body is retained beyond the request's changes. */
-  private int bodyBytes;
+  /** The heap that the core does not count: first of the body, then of {@link #changeBytes}. */
+  private long uncountedBytes;
+
+  /** The heap of the changes. They outlast the proposal, because a disconnect may revoke them. */
+  private final long changeBytes;
 
   /** Gets its ticket before any outcome. */
   private WaitParameters parameters;
@@ -53,6 +57,8 @@ final class WaitingRequest implements Waiter, WaitingWrite.Listener {
 
   private WaitingRequest(
       Exchange exchange,
+      List<Change> changes,
+      Store store,
       WaitParameters parameters,
       WriteResponder.ResponseFormat format,
       HttpCounts counts,
@@ -62,9 +68,10 @@ final class WaitingRequest implements Waiter, WaitingWrite.Listener {
     this.format = format;
     this.redispatch = redispatch;
     this.body = redispatch == null ? NO_BODY : exchange.body();
-    this.bodyBytes = redispatch == null ? 0 : WriteResponder.extraBodyBytes(exchange);
+    this.uncountedBytes = redispatch == null ? 0 : WriteResponder.extraBodyBytes(exchange, store);
+    this.changeBytes = changes.stream().mapToLong(Change::heapBytes).sum();
     this.startNanos = exchange.startNanos(System.nanoTime());
-    this.responder = new WriteResponder(exchange, format, counts, startNanos, null);
+    this.responder = new WriteResponder(exchange, store, format, counts, startNanos, null);
   }
 
   /**
@@ -92,7 +99,7 @@ final class WaitingRequest implements Waiter, WaitingWrite.Listener {
     if (errors.any()) {
       exchange.refuse(errors);
     } else {
-      new WaitingRequest(exchange, parameters, format, counts, redispatch)
+      new WaitingRequest(exchange, changes, leader.store(), parameters, format, counts, redispatch)
           .enqueue(changes, options, leader);
     }
   }
@@ -126,12 +133,12 @@ final class WaitingRequest implements Waiter, WaitingWrite.Listener {
   public void onProposed(long nowNanos) {
     responder.measureFrom(nowNanos);
     body = NO_BODY;
-    bodyBytes = 0;
+    uncountedBytes = changeBytes;
   }
 
   @Override
   public long heapBytes() {
-    return BYTES + responder.heapBytes() + bodyBytes;
+    return BYTES + responder.heapBytes() + uncountedBytes;
   }
 
   @Override
@@ -161,6 +168,8 @@ final class WaitingRequest implements Waiter, WaitingWrite.Listener {
   public void refused(Refusal refusal) {
     onConnection(
         () -> {
+          // The response may wait behind another, and must not retain the ended write.
+          exchange.whenDropped(() -> {});
           boolean moved = refusal.kind() == Refusal.Kind.MOVED;
           if (moved) {
             exchange.setQuery(parameters.resume(exchange.query(), System.nanoTime() - startNanos));

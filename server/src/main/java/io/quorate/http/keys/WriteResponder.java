@@ -4,6 +4,7 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.kv.Waiter;
 import io.quorate.core.kv.WriteResult;
+import io.quorate.core.store.Store;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpCounts;
@@ -70,7 +71,7 @@ final class WriteResponder implements Waiter {
   private final long requestBytes;
 
   /** The body that {@link #redispatch} retains beyond the request's changes. */
-  private final int bodyBytes;
+  private final long bodyBytes;
 
   private boolean replayed;
 
@@ -81,6 +82,7 @@ final class WriteResponder implements Waiter {
    */
   WriteResponder(
       Exchange exchange,
+      Store store,
       ResponseFormat format,
       HttpCounts counts,
       long startNanos,
@@ -91,12 +93,13 @@ final class WriteResponder implements Waiter {
     this.startNanos = startNanos;
     this.redispatch = currentRole == null ? null : redispatch(exchange, startNanos, currentRole);
     this.requestBytes = BYTES + exchange.heapBytes() + format.formatBytes();
-    this.bodyBytes = currentRole == null ? 0 : extraBodyBytes(exchange);
+    this.bodyBytes = currentRole == null ? 0 : extraBodyBytes(exchange, store);
   }
 
   /** The body of a PUT is its change's value. That of a batch is retained a second time. */
-  static int extraBodyBytes(Exchange exchange) {
-    return exchange.method().equals(HttpMethod.PUT) ? 0 : exchange.body().length;
+  static long extraBodyBytes(Exchange exchange, Store store) {
+    byte[] body = exchange.body();
+    return exchange.method().equals(HttpMethod.PUT) ? 0 : body.length + store.paddingBytes(body);
   }
 
   private static Runnable redispatch(Exchange exchange, long startNanos, Action currentRole) {
