@@ -46,7 +46,7 @@ public record Condition(@Nullable EntityTags match, @Nullable EntityTags noneMat
     return matches(entry) && matchesNone(entry);
   }
 
-  long heapBytes() {
+  public long heapBytes() {
     return heapBytes(match) + heapBytes(noneMatch);
   }
 

@@ -6,6 +6,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Responds to a request when the replica's result is available. */
 public final class AsyncResponse {
@@ -36,13 +37,29 @@ public final class AsyncResponse {
                 return null; // the client has disconnected
               }
               if (isCausedBy(failure, RejectedExecutionException.class)) {
-                exchange.refuse(
-                    Problem.unavailable("too many requests of this kind are waiting already"));
+                exchange.refuse(WaitBudget.full());
               } else {
                 exchange.fail(failure);
               }
               return null;
             });
+  }
+
+  /**
+   * As {@link #then}, for a wait that is charged to the {@link WaitBudget}. If that is full, the
+   * wait does not start, and the request gets 503.
+   *
+   * @param parsedBytes the heap that {@code next} retains beyond the exchange
+   */
+  public static <T> void afterWait(
+      Exchange exchange, long parsedBytes, Supplier<CompletionStage<T>> wait, Consumer<T> next) {
+    if (exchange.waits().isFull()) {
+      exchange.refuse(WaitBudget.full());
+      return;
+    }
+    CompletionStage<T> stage = wait.get();
+    Runnable release = exchange.waits().charge(exchange.heapBytes() + parsedBytes);
+    then(exchange, stage.whenComplete((result, failure) -> release.run()), next);
   }
 
   private static boolean isCausedBy(Throwable failure, Class<? extends Throwable> type) {

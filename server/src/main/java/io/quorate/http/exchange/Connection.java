@@ -22,4 +22,7 @@ public interface Connection {
   ConnectionActivity traffic();
 
   Caller caller();
+
+  /** The budget that all connections of the node share. */
+  WaitBudget waits();
 }

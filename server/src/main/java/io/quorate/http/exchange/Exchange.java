@@ -44,6 +44,12 @@ public final class Exchange {
   /** The heap of a header field, beyond its name and value. */
   private static final long FIELD_BYTES = 120;
 
+  /** A completed request keeps a head that retains no more than this. */
+  private static final long SMALL_HEAD_BYTES = 2048;
+
+  /** A query of this length may retain {@link #SMALL_HEAD_BYTES}. */
+  private static final int SMALL_QUERY_LENGTH = 256;
+
   private final Connection connection;
   private final HttpMethod method;
   private final HttpHeaders headers;
@@ -305,6 +311,29 @@ public final class Exchange {
     return bytes;
   }
 
+  /**
+   * Drops the parts of a large head that the encoding of the response does not use. No budget
+   * covers a completed request whose response waits behind another.
+   */
+  public void shrink() {
+    dropBody();
+    if (head == null
+        ? fastPathQuery.text().length() <= SMALL_QUERY_LENGTH
+        : head.decoderResult().isFailure() || heapBytes() <= SMALL_HEAD_BYTES) {
+      return;
+    }
+    String wait = isWaitingWrite() ? "wait&" : "";
+    setQuery(new Query(wait + IgnoredParameters.reportedNames(this)));
+    if (head != null) {
+      head.setUri(target().raw());
+      String origin = headers.get(HttpHeaderNames.ORIGIN);
+      headers.clear();
+      if (origin != null) {
+        headers.set(HttpHeaderNames.ORIGIN, origin);
+      }
+    }
+  }
+
   /** Whether an earlier write of keys on this connection has no response yet. */
   public boolean followsPendingWrite() {
     return connection.hasPendingWriteBefore(this);
@@ -333,6 +362,11 @@ public final class Exchange {
   /** Returns the remote end of the connection. */
   public Caller caller() {
     return connection.caller();
+  }
+
+  /** Returns the node's budget for requests that wait outside the core. */
+  public WaitBudget waits() {
+    return connection.waits();
   }
 
   /** Marks this administrative request for the audit log. */

@@ -9,7 +9,8 @@ import java.util.concurrent.TimeUnit;
  * @param maxReplicationBytes maximum body size of a request under {@code /v1/replication/}
  * @param maxReceivedBytes total memory for bodies being received, beyond which requests get 503.
  *     One body of maximum size always fits. Requests under {@code /v1/replication/} have a separate
- *     budget of the same size, which fits at least two of their largest bodies
+ *     budget of the same size, which fits at least two of their largest bodies. So has the {@link
+ *     WaitBudget}
  * @param maxInitialLineBytes maximum length of the request line, beyond which the response is 414
  * @param maxHeaderBytes maximum total size of the headers, beyond which the response is 431
  * @param maxConnections maximum open connections; further ones serve only peers, health checks and

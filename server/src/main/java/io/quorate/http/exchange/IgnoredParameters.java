@@ -50,10 +50,20 @@ public final class IgnoredParameters {
 
   /** Returns the header line with its CRLF, or an empty string if no parameter was ignored. */
   public static AsciiString field(Exchange exchange) {
+    List<String> ignored = names(exchange);
+    return ignored.isEmpty() ? AsciiString.EMPTY_STRING : Response.field(NAME, join(ignored));
+  }
+
+  /** Returns a short query for which {@link #field} is the same. */
+  static String reportedNames(Exchange exchange) {
+    String all = String.join("&", names(exchange));
+    return all.substring(0, Math.min(all.length(), 2 * MAX_CHARACTERS));
+  }
+
+  private static List<String> names(Exchange exchange) {
     Query query = exchange.query();
     List<String> known = query.isEmpty() ? null : knownParameters(exchange);
-    List<String> ignored = known == null ? List.of() : query.namesExcept(known);
-    return ignored.isEmpty() ? AsciiString.EMPTY_STRING : Response.field(NAME, join(ignored));
+    return known == null ? List.of() : query.namesExcept(known);
   }
 
   /** Null for a route that reports nothing. */

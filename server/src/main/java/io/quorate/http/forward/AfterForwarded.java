@@ -4,7 +4,6 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Response;
-import io.quorate.http.request.BodyLimitHandler;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,10 +16,8 @@ public record AfterForwarded(Action write, Forwarding forwarding) implements Act
     ForwardQueue queue = forwarding.queues().existing(exchange);
     if (queue == null) {
       write.handle(exchange);
-    } else if (forwarding.bodies().reserve(exchange.body().length)) {
+    } else if (ForwardedRequest.admit(exchange, forwarding.bodies())) {
       queue.add(exchange, forwarding.bodies(), write);
-    } else {
-      exchange.respond(BodyLimitHandler.overBudget(exchange));
     }
   }
 

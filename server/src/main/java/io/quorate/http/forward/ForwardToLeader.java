@@ -5,7 +5,6 @@ import io.quorate.http.exchange.BodyBudget;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Response;
 import io.quorate.http.keys.RedirectToLeader;
-import io.quorate.http.request.BodyLimitHandler;
 import io.quorate.replication.api.FollowerReplica;
 import org.jspecify.annotations.Nullable;
 
@@ -36,8 +35,7 @@ public final class ForwardToLeader implements Action {
       redirect.handle(exchange); // prevents forwarding loops
       return;
     }
-    if (!bodies.reserve(exchange.body().length)) {
-      exchange.respond(BodyLimitHandler.overBudget(exchange));
+    if (!ForwardedRequest.admit(exchange, bodies)) {
       return;
     }
     if (follower.isRemoved()) {

@@ -7,9 +7,12 @@ import io.netty.handler.codec.http.HttpStatusClass;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.BodyBudget;
 import io.quorate.http.exchange.Exchange;
+import io.quorate.http.exchange.Permission;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.RequestOutcome;
 import io.quorate.http.exchange.Response;
+import io.quorate.http.exchange.WaitBudget;
+import io.quorate.http.request.BodyLimitHandler;
 import io.quorate.http.text.Parameters;
 import io.quorate.http.text.Query;
 import io.quorate.http.text.ValidationErrors;
@@ -59,6 +62,9 @@ final class ForwardedRequest {
   /** Null unless the request is a valid waiting write. */
   private @Nullable WaitParameters wait;
 
+  /** Credits the head to the node's budget of waits. Null once that is done. */
+  private @Nullable Runnable releaseHead;
+
   private byte[] body;
   private long sentNanos;
 
@@ -80,6 +86,7 @@ final class ForwardedRequest {
     this.body = exchange.body();
     this.bodies = bodies;
     this.local = local;
+    this.releaseHead = exchange.waits().charge(exchange.heapBytes());
     long now = System.nanoTime();
     this.startNanos = exchange.startNanos(now);
     this.waited = startNanos != now;
@@ -88,6 +95,22 @@ final class ForwardedRequest {
         Parameters.timeoutNanos(exchange.query(), defaultTimeoutNanos, new ValidationErrors());
     this.wait = exchange.isWaitingWrite() ? parseWait(exchange.query()) : null;
     this.deadlineNanos = startNanos + waitNanos() + timeoutNanos;
+  }
+
+  /**
+   * Reserves the body of a request that is about to be queued, or refuses the request. Waiting
+   * clients do not keep administrators out.
+   */
+  static boolean admit(Exchange exchange, BodyBudget bodies) {
+    if (exchange.waits().isFull() && exchange.match().permission() != Permission.ADMIN) {
+      exchange.refuse(WaitBudget.full());
+      return false;
+    }
+    if (!bodies.reserve(exchange.body().length)) {
+      exchange.respond(BodyLimitHandler.overBudget(exchange));
+      return false;
+    }
+    return true;
   }
 
   private static @Nullable WaitParameters parseWait(Query query) {
@@ -248,5 +271,9 @@ final class ForwardedRequest {
   void release() {
     bodies.release(body.length);
     body = NO_BODY;
+    if (releaseHead != null) {
+      releaseHead.run();
+      releaseHead = null;
+    }
   }
 }

@@ -18,10 +18,14 @@ record BatchRead(
 
   void start() {
     if (leader.isBetweenLeaders()) {
-      LeaderRead.whenServing(exchange, leader, () -> read(LeaderRead.NO_CUTOFF));
+      LeaderRead.whenServing(exchange, leader, heapBytes(), () -> read(LeaderRead.NO_CUTOFF));
     } else {
       read(LeaderRead.NO_CUTOFF);
     }
+  }
+
+  private long heapBytes() {
+    return responses.formatBytes() + changes.stream().mapToLong(Change::heapBytes).sum();
   }
 
   private void read(long cutoffMillis) {
@@ -39,9 +43,11 @@ record BatchRead(
   private void respond(ReadOnlyBatch outcome, long timeMillis) {
     ServingState serving = leader.confirmedReadState();
     if (!serving.isServing()) {
-      LeaderRead.refuseOrRepeat(exchange, leader, serving, () -> read(LeaderRead.NO_CUTOFF));
+      LeaderRead.refuseOrRepeat(
+          exchange, leader, serving, heapBytes(), () -> read(LeaderRead.NO_CUTOFF));
     } else if (outcome instanceof ReadOnlyBatch.Undecided undecided) {
-      LeaderRead.awaitExpiry(exchange, leader, undecided.expired(), () -> read(timeMillis));
+      LeaderRead.awaitExpiry(
+          exchange, leader, undecided.expired(), heapBytes(), () -> read(timeMillis));
     } else if (outcome instanceof ReadOnlyBatch.Refused refused) {
       exchange.refuse(responses.refused(refused.refusal(), exchange));
     } else if (outcome instanceof ReadOnlyBatch.Done done) {

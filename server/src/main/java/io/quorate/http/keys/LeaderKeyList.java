@@ -44,7 +44,7 @@ public final class LeaderKeyList implements Action {
       Exchange exchange, LeaderReplica leader, KeyListRequest read, Consumer<KeyPage> use) {
     Listing listing = new Listing(exchange, leader, read, use);
     if (leader.isBetweenLeaders()) {
-      LeaderRead.whenServing(exchange, leader, listing);
+      LeaderRead.whenServing(exchange, leader, 0, listing);
     } else {
       listing.run();
     }
@@ -83,7 +83,7 @@ public final class LeaderKeyList implements Action {
       boolean local = read.consistency() == Consistency.LOCAL;
       ServingState serving = local ? leader.servingState() : leader.confirmedReadState();
       if (!serving.isServing()) {
-        LeaderRead.refuseOrRepeat(exchange, leader, serving, this);
+        LeaderRead.refuseOrRepeat(exchange, leader, serving, 0, this);
       } else if (local) {
         use.accept(page);
       } else {
@@ -105,7 +105,7 @@ public final class LeaderKeyList implements Action {
         use.accept(page);
       } else {
         last = page.next();
-        LeaderRead.awaitExpiry(exchange, leader, expired, this);
+        LeaderRead.awaitExpiry(exchange, leader, expired, 0, this);
       }
     }
   }

@@ -38,7 +38,7 @@ public final class LeaderRead implements Action {
     if (errors.any()) {
       exchange.refuse(errors);
     } else if (leader.isBetweenLeaders()) {
-      whenServing(exchange, leader, () -> read(exchange, read));
+      whenServing(exchange, leader, read.heapBytes(), () -> read(exchange, read));
     } else {
       read(exchange, read);
     }
@@ -48,16 +48,23 @@ public final class LeaderRead implements Action {
     MinVersion.whenReached(exchange, leader, read, () -> readAndCheck(exchange, read, NO_CUTOFF));
   }
 
-  /** Defers a read until a leader is serving, during an election or just after this node won it. */
-  static void whenServing(Exchange exchange, LeaderReplica leader, Runnable reading) {
+  /**
+   * Defers a read until a leader is serving, during an election or just after this node won it.
+   *
+   * @param parsedBytes the heap that {@code reading} retains beyond the exchange
+   */
+  static void whenServing(
+      Exchange exchange, LeaderReplica leader, long parsedBytes, Runnable reading) {
     long timeoutNanos = deadlineNanos(exchange, leader) - System.nanoTime();
-    AsyncResponse.then(
+    AsyncResponse.afterWait(
         exchange,
-        leader
-            .node()
-            .leaderSearch()
-            .await(timeoutNanos)
-            .thenApplyAsync(Optional::isPresent, exchange.loop()),
+        parsedBytes,
+        () ->
+            leader
+                .node()
+                .leaderSearch()
+                .await(timeoutNanos)
+                .thenApplyAsync(Optional::isPresent, exchange.loop()),
         found -> reading.run());
   }
 
@@ -75,7 +82,11 @@ public final class LeaderRead implements Action {
    * is renewed in time.
    */
   static void refuseOrRepeat(
-      Exchange exchange, LeaderReplica leader, ServingState serving, Runnable reading) {
+      Exchange exchange,
+      LeaderReplica leader,
+      ServingState serving,
+      long parsedBytes,
+      Runnable reading) {
     if (serving != ServingState.Basic.READ_LEASE_EXPIRED) {
       exchange.refuse(refused(serving));
       return;
@@ -83,7 +94,7 @@ public final class LeaderRead implements Action {
     AsyncResponse.then(
         exchange,
         leader
-            .awaitReadLease(deadlineNanos(exchange, leader), exchange.heapBytes())
+            .awaitReadLease(deadlineNanos(exchange, leader), exchange.heapBytes() + parsedBytes)
             .thenApplyAsync(Function.identity(), exchange.loop()),
         renewed -> {
           if (renewed) {
@@ -99,9 +110,13 @@ public final class LeaderRead implements Action {
    * refuses it after its timeout.
    */
   static void awaitExpiry(
-      Exchange exchange, LeaderReplica leader, List<Key> expired, Runnable reading) {
+      Exchange exchange,
+      LeaderReplica leader,
+      List<Key> expired,
+      long parsedBytes,
+      Runnable reading) {
     if (!exchange.loop().inEventLoop()) {
-      exchange.loop().execute(() -> awaitExpiry(exchange, leader, expired, reading));
+      exchange.loop().execute(() -> awaitExpiry(exchange, leader, expired, parsedBytes, reading));
       return;
     }
     long nowNanos = System.nanoTime();
@@ -112,13 +127,19 @@ public final class LeaderRead implements Action {
               "a value has expired, but its delete or renewal was not confirmed in time; check the followers and the leader's disk, or read with consistency=local"));
       return;
     }
-    CompletableFuture<?> retry =
-        leader
-            .deleteExpired(expired, deadlineNanos)
-            .thenApplyAsync(done -> true, exchange.loop())
-            .toCompletableFuture();
-    exchange.whenDropped(() -> retry.cancel(false));
-    AsyncResponse.then(exchange, retry, done -> reading.run());
+    AsyncResponse.afterWait(
+        exchange,
+        parsedBytes + (long) Integer.BYTES * expired.size(),
+        () -> {
+          CompletableFuture<Boolean> retry =
+              leader
+                  .deleteExpired(expired, deadlineNanos)
+                  .thenApplyAsync(done -> true, exchange.loop())
+                  .toCompletableFuture();
+          exchange.whenDropped(() -> retry.cancel(false));
+          return retry;
+        },
+        done -> reading.run());
   }
 
   /** Refuses the read unless the leader serves. Until it does, its store hides inherited values. */
@@ -147,13 +168,23 @@ public final class LeaderRead implements Action {
     // leader confirm a write before the value is read.
     ServingState serving = local ? leader.servingState() : leader.confirmedReadState();
     if (!serving.isServing()) {
-      refuseOrRepeat(exchange, leader, serving, () -> readAndCheck(exchange, read, cutoffMillis));
+      refuseOrRepeat(
+          exchange,
+          leader,
+          serving,
+          read.heapBytes(),
+          () -> readAndCheck(exchange, read, cutoffMillis));
       return;
     }
     if (!local && entry != null && entry.isEphemeral()) {
       long timeMillis = Math.min(cutoffMillis, leader.clusterMillis());
       if (Presence.of(leader.store(), key, entry, timeMillis) == Presence.UNDECIDED) {
-        awaitExpiry(exchange, leader, List.of(key), () -> readAndCheck(exchange, read, timeMillis));
+        awaitExpiry(
+            exchange,
+            leader,
+            List.of(key),
+            read.heapBytes(),
+            () -> readAndCheck(exchange, read, timeMillis));
         return;
       }
     }

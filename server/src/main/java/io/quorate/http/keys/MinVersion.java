@@ -27,7 +27,9 @@ final class MinVersion {
     long now = System.nanoTime();
     long remainingNanos = Math.max(0, read.timeoutNanos() - (now - exchange.startNanos(now)));
     CompletableFuture<VersionWaitOutcome> awaited =
-        replica.node().awaitVersion(revision, remainingNanos, exchange.heapBytes());
+        replica
+            .node()
+            .awaitVersion(revision, remainingNanos, exchange.heapBytes() + read.heapBytes());
     exchange.whenDropped(() -> awaited.cancel(false));
     AsyncResponse.then(
         exchange,

@@ -43,4 +43,9 @@ record ReadRequest(
     Optional<Revision> minVersion = Parameters.revision(query, "min_version", errors);
     return new ReadRequest(key, consistency, condition, minVersion, timeoutNanos);
   }
+
+  /** The heap of the parts whose size the client chooses. */
+  long heapBytes() {
+    return key.bytes().length + condition.heapBytes();
+  }
 }

@@ -41,7 +41,11 @@ public final class RedirectToLeader implements Action {
     long timeoutNanos =
         Parameters.timeoutNanos(
             exchange.query(), follower.defaultTimeoutNanos(), new ValidationErrors());
-    AsyncResponse.respond(exchange, search.await(timeoutNanos), found -> redirect(exchange, found));
+    AsyncResponse.afterWait(
+        exchange,
+        0,
+        () -> search.await(timeoutNanos),
+        found -> exchange.respond(redirect(exchange, found)));
   }
 
   @Override

@@ -19,6 +19,7 @@ import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.exchange.HttpOptions;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.Response;
+import io.quorate.http.exchange.WaitBudget;
 import io.quorate.http.request.RequestDecoder;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
@@ -262,6 +263,11 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
   @Override
   public Caller caller() {
     return caller;
+  }
+
+  @Override
+  public WaitBudget waits() {
+    return nodeLoad.waits();
   }
 
   /** Discards all further input, because the request boundaries are lost. */

@@ -5,6 +5,7 @@ import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpOptions;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.RequestOutcome;
+import io.quorate.http.exchange.WaitBudget;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -20,10 +21,16 @@ public final class NodeLoad {
   private final long maxResponseBytes;
   private final AtomicInteger requests = new AtomicInteger();
   private final AtomicLong responseBytes = new AtomicLong();
+  private final WaitBudget waits;
 
   public NodeLoad(HttpOptions options) {
     this.maxRequests = options.maxRequests();
     this.maxResponseBytes = options.maxResponseBytes();
+    this.waits = new WaitBudget(options.maxReceivedBytes());
+  }
+
+  WaitBudget waits() {
+    return waits;
   }
 
   void addRequests(int delta) {

@@ -60,6 +60,9 @@ final class PendingRequests {
   void setResponse(Exchange exchange, Response response) {
     exchange.setResponse(response);
     heldBytes += response.retainedBytes();
+    if (!exchange.equals(queue.peek())) {
+      exchange.shrink();
+    }
   }
 
   /**
