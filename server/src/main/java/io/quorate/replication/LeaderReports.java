@@ -286,14 +286,7 @@ final class LeaderReports {
     if (!view.connected()) {
       return "is not connected" + (problem == null ? "" : " and " + problem);
     }
-    if (view.lag() > 0) {
-      return "is " + view.lag() + " versions behind";
-    }
-    LeaderStatus.Pending waiting = leader.writes().status().heldBackBy();
-    return "has caught up"
-        + (waiting == null
-            ? ""
-            : ", and write " + waiting.last().revision() + " waits for its quorum");
+    return view.lag() > 0 ? "is " + view.lag() + " versions behind" : "has caught up";
   }
 
   WriteReport write(WriteView write) {

@@ -232,16 +232,14 @@ final class LeadershipChangeTest {
   }
 
   @Test
-  void refusedSwitchoverNamesTheWriteItWaitedFor() {
+  void switchoverDoesNotWaitForAWriteThatNeedsAFollowerThatIsCutOff() {
     third.cutOff();
     ThreeNodes.RecordingWaiter outcome = new ThreeNodes.RecordingWaiter();
     LeaderReplica leader = first.leader();
     leader.write(ThreeNodes.request("k", "v", 2, outcome));
     await().until(() -> holds(second, "k", "v"));
-    ClusterChangeResult refused = join(leader.switchOver("second", SHORT_NANOS));
-    assertThat(((ClusterChangeResult.Refused) refused).reason())
-        .startsWith("second: ")
-        .endsWith("; it has caught up, and write 1.1 waits for its quorum");
+    assertThat(join(leader.switchOver("second", TIMEOUT_NANOS)))
+        .isInstanceOf(ClusterChangeResult.Transferred.class);
   }
 
   private @Nullable String problemOf(String follower) {
