@@ -54,6 +54,24 @@ final class RareMutantsTest {
               "&& minimum.allowsServing()",
               ""),
           Mutant.of(
+              "a leader without the cluster time ignores that of its peers",
+              "restarted-leader-clock.txt",
+              "ClusterClock.java",
+              "if (!certain) { syncToLeader(",
+              "if (clusterMillis == 0) { syncToLeader("),
+          Mutant.of(
+              "smaller quorums are accepted while the minimum rises",
+              "story.MinimumRaiseTest#higherMinimumAppliesToWritesBeforeItsPolicyIsIssued",
+              "MinimumQuorum.java",
+              "return raise == null ? ceiling : Math.max(ceiling, raise.minimum());",
+              "return ceiling;"),
+          Mutant.of(
+              "an acknowledgement of a dead incarnation counts",
+              "late-acknowledgement.txt",
+              "Replicator.java",
+              "if (follower.isRetired(reply.process())) { return false;",
+              "if (follower.isRetired(reply.process())) { return reply.verdict() == Reply.Verdict.ACCEPTED;"),
+          Mutant.of(
               "waiters take the whole budget",
               "queue.WriteQueueTest#waitersThatFillTheirShareOfTheHeapDoNotKeepTheReleaseOut",
               "RequestBudget.java",
@@ -119,6 +137,12 @@ final class RareMutantsTest {
               "Confirmer.java",
               "long reachable = followers.reachableMask();",
               "long reachable = streaming;"),
+          Mutant.of(
+              "transaction: a blocked write is forgotten",
+              "stuck-transaction.txt",
+              "VisibilityOrder.java",
+              "unblocked.addAll(waiting);",
+              ""),
           Mutant.of(
               "a renewal waits for a reserved place",
               "queue.WriteQueueTest#renewalPassesAReservedPlaceThatChecksItsKey",

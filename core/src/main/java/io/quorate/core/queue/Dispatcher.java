@@ -251,7 +251,10 @@ final class Dispatcher {
     }
   }
 
-  /** Holds back a write that may free a key, so that it shares its round trip with the grant. */
+  /**
+   * Holds back a write that may free a key, so that it shares its round trip with the next
+   * holder's.
+   */
   private boolean onAppended(Key key, Leader leader) {
     if (!lines.involves(key)) {
       return false;

@@ -43,6 +43,9 @@ public final class PendingResponses {
   /** What they are charged for. */
   private long stuckBytes;
 
+  /** How many {@link Evidence.Visible} are awaited. Saves hashing the key of every write. */
+  private int awaitedKeys;
+
   private int writes;
   private int reads;
 
@@ -180,7 +183,9 @@ public final class PendingResponses {
 
   /** A leader has made this mutation visible. */
   public void signalVisible(Mutation mutation) {
-    signal(new Evidence.Visible(mutation.key()), mutation.version());
+    if (awaitedKeys > 0) {
+      signal(new Evidence.Visible(mutation.key()), mutation.version());
+    }
     if (awaitsRevisions()) {
       signal(new Evidence.Reached(mutation.revision()));
     }
@@ -272,6 +277,8 @@ public final class PendingResponses {
       oldest.previous = response;
     } else if (evidence instanceof Evidence.Reached reached) {
       awaitedRevisions.add(reached.revision());
+    } else if (evidence instanceof Evidence.Visible) {
+      awaitedKeys++;
     }
   }
 
@@ -282,6 +289,8 @@ public final class PendingResponses {
       oldestByEvidence.remove(evidence);
       if (evidence instanceof Evidence.Reached reached) {
         awaitedRevisions.remove(reached.revision());
+      } else if (evidence instanceof Evidence.Visible) {
+        awaitedKeys--;
       }
       return;
     }

@@ -55,6 +55,7 @@ final class Write {
   private final long epoch;
   private final long expiresAtMillis;
   private final int mutationCount;
+  private final int sizeBytes;
 
   /** Counts of nodes are bytes, because every request allocates one of these objects. */
   private final byte writeQuorum;
@@ -104,6 +105,7 @@ final class Write {
     this.epoch = last.epoch();
     this.expiresAtMillis = last.attributes().expiresAtMillis();
     this.mutationCount = mutations.size();
+    this.sizeBytes = (int) Mutation.sizeBytes(mutations);
     this.writeQuorum = (byte) writeQuorum;
   }
 
@@ -173,16 +175,15 @@ final class Write {
     return last().attributes().expiry();
   }
 
-  long sizeBytes() {
-    return Mutation.sizeBytes(mutations);
+  int sizeBytes() {
+    return sizeBytes;
   }
 
   /** The heap that the write retains while it is pending. */
   long heapBytes(Store store) {
-    long bytes = BYTES + reads.heapBytes();
+    long bytes = BYTES + sizeBytes + reads.heapBytes();
     for (int i = 0; i < mutations.size(); i++) {
-      Mutation mutation = mutations.get(i);
-      bytes += MUTATION_BYTES + mutation.sizeBytes() + store.paddingBytes(mutation.value());
+      bytes += MUTATION_BYTES + store.paddingBytes(mutations.get(i).value());
     }
     return isTransaction()
         ? bytes + ORDERED_KEY_BYTES * (mutations.size() + reads.all().size())

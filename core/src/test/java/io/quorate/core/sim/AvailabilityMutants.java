@@ -35,12 +35,6 @@ final class AvailabilityMutants {
             "return followers.holding(current.version()) >= minimum",
             "return minimum > 0"),
         Mutant.of(
-            "smaller quorums are accepted while the minimum rises",
-            Invariant.MINIMUM_HOLDS,
-            "MinimumQuorum.java",
-            "return raise == null ? ceiling : Math.max(ceiling, raise.minimum());",
-            "return ceiling;"),
-        Mutant.of(
             "a late heartbeat takes back a policy",
             Invariant.MINIMUM_HOLDS,
             "PeerRequestHandler.java",

@@ -129,6 +129,11 @@ final class ClientRequest implements Waiter {
   }
 
   @Override
+  public void onProposed(long nowNanos) {
+    oracle.observePolicy(node);
+  }
+
+  @Override
   public void onDuplicate() {
     replayed = true;
     oracle.observeAppended(node);

@@ -125,6 +125,15 @@ final class Oracle {
     observeEntered(node);
   }
 
+  /** A leader may issue a policy, and then append queued writes in the same step. */
+  void observePolicy(SimNode node) {
+    Ledger ledger = ledgerOf(node);
+    if (ledger != null && !ledger.policy.equals(node.node().state().policy())) {
+      observeAppended(node);
+      minimum.observe(node, ledger);
+    }
+  }
+
   /** A leader may issue a policy in the same step in which it resigns. */
   private void observeLastPolicy(SimNode node) {
     NodeState state = node.node().state();

@@ -57,7 +57,7 @@ final class ReadLeaseCheck {
     }
   }
 
-  /** Checks the reply to a vote request that the node has not granted before. */
+  /** Checks the reply to a vote request for which the node has not voted before. */
   static void onVoteReply(VoteRequest request, Reply reply) {
     if (reply.verdict() == Reply.Verdict.ACCEPTED
         && reply.readLeaseLeftNanos() > 0

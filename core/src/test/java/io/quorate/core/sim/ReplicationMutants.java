@@ -18,13 +18,6 @@ final class ReplicationMutants {
             "acknowledgedBy |= 1L << follower;",
             "acknowledgedBy |= 1L << ((acknowledgedBy >> follower & 1) == 0 ? follower : 63);"),
         Mutant.of(
-            "an acknowledgement of a dead incarnation counts",
-            Invariant.LIMITS,
-            "Replicator.java",
-            "if (follower.isRetired(reply.process())) { return false;",
-            "if (follower.isRetired(reply.process())) { return reply.verdict() == "
-                + "Reply.Verdict.ACCEPTED;"),
-        Mutant.of(
             "replies of a dead incarnation and to a lost heartbeat are accepted",
             Invariant.OUTBOX,
             "Replicator.java",

@@ -97,12 +97,6 @@ final class TransactionMutants {
             "return write.reads().results();",
             "return new Results(List.of(), receipt.sums());"),
         Mutant.of(
-            "transaction: a blocked write is forgotten",
-            Invariant.CONVERGENCE,
-            "VisibilityOrder.java",
-            "unblocked.addAll(waiting);",
-            ""),
-        Mutant.of(
             "transaction: a read-only batch sees pending writes",
             Invariant.RESULTS,
             "ReadOnlyBatch.java",

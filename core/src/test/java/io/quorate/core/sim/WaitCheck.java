@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Checks waiting writes. A waiter is ready while all its keys are absent. No later write overtakes
@@ -244,11 +245,20 @@ final class WaitCheck {
       return;
     }
     Ledger ledger = world.oracle.ledgerOf(node);
+    if (ledger == null) {
+      return;
+    }
+    List<WaitingClient> inLine =
+        at(node).stream().filter(other -> other.queued || mayBeReserved(other)).toList();
+    Predicate<ClientRequest> isBehindWaiter =
+        request -> inLine.stream().anyMatch(other -> isAhead(other, request, ledger));
+    // A write without a wait that is behind a waiter is itself ahead at its other keys.
     client.mayYield =
-        ledger != null
-            && at(node).stream()
-                .filter(other -> other.queued || mayBeReserved(other))
-                .anyMatch(other -> isAhead(other, client.request, ledger));
+        isBehindWaiter.test(client.request)
+            || node.pendingRequests.stream()
+                .filter(earlier -> earlier.number < client.request.number)
+                .filter(earlier -> !Collections.disjoint(keys(earlier), keys(client.request)))
+                .anyMatch(isBehindWaiter);
   }
 
   /** Whether the request is a last attempt that may be refused although its conditions hold. */

@@ -63,6 +63,7 @@ final class WaitingClient implements Waiter, WaitingWrite.Listener {
   public void onProposed(long nowNanos) {
     queued = false;
     check.proposed(this, nowNanos);
+    request.onProposed(nowNanos);
     request.node.pendingRequests.add(request);
   }
 

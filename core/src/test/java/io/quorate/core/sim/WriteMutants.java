@@ -51,12 +51,6 @@ final class WriteMutants {
             "failStop.run(() -> clock.syncToLeader(clusterMillis, nowNanos));",
             ""),
         Mutant.of(
-            "a leader without the cluster time ignores that of its peers",
-            Invariant.EXPIRY,
-            "ClusterClock.java",
-            "if (!certain) { syncToLeader(",
-            "if (clusterMillis == 0) { syncToLeader("),
-        Mutant.of(
             "the saved cluster time is ignored at a restart",
             Invariant.CONVERGENCE,
             "ClusterClock.java",
