@@ -180,7 +180,7 @@ public final class NodeDriver {
         loop);
   }
 
-  /** As {@link Node#overrideSettings}. Any thread may call. */
+  /** As {@code OperatorRequests.overrideSettings}. Any thread may call. */
   public void overrideSettings(@Nullable SettingsOverride override) {
     loop.execute(() -> core.operator().overrideSettings(override));
   }

@@ -7,8 +7,8 @@ import java.util.List;
 
 /**
  * The only port through which the core sends requests to other nodes. No method blocks: replies
- * arrive through {@code Node.onHeartbeatReply}, {@code Node.onAppendReply} and the like, failures
- * through {@code Node.onRequestFailed}.
+ * arrive through {@code PeerMessages.onHeartbeatReply}, {@code onAppendReply} and the like,
+ * failures through {@code onRequestFailed}.
  *
  * <p>The other nodes, here called followers, are numbered from 0 in the order of the list given to
  * {@link #open}. A session begins with {@link #openSession}: unsent requests of earlier sessions

@@ -5,6 +5,7 @@ package io.quorate.core.state;
  * Waiting writes and reads each have a share, so that they cannot keep out the write that they wait
  * for, and a burst of writes cannot keep them out.
  */
+@SuppressWarnings("EnumOrdinal") // an EnumMap would box a number for every write
 public final class RequestBudget {
 
   /** What retains the heap. */
