@@ -145,7 +145,8 @@ public final class AttributeCodec {
         Short.toUnsignedInt(in.getShort(at + AFTER)),
         hasReceipt ? readReceipt(in, shifted, idBytes, sumsBytes / Long.BYTES) : null,
         (flags & RECEIPT_ONLY) != 0,
-        lease);
+        lease,
+        0);
   }
 
   private static Key readLease(ByteBuffer in, int at, int maxBytes) {

@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param receiptOnly whether the mutation only transports a receipt, and leaves its key unchanged
  * @param lease the key with which the value is deleted; null for none. Such a value has no expiry
  *     time
+ * @param graceMillis for how long after an outage the value does not expire; 0 for none. Only a
+ *     value with an expiry time has a grace period
  */
 public record Attributes(
     int required,
@@ -22,11 +24,12 @@ public record Attributes(
     int mutationsAfter,
     @Nullable Receipt receipt,
     boolean receiptOnly,
-    @Nullable Key lease) {
+    @Nullable Key lease,
+    long graceMillis) {
 
   public static final Attributes NONE = new Attributes(0, 0, false, 0, null, false);
 
-  /** Attributes without a lease. */
+  /** Attributes without a lease or a grace period. */
   public Attributes(
       int required,
       long expiresAtMillis,
@@ -34,23 +37,28 @@ public record Attributes(
       int mutationsAfter,
       @Nullable Receipt receipt,
       boolean receiptOnly) {
-    this(required, expiresAtMillis, expiry, mutationsAfter, receipt, receiptOnly, null);
+    this(required, expiresAtMillis, expiry, mutationsAfter, receipt, receiptOnly, null, 0);
   }
 
   /** Attributes of a value that is attached to a lease. */
   public static Attributes leased(int required, Key lease) {
-    return new Attributes(required, 0, false, 0, null, false, lease);
+    return new Attributes(required, 0, false, 0, null, false, lease, 0);
   }
 
   /** Attributes of a value that expires. */
   public static Attributes expiring(int required, long expiresAtMillis) {
-    return new Attributes(required, expiresAtMillis, false, 0, null, false);
+    return expiring(required, expiresAtMillis, 0);
+  }
+
+  /** Attributes of a value that expires, with a grace period. */
+  public static Attributes expiring(int required, long expiresAtMillis, long graceMillis) {
+    return new Attributes(required, expiresAtMillis, false, 0, null, false, null, graceMillis);
   }
 
   /** A copy that expires this much later. */
   Attributes withExpiryShifted(long millis) {
     return new Attributes(
-        required, expiresAtMillis + millis, expiry, mutationsAfter, receipt, receiptOnly, lease);
+        required, expiresAtMillis + millis, expiry, mutationsAfter, receipt, receiptOnly, lease, graceMillis);
   }
 
   /** A copy for a receipt-only mutation. */
@@ -59,7 +67,7 @@ public record Attributes(
   }
 
   Attributes asEndOfBatch() {
-    return new Attributes(required, expiresAtMillis, expiry, 0, receipt, receiptOnly, lease);
+    return new Attributes(required, expiresAtMillis, expiry, 0, receipt, receiptOnly, lease, graceMillis);
   }
 
   /** The ID in the receipt of a sequenced write; else null. */

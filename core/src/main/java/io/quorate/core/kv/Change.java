@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param condition what must hold for the newest entry of the key
  * @param ttlMillis the value's time to live; 0 if it never expires, or {@link #KEEP_TTL}
  * @param lease the key of the lease that the value belongs to; null for none
+ * @param graceMillis for how long after an outage the value does not expire; 0 for none. It has an
+ *     effect only with a positive time to live
  */
 @SuppressWarnings("ArrayRecordComponent") // passed on, never compared
 public record Change(
@@ -23,12 +25,24 @@ public record Change(
     Condition condition,
     long ttlMillis,
     @Nullable Key lease,
-    Operation operation) {
-  /** The new value expires when the current one would have, or has the same lease. */
+    Operation operation,
+    long graceMillis) {
+  /** The new value has the expiry time and grace period of the current one, or the same lease. */
   public static final long KEEP_TTL = -1;
 
   /** This record, its operation, and the objects around its key, value and lease. */
   private static final long BYTES = 160;
+
+  /** A change without a grace period. */
+  public Change(
+      Key key,
+      byte @Nullable [] value,
+      Condition condition,
+      long ttlMillis,
+      @Nullable Key lease,
+      Operation operation) {
+    this(key, value, condition, ttlMillis, lease, operation, 0);
+  }
 
   /** A put, delete or renewal. */
   public Change(Key key, byte @Nullable [] value, Condition condition, long ttlMillis) {
@@ -43,6 +57,13 @@ public record Change(
 
   public static List<Change> dependingOn(Collection<Key> keys) {
     return keys.stream().map(key -> of(Operation.Basic.DEPEND, key, Condition.NONE)).toList();
+  }
+
+  /** A copy with this grace period; 0 for none. */
+  public Change withGrace(long millis) {
+    return millis == graceMillis
+        ? this
+        : new Change(key, value, condition, ttlMillis, lease, operation, millis);
   }
 
   /** Whether the change results in a mutation. */

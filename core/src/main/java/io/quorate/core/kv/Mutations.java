@@ -72,7 +72,7 @@ public final class Mutations {
     long expiresAtMillis = ttlMillis == 0 ? 0 : timeMillis + ttlMillis;
     var attributes =
         new Attributes(
-            required, expiresAtMillis, false, mutationsAfter, receipt, false, change.lease());
+            required, expiresAtMillis, false, mutationsAfter, receipt, false, change.lease(), change.graceMillis());
     return new Mutation(change.key(), change.value(), epoch, version, attributes);
   }
 }

@@ -44,6 +44,9 @@ public class Entry {
     if (lease != null) {
       return new Leased(value, epoch, version, lease, attributes.required());
     }
+    if (attributes.graceMillis() != 0) {
+      return new WithGrace(value, epoch, version, attributes);
+    }
     return attributes.expiresAtMillis() == 0
         ? new Entry(value, epoch, version)
         : new Expiring(value, epoch, version, attributes);
@@ -76,6 +79,11 @@ public class Entry {
 
   /** When the value expires, as input for {@link Store#wallMillis}; 0 if it does not. */
   public long expiresAtMillis() {
+    return 0;
+  }
+
+  /** For how long after an outage the value does not expire; 0 if it has no grace period. */
+  public long graceMillis() {
     return 0;
   }
 
@@ -154,7 +162,7 @@ public class Entry {
   }
 
   /** An entry whose value expires. */
-  public static final class Expiring extends Entry {
+  public static class Expiring extends Entry {
     private final long expiresAtMillis;
     private final byte required;
 
@@ -176,7 +184,22 @@ public class Entry {
 
     @Override
     Attributes attributes() {
-      return Attributes.expiring(required, expiresAtMillis);
+      return Attributes.expiring(required, expiresAtMillis, graceMillis());
+    }
+  }
+
+  /** An entry whose value expires, and has a grace period. */
+  static final class WithGrace extends Expiring {
+    private final long graceMillis;
+
+    WithGrace(byte[] value, Epoch epoch, long version, Attributes attributes) {
+      super(value, epoch, version, attributes);
+      this.graceMillis = attributes.graceMillis();
+    }
+
+    @Override
+    public long graceMillis() {
+      return graceMillis;
     }
   }
 
@@ -227,6 +250,11 @@ public class Entry {
     @Override
     public long expiresAtMillis() {
       return now.expiresAtMillis();
+    }
+
+    @Override
+    public long graceMillis() {
+      return now.graceMillis();
     }
 
     @Override

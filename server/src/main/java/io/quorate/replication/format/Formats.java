@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  * that both support, and agree on it without an extra message:
  *
  * <pre>
- *  sender    lists its formats in a header of every request but an append:  quorate-formats: 6-10
+ *  sender    lists its formats in a header of every request but an append:  quorate-formats: 6-11
  *  receiver  replies in the newest format that both support; to an append, in the append's
  *  sender    starts with its oldest format, and continues in the format of the reply
  * </pre>
@@ -32,7 +32,7 @@ import java.util.regex.Pattern;
 public record Formats(int oldest, int newest) {
 
   /** The formats that this release supports. */
-  public static final Formats SUPPORTED = new Formats(6, 10);
+  public static final Formats SUPPORTED = new Formats(6, 11);
 
   /** The first format that includes the voter configuration, which membership changes require. */
   public static final int FIRST_WITH_MEMBERSHIP_CHANGES = 8;
@@ -50,6 +50,9 @@ public record Formats(int oldest, int newest) {
   public static final int FIRST_WITH_SEQUENCES = 10;
 
   private static final int FIRST_WITH_ZONES = 10;
+
+  /** The first format whose mutations may have a grace period. */
+  public static final int FIRST_WITH_GRACE = 11;
 
   /** The HTTP header of a request that lists the sender's formats. */
   public static final String HEADER = "quorate-formats";
