@@ -8,8 +8,11 @@ import io.quorate.core.state.ReadLeasePromise;
  * cluster's full read lease. Owned by {@code RoleManager}.
  */
 public final class ElectionTimer {
-  /** After all nodes have restarted, the last leader may be the slowest to start. */
-  private static final int READ_LEASES_AT_START = 5;
+  /**
+   * After all nodes have restarted, none votes for one read lease. The last leader gets another
+   * half to go first, but may never return.
+   */
+  private static final double READ_LEASES_AT_START = 1.5;
 
   /** With a heartbeat every half read lease, the timeout tolerates the loss of two. */
   private static final double READ_LEASES_PER_TIMEOUT = 1.6;
@@ -44,7 +47,7 @@ public final class ElectionTimer {
 
   /** Starts the timer with the longer timeout that applies after startup. */
   public void start(long nowNanos) {
-    deadlineNanos = nowNanos + READ_LEASES_AT_START * maxTimeoutNanos;
+    deadlineNanos = nowNanos + Math.round(READ_LEASES_AT_START * maxTimeoutNanos);
   }
 
   /** This node no longer waits for its leader's heartbeats, and gives a candidate time to win. */

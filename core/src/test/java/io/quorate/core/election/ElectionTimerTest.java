@@ -69,7 +69,7 @@ class ElectionTimerTest {
   void nodeThatHasJustStartedWaitsLongerForALeaderThatStartsSlowly() {
     timer.start(0);
 
-    assertThat(timer.hasExpired(5 * READ_LEASE)).isFalse();
-    assertThat(timer.hasExpired(5 * READ_LEASE + READ_LEASE / 2)).isTrue();
+    assertThat(timer.hasExpired(READ_LEASE + READ_LEASE / 2)).isFalse();
+    assertThat(timer.hasExpired(2 * READ_LEASE)).isTrue();
   }
 }
