@@ -6,6 +6,7 @@ import io.quorate.core.feed.Feed;
 import io.quorate.core.follower.ArrivalOrder;
 import io.quorate.core.follower.Follower;
 import io.quorate.core.follower.PullServer;
+import io.quorate.core.membership.FullDiskHandover;
 import io.quorate.core.membership.MembershipChange;
 import io.quorate.core.membership.MembershipRules;
 import io.quorate.core.membership.PreferredZone;
@@ -59,6 +60,7 @@ public final class Node {
   private final MembershipChange change;
   private final QuorumChanger quorums;
   private final PreferredZone preferredZone;
+  private final FullDiskHandover fullDisk;
 
   private final CommitNotifier notifier;
   private final ClusterIdGuard guard;
@@ -102,6 +104,7 @@ public final class Node {
     this.change = new MembershipChange(state, roles, slot, switchover, rules, settings.limits());
     this.quorums = new QuorumChanger(roles, state, settings.durable());
     this.preferredZone = new PreferredZone(roles, state, switchover, listener, settings.limits());
+    this.fullDisk = new FullDiskHandover(roles, state, switchover, listener, settings.limits());
     PullServer pulls = new PullServer(state, settings.process(), settings.limits().chunkBytes());
     var peerRequests =
         new PeerRequestHandler(
@@ -109,7 +112,8 @@ public final class Node {
     this.steps = new Steps(failStop, peerRequests, roles, guard, change, quorums, queue, notifier);
     this.clients = new ClientRequests(steps, queue, notifier);
     this.peers =
-        new PeerMessages(steps, settings, clock, follower, roles, switchover, guard, peerRequests);
+        new PeerMessages(
+            steps, settings, state.disk(), clock, follower, roles, switchover, guard, peerRequests);
     this.operator =
         new OperatorRequests(steps, settings, state, roles, switchover, change, quorums);
   }
@@ -148,6 +152,7 @@ public final class Node {
             }
             switchover.tick(nowNanos);
             change.tick(nowNanos);
+            fullDisk.tick(slot.isOccupied(), nowNanos);
             preferredZone.tick(
                 slot.isOccupied() || change.isInProgress() || quorums.isInProgress(), nowNanos);
             queue.tick(nowNanos);

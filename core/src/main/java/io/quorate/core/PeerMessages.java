@@ -1,5 +1,6 @@
 package io.quorate.core;
 
+import io.quorate.core.data.Disk;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.follower.Follower;
@@ -26,6 +27,7 @@ public final class PeerMessages {
 
   private final Steps steps;
   private final NodeSettings settings;
+  private final Disk disk;
   private final ClusterClock clock;
   private final Follower follower;
   private final RoleManager roles;
@@ -37,6 +39,7 @@ public final class PeerMessages {
   PeerMessages(
       Steps steps,
       NodeSettings settings,
+      Disk disk,
       ClusterClock clock,
       Follower follower,
       RoleManager roles,
@@ -45,6 +48,7 @@ public final class PeerMessages {
       PeerRequestHandler peerRequests) {
     this.steps = steps;
     this.settings = settings;
+    this.disk = disk;
     this.clock = clock;
     this.follower = follower;
     this.roles = roles;
@@ -66,7 +70,8 @@ public final class PeerMessages {
       @Nullable Membership members,
       Consumer<Reply> callback,
       long nowNanos) {
-    Consumer<Reply> labelled = reply -> callback.accept(reply.inZone(settings.zone()));
+    Consumer<Reply> labelled =
+        reply -> callback.accept(reply.withMachine(settings.zone(), disk.isFull()));
     steps.run(
         nowNanos, () -> peerRequests.onHeartbeat(heartbeat, address, members, labelled, nowNanos));
   }

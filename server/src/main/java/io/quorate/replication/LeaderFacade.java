@@ -282,6 +282,9 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
     if (!state.isServing()) {
       return Optional.of(state.describe());
     }
+    if (driver.persistence().isOutOfSpace()) {
+      return Optional.of("the disk of DATA_DIR is full: free space on it");
+    }
     int zones = settings().zones().writeZones();
     int zonesNow = connectedZones;
     if (zonesNow < zones) {

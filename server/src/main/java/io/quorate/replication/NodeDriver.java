@@ -215,6 +215,11 @@ public final class NodeDriver {
     }
 
     @Override
+    public void onMoveFromFullDisk() {
+      RoleLog.logMoveFromFullDisk();
+    }
+
+    @Override
     public void onFailure(Throwable bug) {
       if (bug instanceof RejectedExecutionException && loop.isShuttingDown()) {
         return; // the last tasks of a loop cannot schedule others

@@ -24,6 +24,9 @@ public record Persistence(@Nullable Log log, @Nullable LogThreads threads, @Null
   /** Everything is in memory. */
   public static final Persistence NOTHING = new Persistence(null, null, null);
 
+  /** With less capacity than this, ordinary writes begin to be refused. */
+  private static final long NEARLY_EXHAUSTED_BYTES = 1 << 20;
+
   /** Begins a snapshot if the log has grown long, unless another node's snapshot is arriving. */
   void tick(NodeState state) {
     submit();
@@ -50,6 +53,11 @@ public record Persistence(@Nullable Log log, @Nullable LogThreads threads, @Null
   @Nullable String problem() {
     String file = log == null ? null : log.deletedFile();
     return file == null ? null : file + " was deleted from this node's DATA_DIR";
+  }
+
+  /** Whether the disk is full, and the log has used up its space. Any thread may call. */
+  boolean isOutOfSpace() {
+    return log != null && log.isFull() && log.freeBytes() < NEARLY_EXHAUSTED_BYTES;
   }
 
   NodeStatus.Durability status() {

@@ -176,7 +176,9 @@ final class OddPeerMessagesTest {
         }
         case 10 -> {
           ReplicationFormat.writePull(
-              out, FORMAT, new Pull(leadership, process, number(2), (int) number(2), number(12)));
+              out,
+              FORMAT,
+              new Pull(leadership, process, number(2), (int) number(2), number(12), true));
           return ReplicationFormat.PULL;
         }
         default -> {

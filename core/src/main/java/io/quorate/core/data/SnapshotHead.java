@@ -15,7 +15,8 @@ import java.util.OptionalLong;
  * @param tombstoneFloor the sender has removed tombstones at or below this version
  * @param epochState the epoch that the receiver enters, except for {@link EpochState#ledBySelf}
  * @param everyWrite whether the snapshot contains every write after {@code since}, in version
- *     order, instead of the newest entry of each key
+ *     order, instead of the newest entry of each key. A voter adds the writes that it has applied
+ *     above {@code version}, beyond a gap
  */
 public record SnapshotHead(
     Leadership leadership,

@@ -28,6 +28,11 @@ public final class VersionSet {
     return through;
   }
 
+  /** The highest version in the set; 0 if it is empty. */
+  public long last() {
+    return ranges == 0 ? through : lasts[ranges - 1];
+  }
+
   /** The ranges above {@link #through}. */
   public VersionRanges above() {
     VersionRanges found = new VersionRanges();

@@ -164,6 +164,11 @@ public final class Election {
     return isPreVote() && cause() == ElectionSettings.Cause.TAKEOVER;
   }
 
+  /** Whether this forced election continues with too few votes. */
+  public boolean isWithoutQuorum() {
+    return withoutQuorum;
+  }
+
   /** Whether this election begins a new cluster, as far as this node can tell. */
   public boolean isFounding() {
     return preVote.isFounding();
@@ -423,7 +428,9 @@ public final class Election {
       withoutQuorum = !enough;
       policy = electorate.policy();
       inherited = electorate.clusterSettings();
-      statePull = new StatePull(state, localVoter, leadership, voters, outbox);
+      List<Peer> incomplete = withoutQuorum ? collector.incompleteVoters(nowNanos) : List.of();
+      Salvage salvage = withoutQuorum ? Salvage.plan(state, voters, incomplete) : null;
+      statePull = new StatePull(state, localVoter, leadership, voters, salvage, outbox);
       enter(Stage.PULLING, nowNanos);
       advancePull(nowNanos);
     }
@@ -504,7 +511,7 @@ public final class Election {
       lose(from.name + " did not send the requested state");
       return;
     }
-    Fit fit = state.capacity().check(chunk);
+    Fit fit = pull.checkCapacity(chunk);
     if (fit == Fit.BUSY) {
       heldChunk = new PulledChunk(from, chunk);
       reason = "this node's log is too busy for the state of " + from.name;

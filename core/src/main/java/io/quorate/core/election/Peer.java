@@ -114,6 +114,15 @@ final class Peer {
     tried = false;
   }
 
+  /** The reply of a peer that has voted. */
+  Reply vote() {
+    Reply vote = voteReply;
+    if (vote == null) {
+      throw new IllegalStateException(name + " has not voted");
+    }
+    return vote;
+  }
+
   boolean hasVotedFor(Leadership candidate) {
     return voteReply != null
         && voteReply.verdict() == Reply.Verdict.ACCEPTED

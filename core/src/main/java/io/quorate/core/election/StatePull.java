@@ -9,50 +9,68 @@ import io.quorate.core.message.Outbox;
 import io.quorate.core.message.Pull;
 import io.quorate.core.message.Reply;
 import io.quorate.core.message.SnapshotChunk;
+import io.quorate.core.state.Capacity.Fit;
 import io.quorate.core.state.NodeState;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Brings a candidate that has its votes up to date from its voters. The candidate copies the state
  * of the voter with the latest epoch and, within that epoch, the highest applied version. Then it
  * merges what other voters of that epoch have above that version.
+ *
+ * <p>Within one epoch, a voter sends single writes if it still has them, and the candidate applies
+ * them as a follower would. That keeps the candidate's history whole, so watches can resume.
  */
 final class StatePull {
 
   /** What to pull from one voter: everything newer than {@code since}, or the full state for 0. */
-  private record Part(Peer from, ProcessIdentity process, long since) {}
+  record Part(Peer from, ProcessIdentity process, long since) {}
 
   private final NodeState state;
   private final Follower localVoter;
   private final Leadership proposed;
   private final Outbox outbox;
   private final List<Peer> voters;
+
+  /** Null unless the pull includes nodes that are not intact. */
+  private final @Nullable Salvage salvage;
+
   private final ArrayDeque<Part> parts = new ArrayDeque<>();
   private final Set<Long> mergedIncarnations = new HashSet<>();
 
   /** The newest version that the candidate or any voter has seen. */
   private long highestVersion;
 
+  /** The voter whose state has replaced that of another epoch; null if none has. */
+  private @Nullable Peer replacedBy;
+
   private boolean mergesPlanned;
   private long attempt = 1;
   private int nextNumber;
 
   StatePull(
-      NodeState state, Follower localVoter, Leadership proposed, List<Peer> voters, Outbox outbox) {
+      NodeState state,
+      Follower localVoter,
+      Leadership proposed,
+      List<Peer> voters,
+      @Nullable Salvage salvage,
+      Outbox outbox) {
     this.state = state;
     this.localVoter = localVoter;
     this.proposed = proposed;
     this.outbox = outbox;
     this.voters = voters;
+    this.salvage = salvage;
     this.highestVersion = state.lastVersion();
     Peer furthest = null;
     Reply best = null;
     for (Peer peer : voters) {
-      Reply vote = voteOf(peer);
+      Reply vote = peer.vote();
       highestVersion = Math.max(highestVersion, vote.lastVersion());
       if (best == null || isFurther(vote, best.leadership(), best.appliedVersion())) {
         best = vote;
@@ -60,23 +78,19 @@ final class StatePull {
       }
     }
     boolean selfCounts = state.isIntact() && !state.isUninitialised();
-    if (best != null
+    if (salvage != null) {
+      parts.addAll(salvage.parts());
+      mergesPlanned = true;
+    } else if (best != null
         && furthest != null
         && (!selfCounts
             || isFurther(best, state.epochState().leadership(), state.applied().through()))) {
       boolean same = selfCounts && best.leadership().equals(state.epochState().leadership());
       parts.add(new Part(furthest, best.process(), same ? state.applied().through() : 0));
+      replacedBy = same ? null : furthest;
     } else {
       planMerges();
     }
-  }
-
-  private static Reply voteOf(Peer peer) {
-    Reply vote = peer.voteReply;
-    if (vote == null) {
-      throw new IllegalStateException(peer.name + " has not voted");
-    }
-    return vote;
   }
 
   private static boolean isFurther(Reply reply, Leadership other, long applied) {
@@ -92,11 +106,16 @@ final class StatePull {
     mergesPlanned = true;
     long through = state.applied().through();
     for (Peer peer : voters) {
-      Reply vote = voteOf(peer);
+      Reply vote = peer.vote();
       if (vote.leadership().equals(state.epochState().leadership())) {
         mergedIncarnations.add(vote.process().incarnation());
         if (vote.lastVersion() > through) {
-          parts.add(new Part(peer, vote.process(), through));
+          var part = new Part(peer, vote.process(), through);
+          if (peer.equals(replacedBy)) {
+            parts.addFirst(part); // while only its snapshot may have left a gap in the history
+          } else {
+            parts.addLast(part);
+          }
         }
       }
     }
@@ -118,7 +137,7 @@ final class StatePull {
       outbox.pull(
           part.from().index,
           part.from().requestNumber,
-          new Pull(proposed, part.process(), attempt, nextNumber, part.since()));
+          new Pull(proposed, part.process(), attempt, nextNumber, part.since(), true));
     }
   }
 
@@ -127,18 +146,45 @@ final class StatePull {
     Part part = parts.peek();
     return part != null
         && chunk.number() == nextNumber
-        && (nextNumber == 0 || state.incoming().isInProgress())
+        && (nextNumber == 0 || isOfWrites(chunk) || state.incoming().isInProgress())
         && chunk.head().attempt() == attempt
-        && (!mergesPlanned || chunk.head().since() == part.since());
+        && (!mergesPlanned || salvage != null || chunk.head().since() == part.since());
+  }
+
+  private boolean isOfWrites(SnapshotChunk chunk) {
+    return salvage == null && chunk.head().everyWrite();
+  }
+
+  /** Whether the requested chunk fits. */
+  Fit checkCapacity(SnapshotChunk chunk) {
+    return state.capacity().check(toInstall(chunk));
+  }
+
+  private SnapshotChunk toInstall(SnapshotChunk chunk) {
+    return salvage == null ? chunk : salvage.adapt(parts.element(), chunk);
+  }
+
+  private void install(SnapshotChunk chunk) {
+    if (chunk.number() == 0) {
+      if (salvage != null && state.isIntact() && !state.isUninitialised()) {
+        state.incoming().markIncomplete();
+      }
+      localVoter.beginSnapshot(chunk.head());
+    }
+    state.incoming().receive(chunk);
   }
 
   /** Applies the requested chunk. */
   void onChunk(SnapshotChunk chunk) {
     boolean merge = mergesPlanned;
-    if (chunk.number() == 0) {
-      localVoter.beginSnapshot(chunk.head());
+    if (!isOfWrites(chunk)) {
+      install(toInstall(chunk));
+    } else {
+      state.applyAll(chunk.mutations(), write -> {});
+      if (chunk.last() && parts.element().from().equals(replacedBy)) {
+        state.incoming().onNewerWritesReceived();
+      }
     }
-    state.incoming().receive(chunk);
     nextNumber++;
     if (chunk.last()) {
       parts.remove();
@@ -162,7 +208,8 @@ final class StatePull {
   /** The leaderships that the state comes from, newest first, without the candidate's own. */
   List<EpochState.Ancestor> ancestors() {
     List<EpochState.Ancestor> ancestors = new ArrayList<>();
-    EpochState epochState = state.epochState();
+    // A salvaged state is no prefix of any leadership's, so each follower gets all of it.
+    EpochState epochState = salvage == null ? state.epochState() : state.epochState().abandoned();
     if (!state.isUninitialised()) {
       ancestors.add(new EpochState.Ancestor(epochState.leadership(), state.applied().through()));
     }

@@ -176,6 +176,14 @@ final class VoteCollector {
         peer -> hasRecentVote(peer, nowNanos, 1) ? peer.voteReply : null, vote -> true);
   }
 
+  /** The voters whose votes do not count, because a snapshot was being installed in place. */
+  List<Peer> incompleteVoters(long nowNanos) {
+    return electorate.peers().stream()
+        .filter(peer -> electorate.isVoter(peer) && hasRecentVote(peer, nowNanos, 1))
+        .filter(peer -> !peer.vote().intact() && !peer.vote().isUninitialised())
+        .toList();
+  }
+
   /** Whether every peer has voted. */
   boolean allVoted(long nowNanos) {
     return electorate.peers().stream().allMatch(peer -> hasRecentVote(peer, nowNanos, 1));

@@ -190,13 +190,7 @@ public final class Follower {
     if (!mutations.isEmpty() && state.incoming().supersedes(mutations.get(0).version())) {
       return reply(Reply.Verdict.UNEXPECTED_CHUNK, nowNanos);
     }
-    for (int begin = 0; begin < mutations.size(); ) {
-      int end = begin + 1 + mutations.get(begin).attributes().mutationsAfter();
-      List<Mutation> write = mutations.subList(begin, end);
-      arrivals.record(write, state);
-      state.apply(write);
-      begin = end;
-    }
+    state.applyAll(mutations, write -> arrivals.record(write, state));
     VersionRanges acknowledged = new VersionRanges();
     for (Mutation mutation : mutations) {
       acknowledged.add(mutation.version());
@@ -294,7 +288,11 @@ public final class Follower {
       lastVote = request.proposed();
       voteListener.accept(request);
     }
-    return reply(Reply.Verdict.ACCEPTED, nowNanos);
+    var newestApplied = new VersionRanges();
+    if (!state.isIntact() && state.applied().last() > 0) {
+      newestApplied.add(state.applied().last());
+    }
+    return reply(Reply.Verdict.ACCEPTED, newestApplied, nowNanos);
   }
 
   private @Nullable Reply refusal(ProcessIdentity intended, long nowNanos) {

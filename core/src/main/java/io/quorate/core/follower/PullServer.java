@@ -53,11 +53,9 @@ public final class PullServer {
 
   private SnapshotHead head(Pull pull) {
     long since = state.tombstoneFloor() <= pull.since() ? pull.since() : 0;
-    // What was applied ahead of a gap is not in the history.
+    boolean hasGap = state.lastVersion() > state.applied().through();
     boolean everyWrite =
-        since > 0
-            && state.history().holdsAllAfter(since)
-            && state.lastVersion() == state.applied().through();
+        since > 0 && state.holdsEveryWriteAfter(since) && (!hasGap || pull.acceptsGaps());
     return new SnapshotHead(
         state.epochState().leadership(),
         pull.attempt(),

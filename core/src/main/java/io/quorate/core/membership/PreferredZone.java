@@ -119,6 +119,7 @@ public final class PreferredZone {
       boolean eligible =
           leader.zones().of(follower).equals(zone)
               && followers.isStreaming(follower, nowNanos)
+              && !followers.isDiskFull(follower)
               && followers.hasAcknowledged(follower, dueVersion);
       if (!eligible) {
         eligibleSinceNanos[follower] = nowNanos;

@@ -12,6 +12,13 @@ import io.quorate.core.data.ProcessIdentity;
  * @param number the chunk: the first, the next, or the latest one again
  * @param since the version through which the candidate already has the same state, so that only
  *     newer entries are needed; 0 for everything
+ * @param acceptsGaps whether the candidate takes single writes that the receiver has applied beyond
+ *     a gap. Releases up to 1.1 would drop those from their history
  */
 public record Pull(
-    Leadership leadership, ProcessIdentity process, long attempt, int number, long since) {}
+    Leadership leadership,
+    ProcessIdentity process,
+    long attempt,
+    int number,
+    long since,
+    boolean acceptsGaps) {}

@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param readLeaseLeftNanos how long a leader's read lease still keeps the node from voting
  * @param install progress of the incoming snapshot
  * @param acknowledged the versions of an append that the node applied, or skipped because it has
- *     something newer
+ *     something newer. In the vote of a node that is not intact: the newest version that it has
+ *     applied
  * @param members the node's membership, if the requester's is out of date; else null
  * @param policy the node's quorum policy, in the reply to a heartbeat or a vote request; null in
  *     other replies, and if the node's release has no policies
@@ -34,6 +35,8 @@ import org.jspecify.annotations.Nullable;
  * @param marks the node's quorum marks, in the reply to a leader whose epoch it has not entered
  * @param zone the process's zone, or empty, in the reply to a heartbeat; null in other replies, and
  *     if the node's release has no zones
+ * @param diskFull whether the node's disk has refused space, in the reply to a heartbeat. Its log
+ *     may still take writes for a while
  */
 public record Reply(
     Verdict verdict,
@@ -53,7 +56,8 @@ public record Reply(
     @Nullable QuorumPolicy policy,
     @Nullable ClusterSettings settings,
     QuorumMarks marks,
-    @Nullable String zone) {
+    @Nullable String zone,
+    boolean diskFull) {
 
   /** Describes a node that replied {@link Verdict#FULL}, worded to follow its name. */
   public static final String NO_CAPACITY = "has a full disk or store";
@@ -145,7 +149,8 @@ public record Reply(
         null,
         null,
         QuorumMarks.NONE,
-        null);
+        null,
+        false);
   }
 
   /** A copy that marks the node as a leader. */
@@ -203,8 +208,8 @@ public record Reply(
         marks);
   }
 
-  /** A copy that includes the process's zone. */
-  public Reply inZone(String own) {
+  /** A copy that includes the process's zone, and whether its disk is full. */
+  public Reply withMachine(String own, boolean isDiskFull) {
     return new Reply(
         verdict,
         process,
@@ -223,7 +228,8 @@ public record Reply(
         policy,
         settings,
         marks,
-        own);
+        own,
+        isDiskFull);
   }
 
   private Reply with(
@@ -253,7 +259,8 @@ public record Reply(
         stored,
         storedSettings,
         reached,
-        zone);
+        zone,
+        diskFull);
   }
 
   /** Whether the node holds nothing. */

@@ -62,6 +62,9 @@ public final class FollowerProgress {
    */
   boolean keepsOwnSettings;
 
+  /** Whether the follower's latest reply to a heartbeat reported a full disk. */
+  boolean diskFull;
+
   /** Whether the follower is being removed. It then gets only heartbeats, which notify it. */
   boolean leaving;
 

@@ -377,17 +377,23 @@ public final class Followers {
   }
 
   /**
-   * The most up-to-date streaming voter, in the preferred zone if possible; {@link
-   * JointConfig#NO_NODE} if there is none.
+   * The most up-to-date streaming voter, if possible with disk space and in the preferred zone;
+   * {@link JointConfig#NO_NODE} if there is none.
    */
   public int transferTarget(long nowNanos) {
     return all.stream()
         .filter(follower -> follower.voter && isStreaming(follower.index, nowNanos))
         .max(
-            Comparator.comparing(this::isInPreferredZone)
+            Comparator.comparing((FollowerProgress follower) -> !follower.diskFull)
+                .thenComparing(this::isInPreferredZone)
                 .thenComparingLong(follower -> follower.acknowledged.through()))
         .map(follower -> follower.index)
         .orElse(JointConfig.NO_NODE);
+  }
+
+  /** Whether the follower has reported a full disk, though it may still be streaming. */
+  public boolean isDiskFull(int follower) {
+    return get(follower).diskFull;
   }
 
   private boolean isInPreferredZone(FollowerProgress follower) {

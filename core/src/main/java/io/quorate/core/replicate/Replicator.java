@@ -223,6 +223,7 @@ public final class Replicator {
       follower.nextHeartbeatNanos = nowNanos;
     }
     followers.zones().record(index, reply.zone());
+    follower.diskFull = reply.diskFull();
     switch (reply.verdict()) {
       case ACCEPTED -> onAccepted(follower, reply);
       case OTHER_LEADERSHIP -> {

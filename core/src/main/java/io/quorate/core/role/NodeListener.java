@@ -21,6 +21,9 @@ public interface NodeListener {
   /** This leader begins a switchover to a node in the preferred zone. */
   default void onMoveToZone(String zone) {}
 
+  /** This leader begins a switchover because its disk is full. */
+  default void onMoveFromFullDisk() {}
+
   /** A step has thrown, and the core runs no more steps. Called at most once. */
   default void onFailure(Throwable bug) {}
 }

@@ -175,7 +175,7 @@ public final class RoleManager {
   /**
    * Whether another node should lead because this node's disk has stalled or lost its data.
    * Followers do not notice, because heartbeats do not need the disk. A full disk is no reason: the
-   * others may be full, too, and reads continue.
+   * others may be full, too, and reads continue. {@code FullDiskHandover} decides that.
    */
   private boolean isDiskStalled(Leader leader, long nowNanos) {
     boolean stuck =

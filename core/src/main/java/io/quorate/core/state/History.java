@@ -209,6 +209,16 @@ public final class History {
     return version >= backlog.first() - 1 && version <= backlog.last();
   }
 
+  /** Whether every applied write above this version is retained, also those that are ahead. */
+  boolean holdsAllAppliedAfter(long version) {
+    return version >= backlog.first() - 1 && gapThrough <= version;
+  }
+
+  /** A copy of the writes above this version that are ahead, in version order. */
+  List<Mutation> aheadAfter(long version) {
+    return List.copyOf(ahead.tailMap(version, false).values());
+  }
+
   /** Whether every write newer than this revision is retained, including future ones. */
   public boolean reachesBackTo(Revision after) {
     return beginning().compareTo(after) <= 0;

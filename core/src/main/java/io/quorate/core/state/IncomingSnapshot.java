@@ -53,6 +53,9 @@ public final class IncomingSnapshot {
    */
   void abandon() {
     SnapshotInstall abandoned = install;
+    if (abandoned != null && abandoned.hasEvicted()) {
+      state.markEvicted();
+    }
     if (abandoned != null && abandoned.replacesAll() && abandoned.priorState().empty()) {
       state.clear();
       state.setIntact(abandoned.priorState().intact());
@@ -162,7 +165,7 @@ public final class IncomingSnapshot {
             sent.leadership(), sent.startVersion(), own, sent.unclean(), sent.ancestors()),
         head.version());
     state.setIntact(fromLeader || arriving.wasComplete());
-    updateHistory(arriving, entering, fromLeader);
+    updateHistory(arriving, entering);
     receivedThrough = Math.max(entering ? 0 : receivedThrough, arriving.newestReceived());
     state.advanceLastVersion(arriving.newestReceived());
     if (head.isFull()) {
@@ -172,10 +175,10 @@ public final class IncomingSnapshot {
   }
 
   /**
-   * The history has no gap if the snapshot contained every write, or none. A snapshot from a node
-   * other than the leader may also leave gaps above its version.
+   * The history has no gap if the snapshot contained every write, or none. Entries above its
+   * version leave a gap only if their writes never arrive, see {@link #markGapAfter}.
    */
-  private void updateHistory(SnapshotInstall installed, boolean entering, boolean fromLeader) {
+  private void updateHistory(SnapshotInstall installed, boolean entering) {
     SnapshotHead head = installed.head();
     History history = state.history();
     long epoch = state.epochState().leadership().epoch();
@@ -191,8 +194,7 @@ public final class IncomingSnapshot {
       if (entering) {
         history.restart(epoch, head.version());
       }
-      history.markGap(
-          fromLeader ? head.version() : Math.max(head.version(), installed.newestReceived()));
+      history.markGap(head.version());
     }
     containsEveryWrite = false;
     history.advance(epoch, state.applied().through());
@@ -218,9 +220,30 @@ public final class IncomingSnapshot {
 
   /** Marks a gap in the history if a snapshot contained writes above this version. */
   void markGapAfter(long version) {
-    if (receivedThrough > version) {
+    if (hasReceivedAfter(version)) {
       state.history().markGap(receivedThrough);
     }
+  }
+
+  /** Whether a snapshot contained writes above this version, which the history may lack. */
+  boolean hasReceivedAfter(long version) {
+    return receivedThrough > version;
+  }
+
+  /** The sender of the snapshot that replaced the state has sent its newer writes one by one. */
+  public void onNewerWritesReceived() {
+    receivedThrough = 0;
+  }
+
+  /**
+   * Makes this node count as having lost its data, before it takes entries that may belong to no
+   * complete state. The log records this as an install in place that never ends.
+   */
+  public void markIncomplete() {
+    EpochState own = state.epochState();
+    long through = state.applied().through();
+    begin(new SnapshotHead(own.leadership(), 1, through, Math.max(1, through), 0, own));
+    switchToInPlace();
   }
 
   /** Whether a snapshot is arriving. */

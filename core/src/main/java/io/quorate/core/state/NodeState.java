@@ -65,6 +65,9 @@ public final class NodeState {
    */
   private boolean intact = true;
 
+  /** Whether an abandoned snapshot has evicted entries since the node was last intact. */
+  private boolean evicted;
+
   private boolean membersSupportSequences;
 
   private Consumer<Boolean> onSupportChange = supported -> {};
@@ -192,6 +195,17 @@ public final class NodeState {
     }
   }
 
+  /** Applies complete writes, one after the other. */
+  public void applyAll(List<Mutation> mutations, Consumer<List<Mutation>> beforeEach) {
+    for (int begin = 0; begin < mutations.size(); ) {
+      int end = begin + 1 + mutations.get(begin).attributes().mutationsAfter();
+      List<Mutation> write = mutations.subList(begin, end);
+      beforeEach.accept(write);
+      apply(write);
+      begin = end;
+    }
+  }
+
   /** Applies a mutation of the leader, or skips it if something newer is held. */
   public void apply(Mutation mutation) {
     if (applied.contains(mutation.version())) {
@@ -251,10 +265,17 @@ public final class NodeState {
    * Leaves an epoch whose state is incomplete. The lost data is still missing, and the remains of
    * an abandoned snapshot are not the state of any epoch. So the next snapshot replaces everything,
    * even if it is of the same epoch.
+   *
+   * <p>The node still holds each applied write or a newer one of its key, which a forced promotion
+   * may need. After an eviction, it only knows the newest version that it may hold.
    */
   private void leaveEpoch() {
     epochState = epochState.abandoned();
-    applied.clear();
+    if (evicted) {
+      long last = applied.last();
+      applied.clear();
+      applied.add(last);
+    }
     collectable = 0;
     history.dropAllAhead();
     history.restart(epochState.leadership().epoch(), 0);
@@ -268,7 +289,7 @@ public final class NodeState {
       history.restart(entered.leadership().epoch(), entered.startVersion());
     }
     enterAt(entered, entered.startVersion());
-    intact = true;
+    setIntact(true);
     history.advance(entered.leadership().epoch(), applied.through());
     disk.entered(entered);
   }
@@ -305,6 +326,18 @@ public final class NodeState {
 
   void setIntact(boolean isComplete) {
     intact = isComplete;
+    evicted &= !isComplete;
+  }
+
+  void markEvicted() {
+    evicted = true;
+  }
+
+  /** Whether the history has each write above this version of which this node holds anything. */
+  public boolean holdsEveryWriteAfter(long version) {
+    return intact
+        && history.holdsAllAppliedAfter(version)
+        && !incoming.hasReceivedAfter(Math.max(version, applied.through()));
   }
 
   /**

@@ -60,6 +60,9 @@ public final class SnapshotReader {
   /** The next version to read, in a snapshot of every write. */
   private long nextVersion;
 
+  /** What follows the snapshot's version, in a voter's snapshot of every write. */
+  private final Iterator<Mutation> beyondGap;
+
   private final int chunkBytes;
 
   /** The newest chunk; null before the first. */
@@ -72,6 +75,7 @@ public final class SnapshotReader {
     this.head = head;
     this.initialVersion = state.lastVersion();
     this.nextVersion = head.since() + 1;
+    this.beyondGap = state.history().aheadAfter(head.since()).iterator();
     this.chunkBytes = chunkBytes;
   }
 
@@ -155,7 +159,7 @@ public final class SnapshotReader {
 
   private boolean hasNext() {
     if (head.everyWrite()) {
-      return nextVersion <= head.version();
+      return nextVersion <= head.version() || beyondGap.hasNext();
     }
     if (!keys.hasNext() && keysToReread.size() > MAX_FINAL_KEYS && rounds < MAX_ROUNDS) {
       keys = keysToReread.iterator();
@@ -167,8 +171,7 @@ public final class SnapshotReader {
 
   private @Nullable Mutation next() {
     if (head.everyWrite()) {
-      nextVersion++;
-      return writes.get(nextVersion - 1);
+      return nextVersion <= head.version() ? writes.get(nextVersion++) : beyondGap.next();
     }
     return keys.hasNext() ? newest(keys.next()) : finalRound().next();
   }

@@ -32,7 +32,7 @@ final class StatePullTest {
     state.voteFor(OWN);
     StatePull pull =
         new StatePull(
-            state, self, OWN, List.of(voter(0, new Leadership(2, 7), 4)), new NoOpOutbox());
+            state, self, OWN, List.of(voter(0, new Leadership(2, 7), 4)), null, new NoOpOutbox());
     EpochState epochState = new EpochState(new Leadership(2, 7), 4, false, false, List.of());
     SnapshotHead head = new SnapshotHead(epochState.leadership(), 1, 4, 0, 0, epochState);
     SnapshotChunk first = new SnapshotChunk(head, PROCESS, 0, false, List.of());
@@ -46,7 +46,7 @@ final class StatePullTest {
     state.voteFor(OWN);
     List<Peer> voters =
         List.of(voter(0, OLD, 9), voter(1, new Leadership(2, 7), 4), voter(2, OLD, 9));
-    assertThat(new StatePull(state, self, OWN, voters, new NoOpOutbox()).reason())
+    assertThat(new StatePull(state, self, OWN, voters, null, new NoOpOutbox()).reason())
         .isEqualTo("pulling the state of n1");
   }
 
@@ -56,7 +56,7 @@ final class StatePullTest {
     Leadership proposed = new Leadership(3, 33);
     state.voteFor(proposed);
     StatePull pull =
-        new StatePull(state, self, proposed, List.of(voter(0, OLD, 9)), new NoOpOutbox());
+        new StatePull(state, self, proposed, List.of(voter(0, OLD, 9)), null, new NoOpOutbox());
     assertThat(pull.isDone()).isTrue();
     assertThat(pull.mergedIncarnations()).isEmpty();
     assertThat(pull.highestVersion()).isEqualTo(9);

@@ -68,6 +68,7 @@ import java.util.function.Predicate;
  * wipe n1                           crashes the node and erases its data
  * stall the disk of n1              persists nothing, until "repair the disk of n1"
  * exhaust the log of n1             no capacity, though the disk is not full; until repaired
+ * fill the disk of n1               no capacity; until repaired
  * lose the files of n1              deletes them under the running node
  * begin a snapshot at n1            on disk; "finish the snapshot at n1" writes the entries
  * </pre>
@@ -204,6 +205,7 @@ final class Story {
       case "lose" -> node(last).deleteFiles();
       case "stall" -> node(last).stallDisk(true);
       case "exhaust" -> node(last).exhaustLog();
+      case "fill" -> node(last).fillDisk();
       case "repair" -> node(last).stallDisk(false);
       default -> throw new IllegalArgumentException("no such command: " + command);
     }

@@ -34,6 +34,9 @@ final class StoryDisk {
   /** Whether the log has no capacity, although the disk is not full. */
   boolean busy;
 
+  /** Whether the disk takes no more mutations. */
+  boolean full;
+
   /** Whether the files were deleted under the running node. */
   boolean lost;
 
@@ -106,8 +109,9 @@ final class StoryDisk {
     return switch (method.getName()) {
       case "position" -> (long) calls.size();
       case "persisted" -> persisted();
-      case "freeBytes" -> lost || busy ? 0L : Long.MAX_VALUE;
-      case "isFull", "isLost" -> lost;
+      case "freeBytes" -> lost || busy || full ? 0L : Long.MAX_VALUE;
+      case "isFull" -> lost || full;
+      case "isLost" -> lost;
 
       default -> {
         calls.add(replay -> method.invoke(replay, arguments));

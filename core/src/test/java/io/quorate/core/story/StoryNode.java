@@ -94,11 +94,16 @@ final class StoryNode implements Waiter {
   void stallDisk(boolean stalled) {
     disk.stalled = stalled;
     disk.busy &= stalled;
+    disk.full &= stalled;
     run(() -> {});
   }
 
   void exhaustLog() {
     disk.busy = true;
+  }
+
+  void fillDisk() {
+    disk.full = true;
   }
 
   void deleteFiles() {

@@ -59,6 +59,7 @@ final class DiskFaultsIT {
       assertThat(refused.status()).isEqualTo(507);
       assertThat(refused.outcome()).isEqualTo("not_applied");
       assertThat(refused.version()).isZero();
+      assertThat(leader.readiness().text()).contains("503", "is full");
       assertThat(leader.value("key", "consistency=confirmed")).contains("before");
       JsonNode status = leader.status();
       assertThat(status.path("confirmed_version")).isEqualTo(status.path("last_version"));
@@ -69,6 +70,30 @@ final class DiskFaultsIT {
       assertThat(writer.put("key", "after", "w=2").status()).isEqualTo(200);
       HistoryAssertions.assertConvergedAndConsistent(cluster, history);
       cluster.leader().kill();
+    }
+  }
+
+  @Test
+  void leaderWithAFullDiskHandsOverToAFollower() {
+    try (SmallDisk disk = smallDiskOf("leader")) {
+      ProcessCluster cluster = nodes.processes(smallSegments().withElections());
+      ProcessNode full = cluster.leader();
+      RecordingWriter writer = new RecordingWriter(full.client(), history);
+      assertThat(writer.put("key", "before", "w=2").status()).isEqualTo(200);
+      disk.fill();
+
+      writeUntilRefused(writer);
+
+      Eventually.asserted(() -> assertThat(Leadership.isLeader(full)).isFalse());
+      Cluster current = cluster.awaitLeader();
+      var successor = new RecordingWriter(current.leader().client(), history);
+      assertThat(successor.put("key", BIG, "").status()).isEqualTo(200);
+      assertThat(full.printed())
+          .contains("switching over to a follower, because this node's disk is full");
+      disk.freeSpace();
+      current.awaitStreaming();
+      HistoryAssertions.assertConvergedAndConsistent(current, history);
+      full.kill();
     }
   }
 

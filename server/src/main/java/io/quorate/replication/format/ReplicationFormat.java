@@ -47,7 +47,7 @@ import java.util.List;
  *            | i32 min quorum | i64 read lease ns | since format 8: i64 epoch of the voter configuration
  *
  *  pull      u8 format | leadership of the candidate | process | i64 attempt | i32 number
- *            | i64 since
+ *            | i64 since; from format 11 on, the candidate accepts writes beyond a gap
  *
  *  invite    u8 format | leadership that ends
  *
@@ -71,6 +71,8 @@ public final class ReplicationFormat {
   public static final String PULL = "pull";
   public static final String INVITE = "invite";
   public static final String PING = "ping";
+
+  private static final int FIRST_WITH_GAPS_IN_PULLS = 11;
 
   private ReplicationFormat() {}
 
@@ -301,12 +303,18 @@ public final class ReplicationFormat {
   }
 
   public static Pull readPull(ByteBuf in) {
-    Leadership leadership = Bytes.readLeadership(body(in));
+    boolean acceptsGaps = Formats.readFormat(in) >= FIRST_WITH_GAPS_IN_PULLS;
+    Leadership leadership = Bytes.readLeadership(in);
     ProcessIdentity process = Bytes.readProcess(in);
     need(in, 20);
     Pull pull =
         new Pull(
-            leadership, process, in.readLong(), in.readInt(), Bytes.readNumber(in, "base version"));
+            leadership,
+            process,
+            in.readLong(),
+            in.readInt(),
+            Bytes.readNumber(in, "base version"),
+            acceptsGaps);
     checkEnd(in);
     return pull;
   }

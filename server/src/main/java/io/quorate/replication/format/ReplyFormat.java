@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *  reply     u8 format | u8 verdict | process | leadership entered | leadership voted for
  *            | i64 applied version | i64 last version | u8 flags (1 complete, 2 leading,
- *            4 candidate, 8 removed)
+ *            4 candidate, 8 removed, 16 full disk)
  *            | i64 read lease left ns | i64 attempt of the incoming snapshot | i32 its next chunk
  *            | i32 count | acknowledged range ... | text node id | fields
  *
@@ -79,7 +79,8 @@ public final class ReplyFormat {
         (reply.intact() ? 1 : 0)
             | (reply.leading() ? 2 : 0)
             | (reply.candidate() ? 4 : 0)
-            | (reply.removed() ? 8 : 0));
+            | (reply.removed() ? 8 : 0)
+            | (reply.diskFull() ? 16 : 0));
     out.writeLong(reply.readLeaseLeftNanos());
     out.writeLong(reply.install().attempt()).writeInt(reply.install().nextNumber());
     VersionRanges acknowledged = reply.acknowledged();
@@ -146,7 +147,8 @@ public final class ReplyFormat {
             fields.policy(),
             settings == null ? null : settings.with(fields.zones().settings()),
             fields.marks(),
-            fields.zones().zone()),
+            fields.zones().zone(),
+            (flags & 16) != 0),
         nodeId,
         fields.sentMillis(),
         fields.automaticFailover(),

@@ -81,7 +81,7 @@ public class ReplicationFormatTest {
           0,
           false);
   static final VoteRequest VOTE_REQUEST = new VoteRequest(LEADERSHIP, EARLIER, true, 2, 900, 3);
-  static final Pull PULL = new Pull(LEADERSHIP, PROCESS, 5, 6, 38);
+  static final Pull PULL = new Pull(LEADERSHIP, PROCESS, 5, 6, 38, true);
   private static final EpochState EPOCH_STATE =
       new EpochState(
           LEADERSHIP,
@@ -264,6 +264,8 @@ public class ReplicationFormatTest {
   @Test
   void pullIsReadAsItWasWritten() {
     assertThat(ReplicationFormat.readPull(pull())).isEqualTo(PULL);
+    ByteBuf ofRelease11 = written(out -> ReplicationFormat.writePull(out, 10, PULL));
+    assertThat(ReplicationFormat.readPull(ofRelease11).acceptsGaps()).isFalse();
   }
 
   @Test
