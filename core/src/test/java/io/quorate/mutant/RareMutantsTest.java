@@ -282,6 +282,30 @@ final class RareMutantsTest {
               "stored.existingCluster().conflictWith(theirs, nowNanos)",
               "null"),
           Mutant.of(
+              "a forced promotion ignores an interrupted install",
+              "story.StateTransferTest#forcedPromotionPullsFromAVoterThatIsNotIntact",
+              "Election.java",
+              "collector.incompleteVoters(nowNanos)",
+              "List.of()"),
+          Mutant.of(
+              "a node that leaves its epoch forgets what it has applied",
+              "story.StateTransferTest#forcedPromotionPullsFromAVoterThatIsNotIntact",
+              "NodeState.java",
+              "if (evicted) {",
+              "if (!intact) {"),
+          Mutant.of(
+              "a snapshot from a voter leaves a gap although its writes follow",
+              "story.StateTransferTest#watchResumesIfTheCandidateHasMissedAnEpoch",
+              "StatePull.java",
+              "state.incoming().onNewerWritesReceived();",
+              ""),
+          Mutant.of(
+              "a leader hands over although too few followers have space",
+              "full-disk-of-the-leader.txt",
+              "FullDiskHandover.java",
+              "&& followers.streaming() > needed",
+              ""),
+          Mutant.of(
               "a late chunk of an old snapshot is accepted",
               "SnapshotAtomicityTest#followerRejectsASnapshotOlderThanItsState",
               "Follower.java",

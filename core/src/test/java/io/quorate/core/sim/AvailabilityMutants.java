@@ -11,6 +11,18 @@ final class AvailabilityMutants {
   static List<Mutant> all() {
     return List.of(
         Mutant.of(
+            "a leader with a full disk keeps leading",
+            Invariant.AVAILABLE,
+            "Node.java",
+            "fullDisk.tick(slot.isOccupied(), nowNanos);",
+            ""),
+        Mutant.of(
+            "a leader with a full disk hands over to a full follower",
+            Invariant.LEADER_STABILITY,
+            "FullDiskHandover.java",
+            "&& !followers.isDiskFull(target)",
+            ""),
+        Mutant.of(
             "a lower minimum applies before it is committed",
             Invariant.MINIMUM_HOLDS,
             "MinimumQuorum.java",

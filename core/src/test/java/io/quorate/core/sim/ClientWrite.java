@@ -18,6 +18,7 @@ final class ClientWrite {
   final byte @Nullable [] value;
   final int required;
   final Revision revision;
+  final int sizeBytes;
 
   /** The expiry time in cluster time; 0 if the value does not expire. */
   final long expiresAtMillis;
@@ -77,6 +78,7 @@ final class ClientWrite {
     this.value = mutation.value();
     this.required = required;
     this.revision = mutation.revision();
+    this.sizeBytes = mutation.sizeBytes();
     this.expiresAtMillis = mutation.attributes().expiresAtMillis();
     this.lease = mutation.attributes().lease();
     this.isExpiry = mutation.attributes().expiry();

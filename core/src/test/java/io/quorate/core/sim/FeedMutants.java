@@ -60,6 +60,18 @@ final class FeedMutants {
             "while (!ahead.isEmpty() && ahead.firstKey() <= through) {",
             "while (!ahead.isEmpty() && ahead.firstKey() < through) {"),
         Mutant.of(
+            "a voter with a gap sends keys instead of writes",
+            Invariant.WATCH_RESUMES,
+            "PullServer.java",
+            "(!hasGap || pull.acceptsGaps())",
+            "!hasGap"),
+        Mutant.of(
+            "a voter omits the writes beyond its gap",
+            Invariant.LEADER_COMPLETENESS,
+            "SnapshotReader.java",
+            "|| beyondGap.hasNext()",
+            ""),
+        Mutant.of(
             "a watch skips the events that did not fit",
             Invariant.WATCHED,
             "Feed.java",

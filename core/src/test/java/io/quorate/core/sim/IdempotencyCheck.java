@@ -115,8 +115,11 @@ final class IdempotencyCheck {
             && ledger != appended.last().ledger
             && outcome == Waiter.Outcome.UNCONFIRMED) {
           world.events.record(SimEvent.RETRY_LACKED_QUORUM);
-          if (request.zones == 1
-              && (acks >= appended.last().required || appended.confirmedBy().contains(ledger))) {
+          boolean hasCopies =
+              acks >= appended.last().required || appended.confirmedBy().contains(ledger);
+          if (hasCopies
+              && (request.zones == 1
+                  || Copies.areAcknowledged(appended.last(), ledger, request.zones))) {
             throw new InvariantViolation(
                 Invariant.IDEMPOTENCY, request + " did not get the result of " + appended.last());
           }
@@ -215,7 +218,10 @@ final class IdempotencyCheck {
     }
   }
 
-  /** Whether this refusal means that the node accepts no writes at present. */
+  /**
+   * Whether this refusal comes before the node looks at the request. Such a retry learns nothing,
+   * and writes nothing.
+   */
   private static boolean appliesToAllWrites(Refusal.Kind kind) {
     return switch (kind) {
       case NOT_LEADING, QUEUE_TIMEOUT, MOVED, TOO_MANY_WAITING -> true;
@@ -272,8 +278,9 @@ final class IdempotencyCheck {
                 .filter(appended -> appended.last().revision.equals(revision))
                 .forEach(appended -> appended.inheritedBy().add(begun)));
     if (oracle.hasDuplicateEpochs()) {
-      return;
+      return; // not promised: "In memory, revisions can repeat"
     }
+    // A receipt is a part of its write, so the exception in the promise of batches applies.
     long sinceEpoch = begun.partialBatchesBelowEpoch();
     for (List<Appended> all : byId.values()) {
       for (Appended appended : all) {

@@ -60,6 +60,11 @@ final class InvariantViolation extends AssertionError {
     /** A watch gets every confirmed write once, in order, and nothing else. */
     WATCHED,
     /**
+     * A watch is cut only if it is behind by more than the history, or its node never had the
+     * writes.
+     */
+    WATCH_RESUMES,
+    /**
      * Each write gets one response, and "unconfirmed" before the deadline only if it is visible but
      * lacks copies.
      */

@@ -35,7 +35,7 @@ final class LeadershipCheck {
       }
     }
     if (begun.unclean) {
-      return;
+      return; // not promised: "A forced promotion promises nothing about earlier confirmed writes"
     }
     if (!world.plan.durable()) {
       requireEmpty(world, begun);
@@ -57,6 +57,7 @@ final class LeadershipCheck {
    * followers. A leader that has only just recovered is allowed, because the voters may have sent
    * their pre-votes before its next heartbeat arrived. So is a leader that kept its read lease
    * through alternating followers, and any leader if the candidate was paused after its pre-vote.
+   * Not promised: "An election that has begun can replace a healthy leader".
    */
   static void onElectionTimeout(SimWorld world, SimNode candidate, VoteRequest request) {
     if (request.force()) {
@@ -96,7 +97,7 @@ final class LeadershipCheck {
    */
   static void onServing(SimWorld world, Ledger serving) {
     if (!world.plan.durable() || serving.unclean) {
-      return;
+      return; // not promised: "In memory, make sure that there is only one leader", and as above
     }
     world.oracle.members.onServing(world, serving);
     if (serving.late) {

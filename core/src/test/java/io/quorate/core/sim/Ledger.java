@@ -5,6 +5,7 @@ import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.QuorumPolicy;
+import io.quorate.core.data.Revision;
 import io.quorate.core.sim.InvariantViolation.Invariant;
 import io.quorate.core.store.Entry;
 import java.util.ArrayList;
@@ -222,6 +223,14 @@ final class Ledger {
         || byVersion.stream()
             .skip(confirmedThrough - base)
             .anyMatch(other -> other.isTransaction() && other.involves(write.key));
+  }
+
+  /** The size of the mutations that are newer than the revision. */
+  long bytesAfter(Revision after) {
+    return byVersion.stream()
+        .filter(write -> write.revision.compareTo(after) > 0)
+        .mapToLong(write -> write.sizeBytes)
+        .sum();
   }
 
   ClientWrite get(long version) {

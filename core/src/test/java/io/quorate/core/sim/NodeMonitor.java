@@ -8,6 +8,7 @@ import io.quorate.core.data.Revision;
 import io.quorate.core.data.VersionRanges;
 import io.quorate.core.message.Append;
 import io.quorate.core.message.Reply;
+import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.sim.InvariantViolation.Invariant;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.StateHead;
@@ -46,6 +47,12 @@ final class NodeMonitor {
   /** Per epoch: the candidate that received this incarnation's vote reply. */
   private final Map<Long, Leadership> sentVotes = new HashMap<>();
 
+  /**
+   * This process had no way to get the single writes through this version: it has started since, or
+   * got the newest entry of each key from a node that had nothing better to send.
+   */
+  long missedThrough;
+
   private Leadership votedFor = Leadership.NONE;
   private QuorumPolicy policy = QuorumPolicy.NONE;
 
@@ -75,6 +82,7 @@ final class NodeMonitor {
   /** Starts monitoring a new process that has recovered this incarnation's data. */
   void begin(NodeState recovered) {
     state = recovered;
+    missedThrough = recovered.lastVersion();
     changes = new StateChanges(recovered, world.oracle.keys);
     store = new StoreMonitor(world, recovered, toString());
     atomicity = new AtomicityMonitor(world, recovered, toString());
@@ -123,6 +131,12 @@ final class NodeMonitor {
   /** The state that would survive a crash now; without a disk, the state in memory. */
   NodeState durableState() {
     return disk == null ? state : disk.shadow();
+  }
+
+  /** Records a chunk that has no single writes. */
+  void onKeysReceived(SnapshotChunk chunk) {
+    missedThrough = Math.max(missedThrough, chunk.head().version());
+    chunk.mutations().forEach(entry -> missedThrough = Math.max(missedThrough, entry.version()));
   }
 
   /** Runs after each step of the node. */

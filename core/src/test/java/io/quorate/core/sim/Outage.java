@@ -78,6 +78,8 @@ final class Outage {
     } else if (defaults && choice == 2 && followers.size() >= 4) {
       awaitDefaultMinimum();
       cutLeaderPartly();
+    } else if (defaults && (choice == 3 || choice == 4)) {
+      fillLeadersDisk();
     } else if (defaults) {
       awaitDefaultMinimum();
       loseMinority();
@@ -156,6 +158,29 @@ final class Outage {
     followers.subList(1, followers.size() / 2).forEach(this::fail);
     awaitService();
     world.events.record(SimEvent.SURVIVED_PARTIAL_CUT);
+  }
+
+  /** Another node has to take over and then stay, unless the followers' disks are full as well. */
+  private void fillLeadersDisk() {
+    world.trace(() -> leader + "'s disk is full for good");
+    Objects.requireNonNull(leader.disk()).setFreeBytes(random.nextLong(120));
+    if (random.nextInt(3) == 0) {
+      // Their logs still take writes, so the followers keep streaming.
+      followers.forEach(node -> Objects.requireNonNull(node.disk()).setFreeBytes(1 << 20));
+      requireSameLeader();
+      world.events.record(SimEvent.STAYED_ON_FULL_DISK);
+      return;
+    }
+    failed.add(leader);
+    awaitService();
+    for (int i = 0; i < 3 * OBSERVED_NANOS / Plan.TICK_NANOS; i++) {
+      world.timeline.runFor(Plan.TICK_NANOS);
+      if (leader.node().role().isLeader()) {
+        throw new InvariantViolation(
+            Invariant.LEADER_STABILITY, leader + " leads with a full disk");
+      }
+    }
+    world.events.record(SimEvent.LEFT_FULL_DISK);
   }
 
   /** The default is all followers, and one fails. No other leader could serve either. */

@@ -60,15 +60,30 @@ final class SerializabilityCheck {
   private final Map<Ledger, Model> models = new HashMap<>();
 
   /**
-   * In the other seeds, only the applications judge the order and survival of writes. Otherwise no
-   * fault would get far enough to show that their checks work.
+   * Whether a violation is reported only at the end of the run. Otherwise no fault would get far
+   * enough to show that the applications' checks work.
    */
-  private final boolean strict;
+  private final boolean reportsLate;
+
+  private @Nullable InvariantViolation firstViolation;
 
   SerializabilityCheck(SimWorld world, Oracle oracle) {
     this.oracle = oracle;
     this.applications = new ApplicationCheck(world);
-    this.strict = world.randomFor("strict").nextInt(4) > 0;
+    this.reportsLate = world.randomFor("strict").nextInt(4) == 0;
+  }
+
+  private void report(InvariantViolation violation) {
+    if (!reportsLate) {
+      throw violation;
+    }
+    firstViolation = firstViolation == null ? violation : firstViolation;
+  }
+
+  void onRunEnded() {
+    if (firstViolation != null) {
+      throw firstViolation;
+    }
   }
 
   private Model modelOf(Ledger ledger) {
@@ -189,18 +204,19 @@ final class SerializabilityCheck {
           last.isTransaction()
               ? model.written.get(read.key()) == own
               : own == null || !own.isTransaction() || own.last().executed;
-      if (strict && !found) {
-        throw new InvariantViolation(
-            Invariant.SERIALIZABLE,
-            last + " made " + read + ", and follows " + model.written.get(read.key()));
+      if (!found) {
+        report(
+            new InvariantViolation(
+                Invariant.SERIALIZABLE,
+                last + " made " + read + ", and follows " + model.written.get(read.key())));
       }
     }
     for (ClientWrite write : last.batch) {
       ClientWrite current = model.written.get(write.key);
       if (current == null || current.revision.compareTo(write.revision) < 0) {
         model.written.put(write.key, write);
-      } else if (strict && last.isTransaction()) {
-        throw new InvariantViolation(Invariant.SERIALIZABLE, current + " overtook " + write);
+      } else if (last.isTransaction()) {
+        report(new InvariantViolation(Invariant.SERIALIZABLE, current + " overtook " + write));
       }
     }
     last.executed = true;
@@ -269,9 +285,10 @@ final class SerializabilityCheck {
       String where, ClientWrite last, ClientWrite source, IntFunction<@Nullable Entry> entries) {
     for (ClientWrite write : source.batch) {
       Entry entry = entries.apply(write.key);
-      if (strict && (entry == null ? !oracle.mayBeAbsent(write) : !write.isCoveredBy(entry))) {
-        throw new InvariantViolation(
-            Invariant.SOURCES_SURVIVE, where + " has " + last + " without " + write);
+      if (entry == null ? !oracle.mayBeAbsent(write) : !write.isCoveredBy(entry)) {
+        report(
+            new InvariantViolation(
+                Invariant.SOURCES_SURVIVE, where + " has " + last + " without " + write));
       }
     }
   }

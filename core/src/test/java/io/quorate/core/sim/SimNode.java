@@ -16,6 +16,7 @@ import io.quorate.core.message.Pull;
 import io.quorate.core.message.Reply;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.message.VoteRequest;
+import io.quorate.core.role.NodeListener;
 import io.quorate.core.role.RoleState.CandidateRole;
 import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;
@@ -84,6 +85,9 @@ final class SimNode implements Outbox {
 
   /** How many switchovers and membership changes of the operator this process has yet to end. */
   int clusterChanges;
+
+  /** Until when a switchover that this leader began by itself may last, on its own clock. */
+  long movesUntilNanos;
 
   /** When this node was last seen paused, in simulated time; null if it never was. */
   @Nullable Long pausedNanos;
@@ -244,10 +248,31 @@ final class SimNode implements Outbox {
             wall,
             random::nextLong,
             zone());
-    Node started = new Node(settings, state, this, () -> {}, nowNanos());
+    Node started = new Node(settings, state, this, new MoveListener(), nowNanos());
     node = started;
     world.trace(() -> this + " starts as process " + started.process());
     run(() -> started.start(nowNanos()));
+  }
+
+  private final class MoveListener implements NodeListener {
+
+    @Override
+    public void onTransition() {}
+
+    @Override
+    public void onMoveToZone(String zone) {
+      onMove();
+    }
+
+    @Override
+    public void onMoveFromFullDisk() {
+      onMove();
+    }
+
+    private void onMove() {
+      world.trace(() -> SimNode.this + " begins a switchover");
+      movesUntilNanos = nowNanos() + 2 * Plan.LINK_TIMEOUT_NANOS;
+    }
   }
 
   /** The initial membership. */

@@ -28,6 +28,9 @@ final class Simulation {
    */
   private static final long AFTERMATH_NANOS = 400 * Plan.MILLI;
 
+  /** Longer than the longest wait before a move to the preferred zone. */
+  private static final long MOVE_NANOS = 400 * Plan.LINK_TIMEOUT_NANOS;
+
   private final SimWorld world;
   private final Clients clients;
   private final Operator operator;
@@ -59,9 +62,7 @@ final class Simulation {
     world.oracle.zones.destroyZone(AFTERMATH_NANOS);
     long quietNanos = world.timeline.nowNanos() + AFTERMATH_NANOS;
     calm();
-    if (!world.zones.settings().leaderZone().isEmpty()) {
-      return world.timeline.eventsRun();
-    }
+
     if (world.plan.durable() && world.randomFor("with outage").nextInt(3) == 0) {
       SimNode leader = awaitQuiet(quietNanos);
       new Outage(world, clients, operator, leader, votersOf(leader)).run();
@@ -69,6 +70,7 @@ final class Simulation {
       SimNode leader = awaitQuiet(quietNanos);
       new Liveness(world, clients, waiters, operator, leader, votersOf(leader)).run(this::calm);
     }
+    world.oracle.serial.onRunEnded();
     return world.timeline.eventsRun();
   }
 
@@ -76,8 +78,29 @@ final class Simulation {
   private SimNode awaitQuiet(long quietNanos) {
     world.timeline.runFor(quietNanos - world.timeline.nowNanos());
     calm();
+    awaitPreferredZone();
     world.transactionClients.runsApplications = false; // a last phase writes any key
     return Objects.requireNonNull(world.leader());
+  }
+
+  /** A last phase begins with a leader that has no reason to move. */
+  private void awaitPreferredZone() {
+    String preferred =
+        Objects.requireNonNull(world.leader()).node().state().zoneSettings().leaderZone();
+    long endNanos = world.timeline.nowNanos() + MOVE_NANOS;
+    while (!preferred.isEmpty()) {
+      SimNode leader = Objects.requireNonNull(world.leader());
+      if (leader.zone().equals(preferred)) {
+        world.events.record(SimEvent.LED_FROM_PREFERRED_ZONE);
+        return;
+      } else if (votersOf(leader).stream().noneMatch(node -> node.zone().equals(preferred))) {
+        return;
+      } else if (world.timeline.nowNanos() > endNanos) {
+        throw new InvariantViolation(Invariant.CONVERGENCE, leader + " stays outside " + preferred);
+      }
+      world.timeline.runFor(Plan.LINK_TIMEOUT_NANOS);
+      calm();
+    }
   }
 
   private void storm() {

@@ -180,14 +180,16 @@ final class WaitCheck {
     return disk.freeBytes() < Long.MAX_VALUE && !disk.isFull();
   }
 
-  /** A leader also starts a switchover itself, to reach its zone or to be replaced. */
-  private boolean isHandingOver(SimNode node) {
-    String leaderZone = world.zones.settings().leaderZone();
+  /**
+   * A leader also starts a switchover itself, to reach its zone, to leave a full disk or to be
+   * replaced.
+   */
+  private static boolean isHandingOver(SimNode node) {
     Membership members = node.node().state().membership();
     return node.clusterChanges > 0
         || node.node().view().reconfiguring()
         || (members != null && members.config().isChanging())
-        || (!leaderZone.isEmpty() && !leaderZone.equals(node.zone()));
+        || node.tickedNanos < node.movesUntilNanos;
   }
 
   /** A reservation ends in the first tick after its deadline, and may outlast a leadership. */

@@ -3,6 +3,9 @@ package io.quorate.core.sim;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Revision;
+import io.quorate.core.data.SnapshotHead;
+import io.quorate.core.message.SnapshotChunk;
+import io.quorate.core.role.RoleState.CandidateRole;
 import io.quorate.core.sim.InvariantViolation.Invariant;
 import io.quorate.core.store.Entry;
 import java.util.ArrayList;
@@ -38,6 +41,48 @@ final class WatchCheck {
       }
     }
     return null;
+  }
+
+  /**
+   * Checks that a node cannot continue a watch. The promise of watches allows that only if the
+   * writes since then exceed the history, or if the node's process never had them.
+   */
+  void lost(SimNode node, Revision after) {
+    Revision beginning = node.node().state().history().beginning();
+    if (beginning.version() > node.monitor().missedThrough && !exceedHistory(world, after)) {
+      throw new InvariantViolation(
+          Invariant.WATCH_RESUMES,
+          node + " has lost the writes from " + after + " to " + beginning);
+    }
+  }
+
+  /** Records what a candidate has missed, if its voter could not have sent single writes. */
+  static void onPulled(SimNode candidate, @Nullable NodeMonitor voter, SnapshotChunk chunk) {
+    SimWorld world = candidate.world();
+    SnapshotHead head = chunk.head();
+    boolean beyondGap =
+        chunk.mutations().stream().anyMatch(each -> each.version() > head.version());
+    if (head.everyWrite() && beyondGap) {
+      world.events.record(SimEvent.PULLED_BEYOND_GAP);
+    }
+    boolean forced =
+        candidate.node().role() instanceof CandidateRole role && role.election().isWithoutQuorum();
+    long since = head.isFull() ? head.version() : head.since();
+    if (forced
+        || voter == null
+        || (!head.everyWrite()
+            && (voter.missedThrough > since
+                || exceedHistory(world, new Revision(head.leadership().epoch(), since))))) {
+      candidate.monitor().onKeysReceived(chunk);
+    } else if (head.isFull()) {
+      candidate.monitor().missedThrough =
+          Math.max(candidate.monitor().missedThrough, head.version());
+    }
+  }
+
+  private static boolean exceedHistory(SimWorld world, Revision after) {
+    return world.oracle.ledgers().stream().mapToLong(ledger -> ledger.bytesAfter(after)).sum()
+        > world.plan.limits().backlogBytes();
   }
 
   /** Checks a write that a node in the given leadership sends to a watch. */

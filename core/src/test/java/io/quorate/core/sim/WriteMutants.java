@@ -96,9 +96,9 @@ final class WriteMutants {
         Mutant.of(
             "a follower applies only the last mutation of a batch",
             Invariant.BATCH_ATOMICITY,
-            "Follower.java",
-            "state.apply(write);",
-            "state.apply(write.subList(write.size() - 1, write.size()));"),
+            "NodeState.java",
+            "apply(write); begin = end;",
+            "apply(write.subList(write.size() - 1, write.size())); begin = end;"),
         Mutant.of(
             "only the last mutation of a batch is confirmed",
             Invariant.BATCH_ATOMICITY,

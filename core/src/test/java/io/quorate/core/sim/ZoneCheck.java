@@ -1,7 +1,6 @@
 package io.quorate.core.sim;
 
 import io.quorate.core.sim.InvariantViolation.Invariant;
-import io.quorate.core.state.NodeState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -34,7 +33,7 @@ final class ZoneCheck {
     for (NodeMonitor process : ledger.known) {
       if (process != null
           && ledger.isVoter(process)
-          && (process.covers(write) || hasMovedOn(process, ledger))) {
+          && (process.covers(write) || wasTakenByForce(process, ledger))) {
         zones.add(world.nodes.get(process.node).zone());
       }
     }
@@ -46,11 +45,16 @@ final class ZoneCheck {
     }
   }
 
-  /** Whether a snapshot may have replaced what the process acknowledged to this leadership. */
-  private static boolean hasMovedOn(NodeMonitor process, Ledger ledger) {
-    NodeState state = process.durableState();
+  /**
+   * Whether the process has acknowledged writes to this leadership, and then followed one that may
+   * lack them. Not promised: "A forced promotion promises nothing about earlier confirmed writes",
+   * and "In memory, make sure that there is only one leader".
+   */
+  private boolean wasTakenByForce(NodeMonitor process, Ledger ledger) {
     return ledger.processes.contains(process)
-        && (!state.isIntact() || !state.epochState().leadership().equals(ledger.leadership));
+        && !process.durableState().votedFor().equals(ledger.leadership)
+        && world.oracle.ledgers().stream()
+            .anyMatch(other -> other != ledger && (other.unclean || !world.plan.durable()));
   }
 
   /**
@@ -67,10 +71,13 @@ final class ZoneCheck {
     if (promised.isEmpty()) {
       return;
     }
+    awaitInstall(left);
     world.trace(() -> "zone " + zone + " is destroyed");
     lost.forEach(SimNode::destroy);
     world.timeline.runFor(aftermathNanos);
-    promised.removeIf(write -> isOnlyOnNodesBeingRefilled(write, left));
+    if (promised.stream().anyMatch(write -> isOnlyOnIncompleteNodes(write, left))) {
+      world.events.record(SimEvent.ZONE_LOST_DURING_INSTALL);
+    }
 
     SimNode leader = awaitLeader(left);
     for (ClientWrite write : promised) {
@@ -85,8 +92,20 @@ final class ZoneCheck {
     lost.forEach(SimNode::replace);
   }
 
-  /** The exception in docs/zones.md: a node counts as empty while a snapshot replaces its data. */
-  private static boolean isOnlyOnNodesBeingRefilled(ClientWrite write, List<SimNode> nodes) {
+  /**
+   * Gives the nodes that are behind some time to begin their snapshots, which is the worst moment.
+   */
+  private void awaitInstall(List<SimNode> nodes) {
+    long endNanos = world.timeline.nowNanos() + 2 * Plan.LINK_TIMEOUT_NANOS;
+    boolean waits = world.randomFor("zone lost during an install").nextBoolean();
+    while (waits
+        && world.timeline.nowNanos() < endNanos
+        && nodes.stream().allMatch(node -> node.monitor().durableState().isIntact())) {
+      world.timeline.step();
+    }
+  }
+
+  private static boolean isOnlyOnIncompleteNodes(ClientWrite write, List<SimNode> nodes) {
     List<NodeMonitor> holders =
         nodes.stream().map(SimNode::monitor).filter(node -> node.covers(write)).toList();
     return !holders.isEmpty() && holders.stream().noneMatch(node -> node.durableState().isIntact());
