@@ -11,6 +11,7 @@ import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.message.Append;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.queue.WaitingWrite;
+import io.quorate.core.state.MemberSupport;
 import io.quorate.core.state.TestLimits;
 import io.quorate.core.store.EntityTags;
 import java.util.ArrayDeque;
@@ -34,7 +35,7 @@ final class HandoverTest extends NoOpOutbox implements WaitingWrite.Listener {
 
   @Test
   void releaseAndGrantTravelTogetherAndARenewalLeavesAtOnce() {
-    leader.state().setMembersSupportSequences(true);
+    leader.state().setMemberSupport(MemberSupport.GRACE);
     for (int round = 0; round < 5; round++) {
       nowNanos += 1_000;
       leader.tick(nowNanos);

@@ -10,6 +10,7 @@ import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.message.Append;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.Reply;
+import io.quorate.core.state.MemberSupport;
 import io.quorate.core.state.TestLimits;
 import io.quorate.core.store.Entry;
 import java.util.ArrayDeque;
@@ -45,6 +46,10 @@ public final class ScriptedCluster extends NoOpOutbox {
   private final Map<Integer, List<Runnable>> delayed = new HashMap<>();
 
   private final Set<Integer> dead = new HashSet<>();
+
+  /** For each dead follower, the last heartbeat. The leader sends no other before its reply. */
+  private final Map<Integer, Runnable> unanswered = new HashMap<>();
+
   private long nowNanos;
 
   /** Starts a cluster in which all followers stream. */
@@ -56,7 +61,7 @@ public final class ScriptedCluster extends NoOpOutbox {
     }
     limits.linkTimeoutNanos(LINK_TIMEOUT_NANOS).heartbeatNanos(10 * MILLI, 10 * MILLI);
     leader = Cores.leader(names, 1, limits.make(), this);
-    leader.state().setMembersSupportSequences(true);
+    leader.state().setMemberSupport(MemberSupport.GRACE);
     run(50 * MILLI);
   }
 
@@ -116,6 +121,17 @@ public final class ScriptedCluster extends NoOpOutbox {
     dead.add(follower);
   }
 
+  /** The follower responds again, and has its data. */
+  public void revive(int follower) {
+    dead.remove(follower);
+    messages.add(Objects.requireNonNull(unanswered.remove(follower)));
+  }
+
+  /** The leader's process does not run for this long. */
+  public void pause(long nanos) {
+    nowNanos += nanos;
+  }
+
   public void deliver() {
     while (!messages.isEmpty()) {
       messages.remove().run();
@@ -124,12 +140,15 @@ public final class ScriptedCluster extends NoOpOutbox {
 
   @Override
   public void heartbeat(int peer, long number, Heartbeat heartbeat) {
-    if (!dead.contains(peer)) {
-      messages.add(
-          () -> {
-            Reply reply = Cores.send(followers.get(peer), heartbeat, nowNanos);
-            leader.peers().onHeartbeatReply(peer, number, reply, nowNanos);
-          });
+    Runnable delivery =
+        () -> {
+          Reply reply = Cores.send(followers.get(peer), heartbeat, nowNanos);
+          leader.peers().onHeartbeatReply(peer, number, reply, nowNanos);
+        };
+    if (dead.contains(peer)) {
+      unanswered.put(peer, delivery);
+    } else {
+      messages.add(delivery);
     }
   }
 

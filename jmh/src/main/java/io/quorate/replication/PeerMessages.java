@@ -11,6 +11,7 @@ import io.quorate.core.data.VersionRanges;
 import io.quorate.core.message.Append;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.Reply;
+import io.quorate.core.state.MemberSupport;
 import io.quorate.replication.format.Bytes;
 import io.quorate.replication.format.Formats;
 import io.quorate.replication.format.LeaderInfo;
@@ -43,7 +44,7 @@ public final class PeerMessages {
     ReplicationFormat.writeHeartbeat(
         body,
         Formats.SUPPORTED.newest(),
-        new ReplicationFormat.HeartbeatMessage(heartbeat, leaderInfo, 0, true));
+        new ReplicationFormat.HeartbeatMessage(heartbeat, leaderInfo, 0, MemberSupport.GRACE));
     return request(ReplicationFormat.HEARTBEAT, body);
   }
 

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * fields and is used after the first membership change, when the log defines the voters. Releases
  * without membership changes refuse to open it. Format 6 does the same once the log has a quorum
  * policy, and format 7 once it has a sequenced write, a leased value, a receipt with sums or a
- * default of several zones.
+ * default of several zones. Format 8 has had a value with a grace period.
  */
 public final class DataDirectory implements AutoCloseable {
 
@@ -55,6 +55,8 @@ public final class DataDirectory implements AutoCloseable {
   private static final int FORMAT_WITH_ZONES = 7;
   private static final int FORMAT_WITH_LEASES = 7;
   private static final int FORMAT_WITH_SUMS = 7;
+  private static final int FORMAT_WITH_GRACE = 8;
+  private static final int NEWEST_FORMAT = FORMAT_WITH_GRACE;
   private static final int FORMAT_OFFSET = 8;
   private static final int FORMAT_END = 12;
   private static final int CLOCK_AHEAD_OFFSET = 32;
@@ -149,6 +151,9 @@ public final class DataDirectory implements AutoCloseable {
 
   /** The oldest format that can hold this mutation; 0 if every format can. */
   static int formatFor(Mutation mutation) {
+    if (mutation.attributes().graceMillis() != 0) {
+      return FORMAT_WITH_GRACE;
+    }
     if (mutation.attributes().lease() != null) {
       return FORMAT_WITH_LEASES;
     }
@@ -310,7 +315,7 @@ public final class DataDirectory implements AutoCloseable {
     ByteBuffer bytes = storage.read(IDENTITY, MAX_IDENTITY_BYTES + 1);
     boolean hasMagic = bytes.remaining() >= FORMAT_END && bytes.getLong(0) == MAGIC;
     int format = hasMagic ? bytes.getInt(FORMAT_OFFSET) : FORMAT;
-    if ((format < FORMAT || format > FORMAT_WITH_SEQUENCES) && !isOfKnownFormat(bytes)) {
+    if ((format < FORMAT || format > NEWEST_FORMAT) && !isOfKnownFormat(bytes)) {
       throw new RefusedException(
           String.format(
               Locale.ROOT,
@@ -318,8 +323,8 @@ public final class DataDirectory implements AutoCloseable {
               storage.name(),
               format,
               FORMAT,
-              FORMAT_WITH_SEQUENCES,
-              format > FORMAT_WITH_SEQUENCES
+              NEWEST_FORMAT,
+              format > NEWEST_FORMAT
                   ? ": a newer release wrote it; open it with that release or a later one"
                   : ""));
     }
@@ -342,7 +347,7 @@ public final class DataDirectory implements AutoCloseable {
   private static boolean isOfKnownFormat(ByteBuffer identity) {
     ByteBuffer copy = ByteBuffer.allocate(identity.limit()).put(0, identity, 0, identity.limit());
     int crcOffset = identity.limit() - Integer.BYTES;
-    for (int format = FORMAT; format <= FORMAT_WITH_SEQUENCES; format++) {
+    for (int format = FORMAT; format <= NEWEST_FORMAT; format++) {
       if (identity.getInt(crcOffset)
           == Checksum.of(copy.putInt(FORMAT_OFFSET, format), 0, crcOffset)) {
         return true;

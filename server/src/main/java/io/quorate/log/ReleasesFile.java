@@ -1,31 +1,49 @@
 package io.quorate.log;
 
+import io.quorate.core.state.MemberSupport;
 import io.quorate.log.storage.Storage;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Whether all members were last known to have release 1.1 or later: the file {@code releases} of a
- * data directory, which contains {@code current} or {@code mixed}. With it, a cluster keeps the
- * features of that release when it restarts without one of its members.
+ * What all members were last known to support: the file {@code releases} of a data directory. With
+ * it, a cluster keeps its features when it restarts without one of its members. The file contains
+ * {@code mixed}, {@code current} for release 1.1, or {@code current 1.2}. Release 1.1 reads only
+ * the first word.
  */
 public final class ReleasesFile {
 
   static final String FILE = "releases";
 
-  private static final String CURRENT = "current";
-  private static final String MIXED = "mixed";
+  private static final int MAX_BYTES = 32;
 
   private ReleasesFile() {}
 
-  /** False if the file is missing or damaged. */
-  public static boolean read(DataDirectory directory) throws IOException {
+  /** {@link MemberSupport#NONE} if the file is missing or damaged. */
+  public static MemberSupport read(DataDirectory directory) throws IOException {
     Storage storage = directory.storage();
-    return storage.list().contains(FILE)
-        && storage.read(FILE, CURRENT.length()).equals(StandardCharsets.US_ASCII.encode(CURRENT));
+    if (storage.list().contains(FILE)) {
+      ByteBuffer content = storage.read(FILE, MAX_BYTES);
+      for (MemberSupport support : MemberSupport.values()) {
+        if (content.equals(encode(support))) {
+          return support;
+        }
+      }
+    }
+    return MemberSupport.NONE;
   }
 
-  public static void write(DataDirectory directory, boolean current) throws IOException {
-    directory.store(FILE, StandardCharsets.US_ASCII.encode(current ? CURRENT : MIXED));
+  public static void write(DataDirectory directory, MemberSupport support) throws IOException {
+    directory.store(FILE, encode(support));
+  }
+
+  private static ByteBuffer encode(MemberSupport support) {
+    return StandardCharsets.US_ASCII.encode(
+        switch (support) {
+          case NONE -> "mixed";
+          case SEQUENCES -> "current";
+          case GRACE -> "current 1.2";
+        });
   }
 }

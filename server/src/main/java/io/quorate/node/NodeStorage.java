@@ -3,6 +3,7 @@ package io.quorate.node;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.quorate.core.identity.ClusterIdentity;
+import io.quorate.core.state.MemberSupport;
 import io.quorate.core.state.NodeState;
 import io.quorate.log.ClusterStore;
 import io.quorate.log.DataDirectory;
@@ -162,7 +163,7 @@ record NodeStorage(
       Background writer = new Background("releases");
       state.attachMemberSupport(
           ReleasesFile.read(directory),
-          current -> writer.call(Executors.callable(() -> storeReleases(directory, current))));
+          support -> writer.call(Executors.callable(() -> storeReleases(directory, support))));
       state.clusterIdentity().attach(cluster, new ClusterStore(directory));
       Persistence persistence =
           new Persistence(log, new LogThreads(log, loop), config.log().fsync());
@@ -198,9 +199,9 @@ record NodeStorage(
         automatic -> writer.call(Executors.callable(() -> storeFailover(directory, automatic))));
   }
 
-  private static void storeReleases(DataDirectory directory, boolean current) {
+  private static void storeReleases(DataDirectory directory, MemberSupport support) {
     try {
-      ReleasesFile.write(directory, current);
+      ReleasesFile.write(directory, support);
     } catch (IOException failed) {
       LOG.warn(
           "cannot store the members' releases in {}: {}",

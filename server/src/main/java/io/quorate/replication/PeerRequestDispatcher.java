@@ -246,7 +246,7 @@ final class PeerRequestDispatcher {
     }
     boolean followed = !core.role().isLeader() && core.state().votedFor().equals(leadership);
     if (followed && leadership.epoch() > 0) {
-      core.state().setMembersSupportSequences(message.membersSupportSequences());
+      core.state().setMemberSupport(message.memberSupport());
       leaderFormat = onReply.format;
       recordLeader(leaderInfo);
       if (catchUp != null) {

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.quorate.core.data.Attributes;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.QuorumPolicy;
+import io.quorate.core.state.MemberSupport;
 import io.quorate.core.state.NodeState;
+import io.quorate.core.store.Entry;
 import io.quorate.core.store.Store;
 import io.quorate.log.snapshot.SnapshotFile;
 import io.quorate.log.snapshot.Snapshots;
@@ -157,14 +160,14 @@ final class RealFilesTest {
     Files.write(identity, earlier);
     assertThatThrownBy(() -> DataDirectory.open(temporary, 1, 6))
         .isInstanceOf(RefusedException.class)
-        .hasMessage(temporary + " has format 1, and this program reads 3 to 7");
-    earlier[11] = 8;
+        .hasMessage(temporary + " has format 1, and this program reads 3 to 8");
+    earlier[11] = 9;
     Files.write(identity, earlier);
     assertThatThrownBy(() -> DataDirectory.open(temporary, 1, 6))
         .isInstanceOf(RefusedException.class)
         .hasMessage(
             temporary
-                + " has format 8, and this program reads 3 to 7: a newer release wrote it; open it with that"
+                + " has format 9, and this program reads 3 to 8: a newer release wrote it; open it with that"
                 + " release or a later one");
   }
 
@@ -183,6 +186,36 @@ final class RealFilesTest {
     again.close();
     assertThat(state.membership()).isEqualTo(members);
     assertThat(formatOf(temporary)).isEqualTo(6);
+  }
+
+  @Test
+  void gracePeriodIsRecoveredAndKeepsEarlierReleasesOut() throws Exception {
+    Key key = Key.of("lease");
+    Log log = open(temporary, new StateModel());
+    log.stored(new Mutation(key, new byte[1], 1, 1, Attributes.expiring(1, 7)));
+    log.drain();
+    assertThat(formatOf(temporary)).isEqualTo(3);
+    log.stored(new Mutation(key, new byte[1], 1, 2, Attributes.expiring(1, 7, 10_000)));
+    log.close();
+
+    NodeState state = new NodeState(1 << 20);
+    Log again = new Log(DataDirectory.open(temporary, 1, 77), SETTINGS, System::nanoTime, listener);
+    again.replay(state.replay());
+    again.close();
+    assertThat(state.store().newest(key)).extracting(Entry::graceMillis).isEqualTo(10_000L);
+    assertThat(state.allowsGrace()).isTrue();
+    assertThat(formatOf(temporary)).isEqualTo(8);
+  }
+
+  @Test
+  void directoryRemembersWhatTheMembersSupport() throws Exception {
+    try (DataDirectory data = DataDirectory.open(temporary, 1, 5)) {
+      assertThat(ReleasesFile.read(data)).isEqualTo(MemberSupport.NONE);
+      for (MemberSupport support : MemberSupport.values()) {
+        ReleasesFile.write(data, support);
+        assertThat(ReleasesFile.read(data)).isEqualTo(support);
+      }
+    }
   }
 
   private static int formatOf(Path directory) throws IOException {

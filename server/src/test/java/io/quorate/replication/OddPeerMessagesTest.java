@@ -26,6 +26,7 @@ import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.Pull;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.message.VoteRequest;
+import io.quorate.core.state.MemberSupport;
 import io.quorate.replication.format.Bytes;
 import io.quorate.replication.format.Formats;
 import io.quorate.replication.format.LeaderInfo;
@@ -140,7 +141,8 @@ final class OddPeerMessagesTest {
           ReplicationFormat.writeHeartbeat(
               out,
               FORMAT,
-              new ReplicationFormat.HeartbeatMessage(heartbeat, info, number(2), true));
+              new ReplicationFormat.HeartbeatMessage(
+                  heartbeat, info, number(2), MemberSupport.GRACE));
           return ReplicationFormat.HEARTBEAT;
         }
         case 3, 4, 5 -> {

@@ -67,7 +67,7 @@ final class OtherReleasesTest {
         "/",
         exchange -> {
           exchange.sendResponseHeaders(Formats.UNSUPPORTED_STATUS, 3);
-          exchange.getResponseBody().write(new byte[] {0, 11, 12});
+          exchange.getResponseBody().write(new byte[] {0, 12, 13});
           exchange.close();
         });
     later.start();
@@ -79,7 +79,7 @@ final class OtherReleasesTest {
               () ->
                   assertThat(problem(leader))
                       .isEqualTo(
-                          "supports peer message formats 11-12, and this node 6-10: only"
+                          "supports peer message formats 12-13, and this node 6-11: only"
                               + " neighbouring releases replicate with each other"));
     } finally {
       later.stop(0);
@@ -89,16 +89,16 @@ final class OtherReleasesTest {
   @Test
   void nodeRespondsToALaterFormatWithItsSupportedFormats() {
     LoopbackNode follower = node("f").follow();
-    ByteBuf heartbeat = Unpooled.wrappedBuffer(new byte[] {11, 1, 2, 3});
-    ReplicationResponse response = sendHeartbeat(follower, "11-12", heartbeat);
+    ByteBuf heartbeat = Unpooled.wrappedBuffer(new byte[] {12, 1, 2, 3});
+    ReplicationResponse response = sendHeartbeat(follower, "12-13", heartbeat);
     assertThat(response.status()).isEqualTo(Formats.UNSUPPORTED_STATUS);
-    assertThat(ByteBufUtil.hexDump(response.body())).isEqualTo("00060a");
+    assertThat(ByteBufUtil.hexDump(response.body())).isEqualTo("00060b");
     await()
         .untilAsserted(
             () ->
                 assertThat(follower.published().notReadyReason())
                     .hasValueSatisfying(
-                        reason -> assertThat(reason).contains("formats 11-12", "6-10")));
+                        reason -> assertThat(reason).contains("formats 12-13", "6-11")));
   }
 
   @Test

@@ -16,15 +16,17 @@ import org.jspecify.annotations.Nullable;
  *  | u8    | u8       | at i64   | u16    | payload 2 x i64 | writes u16 | appended i64  |
  *  |       |          |          |        | length of the id u8 | id                     |
  *  +-------+----------+----------+--------+----------------------------------------------+
- *  flags: 1 expiry, 2 with a receipt, 4 receipt only, 8 with a lease, 16 with sums
+ *  flags: 1 expiry, 2 with a receipt, 4 receipt only, 8 with a lease, 16 with sums,
+ *         32 with a grace period
  *  sums:  one i64 for each add, after the id
  *  lease: length u16 | key, inserted at offset 12
+ *  grace: ms i64, inserted at offset 12 in place of a lease
  *  after: how many mutations of the same write follow
  *  id:    visible ASCII, or for a {@link Sequence}: u8 0 | client 2 x i64 | slot u16 | number i64
  * </pre>
  *
  * Release 1.0 reads a sequence as a key that no client can send, so it can restore newer backups,
- * unless they have a lease or a sum.
+ * unless they have a lease or a sum. Releases before 1.2 reject a grace period as malformed.
  */
 public final class AttributeCodec {
 
@@ -53,12 +55,17 @@ public final class AttributeCodec {
   private static final int RECEIPT_ONLY = 4;
   private static final int LEASE = 8;
   private static final int SUMS = 16;
+  private static final int GRACE = 32;
+
+  /** Longer than any client may request, and too short to overflow a time. */
+  private static final long MAX_GRACE_MILLIS = Long.MAX_VALUE / 2;
 
   private AttributeCodec() {}
 
   static int sizeBytes(Attributes attributes) {
     Receipt receipt = attributes.receipt();
     return leaseBytes(attributes.lease())
+        + graceBytes(attributes.graceMillis())
         + (receipt == null
             ? BYTES
             : ID + idBytes(receipt.id()) + Long.BYTES * receipt.sums().size());
@@ -69,6 +76,11 @@ public final class AttributeCodec {
     return lease == null ? 0 : Short.BYTES + lease.bytes().length;
   }
 
+  /** The encoded size of a grace period; 0 for none. */
+  public static int graceBytes(long graceMillis) {
+    return graceMillis == 0 ? 0 : Long.BYTES;
+  }
+
   private static int idBytes(RequestId id) {
     return id instanceof RequestId.Text key ? key.text().length() : SEQUENCE_BYTES;
   }
@@ -77,12 +89,14 @@ public final class AttributeCodec {
   static void write(ByteBuffer out, int at, Attributes attributes) {
     Receipt receipt = attributes.receipt();
     Key lease = attributes.lease();
+    long graceMillis = attributes.graceMillis();
     int flags =
         (attributes.expiry() ? EXPIRY : 0)
             | (receipt != null ? RECEIPT : 0)
             | (attributes.receiptOnly() ? RECEIPT_ONLY : 0)
             | (lease != null ? LEASE : 0)
-            | (attributes.hasSums() ? SUMS : 0);
+            | (attributes.hasSums() ? SUMS : 0)
+            | (graceMillis != 0 ? GRACE : 0);
     out.put(at, (byte) flags).put(at + REQUIRED, (byte) attributes.required());
     out.putLong(at + EXPIRES, attributes.expiresAtMillis());
     out.putShort(at + AFTER, (short) attributes.mutationsAfter());
@@ -90,8 +104,11 @@ public final class AttributeCodec {
       out.putShort(at + BYTES, (short) lease.bytes().length);
       out.put(at + BYTES + Short.BYTES, lease.bytes());
     }
+    if (graceMillis != 0) {
+      out.putLong(at + BYTES, graceMillis);
+    }
     if (receipt != null) {
-      writeReceipt(out, at + leaseBytes(lease), receipt);
+      writeReceipt(out, at + leaseBytes(lease) + graceBytes(graceMillis), receipt);
     }
   }
 
@@ -126,8 +143,10 @@ public final class AttributeCodec {
     }
     int flags = in.get(at);
     Key lease = (flags & LEASE) == 0 ? null : readLease(in, at + BYTES, bytes - BYTES);
-    int shifted = at + leaseBytes(lease);
-    int rest = bytes - leaseBytes(lease);
+    long graceMillis = (flags & GRACE) == 0 ? 0 : readGrace(in, at, bytes);
+    int inserted = leaseBytes(lease) + graceBytes(graceMillis);
+    int shifted = at + inserted;
+    int rest = bytes - inserted;
     boolean hasReceipt = (flags & RECEIPT) != 0;
     int idBytes = rest < ID ? 0 : Byte.toUnsignedInt(in.get(shifted + ID_LENGTH));
     int sumsBytes = rest - ID - idBytes;
@@ -146,7 +165,16 @@ public final class AttributeCodec {
         hasReceipt ? readReceipt(in, shifted, idBytes, sumsBytes / Long.BYTES) : null,
         (flags & RECEIPT_ONLY) != 0,
         lease,
-        0);
+        graceMillis);
+  }
+
+  private static long readGrace(ByteBuffer in, int at, int bytes) {
+    long millis = bytes < BYTES + Long.BYTES ? 0 : in.getLong(at + BYTES);
+    boolean expires = in.getLong(at + EXPIRES) != 0 && (in.get(at) & LEASE) == 0;
+    if (!expires || millis <= 0 || millis > MAX_GRACE_MILLIS) {
+      throw new IllegalArgumentException("a grace period of " + millis + " ms");
+    }
+    return millis;
   }
 
   private static Key readLease(ByteBuffer in, int at, int maxBytes) {

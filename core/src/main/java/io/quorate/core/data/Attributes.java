@@ -58,7 +58,14 @@ public record Attributes(
   /** A copy that expires this much later. */
   Attributes withExpiryShifted(long millis) {
     return new Attributes(
-        required, expiresAtMillis + millis, expiry, mutationsAfter, receipt, receiptOnly, lease, graceMillis);
+        required,
+        expiresAtMillis + millis,
+        expiry,
+        mutationsAfter,
+        receipt,
+        receiptOnly,
+        lease,
+        graceMillis);
   }
 
   /** A copy for a receipt-only mutation. */
@@ -67,7 +74,8 @@ public record Attributes(
   }
 
   Attributes asEndOfBatch() {
-    return new Attributes(required, expiresAtMillis, expiry, 0, receipt, receiptOnly, lease, graceMillis);
+    return new Attributes(
+        required, expiresAtMillis, expiry, 0, receipt, receiptOnly, lease, graceMillis);
   }
 
   /** The ID in the receipt of a sequenced write; else null. */

@@ -20,11 +20,14 @@ public final class MutationCodec {
   /** The size of the fixed fields before the key. */
   public static final int HEADER_BYTES = 22;
 
-  /** The maximum encoded size of a mutation, excluding its key, value and lease. */
+  /** The maximum encoded size of a mutation, excluding its key, value, lease and grace period. */
   public static final int MAX_OVERHEAD_BYTES =
       HEADER_BYTES + Short.BYTES + AttributeCodec.MAX_BYTES;
 
-  /** The encoded size of a mutation in a batch, excluding its key, value, lease and receipt. */
+  /**
+   * The encoded size of a mutation in a batch, excluding its key, value, lease, grace period and
+   * receipt.
+   */
   public static final int BATCH_OVERHEAD_BYTES = HEADER_BYTES + Short.BYTES + AttributeCodec.BYTES;
 
   private static final int KEY_LENGTH = 16;

@@ -4,6 +4,7 @@ import io.quorate.core.data.AttributeCodec;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.store.Entry;
+import io.quorate.core.store.OutageHistory;
 import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -13,10 +14,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param value the value, which is not copied; null except for a put
  * @param condition what must hold for the newest entry of the key
- * @param ttlMillis the value's time to live; 0 if it never expires, or {@link #KEEP_TTL}
+ * @param ttlMillis the value's time to live; 0 if it never expires, or {@link #KEEP_TTL}. In a
+ *     resolved change, it is negative for a kept expiry time that has passed
  * @param lease the key of the lease that the value belongs to; null for none
  * @param graceMillis for how long after an outage the value does not expire; 0 for none. It has an
- *     effect only with a positive time to live
+ *     effect only with a time to live
  */
 @SuppressWarnings("ArrayRecordComponent") // passed on, never compared
 public record Change(
@@ -121,13 +123,20 @@ public record Change(
   }
 
   /** The plain put that this change amounts to. An expired value has no time to live to keep. */
-  Change resolve(@Nullable Entry newest, long timeMillis) {
+  Change resolve(@Nullable Entry newest, OutageHistory outages, long timeMillis) {
     if (isRenewal()) {
       return newest == null ? this : resolved(newest.value(), ttlMillis, newest.lease());
     }
     byte[] newValue = operation instanceof Operation.Add add ? add.applyTo(newest) : value;
     if (ttlMillis != KEEP_TTL) {
       return isAdd() ? resolved(newValue, ttlMillis, lease) : this;
+    }
+    if (newest != null && newest.graceMillis() != 0 && !outages.hasExpired(newest, timeMillis)) {
+      // Past outages do not extend the new value, so it takes over their extension. A time that has
+      // passed stays in the past, or frequent writes would keep the value for ever.
+      long keptMillis = outages.expiryMillis(newest, timeMillis) - timeMillis;
+      return resolved(newValue, keptMillis == 0 ? -1 : keptMillis, null)
+          .withGrace(newest.graceMillis());
     }
     long expiresAtMillis = newest == null ? 0 : newest.expiresAtMillis();
     long leftMillis = expiresAtMillis == 0 ? 0 : Math.max(0, expiresAtMillis - timeMillis);
@@ -141,14 +150,16 @@ public record Change(
         condition,
         newTtlMillis,
         newLease,
-        isAdd() ? operation : Operation.Basic.UPDATE);
+        isAdd() ? operation : Operation.Basic.UPDATE,
+        graceMillis);
   }
 
-  /** Bytes of the key, the value and the lease. */
+  /** Bytes of the key, the value, the lease and the grace period. */
   long sizeBytes() {
     return key.bytes().length
         + (value == null ? 0L : value.length)
-        + AttributeCodec.leaseBytes(lease);
+        + AttributeCodec.leaseBytes(lease)
+        + AttributeCodec.graceBytes(graceMillis);
   }
 
   /** The heap that the change retains. */

@@ -5,6 +5,7 @@ import io.quorate.core.data.Refusal;
 import io.quorate.core.state.ClusterClock;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.store.Entry;
+import io.quorate.core.store.OutageHistory;
 import io.quorate.core.store.Store;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,6 +91,22 @@ public final class Expirer {
         deleteIfExpired(key, nowNanos);
       }
     }
+    deleteDueWithGrace(nowNanos);
+  }
+
+  /** Reschedules each value that an outage has extended, so that later calls do not visit it. */
+  private void deleteDueWithGrace(long nowNanos) {
+    OutageHistory outages = store.outages();
+    long timeMillis = clock.millis(nowNanos);
+    int maxKeys = Math.max(0, maxPending() - deletes.pendingKeys());
+    for (Key key : store.expiries().dueWithGrace(outages.writableMillis(), maxKeys)) {
+      Entry value = store.newest(key);
+      if (value != null && !outages.hasExpired(value, timeMillis)) {
+        store.postponeExpiry(key, outages.expiryMillis(value, timeMillis));
+      } else if (deletes.pendingKeys() < maxPending()) {
+        deleteIfExpired(key, nowNanos);
+      }
+    }
   }
 
   /** A key outlasts its lease if an election loses a write with a quorum of 0, or is forced. */
@@ -137,7 +154,8 @@ public final class Expirer {
    */
   private @Nullable Refusal expire(Key key, long nowNanos) {
     Entry value = store.newest(key);
-    if (value instanceof Entry.Expiring && value.expiresAtMillis() > clock.millis(nowNanos)) {
+    if (value instanceof Entry.Expiring
+        && !store.outages().hasExpired(value, clock.millis(nowNanos))) {
       return null;
     }
     List<Key> keys = new ArrayList<>(store.leases().keys(key));

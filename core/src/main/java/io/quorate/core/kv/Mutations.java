@@ -70,9 +70,17 @@ public final class Mutations {
       return new Mutation(change.key(), change.value(), epoch, version);
     }
     long expiresAtMillis = ttlMillis == 0 ? 0 : timeMillis + ttlMillis;
+    long graceMillis = ttlMillis == 0 ? 0 : change.graceMillis();
     var attributes =
         new Attributes(
-            required, expiresAtMillis, false, mutationsAfter, receipt, false, change.lease(), change.graceMillis());
+            required,
+            expiresAtMillis,
+            false,
+            mutationsAfter,
+            receipt,
+            false,
+            change.lease(),
+            graceMillis);
     return new Mutation(change.key(), change.value(), epoch, version, attributes);
   }
 }

@@ -144,7 +144,7 @@ public record WriteRequest(
     }
     List<Change> resolved = new ArrayList<>(changes.size());
     for (Change change : changes) {
-      resolved.add(change.resolve(store.newest(change.key()), timeMillis));
+      resolved.add(change.resolve(store.newest(change.key()), store.outages(), timeMillis));
     }
     return withChanges(resolved);
   }

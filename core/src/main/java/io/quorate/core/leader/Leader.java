@@ -8,6 +8,7 @@ import io.quorate.core.message.Reply;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.quorum.LeaderProgress;
 import io.quorate.core.quorum.MinimumQuorum;
+import io.quorate.core.quorum.OutageDetector;
 import io.quorate.core.quorum.QuorumContact;
 import io.quorate.core.quorum.QuorumTracker;
 import io.quorate.core.quorum.SettingsChanges;
@@ -49,6 +50,7 @@ public final class Leader {
   private final MinimumQuorum minimum;
   private final SettingsChanges settingsChanges;
   private final QuorumContact contact;
+  private final OutageDetector outages;
   private final QuorumTracker quorums;
   private final WritePath writes;
   private final Replicator replicator;
@@ -74,6 +76,9 @@ public final class Leader {
         new SettingsChanges(state, progress, followers, minimum, limits.linkTimeoutNanos());
     this.contact =
         new QuorumContact(settings, limits, clock, progress, followers, minimum, nowNanos);
+    this.outages =
+        new OutageDetector(
+            state, clock, followers, minimum, contact, limits.linkTimeoutNanos(), nowNanos);
     var context =
         new LeaderContext(state, clock, limits, responses, progress, followers, minimum, contact);
     this.writes =
@@ -129,6 +134,7 @@ public final class Leader {
         && followers.isMembershipCommitted()
         && minimum.allowsServing()) {
       leaveJointConfig();
+      outages.poll(nowNanos);
       progress.startServing();
       store().setLeaderEpoch(claim.leadership().epoch());
     }
@@ -280,6 +286,10 @@ public final class Leader {
 
   public QuorumContact contact() {
     return contact;
+  }
+
+  public OutageDetector outages() {
+    return outages;
   }
 
   public SettingsChanges settingsChanges() {

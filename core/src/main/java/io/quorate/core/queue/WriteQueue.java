@@ -141,6 +141,7 @@ public final class WriteQueue {
     Leader leader = availability.openLeader();
     if (leader != null) {
       lastOpenNanos = nowNanos;
+      leader.outages().poll(nowNanos);
     } else if (!queued.lines().isEmpty()) {
       expireLeaderless(nowNanos);
     }

@@ -65,9 +65,9 @@ public final class NodeState {
    */
   private boolean intact = true;
 
-  private boolean membersSupportSequences;
+  private MemberSupport memberSupport = MemberSupport.NONE;
 
-  private Consumer<Boolean> onSupportChange = supported -> {};
+  private Consumer<MemberSupport> onSupportChange = supported -> {};
 
   private @Nullable Membership membership;
 
@@ -410,32 +410,40 @@ public final class NodeState {
     return clusterIdentity;
   }
 
-  /** Whether all members are known to run a release with sequenced writes. Not persisted. */
-  public boolean membersSupportSequences() {
-    return membersSupportSequences;
+  /** What all members are known to support. It is stored beside the log. */
+  public MemberSupport memberSupport() {
+    return memberSupport;
   }
 
-  public void setMembersSupportSequences(boolean supported) {
-    if (membersSupportSequences != supported) {
-      membersSupportSequences = supported;
+  public void setMemberSupport(MemberSupport supported) {
+    if (memberSupport != supported) {
+      memberSupport = supported;
       onSupportChange.accept(supported);
     }
   }
 
-  /** Resumes from a stored {@link #membersSupportSequences}, and reports each change of it. */
-  public void attachMemberSupport(boolean stored, Consumer<Boolean> onChange) {
-    membersSupportSequences = stored;
+  /** Resumes from a stored {@link #memberSupport}, and reports each change of it. */
+  public void attachMemberSupport(MemberSupport stored, Consumer<MemberSupport> onChange) {
+    memberSupport = stored;
     onSupportChange = onChange;
   }
 
   /** Whether the data includes something that release 1.0 and earlier ones would mishandle. */
   public boolean excludesOlderReleases() {
-    return store.clientSlots().isInUse() || store.leases().isInUse() || store.receipts().hadSums();
+    return store.clientSlots().isInUse()
+        || store.leases().isInUse()
+        || store.receipts().hadSums()
+        || store.expiries().hadGrace();
   }
 
   /** Whether the features that release 1.0 lacks may be used. */
   public boolean membersAreCurrent() {
-    return membersSupportSequences || excludesOlderReleases();
+    return memberSupport.includes(MemberSupport.SEQUENCES) || excludesOlderReleases();
+  }
+
+  /** Whether values may have a grace period, which release 1.1 and earlier ones cannot read. */
+  public boolean allowsGrace() {
+    return memberSupport.includes(MemberSupport.GRACE) || store.expiries().hadGrace();
   }
 
   public QuorumEvidence quorumEvidence() {

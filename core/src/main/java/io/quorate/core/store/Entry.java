@@ -188,13 +188,17 @@ public class Entry {
     }
   }
 
-  /** An entry whose value expires, and has a grace period. */
+  /** An entry whose value expires, and has a grace period. Its slot never packs it. */
   static final class WithGrace extends Expiring {
     private final long graceMillis;
+
+    /** The entry's place in {@link Expiries}, which outages postpone. Only the owner uses it. */
+    long dueMillis;
 
     WithGrace(byte[] value, Epoch epoch, long version, Attributes attributes) {
       super(value, epoch, version, attributes);
       this.graceMillis = attributes.graceMillis();
+      this.dueMillis = attributes.expiresAtMillis();
     }
 
     @Override

@@ -1,63 +1,70 @@
 package io.quorate.core.store;
 
 import io.quorate.core.data.Key;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** A store's expiring keys, ordered by expiry time. Only the store's owner uses this index. */
+/**
+ * A store's expiring keys, ordered by expiry time. Values with a grace period have their own
+ * schedule, so that they never delay the others. Only the store's owner uses this index.
+ */
 public final class Expiries {
 
-  private record Expiry(long atMillis, Slot slot) implements Comparable<Expiry> {
-    @Override
-    public int compareTo(Expiry other) {
-      int byTime = Long.compare(atMillis, other.atMillis);
-      return byTime != 0 ? byTime : slot.compareTo(other.slot);
-    }
-  }
-
-  private final TreeSet<Expiry> earliestFirst = new TreeSet<>();
-
-  /**
-   * The last item that the previous call examined; null if the next call starts with the earliest.
-   */
-  private @Nullable Expiry cursor;
+  private final ExpirySchedule strict = new ExpirySchedule();
+  private final ExpirySchedule withGrace = new ExpirySchedule();
+  private boolean hadGrace;
 
   /** The store now holds {@code now} in this slot instead of {@code before}. */
   void replaced(Slot slot, @Nullable Entry before, @Nullable Entry now) {
-    if (before instanceof Entry.Expiring removed) {
-      earliestFirst.remove(new Expiry(removed.expiresAtMillis(), slot));
+    if (before instanceof Entry.WithGrace removed) {
+      withGrace.remove(removed.dueMillis, slot);
+    } else if (before instanceof Entry.Expiring removed) {
+      strict.remove(removed.expiresAtMillis(), slot);
     }
-    if (now instanceof Entry.Expiring added) {
-      earliestFirst.add(new Expiry(added.expiresAtMillis(), slot));
+    if (now instanceof Entry.WithGrace added) {
+      withGrace.add(added.dueMillis, slot);
+      hadGrace = true;
+    } else if (now instanceof Entry.Expiring added) {
+      strict.add(added.expiresAtMillis(), slot);
     }
+  }
+
+  /** Reschedules the slot's value, if it has a grace period. */
+  void postpone(Slot slot, long dueMillis) {
+    if (slot.read() instanceof Entry.WithGrace value) {
+      withGrace.remove(value.dueMillis, slot);
+      value.dueMillis = dueMillis;
+      withGrace.add(dueMillis, slot);
+    }
+  }
+
+  /** Keys whose values have expired, and have no grace period; see {@link ExpirySchedule#due}. */
+  public List<Key> due(long timeMillis, int maxKeys) {
+    return strict.due(timeMillis, maxKeys);
+  }
+
+  /** As {@link #due}, for the values with a grace period. An outage may have extended them. */
+  public List<Key> dueWithGrace(long timeMillis, int maxKeys) {
+    return withGrace.due(timeMillis, maxKeys);
+  }
+
+  public boolean anyDueWithGrace(long timeMillis) {
+    return withGrace.anyDue(timeMillis);
   }
 
   /**
-   * Some keys whose values have expired by this time, the earliest first. The next call continues
-   * after them, and wraps around at the end. So keys that cannot be deleted yet do not block the
-   * others.
-   *
-   * @param maxKeys the maximum number of keys to return
+   * Whether the store has held a value with a grace period, which the history may still contain.
    */
-  public List<Key> due(long timeMillis, int maxKeys) {
-    List<Key> due = new ArrayList<>();
-    Expiry from = cursor;
-    for (Expiry expiry : from == null ? earliestFirst : earliestFirst.tailSet(from, false)) {
-      if (expiry.atMillis() > timeMillis || due.size() == maxKeys) {
-        break;
-      }
-      cursor = expiry;
-      due.add(expiry.slot().key());
-    }
-    if (due.size() < maxKeys) {
-      cursor = null;
-    }
-    return due;
+  public boolean hadGrace() {
+    return hadGrace;
+  }
+
+  /** The store has been emptied. */
+  void reset() {
+    hadGrace = false;
   }
 
   public int size() {
-    return earliestFirst.size();
+    return strict.size() + withGrace.size();
   }
 }

@@ -25,7 +25,9 @@ public enum Presence {
     Key leaseKey = confirmed.lease();
     if (leaseKey != null) {
       Entry lease = store.confirmed(leaseKey);
-      if (lease == null || lease.expiresAtMillis() <= timeMillis) {
+      if (lease == null
+          || lease.expiresAtMillis() == 0
+          || store.outages().hasExpired(lease, timeMillis)) {
         return UNDECIDED;
       }
       // Since the entry was read, its lease may have ended and been created again.
@@ -33,8 +35,7 @@ public enum Presence {
           ? PRESENT
           : UNDECIDED;
     }
-    long expiresAtMillis = confirmed.expiresAtMillis();
-    return expiresAtMillis != 0 && expiresAtMillis <= timeMillis ? UNDECIDED : PRESENT;
+    return store.outages().hasExpired(confirmed, timeMillis) ? UNDECIDED : PRESENT;
   }
 
   private static boolean isCurrent(Store store, Key key, Entry entry) {

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A slot lives as long as its key. A small value is <em>packed</em> into the array of the key,
  * and a later value of the same length overwrites it there. So a large store consists of few
  * objects, and updating it leaves the collector nothing to move. Everything else is an {@link
- * Entry} that the slot refers to: a large or leased value, a tombstone, or a write that is not yet
- * visible to all readers.
+ * Entry} that the slot refers to: a large or leased value, one with a grace period, a tombstone, or
+ * a write that is not yet visible to all readers.
  *
  * <pre>
  *   bytes   | key | value | only if it expires: time i64, quorum u8 |
@@ -127,7 +127,10 @@ final class Slot implements Comparable<Slot> {
   void store(Entry entry) {
     state = entry;
     byte[] value = entry.value();
-    if (value == null || value.length > MAX_PACKED_BYTES || entry instanceof Entry.Leased) {
+    if (value == null
+        || value.length > MAX_PACKED_BYTES
+        || entry instanceof Entry.Leased
+        || entry instanceof Entry.WithGrace) {
       bytes = key().bytes();
       return;
     }

@@ -45,6 +45,9 @@ public final class Store {
    */
   private static final long LEASE_OVERHEAD_BYTES = 240;
 
+  /** The additional memory of an entry with a grace period, which is not packed. */
+  private static final long GRACE_OVERHEAD_BYTES = 100;
+
   private final SlotMap slots = new SlotMap();
 
   /**
@@ -96,6 +99,9 @@ public final class Store {
    * by the owner.
    */
   private volatile long clockOffsetMillis;
+
+  /** Decides when values with a grace period expire. Written by the owner while it leads. */
+  private volatile OutageHistory outages = OutageHistory.UNKNOWN;
 
   /** The store reflects every confirmed write through this one. Written by the owner. */
   private volatile Revision confirmedThrough = Revision.NONE;
@@ -215,7 +221,8 @@ public final class Store {
                   mutation.key(),
                   value == null ? 0 : value.length,
                   mutation.attributes().expiresAtMillis() != 0)
-              + leaseBytes(mutation.attributes().lease());
+              + leaseBytes(mutation.attributes().lease())
+              + graceBytes(mutation.attributes().graceMillis());
     }
     return bytes;
   }
@@ -228,6 +235,7 @@ public final class Store {
       boolean expires = mutation.attributes().expiresAtMillis() != 0;
       bytes += sizeBytes(mutation.key(), value == null ? 0 : value.length, expires);
       bytes += leaseBytes(mutation.attributes().lease());
+      bytes += graceBytes(mutation.attributes().graceMillis());
     }
     return bytes;
   }
@@ -235,12 +243,18 @@ public final class Store {
   private long sizeBytes(Key key, Entry entry) {
     byte[] value = entry.value();
     return sizeBytes(key, value == null ? 0 : value.length, entry.expiresAtMillis() != 0)
-        + leaseBytes(entry.lease());
+        + leaseBytes(entry.lease())
+        + graceBytes(entry.graceMillis());
   }
 
   /** The additional memory of a value with this lease; 0 for none. */
   public static long leaseBytes(@Nullable Key lease) {
     return lease == null ? 0 : LEASE_OVERHEAD_BYTES + lease.bytes().length;
+  }
+
+  /** The additional memory of a value with this grace period; 0 for none. */
+  public static long graceBytes(long graceMillis) {
+    return graceMillis == 0 ? 0 : GRACE_OVERHEAD_BYTES;
   }
 
   private long sizeBytes(Key key, int valueBytes, boolean expires) {
@@ -468,6 +482,7 @@ public final class Store {
     receipts.retain(Set.of());
     clientSlots.clear();
     leases.reset();
+    expiries.reset();
   }
 
   /** Removes the key if the store holds exactly this version of it. */
@@ -570,6 +585,23 @@ public final class Store {
   /** When values expire. Only the owner uses it. */
   public Expiries expiries() {
     return expiries;
+  }
+
+  /** Reschedules a value with a grace period. Only the owner calls it. */
+  public void postponeExpiry(Key key, long dueMillis) {
+    Slot slot = slots.get(key);
+    if (slot != null) {
+      expiries.postpone(slot, dueMillis);
+    }
+  }
+
+  /** Meaningful only on a leader that serves. Any thread may call this method. */
+  public OutageHistory outages() {
+    return outages;
+  }
+
+  public void setOutages(OutageHistory history) {
+    outages = history;
   }
 
   /** The lease of the key's newest value, without copying that. Only the owner calls it. */

@@ -143,7 +143,8 @@ final class Admission {
           value == null
               ? Math.max(0, store.growthBytes(change.key(), 0, false))
               : store.growthBytes(change.key(), value.length, change.ttlMillis() != 0)
-                  + Store.leaseBytes(change.lease());
+                  + Store.leaseBytes(change.lease())
+                  + Store.graceBytes(change.graceMillis());
     }
     return growthBytes > 0 && store.sizeBytes() + growthBytes > limits.storeBytes()
         ? new Refusal(Refusal.Kind.STORE_FULL, fullStore())

@@ -87,6 +87,9 @@ final class Proposer {
       return refuse(request, Leases.UNSUPPORTED, nowNanos);
     }
     if (attaches || request.anyChange(change -> change.reads() || change.ttlMillis() != 0)) {
+      if (!state.allowsGrace() && request.anyChange(change -> change.graceMillis() != 0)) {
+        return refuse(request, Refusal.unsupported("grace periods"), nowNanos);
+      }
       clock.countSleep(nowNanos);
     }
     long timeMillis = clock.millis(nowNanos);

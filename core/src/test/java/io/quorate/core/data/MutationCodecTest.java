@@ -26,7 +26,31 @@ final class MutationCodecTest {
               0,
               new Receipt(RECEIPT.id(), RECEIPT.fingerprint(), 2, 1, List.of(Long.MIN_VALUE, 7L)),
               false,
-              Key.of("lease")));
+              Key.of("lease"),
+              0),
+          Attributes.expiring(1, 7, 10_000),
+          new Attributes(
+              1,
+              7,
+              false,
+              0,
+              new Receipt(RECEIPT.id(), RECEIPT.fingerprint(), 1, 1, List.of(3L)),
+              false,
+              null,
+              5));
+
+  @Test
+  void gracePeriodThatIsOutOfRangeOrLacksAnExpiryTimeIsRejected() {
+    for (Attributes malformed :
+        List.of(
+            new Attributes(1, 0, false, 1, null, false, null, 5),
+            Attributes.expiring(1, 7, -5),
+            Attributes.expiring(1, 7, Long.MAX_VALUE))) {
+      ByteBuffer bytes = ByteBuffer.allocate(100);
+      MutationCodec.write(bytes, 0, with(malformed));
+      assertThatThrownBy(() -> MutationCodec.read(bytes, 0)).hasMessageContaining("grace period");
+    }
+  }
 
   @Test
   void consecutiveMutationsAreReadAsWritten() {

@@ -99,7 +99,7 @@ final class LeaseMutants {
             "leased keys are read after their lease has expired",
             Invariant.LEASE_ENDS_KEYS,
             "Presence.java",
-            " || lease.expiresAtMillis() <= timeMillis",
+            " || store.outages().hasExpired(lease, timeMillis)",
             ""),
         Mutant.of(
             "leased keys satisfy conditions after their lease has expired",

@@ -4,6 +4,7 @@ import io.quorate.core.data.ClientSlot;
 import io.quorate.core.data.Receipt;
 import io.quorate.core.data.Sequence;
 import io.quorate.core.kv.WriteRequest;
+import io.quorate.core.state.MemberSupport;
 import io.quorate.core.state.NodeState;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +33,7 @@ final class SequenceClients {
   /** Gives each process its own limit, so that nodes drop different slots. */
   NodeState configure(NodeState state) {
     state.store().clientSlots().setLimit(minLimit * random.nextInt(1, 5));
-    state.setMembersSupportSequences(true);
+    state.setMemberSupport(MemberSupport.GRACE);
     return state;
   }
 

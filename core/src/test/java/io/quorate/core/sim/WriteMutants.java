@@ -18,8 +18,8 @@ final class WriteMutants {
             List.of(
                 "due(clock.millis(nowNanos),",
                 "due(clock.millis(nowNanos) + 3,",
-                "> clock.millis(nowNanos))",
-                "> clock.millis(nowNanos) + 3)")),
+                "hasExpired(value, clock.millis(nowNanos))",
+                "hasExpired(value, clock.millis(nowNanos) + 3)")),
         Mutant.of(
             "values never expire",
             Invariant.CONVERGENCE,
@@ -30,8 +30,8 @@ final class WriteMutants {
             "a replaced value's expiry stays scheduled",
             Invariant.EXPIRY,
             "Expiries.java",
-            "earliestFirst.remove(new Expiry(removed.expiresAtMillis(), slot));",
-            "earliestFirst.size();"),
+            "strict.remove(removed.expiresAtMillis(), slot);",
+            "strict.size();"),
         Mutant.of(
             "the leader's clock stops",
             Invariant.EXPIRY,

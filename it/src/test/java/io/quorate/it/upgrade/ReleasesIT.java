@@ -51,7 +51,7 @@ final class ReleasesIT {
       load.awaitConfirmed(200);
       assertThat(current.leader().client().status().path("followers"))
           .extracting(follower -> follower.path("replication_format").asInt())
-          .containsExactly(10, 10);
+          .containsExactly(11, 11);
       JsonNode quorums = current.leader().client().status();
       assertThat(quorums.path("write_quorum").asInt()).isEqualTo(1);
       assertThat(quorums.path("min_write_quorum_mode").asText()).isEqualTo("fixed");

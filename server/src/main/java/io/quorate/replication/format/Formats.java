@@ -7,6 +7,7 @@ import static io.quorate.replication.format.Bytes.need;
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.CorruptedFrameException;
 import io.quorate.core.data.ZoneSettings;
+import io.quorate.core.state.MemberSupport;
 import io.quorate.core.state.NodeState;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -104,6 +105,9 @@ public record Formats(int oldest, int newest) {
 
   /** The oldest format that a peer must support to share this state. */
   public static int requiredBy(NodeState state) {
+    if (state.store().expiries().hadGrace()) {
+      return FIRST_WITH_GRACE;
+    }
     if (state.excludesOlderReleases()) {
       return FIRST_WITH_SEQUENCES;
     }
@@ -121,6 +125,14 @@ public record Formats(int oldest, int newest) {
   public static int requiredToLead(NodeState state) {
     boolean zoned = state.zoneSettings().writeZones() > 1 && !state.isUninitialised();
     return Math.max(requiredBy(state), zoned ? FIRST_WITH_ZONES : NONE);
+  }
+
+  /** The features of a node whose newest format is this one. */
+  public static MemberSupport supportOf(int format) {
+    if (format >= FIRST_WITH_GRACE) {
+      return MemberSupport.GRACE;
+    }
+    return format >= FIRST_WITH_SEQUENCES ? MemberSupport.SEQUENCES : MemberSupport.NONE;
   }
 
   /** Whether this format supports membership changes. */

@@ -18,6 +18,7 @@ import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.Pull;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.message.VoteRequest;
+import io.quorate.core.state.MemberSupport;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -26,12 +27,13 @@ import java.util.List;
  * {@link Bytes} and {@link ReplyFormat}. Each begins with one byte, its {@linkplain Formats
  * format}. A format that this release does not support is rejected, and so is anything too short or
  * too long. Format 7 is format 6 with {@link Fields} at the end of the heartbeat and the reply,
- * format 8 supports membership changes, format 9 quorum policies, and format 10 sequenced writes.
- * The path of a heartbeat is {@code hello}, and that of a vote request is {@value #VOTE}.
+ * format 8 supports membership changes, format 9 quorum policies, format 10 sequenced writes, and
+ * format 11 grace periods. The path of a heartbeat is {@code hello}, and that of a vote request is
+ * {@value #VOTE}.
  *
  * <pre>
  *  heartbeat u8 format | leadership | process | i64 base
- *            | u8 flags (1 elected, 2 unclean, 4 all members support format 10)
+ *            | u8 flags (1 elected, 2 unclean, 4 all members support format 10, 8 and format 11)
  *            | i64 last version | i64 confirmed version | i64 tombstone floor | i64 receipt floor
  *            | i32 min quorum | i64 read lease ns | text leader id | text leader url | i32 write quorum
  *            | i64 min delay ns | i64 max delay ns
@@ -89,10 +91,7 @@ public final class ReplicationFormat {
    *     field
    */
   public record HeartbeatMessage(
-      Heartbeat heartbeat,
-      LeaderInfo leaderInfo,
-      long sentMillis,
-      boolean membersSupportSequences) {}
+      Heartbeat heartbeat, LeaderInfo leaderInfo, long sentMillis, MemberSupport memberSupport) {}
 
   public static void writeHeartbeat(ByteBuf out, int format, HeartbeatMessage message) {
     Heartbeat heartbeat = message.heartbeat();
@@ -104,7 +103,8 @@ public final class ReplicationFormat {
     out.writeLong(heartbeat.startVersion());
     out.writeByte(
         flags(heartbeat.elected(), heartbeat.unclean())
-            | (message.membersSupportSequences() ? 4 : 0));
+            | (message.memberSupport().includes(MemberSupport.SEQUENCES) ? 4 : 0)
+            | (message.memberSupport().includes(MemberSupport.GRACE) ? 8 : 0));
     out.writeLong(heartbeat.lastVersion()).writeLong(heartbeat.confirmedVersion());
     out.writeLong(heartbeat.tombstoneFloor()).writeLong(heartbeat.receiptFloor());
     out.writeInt(heartbeat.initialMinimum());
@@ -171,7 +171,14 @@ public final class ReplicationFormat {
             fields.leader(),
             fields.encrypted()),
         fields.sentMillis(),
-        (flags & 4) != 0);
+        memberSupport(flags));
+  }
+
+  private static MemberSupport memberSupport(int heartbeatFlags) {
+    if ((heartbeatFlags & 4) == 0) {
+      return MemberSupport.NONE;
+    }
+    return (heartbeatFlags & 8) == 0 ? MemberSupport.SEQUENCES : MemberSupport.GRACE;
   }
 
   /**
@@ -198,8 +205,10 @@ public final class ReplicationFormat {
   }
 
   public static void writeSnapshot(ByteBuf out, int format, SnapshotChunk chunk) {
-    boolean sequenced = chunk.mutations().stream().anyMatch(ReplicationFormat::isSequenced);
-    out.writeByte(sequenced ? Math.max(format, Formats.FIRST_WITH_SEQUENCES) : format);
+    out.writeByte(
+        chunk.mutations().stream()
+            .mapToInt(ReplicationFormat::formatFor)
+            .reduce(format, Math::max));
     writeHead(out, chunk.head());
     Bytes.writeProcess(out, chunk.process());
     out.writeInt(chunk.number()).writeByte(chunk.last() ? 1 : 0);
@@ -235,6 +244,14 @@ public final class ReplicationFormat {
       mutations.removeIf(mutation -> mutation.attributes().receiptOnly() && isSequenced(mutation));
     }
     return new SnapshotChunk(head, process, number, last, mutations);
+  }
+
+  /** The oldest format in which a snapshot may have this mutation. */
+  private static int formatFor(Mutation mutation) {
+    if (mutation.attributes().graceMillis() != 0) {
+      return Formats.FIRST_WITH_GRACE;
+    }
+    return isSequenced(mutation) ? Formats.FIRST_WITH_SEQUENCES : Formats.NONE;
   }
 
   private static boolean isSequenced(Mutation mutation) {

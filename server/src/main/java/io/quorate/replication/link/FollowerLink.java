@@ -15,6 +15,7 @@ import io.quorate.core.message.Pull;
 import io.quorate.core.message.Reply;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.message.VoteRequest;
+import io.quorate.core.state.MemberSupport;
 import io.quorate.metrics.DurationCounts;
 import io.quorate.replication.api.ConnectionFailure;
 import io.quorate.replication.api.Failover;
@@ -171,9 +172,9 @@ public final class FollowerLink {
     return Formats.supportsMembershipChanges(format());
   }
 
-  /** Whether the follower's release has sequenced writes; {@code presumed} until it has replied. */
-  boolean supportsSequences(boolean presumed) {
-    return repliedFormat == Formats.NONE ? presumed : repliedFormat >= Formats.FIRST_WITH_SEQUENCES;
+  /** The features of the follower's release; {@code presumed} until it has replied. */
+  MemberSupport support(MemberSupport presumed) {
+    return repliedFormat == Formats.NONE ? presumed : Formats.supportOf(repliedFormat);
   }
 
   /** Sets a listener for the first reply, and for each one in another format. */
@@ -368,7 +369,7 @@ public final class FollowerLink {
   }
 
   private @Nullable String conflict(@Nullable String header, Reply reply) {
-    if (core.state().excludesOlderReleases() && format() < Formats.FIRST_WITH_SEQUENCES) {
+    if (core.state().excludesOlderReleases() && format() < Formats.requiredBy(core.state())) {
       return "is of an earlier release: upgrade it";
     }
     if (header == null) {

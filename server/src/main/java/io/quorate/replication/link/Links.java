@@ -17,6 +17,7 @@ import io.quorate.core.message.Pull;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.message.VoteRequest;
 import io.quorate.core.role.RoleState.LeaderRole;
+import io.quorate.core.state.MemberSupport;
 import io.quorate.replication.api.Failover;
 import io.quorate.replication.api.HttpUrl;
 import io.quorate.replication.api.Identity;
@@ -26,6 +27,7 @@ import io.quorate.replication.format.LeaderInfo;
 import io.quorate.replication.format.ReplicationFormat;
 import io.quorate.replication.format.ReplicationFormat.HeartbeatMessage;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -165,21 +167,25 @@ public final class Links implements Outbox {
               timeoutNanos));
       links.get(links.size() - 1).cut(cut.contains(url) || url.equals(INVALID_URL));
     }
-    links.forEach(link -> link.setFormatListener(this::updateSequenceSupport));
-    updateSequenceSupport();
+    links.forEach(link -> link.setFormatListener(this::updateMemberSupport));
+    updateMemberSupport();
   }
 
   /** For a node that has not replied, such as the failed leader, the earlier finding stands. */
-  private void updateSequenceSupport() {
-    boolean before = core().state().membersSupportSequences();
+  private void updateMemberSupport() {
+    MemberSupport before = core().state().memberSupport();
     int members =
         core().role() instanceof LeaderRole leading
             ? leading.leader().followers().sizeWithLearner()
             : links.size();
     core()
         .state()
-        .setMembersSupportSequences(
-            links.stream().limit(members).allMatch(link -> link.supportsSequences(before)));
+        .setMemberSupport(
+            links.stream()
+                .limit(members)
+                .map(link -> link.support(before))
+                .min(Comparator.naturalOrder())
+                .orElse(MemberSupport.GRACE));
   }
 
   private LinkPool newPool(HttpUrl url) {
@@ -258,7 +264,7 @@ public final class Links implements Outbox {
                 heartbeat,
                 leaderInfo(known.get(follower)),
                 sentMillis,
-                core().state().membersSupportSequences()));
+                core().state().memberSupport()));
   }
 
   /**
@@ -274,7 +280,7 @@ public final class Links implements Outbox {
     // Use this node's own index as the receiver's: release 0.1 rejects a heartbeat without
     // one, and no node keeps the leader info of a pre-vote.
     LeaderInfo own = leaderInfo(members().urls().get(members().self()));
-    HeartbeatMessage probe = new HeartbeatMessage(heartbeat, own, 0, false);
+    HeartbeatMessage probe = new HeartbeatMessage(heartbeat, own, 0, MemberSupport.NONE);
     return new JoinProbe(
             loop,
             pool,

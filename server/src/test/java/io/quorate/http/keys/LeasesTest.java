@@ -8,6 +8,7 @@ import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.Operation;
 import io.quorate.core.kv.Waiter;
 import io.quorate.core.kv.WriteRequest;
+import io.quorate.core.state.MemberSupport;
 import io.quorate.core.store.KeyPage;
 import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestFollower;
@@ -215,7 +216,7 @@ final class LeasesTest {
   void leasesAreOffWhileAMemberIsOfAnEarlierRelease() {
     leader.readState(
         state -> {
-          state.setMembersSupportSequences(false);
+          state.setMemberSupport(MemberSupport.NONE);
           return state;
         });
     put("l?ttl=1h");

@@ -2,6 +2,7 @@ package io.quorate.http.keys;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.state.MemberSupport;
 import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestLeader;
 import io.quorate.http.Wire;
@@ -175,7 +176,7 @@ final class TransactionTest {
   void clusterWithAnEarlierReleaseRefusesOnlyTheNewItems() {
     leader.readState(
         state -> {
-          state.setMembersSupportSequences(false);
+          state.setMemberSupport(MemberSupport.NONE);
           return state;
         });
     for (String item : List.of(ADD, GET)) {

@@ -22,6 +22,7 @@ import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.Pull;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.message.VoteRequest;
+import io.quorate.core.state.MemberSupport;
 import io.quorate.replication.AlteredBodies;
 import io.quorate.replication.format.ReplicationFormat.HeartbeatMessage;
 import java.util.Collections;
@@ -79,7 +80,7 @@ public class ReplicationFormatTest {
               LeaderInfo.UNKNOWN_INDEX,
               false),
           0,
-          false);
+          MemberSupport.NONE);
   static final VoteRequest VOTE_REQUEST = new VoteRequest(LEADERSHIP, EARLIER, true, 2, 900, 3);
   static final Pull PULL = new Pull(LEADERSHIP, PROCESS, 5, 6, 38);
   private static final EpochState EPOCH_STATE =
@@ -104,7 +105,8 @@ public class ReplicationFormatTest {
         new Heartbeat(LEADERSHIP, ProcessIdentity.NONE, 39, false, true, 42, 40, 12, 0, 2, 7);
     LeaderInfo leaderInfo =
         new LeaderInfo("l", "http://l", HEARTBEAT.leaderInfo().members(), true, 0, true);
-    HeartbeatMessage message = new HeartbeatMessage(unclean, leaderInfo, 1_800_000_000_000L, true);
+    HeartbeatMessage message =
+        new HeartbeatMessage(unclean, leaderInfo, 1_800_000_000_000L, MemberSupport.GRACE);
     assertThat(ReplicationFormat.readHeartbeat(heartbeat(message))).isEqualTo(message);
   }
 
@@ -122,6 +124,21 @@ public class ReplicationFormatTest {
     assertThat(ReplicationFormat.readSnapshot(body.setByte(0, earlier)).mutations())
         .extracting(Mutation::key)
         .containsExactly(Key.of("marked"));
+  }
+
+  @Test
+  void snapshotWithAGracePeriodIsNeverInAnEarlierFormat() {
+    Attributes attributes = Attributes.expiring(1, 7, 10_000);
+    var value = new Mutation(Key.of("k"), new byte[1], 3, 40, attributes);
+    ByteBuf body = Unpooled.buffer();
+    ReplicationFormat.writeSnapshot(
+        body,
+        Formats.FIRST_WITH_GRACE - 1,
+        new SnapshotChunk(HEAD, PROCESS, 0, true, List.of(value)));
+    assertThat(body.getUnsignedByte(0)).isEqualTo((short) Formats.FIRST_WITH_GRACE);
+    assertThat(ReplicationFormat.readSnapshot(body).mutations())
+        .extracting(Mutation::attributes)
+        .containsExactly(attributes);
   }
 
   @Test
@@ -143,14 +160,14 @@ public class ReplicationFormatTest {
                 HEARTBEAT.heartbeat(),
                 new LeaderInfo("l", "http://l", beyond, false, 0, false),
                 0,
-                false));
+                MemberSupport.NONE));
     assertThatThrownBy(() -> ReplicationFormat.readHeartbeat(body))
         .isInstanceOf(CorruptedFrameException.class);
   }
 
   private static HeartbeatMessage heartbeatTo(Membership members) {
     LeaderInfo leaderInfo = new LeaderInfo("l", "http://l", members, true, 0, true);
-    return new HeartbeatMessage(HEARTBEAT.heartbeat(), leaderInfo, 7, false);
+    return new HeartbeatMessage(HEARTBEAT.heartbeat(), leaderInfo, 7, MemberSupport.SEQUENCES);
   }
 
   @Test
