@@ -22,6 +22,8 @@ final class ClientWrite {
   /** The expiry time in cluster time; 0 if the value does not expire. */
   final long expiresAtMillis;
 
+  final long graceMillis;
+
   final @Nullable Key lease;
 
   /** The expected expiry time in simulated time; 0 if the value does not expire. */
@@ -78,6 +80,7 @@ final class ClientWrite {
     this.required = required;
     this.revision = mutation.revision();
     this.expiresAtMillis = mutation.attributes().expiresAtMillis();
+    this.graceMillis = mutation.attributes().graceMillis();
     this.lease = mutation.attributes().lease();
     this.isExpiry = mutation.attributes().expiry();
     this.batch = together;
@@ -133,6 +136,7 @@ final class ClientWrite {
     return entry.revision().equals(revision)
         && Arrays.equals(entry.value(), value)
         && entry.expiresAtMillis() == expiresAtMillis
+        && entry.graceMillis() == graceMillis
         && Objects.equals(entry.lease(), lease);
   }
 
@@ -151,6 +155,7 @@ final class ClientWrite {
         + " w="
         + required
         + (expiresAtMillis == 0 ? "" : " until " + expiresAtMillis)
+        + (graceMillis == 0 ? "" : " with grace " + graceMillis)
         + (lease == null ? "" : " attached to " + lease)
         + (batch.size() == 1 ? "" : " in the batch ending at " + last().revision);
   }

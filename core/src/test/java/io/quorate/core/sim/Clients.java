@@ -268,14 +268,19 @@ final class Clients {
 
   /** Draws changes to one or several keys. */
   private List<Change> drawChanges(SimNode node, int first) {
-    int all = world.plan.keys();
+    List<Change> quiet = world.graceClients.drawQuietWrite(node.node().store());
+    if (!quiet.isEmpty()) {
+      return quiet;
+    }
+    int all = world.graceClients.busyKeys();
     int count =
         random.nextInt(7) == 0 ? random.nextInt(2, Math.min(Plan.MAX_BATCH_KEYS, all) + 1) : 1;
     List<Change> changes = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       changes.add(drawChange(node, (first + i) % all, count == 1 ? 80 : 8));
     }
-    return world.transactionClients.adapt(node.node().store(), world.leaseClients.adapt(changes));
+    return world.graceClients.adapt(
+        world.transactionClients.adapt(node.node().store(), world.leaseClients.adapt(changes)));
   }
 
   private Change drawChange(SimNode node, int key, int maxPadding) {

@@ -10,19 +10,20 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that a value expires after its time to live, regardless of leader changes and wall clocks.
- * Expiry is exact to the millisecond on the leader's clock. In real time, the only error is the
- * delay of propagating the cluster time between nodes. The delete of an expired value has a quorum
- * if its write had one, no condition sees an expired value, and nothing else is deleted without a
- * request.
+ * Expiry is exact to the millisecond on the leader's clock. In real time, it is as exact as {@link
+ * ClockErrors} allows. The delete of an expired value has a quorum if its write had one, no
+ * condition sees an expired value, and nothing else is deleted without a request.
  */
 final class ExpiryCheck {
 
   private final SimWorld world;
   private final Oracle oracle;
+  final ClockErrors clocks;
 
   ExpiryCheck(SimWorld world, Oracle oracle) {
     this.world = world;
     this.oracle = oracle;
+    this.clocks = new ClockErrors(world);
   }
 
   private long nowMillis() {
@@ -31,7 +32,8 @@ final class ExpiryCheck {
 
   /**
    * Without disks, a cluster that restarts begins a second clock. A promoted node may then hold
-   * values of the other one; a restarted leader, whose epoch is 1, holds only its own.
+   * values of the other one; a restarted leader, whose epoch is 1, holds only its own. Not
+   * promised: "In memory, revisions can repeat".
    */
   private boolean hasOneClock(Ledger ledger) {
     return !oracle.hasDuplicateEpochs() || ledger.leadership.epoch() == 1;
@@ -48,6 +50,7 @@ final class ExpiryCheck {
       }
       boolean expires = write.expiresAtMillis != 0;
       if (expires != change.ttlMillis() > 0
+          || write.graceMillis != change.graceMillis()
           || (expires && !ledger.isNow(write.expiresAtMillis - change.ttlMillis()))) {
         throw new InvariantViolation(
             Invariant.EXPIRY, write + " at " + ledger.millis() + ", ttl " + change.ttlMillis());
@@ -58,6 +61,11 @@ final class ExpiryCheck {
 
   private void requireKept(Ledger ledger, ClientWrite write) {
     ClientWrite before = newest(ledger, write.key);
+    if (before != null && before.graceMillis != 0) {
+      oracle.grace.kept(ledger, before, write);
+      write.expectedExpiryMillis = nowMillis() + write.expiresAtMillis - ledger.millis();
+      return;
+    }
     if (write.expiresAtMillis != (before == null ? 0 : before.expiresAtMillis)) {
       throw new InvariantViolation(Invariant.EXPIRY, write + " does not expire like " + before);
     }
@@ -77,8 +85,11 @@ final class ExpiryCheck {
           Invariant.EXPIRY,
           delete + " w=" + required + " at " + ledger.millis() + ", the newest is " + expired);
     }
+    if (expired.graceMillis != 0) {
+      oracle.grace.expired(ledger, expired);
+    }
     long earlyMillis = expired.expectedExpiryMillis - nowMillis();
-    if (earlyMillis > Plan.MAX_TIME_LAG_MILLIS && hasOneClock(ledger)) {
+    if (earlyMillis > clocks.maxLagMillis() && hasOneClock(ledger)) {
       throw new InvariantViolation(
           Invariant.EXPIRY, expired + " expired " + earlyMillis + " ms early");
     }
@@ -90,11 +101,23 @@ final class ExpiryCheck {
   void requireNotExpired(Ledger ledger, ClientWrite conditional, int key) {
     oracle.leases.readByWrite(ledger, key);
     ClientWrite seen = newest(ledger, key);
-    if (seen != null && seen.expiresAtMillis != 0 && seen.expiresAtMillis < ledger.millis() - 1) {
+    if (seen != null && isPastExpiry(ledger, seen)) {
       throw new InvariantViolation(
           Invariant.EXPIRY,
           "the condition of " + conditional + " saw " + seen + " at " + ledger.millis());
     }
+  }
+
+  /**
+   * Whether the leader must not treat the value as live, as it has just done. The {@link
+   * GraceCheck} judges a value with a grace period instead.
+   */
+  boolean isPastExpiry(Ledger ledger, ClientWrite value) {
+    if (value.graceMillis != 0) {
+      oracle.grace.live(ledger, value);
+      return false;
+    }
+    return value.expiresAtMillis != 0 && value.expiresAtMillis < ledger.millis() - 1;
   }
 
   @Nullable ClientWrite newest(Ledger ledger, int key) {
@@ -126,7 +149,7 @@ final class ExpiryCheck {
       }
       long expectedMillis = oracle.require(key, held, "the leader").expectedExpiryMillis;
       if (held.expiresAtMillis() < ledger.millis() - Plan.CLEANUP_SLACK_MILLIS
-          || (expectedMillis < nowMillis() - Plan.MAX_TIME_LAG_MILLIS - Plan.CLEANUP_SLACK_MILLIS
+          || (expectedMillis < nowMillis() - clocks.maxLagMillis() - Plan.CLEANUP_SLACK_MILLIS
               && hasOneClock(ledger))) {
         return "key" + key + " expired at " + held.expiresAtMillis() + " and is still stored";
       }

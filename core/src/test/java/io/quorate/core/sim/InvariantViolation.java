@@ -33,6 +33,10 @@ final class InvariantViolation extends AssertionError {
     ABANDONED_WAITS,
     /** A value expires after its time to live and not before, regardless of wall clocks. */
     EXPIRY,
+    /** A value with a grace period outlasts an outage by that period. */
+    GRACE_OUTLASTS_OUTAGE,
+    /** Only the first few outages after its write extend a value, each by its grace period. */
+    GRACE_IS_BOUNDED,
     /** No key outlives the lease to which it is attached. */
     LEASE_ENDS_KEYS,
     /** No key is deleted without a request while its lease lasts. */

@@ -56,10 +56,11 @@ final class LeaseCheck {
     return lease == null || lease.expiresAtMillis == 0 ? null : lease;
   }
 
+  /** Whether the lease has certainly ended. One with a grace period ends with its delete. */
   private static boolean hasEnded(@Nullable ClientWrite lease, Ledger ledger) {
     return lease == null
         || lease.expiresAtMillis == 0
-        || lease.expiresAtMillis < ledger.millis() - 1;
+        || (lease.graceMillis == 0 && lease.expiresAtMillis < ledger.millis() - 1);
   }
 
   /**
@@ -133,7 +134,7 @@ final class LeaseCheck {
   private void check(Ledger ledger, IntFunction<@Nullable ClientWrite> state, String where) {
     for (int key = 0; key < keys(); key++) {
       ClientWrite value = state.apply(key);
-      if (value == null || value.lease == null || (value.ledger != ledger && ledger.unclean)) {
+      if (value == null || value.lease == null || mayHaveLostItsEnd(value, ledger)) {
         continue;
       }
       ClientWrite lease = leaseOf(value, state);
@@ -145,11 +146,18 @@ final class LeaseCheck {
     }
   }
 
+  /**
+   * Whether the value was inherited in a lineage that may have lost confirmed writes. Not promised:
+   * "A forced promotion promises nothing about earlier confirmed writes", and "Without DATA_DIR
+   * nothing is on disk".
+   */
+  private static boolean mayHaveLostItsEnd(ClientWrite value, Ledger ledger) {
+    return value.ledger != ledger && ledger.unclean;
+  }
+
   /** Checks a write in a node's state: no election may find it with a key of an earlier lease. */
   void held(String where, ClientWrite lease, IntFunction<@Nullable Entry> entries) {
-    if (lease.expiresAtMillis == 0
-        || lease.ledger.unclean
-        || SerializabilityCheck.isSafe(lease.last())) {
+    if (lease.expiresAtMillis == 0 || SerializabilityCheck.isSafe(lease.last())) {
       return;
     }
     for (int key = 0; key < keys(); key++) {
@@ -173,7 +181,10 @@ final class LeaseCheck {
             .noneMatch(write -> SerializabilityCheck.isSafe(write.last()));
   }
 
-  /** Whether an election may have lost a write with w=0 that detached the value. */
+  /**
+   * Whether an election may have lost a write with w=0 that detached the value. Not promised: "w=0
+   * promises nothing".
+   */
   private boolean mayBeOrphan(ClientWrite value, Ledger ledger) {
     return oracle.ledgers().stream()
         .filter(earlier -> earlier != ledger)
@@ -201,11 +212,11 @@ final class LeaseCheck {
   private ClientWrite requireAlive(
       ClientWrite value, IntFunction<@Nullable ClientWrite> state, Ledger ledger) {
     ClientWrite lease = leaseOf(value, state);
-    if (hasEnded(lease, ledger)) {
+    if (lease == null || oracle.expiries.isPastExpiry(ledger, lease)) {
       throw new InvariantViolation(
           Invariant.LEASE_ENDS_KEYS, value + " is used at " + ledger.millis() + ", with " + lease);
     }
-    return Objects.requireNonNull(lease);
+    return lease;
   }
 
   /** A key without its lease, which a healthy leader has yet to delete; null if there is none. */

@@ -47,6 +47,7 @@ final class Oracle {
   private final ReadCheck reads = new ReadCheck(this);
   private final ConditionCheck conditions = new ConditionCheck(this);
   final ExpiryCheck expiries;
+  final GraceCheck grace;
   final AtomicityCheck atomicity = new AtomicityCheck(this);
   final IdempotencyCheck idempotency;
   final SequenceCheck sequences;
@@ -75,6 +76,7 @@ final class Oracle {
     this.readLeases = new ReadLeaseCheck(world);
     this.leases = new LeaseCheck(world, this);
     this.expiries = new ExpiryCheck(world, this);
+    this.grace = new GraceCheck(world);
     this.idempotency = new IdempotencyCheck(world, this);
     this.serial = new SerializabilityCheck(world, this);
     this.sequences = new SequenceCheck(world);
@@ -105,6 +107,7 @@ final class Oracle {
   /** Called after each step of a node. */
   void observe(SimNode node) {
     members.observe(node);
+    grace.onStep(node);
     observeLeadership(node);
     observeAppended(node);
     node.monitor().check();
@@ -117,6 +120,7 @@ final class Oracle {
       if (ledger.served) {
         atomicity.confirmed(node.leader(), ledger);
         leases.observeConfirmed(ledger);
+        grace.observe(ledger);
         serial.observe(node.leader(), ledger);
       }
     } else {

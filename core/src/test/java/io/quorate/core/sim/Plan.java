@@ -66,12 +66,6 @@ record Plan(
 
   static final long YEAR_MILLIS = 365L * 24 * 3_600 * 1_000;
 
-  /**
-   * A node that was paused or partitioned receives the cluster time late, so a value may expire
-   * this much early or late.
-   */
-  static final long MAX_TIME_LAG_MILLIS = 400;
-
   /** How long an expired value or receipt may outlive its expiry time. */
   static final long CLEANUP_SLACK_MILLIS = 15;
 

@@ -48,6 +48,11 @@ final class ReadCheck {
     } else {
       read = oracle.require(key, entry, "a confirmed read");
     }
+    if (read.graceMillis != 0 && presence == Presence.PRESENT) {
+      oracle.grace.live(ledger, read);
+    } else if (read.graceMillis != 0) {
+      oracle.grace.expired(ledger, read);
+    }
     ledger.readFloor[key] = read;
     if (guaranteed && !ledger.unclean) {
       oracle.raiseFloor(read);

@@ -231,7 +231,9 @@ final class SerializabilityCheck {
         expected = oracle.require(key, inherited, "the inherited state");
       }
       requireFound(gets.get(key), new Read(key, expected), done.results().found().get(key));
-      if (expected != null
+      if (expected != null && expected.graceMillis != 0) {
+        oracle.grace.live(ledger, expected);
+      } else if (expected != null
           && expected.expiresAtMillis != 0
           && expected.expiresAtMillis <= ledger.millis()) {
         throw new InvariantViolation(Invariant.EXPIRY, "a batch read " + expected);

@@ -89,6 +89,8 @@ enum SimEvent {
   WATCH_LOST("watch lost its position because the history was gone"),
   CLOCK_SET("wall clock set"),
   EXPIRED("value expired"),
+  EXPIRED_AFTER_GRACE("value expired after an outage and its grace period"),
+  GRACE_EXHAUSTED("outage came too late to extend an earlier write"),
   INHERITED_VALUE_EXPIRED("value expired under a later leadership"),
   DELETED_WITH_LEASE("key deleted with its lease"),
 

@@ -127,6 +127,7 @@ final class SimLink {
     Membership members = Objects.requireNonNull(owner.node().state().membership());
     Membership sentMembers = members.seenBy(members.urls().indexOf(SimNode.url(target.index)));
     long sentMillis = owner.node().clusterMillis(owner.nowNanos());
+    long timedNanos = world.timeline.nowNanos();
     ClusterHeader sender = requestHeader();
     this.<Reply>transmit(
         request,
@@ -143,7 +144,11 @@ final class SimLink {
           long now = target.nowNanos();
           world.oracle.readLeases.onHeartbeat(target, message);
           node.peers().onHeartbeat(message, address, sentMembers, respond, now);
-          node.peers().onClusterTime(message.leadership(), sentMillis, now);
+          world.oracle.expiries.clocks.deliver(
+              owner,
+              target,
+              timedNanos,
+              () -> node.peers().onClusterTime(message.leadership(), sentMillis, now));
           node.guard().onHeartbeat(sender, message.leadership());
         },
         target::checkReply,
@@ -395,6 +400,7 @@ final class SimLink {
           checkReply.accept(value);
           NodeMonitor from = target.monitor();
           long sentMillis = target.node().clusterMillis(target.nowNanos());
+          long timedNanos = world.timeline.nowNanos();
           ClusterHeader responder =
               world.clusterHeaders ? target.node().guard().responseHeader() : null;
           Runnable arrives =
@@ -405,7 +411,8 @@ final class SimLink {
                     && owner.node().guard().checkResponse(peer, responder, reply) != null) {
                   fail(request);
                 } else {
-                  receiveClusterTime(value, sentMillis);
+                  world.oracle.expiries.clocks.deliver(
+                      target, owner, timedNanos, () -> receiveClusterTime(value, sentMillis));
                   deliver(request, from, value, onReply);
                 }
               };

@@ -113,6 +113,11 @@ final class SimNode implements Outbox {
     wall.coverRounding();
   }
 
+  /** For how long this machine was suspended in all. */
+  long sleptNanos() {
+    return sleptNanos;
+  }
+
   private void wake() {
     if (suspendedNanos != null) {
       sleptNanos += world.timeline.nowNanos() - suspendedNanos;

@@ -19,6 +19,9 @@ final class SimWallClock implements WallClock {
 
   private static final long MAX_OFFSET_MILLIS = 10 * Plan.YEAR_MILLIS;
 
+  /** The error of a clock that is set correctly. */
+  static final long SMALL_OFFSET_MILLIS = 20;
+
   private final SimWorld world;
   private final SplittableRandom random;
   private long offsetMillis;
@@ -32,7 +35,7 @@ final class SimWallClock implements WallClock {
 
   /** Draws a new offset, which is small about half the time. */
   void set() {
-    long max = random.nextBoolean() ? MAX_OFFSET_MILLIS : 20;
+    long max = random.nextBoolean() ? MAX_OFFSET_MILLIS : SMALL_OFFSET_MILLIS;
     offsetMillis = random.nextLong(-max, max);
   }
 

@@ -20,6 +20,7 @@ final class SimWorld {
   final SequenceClients sequenceClients;
   final TransactionClients transactionClients;
   final LeaseClients leaseClients;
+  final GraceClients graceClients;
   final List<SimNode> nodes = new ArrayList<>();
   private final boolean traced;
   private long requests;
@@ -39,6 +40,7 @@ final class SimWorld {
     this.oracle = new Oracle(this);
     this.transactionClients = new TransactionClients(this);
     this.leaseClients = new LeaseClients(this);
+    this.graceClients = new GraceClients(this);
     trace(plan::toString);
     trace(zones::toString);
     for (int index = 0; index < plan.totalNodes(); index++) {

@@ -97,6 +97,7 @@ final class SimulationTest {
                 MembershipMutants.all(),
                 AvailabilityMutants.all(),
                 FeedMutants.all(),
+                GraceMutants.all(),
                 LeaseMutants.all(),
                 ReadMutants.all(),
                 SequenceMutants.all(),
