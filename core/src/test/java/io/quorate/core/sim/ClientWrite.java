@@ -23,6 +23,8 @@ final class ClientWrite {
   /** The expiry time in cluster time; 0 if the value does not expire. */
   final long expiresAtMillis;
 
+  final long graceMillis;
+
   final @Nullable Key lease;
 
   /** The expected expiry time in simulated time; 0 if the value does not expire. */
@@ -80,6 +82,7 @@ final class ClientWrite {
     this.revision = mutation.revision();
     this.sizeBytes = mutation.sizeBytes();
     this.expiresAtMillis = mutation.attributes().expiresAtMillis();
+    this.graceMillis = mutation.attributes().graceMillis();
     this.lease = mutation.attributes().lease();
     this.isExpiry = mutation.attributes().expiry();
     this.batch = together;
@@ -135,6 +138,7 @@ final class ClientWrite {
     return entry.revision().equals(revision)
         && Arrays.equals(entry.value(), value)
         && entry.expiresAtMillis() == expiresAtMillis
+        && entry.graceMillis() == graceMillis
         && Objects.equals(entry.lease(), lease);
   }
 
@@ -153,6 +157,7 @@ final class ClientWrite {
         + " w="
         + required
         + (expiresAtMillis == 0 ? "" : " until " + expiresAtMillis)
+        + (graceMillis == 0 ? "" : " with grace " + graceMillis)
         + (lease == null ? "" : " attached to " + lease)
         + (batch.size() == 1 ? "" : " in the batch ending at " + last().revision);
   }
