@@ -79,8 +79,8 @@ public final class Mutation {
   /** The total {@link #sizeBytes()} of the mutations. */
   public static long sizeBytes(List<Mutation> mutations) {
     long bytes = 0;
-    for (Mutation mutation : mutations) {
-      bytes += mutation.sizeBytes();
+    for (int i = 0; i < mutations.size(); i++) {
+      bytes += mutations.get(i).sizeBytes();
     }
     return bytes;
   }

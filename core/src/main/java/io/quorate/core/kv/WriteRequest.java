@@ -122,8 +122,8 @@ public record WriteRequest(
   /** Bytes of the keys and the values. */
   public long sizeBytes() {
     long bytes = 0;
-    for (Change change : changes) {
-      bytes += change.sizeBytes();
+    for (int i = 0; i < changes.size(); i++) {
+      bytes += changes.get(i).sizeBytes();
     }
     return bytes;
   }

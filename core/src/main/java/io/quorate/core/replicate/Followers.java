@@ -307,8 +307,8 @@ public final class Followers {
 
   public int connected(long nowNanos) {
     int connected = 0;
-    for (FollowerProgress follower : voters) {
-      connected += isConnected(follower, nowNanos) ? 1 : 0;
+    for (int i = 0; i < voters.size(); i++) {
+      connected += isConnected(voters.get(i), nowNanos) ? 1 : 0;
     }
     return connected;
   }

@@ -18,6 +18,9 @@ public abstract class PendingResponse {
 
   PendingResponse next = this;
 
+  /** Counts up with each new ring. The same for all of its responses. */
+  long ringNumber;
+
   /** What the table has recorded of {@link #heapBytes} and {@link #isStuck}. */
   long chargedBytes;
 

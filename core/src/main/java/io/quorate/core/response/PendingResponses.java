@@ -7,10 +7,8 @@ import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.RequestBudget;
 import io.quorate.core.state.RequestBudget.Account;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -29,7 +27,7 @@ public final class PendingResponses {
   private final RequestBudget budget;
 
   /** The oldest response of each ring. */
-  private final Map<Evidence, PendingResponse> oldestByEvidence = new LinkedHashMap<>();
+  private final EvidenceIndex oldestByEvidence;
 
   /** The revisions of all awaited {@link Evidence.Reached}. */
   private final TreeSet<Revision> awaitedRevisions = new TreeSet<>();
@@ -54,6 +52,7 @@ public final class PendingResponses {
 
   public PendingResponses(LeaderLimits limits) {
     this.limit = limits.waitingWrites();
+    this.oldestByEvidence = new EvidenceIndex(limit);
     this.budget = new RequestBudget(limits.pendingBytes());
   }
 
@@ -138,7 +137,7 @@ public final class PendingResponses {
   }
 
   public boolean isAwaited(Evidence evidence) {
-    return oldestByEvidence.containsKey(evidence);
+    return oldest(evidence) != null;
   }
 
   /** Lets each response that waits for this evidence go on. */
@@ -229,7 +228,7 @@ public final class PendingResponses {
 
   private void end(Predicate<PendingResponse> test, Consumer<PendingResponse> action) {
     List<PendingResponse> ended = new ArrayList<>();
-    for (PendingResponse oldest : oldestByEvidence.values()) {
+    for (PendingResponse oldest : oldestByEvidence.all()) {
       PendingResponse response = oldest;
       do {
         if (test.test(response)) {
@@ -268,14 +267,18 @@ public final class PendingResponses {
   }
 
   private void link(PendingResponse response, Evidence evidence) {
+    PendingResponse oldest = oldestByEvidence.get(evidence);
     response.awaited = evidence;
-    PendingResponse oldest = oldestByEvidence.putIfAbsent(evidence, response);
     if (oldest != null) {
+      response.ringNumber = oldest.ringNumber;
       response.previous = oldest.previous;
       response.next = oldest;
       oldest.previous.next = response;
       oldest.previous = response;
-    } else if (evidence instanceof Evidence.Reached reached) {
+      return;
+    }
+    oldestByEvidence.add(evidence, response);
+    if (evidence instanceof Evidence.Reached reached) {
       awaitedRevisions.add(reached.revision());
     } else if (evidence instanceof Evidence.Visible) {
       awaitedKeys++;
@@ -286,7 +289,7 @@ public final class PendingResponses {
     Evidence evidence = Objects.requireNonNull(response.awaited);
     response.awaited = null;
     if (response.next.equals(response)) {
-      oldestByEvidence.remove(evidence);
+      oldestByEvidence.replace(evidence, response, null);
       if (evidence instanceof Evidence.Reached reached) {
         awaitedRevisions.remove(reached.revision());
       } else if (evidence instanceof Evidence.Visible) {
