@@ -45,6 +45,9 @@ record DecodedResponse(Response raw, JsonObject json, boolean fromNode) {
     if (Quorum.refusesZones(raw)) {
       return Quorum.ZONES_UNSUPPORTED;
     }
+    if (Quorum.refusesAuto(raw)) {
+      return Quorum.AUTO_UNSUPPORTED;
+    }
     if (status() == 400
         && json.getString("detail", "").matches(".*op=(check|get|add): op takes put or delete.*")) {
       return TRANSACTIONS_UNSUPPORTED;

@@ -11,7 +11,15 @@ public final class Quorum {
   /** The cluster's write quorum. */
   public static final Quorum DEFAULT = new Quorum("");
 
+  /**
+   * A majority of the nodes, the leader included, and at least a fixed minimum write quorum. A
+   * leader of release 1.1 or earlier rejects it.
+   */
+  public static final Quorum AUTO = new Quorum("auto");
+
+  /** A majority of the followers, which in a cluster of three is both. See {@link #AUTO}. */
   public static final Quorum MAJORITY = new Quorum("majority");
+
   public static final Quorum ALL = new Quorum("all");
 
   /** Precedes the value of {@code w}, which nodes that would ignore zones then refuse. */
@@ -19,6 +27,9 @@ public final class Quorum {
 
   static final String ZONES_UNSUPPORTED =
       "the leader is of release 1.0 or earlier, which has no zones: upgrade all nodes";
+
+  static final String AUTO_UNSUPPORTED =
+      "the leader is of release 1.1 or earlier, which has no w=auto: upgrade all nodes, or give a number";
 
   private final String parameter;
 
@@ -38,11 +49,11 @@ public final class Quorum {
     return parse(Integer.toString(followers));
   }
 
-  /** Parses a number, {@code majority} or {@code all}. */
+  /** Parses a number, {@code auto}, {@code majority} or {@code all}. */
   public static Quorum parse(String text) {
-    if (!text.matches("[0-9]{1,9}|majority|all")) {
+    if (!text.matches("[0-9]{1,9}|auto|majority|all")) {
       throw new IllegalArgumentException(
-          "'" + text + "' is not a number of followers, majority or all");
+          "'" + text + "' is not a number of followers, auto, majority or all");
     }
     return new Quorum(text);
   }
@@ -62,6 +73,13 @@ public final class Quorum {
   /** Whether a release without zones has refused a write because it requested some. */
   static boolean refusesZones(Response response) {
     return response.status() == 400 && response.describe().startsWith("w=" + ZONED);
+  }
+
+  /** Whether a write was refused by a release that does not list {@code auto} as a quorum. */
+  static boolean refusesAuto(Response response) {
+    return response.status() == 400
+        && response.describe().startsWith("w=auto:")
+        && !response.describe().contains(", auto");
   }
 
   /** Whether a release without zones has confirmed a retry, whose {@code w} it does not check. */

@@ -9,7 +9,8 @@ public final class QuorumOption {
       names = {"-w", "--w"},
       paramLabel = "W",
       description =
-          "how many followers must have the write: a number, majority or all (default: the cluster's)")
+          "how many followers must have the write: a number, majority or all; or auto, for a"
+              + " majority of the nodes (default: the cluster's)")
   private Quorum quorum = Quorum.DEFAULT;
 
   public Quorum get() {

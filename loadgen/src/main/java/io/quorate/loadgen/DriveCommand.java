@@ -132,7 +132,7 @@ final class DriveCommand extends LoadCommand {
     Duration warmupDuration = Flags.durationOrNone("--warmup", warmup);
     // Refuses invalid values before the first request.
     timeout.get();
-    quorum(MAX_FOLLOWERS);
+    quorum(MAX_FOLLOWERS, 1);
     int keyCount = Flags.integer("--keys", keys, 1, MAX_KEYS);
     int length =
         Flags.integer("--value-bytes", valueBytes, Workload.MIN_VALUE_BYTES, MAX_VALUE_BYTES);
@@ -142,7 +142,7 @@ final class DriveCommand extends LoadCommand {
       LeaderSearch.Found leader =
           new LeaderSearch(client, context().stop())
               .connect(cluster.urlSource(), nodes, context().out());
-      Integer w = quorum(leader.status().followers().size());
+      Integer w = quorum(leader.status().followers().size(), leader.status().smallestQuorum());
       context().out().println("leader " + leader.url());
       WriteLog log = new WriteLog(FreeKeys.choose(workload, client, leader.url(), context()));
       try {
@@ -171,12 +171,15 @@ final class DriveCommand extends LoadCommand {
   }
 
   /** The number of followers that must confirm a write; null for the cluster's default. */
-  private @Nullable Integer quorum(int followers) throws CommandException {
+  private @Nullable Integer quorum(int followers, int smallestQuorum) throws CommandException {
     if (writeQuorum.get().equals(Quorum.DEFAULT)) {
       return quorum == null ? null : (Integer) Flags.quorum("--quorum", quorum, followers);
     }
     TopologyFlags.reject("--quorum", quorum, "--w");
-    return Flags.quorum("--w", writeQuorum.get().toString(), followers);
+    String w = writeQuorum.get().toString();
+    return w.equals(Quorum.AUTO.toString())
+        ? Math.min(followers, Math.max((followers + 1) / 2, smallestQuorum))
+        : Flags.quorum("--w", w, followers);
   }
 
   private PassRecording drive(

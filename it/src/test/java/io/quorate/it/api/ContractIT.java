@@ -132,8 +132,9 @@ final class ContractIT {
   }
 
   @Test
-  void writeQuorumIsANumberMajorityOrAll() {
+  void writeQuorumIsANumberAutoMajorityOrAll() {
     assertThat(put(KEY + "?w=0", "v").json().path("required").asInt()).isZero();
+    assertThat(put(KEY + "?w=auto", "v").json().path("required").asInt()).isEqualTo(1);
     assertThat(put(KEY + "?w=majority", "v").json().path("required").asInt()).isEqualTo(2);
     assertThat(put(KEY + "?w=all", "v").json().path("required").asInt()).isEqualTo(2);
     assertThat(put(KEY, "v").json().path("required").asInt()).isEqualTo(2);

@@ -28,7 +28,7 @@ public final class Problem {
   private static final String RETRY_AFTER_SECONDS = "1";
 
   private final HttpResponseStatus status;
-  private final String detail;
+  private String detail;
   private final Map<String, Long> numbers = new LinkedHashMap<>();
   private final List<String> flags = new ArrayList<>();
   private final Map<String, String> texts = new LinkedHashMap<>();
@@ -68,6 +68,12 @@ public final class Problem {
     return of(
         HttpResponseStatus.INTERNAL_SERVER_ERROR,
         "an internal error occurred; the log of this node has the details");
+  }
+
+  /** Appends a clause to the detail. */
+  public Problem advise(String advice) {
+    detail += "; " + advice;
+    return this;
   }
 
   public Problem outcome(Outcome of) {

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param idempotencyKey empty if there is none
  * @param badQuorum why {@code w} or {@code zones} is invalid, if the request has an idempotency
  *     key. The quorum may have been valid for the original request, before a node was removed
+ * @param majorityOf the leader's quorums if the request says {@code w=majority}; else null
  */
 record WriteOptions(
     int required,
@@ -33,7 +34,8 @@ record WriteOptions(
     boolean skipsLog,
     long timeoutNanos,
     Optional<IdempotencyKey> idempotencyKey,
-    @Nullable String badQuorum) {
+    @Nullable String badQuorum,
+    @Nullable QuorumRange majorityOf) {
 
   /** No cluster has this quorum, so the leader accepts the write only as a retry. */
   static final int IMPOSSIBLE = -1;
@@ -44,9 +46,10 @@ record WriteOptions(
     QuorumRange range = QuorumRange.of(leader.followers(), leader.fixedMinimum());
     Optional<IdempotencyKey> key = IdempotencyKey.of(exchange, errors);
     ValidationErrors quorumErrors = key.isPresent() ? new ValidationErrors() : errors;
-    int required = Parameters.quorum(query, range, settings.writeQuorum(), quorumErrors);
+    String quorum = Parameters.quorumText(query, quorumErrors);
+    int required = Parameters.quorum(quorum, range, settings.writeQuorum(), quorumErrors);
     boolean namesZones = query.has("zones");
-    boolean explicitZero = required == 0 && Parameters.isQuorumZero(query);
+    boolean explicitZero = required == 0 && Parameters.number(quorum) == 0;
     int defaultZones = explicitZero ? 1 : settings.zones().writeZones();
     int zones =
         namesZones ? Parameters.zones(query, leader.possibleZones(), quorumErrors) : defaultZones;
@@ -56,16 +59,20 @@ record WriteOptions(
       required = Math.min(Math.max(1, leader.fixedMinimum()), leader.followers());
     }
     long timeoutNanos = Parameters.timeoutNanos(query, settings.writeTimeoutNanos(), errors);
+    QuorumRange majorityOf = quorum.equals(Parameters.MAJORITY) ? range : null;
     return key.isPresent() && quorumErrors.any()
-        ? new WriteOptions(IMPOSSIBLE, zones, false, timeoutNanos, key, quorumErrors.detail())
-        : new WriteOptions(required, zones, skipsLog, timeoutNanos, key, null);
+        ? new WriteOptions(IMPOSSIBLE, zones, false, timeoutNanos, key, quorumErrors.detail(), null)
+        : new WriteOptions(required, zones, skipsLog, timeoutNanos, key, null, majorityOf);
   }
 
-  /** Wraps a response format so that the rejection of a {@link #badQuorum} is a 400. */
+  /**
+   * Wraps a response format so that the rejection of a {@link #badQuorum} is a 400, and a failure
+   * of {@code w=majority} explains that quorum.
+   */
   WriteResponder.ResponseFormat responses(WriteResponder.ResponseFormat delegate) {
     String detail = badQuorum;
     if (detail == null) {
-      return delegate;
+      return majorityOf == null ? delegate : new MajorityAdvice(delegate, majorityOf);
     }
     return delegate.replacing(Refusal.Kind.IMPOSSIBLE_QUORUM, () -> Problem.badRequest(detail));
   }

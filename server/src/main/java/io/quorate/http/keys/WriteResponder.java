@@ -26,6 +26,11 @@ final class WriteResponder implements Waiter {
     /** Returns the problem for a rejected write. */
     Problem refused(Refusal refusal, Exchange exchange);
 
+    /** Returns the problem for a write that has timed out. */
+    default Problem unconfirmed(WriteResult write) {
+      return WriteResponses.unconfirmed(write);
+    }
+
     /** The heap that this format retains for one request. */
     default long formatBytes() {
       return 0;
@@ -38,6 +43,11 @@ final class WriteResponder implements Waiter {
         @Override
         public Response confirmed(WriteResult write) {
           return delegate.confirmed(write);
+        }
+
+        @Override
+        public Problem unconfirmed(WriteResult write) {
+          return delegate.unconfirmed(write);
         }
 
         @Override

@@ -68,13 +68,13 @@ final class WriteResponses {
   /**
    * Returns the response to a write that was assigned a version.
    *
-   * @param format produces the response for a confirmed write
+   * @param format produces the response for a confirmed or unconfirmed write
    */
   static Response completed(
       WriteResult write, Waiter.Outcome outcome, WriteResponder.ResponseFormat format) {
     return switch (outcome) {
       case CONFIRMED -> format.confirmed(write);
-      case UNCONFIRMED -> unconfirmed(write);
+      case UNCONFIRMED -> format.unconfirmed(write).toResponse();
       case UNKNOWN -> unknown(write);
     };
   }
@@ -167,7 +167,7 @@ final class WriteResponses {
         Unpooled.wrappedBuffer(body));
   }
 
-  private static Response unconfirmed(WriteResult write) {
+  static Problem unconfirmed(WriteResult write) {
     return withDetails(
             write,
             Problem.of(
@@ -188,8 +188,7 @@ final class WriteResponses {
                             + " or an earlier write of its keys,")
                     + " and may yet be confirmed"),
             Problem.Outcome.UNCONFIRMED)
-        .header(HttpHeaderNames.LOCATION, Paths.WRITES + write.revision())
-        .toResponse();
+        .header(HttpHeaderNames.LOCATION, Paths.WRITES + write.revision());
   }
 
   private static Response unknown(WriteResult write) {

@@ -12,6 +12,9 @@ import java.util.concurrent.TimeUnit;
 /** Parses the query parameters that docs/api.md describes. */
 public final class Parameters {
 
+  /** The value of {@code w} for a majority of the followers. */
+  public static final String MAJORITY = "majority";
+
   /** A hundred years. */
   private static final long MAX_TTL_MILLIS = TimeUnit.DAYS.toMillis(36_500);
 
@@ -31,14 +34,20 @@ public final class Parameters {
     LOCAL
   }
 
-  /** {@code w}: how many followers must acknowledge a write. */
+  /** The value of {@code w} without its prefix; empty for the default quorum. */
+  public static String quorumText(Query query, ValidationErrors errors) {
+    String text = query.parameter("w", errors);
+    return text.startsWith(ZONED) && query.has("zones") ? text.substring(ZONED.length()) : text;
+  }
+
+  /** How many followers must acknowledge a write with this {@link #quorumText}. */
   public static int quorum(
-      Query query, QuorumRange range, int defaultQuorum, ValidationErrors errors) {
-    String quorum = quorumText(query, errors);
+      String quorum, QuorumRange range, int defaultQuorum, ValidationErrors errors) {
     long number =
         switch (quorum) {
           case "" -> defaultQuorum;
-          case "majority" -> range.majority();
+          case "auto" -> range.automatic();
+          case MAJORITY -> range.majority();
           case "all" -> range.followers();
           default -> number(quorum);
         };
@@ -50,17 +59,7 @@ public final class Parameters {
             ? "w is not set, which means " + defaultQuorum
             : "w=" + PercentEncoding.excerpt(quorum);
     return errors.badRequest(
-        sent + ": w takes " + range.describe() + ", majority or all", defaultQuorum);
-  }
-
-  /** Whether the request itself says {@code w=0}. */
-  public static boolean isQuorumZero(Query query) {
-    return number(quorumText(query, new ValidationErrors())) == 0;
-  }
-
-  private static String quorumText(Query query, ValidationErrors errors) {
-    String text = query.parameter("w", errors);
-    return text.startsWith(ZONED) && query.has("zones") ? text.substring(ZONED.length()) : text;
+        sent + ": w takes " + range.describe() + ", auto, majority or all", defaultQuorum);
   }
 
   /**

@@ -19,6 +19,15 @@ public record QuorumRange(int followers, int minQuorum) {
     return Membership.majority(followers);
   }
 
+  /**
+   * The quorum of {@code w=auto}: with the leader, a majority of the nodes, and at least the
+   * minimum. 0 if there are no followers.
+   */
+  public int automatic() {
+    int nodes = followers + 1;
+    return Math.min(followers, Math.max(nodes / 2, minQuorum));
+  }
+
   public boolean contains(long quorum) {
     return quorum == 0 || (quorum >= minQuorum && quorum <= followers);
   }

@@ -205,7 +205,7 @@ final class ClusterChangeTest {
     ReceivedResponse refused = toLeader.put("/v1/kv/k?w=" + quorum, "v");
     refused.assertNotApplied(400);
     assertThat(refused.text())
-        .contains("\"detail\":\"w=" + quorum + ": w takes 0, 3 to 5, majority or all\"");
+        .contains("\"detail\":\"w=" + quorum + ": w takes 0, 3 to 5, auto, majority or all\"");
     ReceivedResponse patch =
         toLeader.callWithBody("PATCH", "/v1/config", "{\"write_quorum\":" + quorum + "}");
     patch.assertNotApplied(400);
@@ -219,13 +219,13 @@ final class ClusterChangeTest {
   void majorityAndDefaultBelowTheMinimumAreRefusedToo() {
     leader.minWriteQuorum = 4;
     assertThat(toLeader.put("/v1/kv/k?w=majority", "v").text())
-        .contains("\"detail\":\"w=majority: w takes 0, 4 to 5, majority or all\"");
+        .contains("\"detail\":\"w=majority: w takes 0, 4 to 5, auto, majority or all\"");
     ReceivedResponse byDefault = toLeader.put("/v1/kv/k", "v");
     byDefault.assertNotApplied(400);
     assertThat(byDefault.text())
         .contains("\"detail\":\"w is not set, which means 3: w takes 0, 4 to 5, ");
     leader.minWriteQuorum = 6;
-    assertThat(toLeader.put("/v1/kv/k?w=all", "v").text()).contains("w takes 0, majority or all");
+    assertThat(toLeader.put("/v1/kv/k?w=all", "v").text()).contains("w takes 0, auto, majority or all");
     assertThat(leader.lastVersion()).isZero();
   }
 }

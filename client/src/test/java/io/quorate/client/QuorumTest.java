@@ -1,0 +1,38 @@
+package io.quorate.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** How {@link Quorum#AUTO} reaches a leader. */
+final class QuorumTest {
+  private static final Operation PUT = Operation.put("k", "v");
+
+  private final FakeNode node = new FakeNode();
+  private final QuorateClient client = QuorateClient.connect(node.url());
+
+  @AfterEach
+  void close() {
+    client.close();
+    node.close();
+  }
+
+  @Test
+  void autoIsSentByName() {
+    node.then(200, FakeNode.WRITTEN);
+    client.write(PUT, Quorum.parse("auto"));
+    client.write(PUT, Quorum.AUTO.inZones(2));
+    assertThat(node.requests().get(0).target()).contains("w=auto");
+    assertThat(node.requests().get(1).target()).contains("w=zoned%3Aauto&zones=2");
+  }
+
+  @Test
+  void refusalByAnEarlierReleaseSaysSo() {
+    node.then(400, "{'detail':'w=auto: w takes 0 to 2, majority or all','outcome':'not_applied'}");
+    assertThatThrownBy(() -> client.write(PUT, Quorum.AUTO))
+        .isInstanceOf(RejectedException.class)
+        .hasMessageContaining("has no w=auto");
+  }
+}
