@@ -22,6 +22,7 @@ public final class IgnoredParameters {
           "zones",
           "timeout",
           "ttl",
+          "grace",
           "lease",
           "if_match",
           "if_none_match",

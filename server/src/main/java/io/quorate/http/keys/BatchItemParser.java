@@ -28,11 +28,12 @@ import org.jspecify.annotations.Nullable;
  * Parses one item of a batch.
  *
  * <pre>
- *  {"op": "put", "key": text, "value": text or "value_base64": text}    may have ttl or lease
+ *  {"op": "put", "key": text, "value": text or "value_base64": text}
  *  {"op": "delete", "key": text}
- *  {"op": "add", "key": text, "amount": integer}                        may have ttl or lease
+ *  {"op": "add", "key": text, "amount": integer}
  *  {"op": "get", "key": text}
  *  {"op": "check", "key": text}                                         must have a condition
+ *  a put or an add may have ttl, with or without grace, or lease
  *  all may have if_match, if_none_match: "*", a revision as "1.42", or a list of revisions
  * </pre>
  */
@@ -59,6 +60,7 @@ final class BatchItemParser {
   private @Nullable EntityTags match;
   private @Nullable EntityTags noneMatch;
   private long ttlMillis;
+  private long graceMillis;
   private @Nullable Key lease;
   private OptionalLong amount = OptionalLong.empty();
 
@@ -94,7 +96,7 @@ final class BatchItemParser {
         };
     boolean keepsTtl = op.equals("add") && ttlMillis == 0 && lease == null;
     return new Change(
-        key, value, condition(), keepsTtl ? Change.KEEP_TTL : ttlMillis, lease, operation);
+        key, value, condition(), keepsTtl ? Change.KEEP_TTL : ttlMillis, lease, operation, graceMillis);
   }
 
   private void validate() {
@@ -110,6 +112,8 @@ final class BatchItemParser {
       unexpected("value");
     } else if (!op.equals("put") && !op.equals("add") && ttlMillis != 0) {
       unexpected("ttl");
+    } else if (!op.equals("put") && !op.equals("add") && graceMillis != 0) {
+      unexpected("grace");
     } else if (!op.equals("put") && !op.equals("add") && lease != null) {
       unexpected("lease");
     } else if (!op.equals("add") && amount.isPresent()) {
@@ -119,6 +123,7 @@ final class BatchItemParser {
     } else if (op.equals("check") && match == null && noneMatch == null) {
       errors.badRequest("a check takes if_match or if_none_match");
     }
+    GraceParameter.validate(graceMillis, ttlMillis, lease, errors);
   }
 
   private void unexpected(String field) {
@@ -143,7 +148,7 @@ final class BatchItemParser {
       case "amount" -> readAmount(parser);
       case "if_match" -> match = readTags(parser, name, false);
       case "if_none_match" -> noneMatch = readTags(parser, name, true);
-      case "op", "key", "value", "value_base64", "ttl", "lease" -> {
+      case "op", "key", "value", "value_base64", "ttl", "grace", "lease" -> {
         if (parser.currentToken() != JsonToken.VALUE_STRING) {
           errors.badRequest(name + " takes a string");
           return;
@@ -160,7 +165,7 @@ final class BatchItemParser {
           errors.badRequest(
               PercentEncoding.excerpt(name)
                   + " is not a field of an item; the fields are op, key, value, value_base64, ttl,"
-                  + " lease, amount, if_match and if_none_match");
+                  + " grace, lease, amount, if_match and if_none_match");
     }
   }
 
@@ -175,6 +180,7 @@ final class BatchItemParser {
       case "key" -> key = readKey(name, text);
       case "lease" -> lease = readKey(name, text);
       case "ttl" -> ttlMillis = Parameters.ttlMillis(text, errors);
+      case "grace" -> graceMillis = Parameters.graceMillis(text, errors);
       case "value" -> setValue(utf8(text), UNPAIRED_SURROGATE);
       default -> setValue(base64(text.getBytes(StandardCharsets.UTF_8)), NOT_BASE64);
     }

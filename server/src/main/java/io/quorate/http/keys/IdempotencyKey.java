@@ -35,6 +35,9 @@ final class IdempotencyKey {
   /** Precedes a lease in a digest, and differs from every {@link #kind}. */
   private static final byte WITH_LEASE = -1;
 
+  /** Precedes a grace period in the same way. */
+  private static final byte WITH_GRACE = -2;
+
   private final RequestId id;
   private final long timeMillis;
 
@@ -127,6 +130,9 @@ final class IdempotencyKey {
       shape = shape * MULTIPLIER + change.key().bytes().length;
       shape = shape * MULTIPLIER + (value == null ? -1 : value.length);
       shape = shape * MULTIPLIER + change.ttlMillis();
+      if (change.graceMillis() != 0) {
+        shape = shape * MULTIPLIER + change.graceMillis();
+      }
       Key lease = change.lease();
       if (lease != null) {
         content.update(lease.bytes());
@@ -146,6 +152,10 @@ final class IdempotencyKey {
       if (lease != null) {
         digest.update(WITH_LEASE);
         add(digest, lease.bytes());
+      }
+      if (change.graceMillis() != 0) {
+        digest.update(WITH_GRACE);
+        digest.update(ByteBuffer.allocate(Long.BYTES).putLong(0, change.graceMillis()));
       }
       byte[] value = change.value();
       digest.update((byte) kind(change));

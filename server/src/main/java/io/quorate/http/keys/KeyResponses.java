@@ -111,7 +111,15 @@ public final class KeyResponses {
     if (entry.expiresAtMillis() != 0) {
       json.writeNumberField("expires_at_ms", store.wallMillis(entry.expiresAtMillis()));
     }
+    writeGrace(json, entry.graceMillis());
     writeLease(json, entry.lease());
+  }
+
+  /** Writes the field {@code grace_ms}, if there is a grace period. */
+  public static void writeGrace(JsonGenerator json, long graceMillis) throws IOException {
+    if (graceMillis != 0) {
+      json.writeNumberField("grace_ms", graceMillis);
+    }
   }
 
   /** Writes the field {@code lease}, if there is one. */

@@ -12,6 +12,7 @@ import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.exchange.Response;
+import io.quorate.http.text.Parameters;
 import io.quorate.http.text.PercentEncoding;
 import io.quorate.http.text.Query;
 import io.quorate.http.text.ValidationErrors;
@@ -24,7 +25,7 @@ public final class LeaderWrite implements Action {
 
   /** The parsed head of a write. */
   private record WriteHead(
-      Key key, Condition condition, long ttlMillis, @Nullable Key lease, WriteOptions options) {}
+      Key key, Condition condition, long ttlMillis, long graceMillis, @Nullable Key lease, WriteOptions options) {}
 
   /** Other stores delete a whole folder with these. Ignoring them would leave its keys in place. */
   private static final List<String> RECURSION_PARAMETERS = List.of("recurse", "recursive");
@@ -43,8 +44,8 @@ public final class LeaderWrite implements Action {
     this.leader = leader;
     this.counts = counts;
     this.redispatch = redispatch;
-    this.defaultFormat = WriteResponses.ofKey(leader.store(), false);
-    this.weakTagFormat = WriteResponses.ofKey(leader.store(), true);
+    this.defaultFormat = WriteResponses.ofKey(leader.store(), false, 0);
+    this.weakTagFormat = WriteResponses.ofKey(leader.store(), true, 0);
   }
 
   @Override
@@ -64,8 +65,7 @@ public final class LeaderWrite implements Action {
     byte[] value = exchange.method().equals(HttpMethod.PUT) ? exchange.body() : null;
     boolean renewal = exchange.method().equals(HttpMethod.PATCH);
     Condition condition = head.condition();
-    WriteResponder.ResponseFormat keyFormat =
-        condition.matchIsWeak() ? weakTagFormat : defaultFormat;
+    WriteResponder.ResponseFormat keyFormat = formatOf(head);
     if (renewal && condition.match() == null) {
       keyFormat =
           condition.noneMatch() == null ? WriteResponses.absentIsNotFound(keyFormat) : keyFormat;
@@ -73,7 +73,7 @@ public final class LeaderWrite implements Action {
     }
     Change change =
         new Change(
-            head.key(), value, condition, head.ttlMillis(), head.lease(), Operation.Basic.WRITE);
+            head.key(), value, condition, head.ttlMillis(), head.lease(), Operation.Basic.WRITE, head.graceMillis());
     long now = exchange.startNanos(System.nanoTime());
     WriteResponder.ResponseFormat format = head.options().responses(keyFormat);
     if (exchange.isWaitingWrite()) {
@@ -84,6 +84,14 @@ public final class LeaderWrite implements Action {
     WriteResponder responder =
         new WriteResponder(exchange, leader.store(), format, counts, now, redispatch);
     leader.write(head.options().request(List.of(change), now, responder));
+  }
+
+  private WriteResponder.ResponseFormat formatOf(WriteHead head) {
+    boolean weak = head.condition().matchIsWeak();
+    if (head.graceMillis() != 0) {
+      return WriteResponses.ofKey(leader.store(), weak, head.graceMillis());
+    }
+    return weak ? weakTagFormat : defaultFormat;
   }
 
   @Override
@@ -107,19 +115,23 @@ public final class LeaderWrite implements Action {
     Condition condition = Conditions.of(exchange, errors);
     Key lease = LeaseParameter.of(exchange, errors);
     long ttlMillis = LeaseParameter.ttlMillis(exchange.query(), lease, errors);
+    long graceMillis = Parameters.graceMillis(exchange.query(), errors);
     LeaseParameter.validate(lease, key, ttlMillis, errors);
     if (exchange.method().equals(HttpMethod.DELETE)) {
-      validateDelete(exchange.query(), ttlMillis, errors);
+      validateDelete(exchange.query(), ttlMillis, graceMillis, errors);
     } else if (!put && (ttlMillis <= 0 || exchange.announcesBody())) {
       errors.badRequest(
           "a PATCH of a key renews its time to live, and takes a ttl such as 30s and no body");
     }
-    return new WriteHead(key, condition, ttlMillis, lease, options);
+    GraceParameter.validate(graceMillis, ttlMillis, lease, errors);
+    return new WriteHead(key, condition, ttlMillis, graceMillis, lease, options);
   }
 
-  private static void validateDelete(Query query, long ttlMillis, ValidationErrors errors) {
+  private static void validateDelete(Query query, long ttlMillis, long graceMillis, ValidationErrors errors) {
     if (ttlMillis != 0) {
       errors.badRequest("a delete takes no ttl");
+    } else if (graceMillis != 0) {
+      errors.badRequest("a delete takes no grace");
     }
     for (String name : RECURSION_PARAMETERS) {
       if (query.has(name) && !query.encodedParameter(name).equalsIgnoreCase("false")) {

@@ -27,6 +27,7 @@ final class WriteResponses {
   private static final AsciiString ACKS = AsciiString.cached(",\"acks\":");
   private static final AsciiString REQUIRED = AsciiString.cached(",\"required\":");
   private static final AsciiString EXPIRES = AsciiString.cached(",\"expires_at_ms\":");
+  private static final AsciiString GRACE = AsciiString.cached(",\"grace_ms\":");
 
   /**
    * Marks a response as the replayed result of an earlier request with the same idempotency key.
@@ -44,12 +45,13 @@ final class WriteResponses {
    * Returns the response format for a PUT or DELETE in this store.
    *
    * @param weak whether the condition has weak tags
+   * @param graceMillis the grace period that the request sets; 0 for none
    */
-  static WriteResponder.ResponseFormat ofKey(Store store, boolean weak) {
+  static WriteResponder.ResponseFormat ofKey(Store store, boolean weak, long graceMillis) {
     return new WriteResponder.ResponseFormat() {
       @Override
       public Response confirmed(WriteResult write) {
-        return WriteResponses.confirmed(write, json(write, store));
+        return WriteResponses.confirmed(write, json(write, store, graceMillis));
       }
 
       @Override
@@ -214,7 +216,7 @@ final class WriteResponses {
   }
 
   /** Built by hand, because it is most of what a loaded leader sends. */
-  private static byte[] json(WriteResult write, Store store) {
+  private static byte[] json(WriteResult write, Store store, long graceMillis) {
     Revision revision = write.revision();
     AsciiBuilder text = AsciiBuilder.begin().add(KEY).add(quoted(write.key()));
     text.add(VERSION).add(revision.version()).add(EPOCH).add(revision.epoch());
@@ -222,6 +224,9 @@ final class WriteResponses {
     long expiresAtMillis = write.expiresAtMillis();
     if (expiresAtMillis != 0) {
       text.add(EXPIRES).add(store.wallMillis(expiresAtMillis));
+    }
+    if (graceMillis != 0) {
+      text.add(GRACE).add(graceMillis);
     }
     return text.add('}').toBytes();
   }

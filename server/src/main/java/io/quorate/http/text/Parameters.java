@@ -26,6 +26,12 @@ public final class Parameters {
    */
   private static final String ZONED = "zoned:";
 
+  /**
+   * May precede the value of {@code ttl}, so that a release that would ignore {@code grace} refuses
+   * the write.
+   */
+  private static final String GRACED = "graced:";
+
   private Parameters() {}
 
   /** Which of a key's values a read wants. */
@@ -111,7 +117,11 @@ public final class Parameters {
   /** {@code ttl}, as {@link Change#ttlMillis}; 0 if omitted. */
   public static long ttlMillis(Query query, ValidationErrors errors) {
     String text = query.parameter("ttl", errors);
-    return text.isEmpty() ? 0 : ttlMillis(text, errors);
+    if (text.isEmpty()) {
+      return 0;
+    }
+    boolean prefixed = text.startsWith(GRACED) && query.has("grace");
+    return ttlMillis(prefixed ? text.substring(GRACED.length()) : text, errors);
   }
 
   /** The milliseconds in the text of a {@code ttl}. */
@@ -119,13 +129,29 @@ public final class Parameters {
     if (text.equals("keep")) {
       return Change.KEEP_TTL;
     }
+    return lifetimeMillis("ttl", text, "keep, or ", errors);
+  }
+
+  /** {@code grace}, in milliseconds; 0 if omitted. */
+  public static long graceMillis(Query query, ValidationErrors errors) {
+    String text = query.parameter("grace", errors);
+    return text.isEmpty() ? 0 : graceMillis(text, errors);
+  }
+
+  /** The milliseconds in the text of a {@code grace}. */
+  public static long graceMillis(String text, ValidationErrors errors) {
+    return lifetimeMillis("grace", text, "", errors);
+  }
+
+  private static long lifetimeMillis(
+      String name, String text, String alternatives, ValidationErrors errors) {
     long millis = Durations.millis(text);
     return millis > 0 && millis <= MAX_TTL_MILLIS
         ? millis
         : errors.invalid(
-            "ttl",
+            name,
             text,
-            "keep, or a number with its unit (ms, s, m, h or d), above 0 and up to "
+            alternatives + "a number with its unit (ms, s, m, h or d), above 0 and up to "
                 + TimeUnit.MILLISECONDS.toDays(MAX_TTL_MILLIS)
                 + "d",
             0L);

@@ -122,6 +122,7 @@ public final class EventEncoder {
     if (event.attributes().expiresAtMillis() != 0) {
       json.writeNumberField("expires_at_ms", event.attributes().expiresAtMillis());
     }
+    KeyResponses.writeGrace(json, event.attributes().graceMillis());
     KeyResponses.writeLease(json, event.attributes().lease());
     if (event.attributes().mutationsAfter() > 0) {
       json.writeBooleanField("more", true);
