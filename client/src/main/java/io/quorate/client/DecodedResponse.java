@@ -55,6 +55,11 @@ record DecodedResponse(Response raw, JsonObject json, boolean fromNode) {
     if (status() == 400 && raw.describe().startsWith("ttl=lease:")) {
       return "the leader is of an earlier release, which has no leases; upgrade all nodes";
     }
+    if (status() == 400
+        && (raw.describe().startsWith("ttl=" + Operation.GRACED)
+            || raw.describe().contains(": grace is not a field of an item"))) {
+      return "the leader is of release 1.1 or earlier, which has no grace periods; upgrade all nodes";
+    }
     return fromNode ? raw.describe() : "not a node's response to this request: " + raw.describe();
   }
 }

@@ -2,6 +2,7 @@ package io.quorate.client;
 
 import io.quorate.client.http.JsonObject;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Base64;
@@ -17,6 +18,7 @@ public final class KeyValue {
   private final byte[] value;
   private final Revision revision;
   private final long expiresAtMillis;
+  private final long graceMillis;
   private final @Nullable String lease;
 
   /** A value that does not expire. It is not copied. */
@@ -25,6 +27,7 @@ public final class KeyValue {
     this.value = value;
     this.revision = revision;
     this.expiresAtMillis = 0;
+    this.graceMillis = 0;
     this.lease = null;
   }
 
@@ -41,6 +44,7 @@ public final class KeyValue {
             : text.getBytes(StandardCharsets.UTF_8);
     this.revision = revision;
     this.expiresAtMillis = json.getLong("expires_at_ms", 0);
+    this.graceMillis = json.getLong("grace_ms", 0);
     this.lease = json.getString("lease");
   }
 
@@ -67,6 +71,11 @@ public final class KeyValue {
     return expiresAtMillis == 0
         ? Optional.empty()
         : Optional.of(Instant.ofEpochMilli(expiresAtMillis));
+  }
+
+  /** For how long after an outage the value does not expire, see {@link Operation#grace}. */
+  public Optional<Duration> grace() {
+    return graceMillis == 0 ? Optional.empty() : Optional.of(Duration.ofMillis(graceMillis));
   }
 
   /** The key of the {@link Lease} with which the value is deleted. */

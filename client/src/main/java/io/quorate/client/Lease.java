@@ -5,7 +5,9 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A key with a time to live, which the client renews in the background. The cluster deletes the
@@ -24,6 +26,10 @@ public final class Lease implements AutoCloseable {
   private final Dispatcher dispatcher;
   private final String key;
   private final Duration ttl;
+
+  /** Zero for none. */
+  private final Duration grace;
+
   private final Quorum quorum;
 
   /** The key's value, which tells this lease from a later one of the same name. */
@@ -41,12 +47,14 @@ public final class Lease implements AutoCloseable {
       Dispatcher dispatcher,
       String key,
       Duration ttl,
+      Duration grace,
       Quorum quorum,
       Duration timeout) {
     this.calls = calls;
     this.dispatcher = dispatcher;
     this.key = key;
     this.ttl = ttl;
+    this.grace = grace;
     this.quorum = quorum;
     this.validity = create(new Retries(timeout));
     this.releaser = new Releaser(validity, quorum, this::revoke);
@@ -58,20 +66,32 @@ public final class Lease implements AutoCloseable {
       Dispatcher dispatcher,
       String key,
       Duration ttl,
+      Duration grace,
       Quorum quorum,
       Duration timeout) {
-    if (ttl.compareTo(Duration.ofSeconds(1)) < 0 || ttl.toDays() > 365) {
+    if (!isInRange(ttl)) {
       throw new IllegalArgumentException("the time to live of a lease is from a second to a year");
     }
-    Lease lease = new Lease(calls, dispatcher, key, ttl, quorum, timeout);
+    if (!grace.isZero() && !isInRange(grace)) {
+      throw new IllegalArgumentException("the grace period of a lease is from a second to a year");
+    }
+    Lease lease = new Lease(calls, dispatcher, key, ttl, grace, quorum, timeout);
     Renewer.start(lease.validity, ttl, lease::renew);
     return lease;
   }
 
+  private static boolean isInRange(Duration time) {
+    return time.compareTo(Duration.ofSeconds(1)) >= 0 && time.toDays() <= 365;
+  }
+
+  private Operation withGrace(Operation operation) {
+    return grace.isZero() ? operation : operation.grace(grace);
+  }
+
   private Validity create(Retries retries) {
-    Operation put = Operation.put(key, owner).ttl(ttl).ifAbsent();
+    Operation put = withGrace(Operation.put(key, owner).ttl(ttl)).ifAbsent();
     do {
-      Validity created = new Validity(ttl, System.nanoTime());
+      Validity created = new Validity(ttl, System.nanoTime(), /* resumable= */ !grace.isZero());
       revision = dispatcher.run(guarded(put)).revision();
       if (created.remainingNanos() > ttl.toNanos() / 2) {
         return created;
@@ -90,15 +110,25 @@ public final class Lease implements AutoCloseable {
 
   /**
    * Whether the lease cannot have expired yet, by this machine's clock, and is not known to be
-   * deleted. Once false, this stays false.
+   * deleted. A grace period does not lengthen this time, because the client cannot tell an outage
+   * of the cluster from being cut off.
+   *
+   * <p>Without a grace period, false is final. With one, false means that the lease may or may not
+   * exist, until a renewal succeeds or {@link #ended} completes. After such a renewal this is true
+   * again, and the lease has existed all along.
    */
   public boolean isAlive() {
     return validity.isValid();
   }
 
   /**
-   * Completes when the lease is closed or lost. If renewals fail, that is before the cluster
-   * deletes the keys. If another client deletes the lease, it is at the next renewal.
+   * Completes when the lease is closed or lost. If another client deletes the lease, that is at the
+   * next renewal.
+   *
+   * <p>Without a grace period, failing renewals complete this before the cluster deletes the keys.
+   * With one, the client goes on until the cluster reports the lease gone, or denies access to it
+   * while it is not {@linkplain #isAlive alive}. A client that is cut off thus finds out only after
+   * the keys are deleted.
    */
   public CompletableFuture<Void> ended() {
     return validity.ended();
@@ -116,7 +146,7 @@ public final class Lease implements AutoCloseable {
    * @throws ConditionFailedException if the lease has ended
    */
   public WriteResult put(String attachedKey, byte[] value) {
-    if (!isAlive()) {
+    if (validity.hasEnded()) {
       throw new ConditionFailedException(
           "the lease " + key + " has ended; create a new one", 0, /* leaseMissing= */ true);
     }
@@ -126,7 +156,7 @@ public final class Lease implements AutoCloseable {
   private CompletionStage<?> renew() {
     long sentNanos = System.nanoTime();
     return dispatcher
-        .submitRenewal(guarded(Operation.renew(key, ttl).ifMatch(revision)))
+        .submitRenewal(guarded(withGrace(Operation.renew(key, ttl)).ifMatch(revision)))
         .thenAccept(
             renewed -> {
               revision = renewed.revision();
@@ -143,7 +173,18 @@ public final class Lease implements AutoCloseable {
               if (!refresh(current)) {
                 Callbacks.SHARED.executeFirst(validity::end);
               }
-            });
+            })
+        .whenComplete((ignored, failure) -> endIfDenied(failure));
+  }
+
+  /** A client that may no longer read the lease would never learn of its end. */
+  private void endIfDenied(@Nullable Throwable failure) {
+    if (failure instanceof CompletionException
+        && failure.getCause() instanceof RejectedException rejected
+        && (rejected.status() == 401 || rejected.status() == 403)
+        && !isAlive()) {
+      Callbacks.SHARED.executeFirst(validity::end);
+    }
   }
 
   /**

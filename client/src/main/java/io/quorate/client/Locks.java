@@ -70,7 +70,15 @@ final class Locks {
     }
   }
 
-  void releaseOnClose(Releaser releaser) {
+  /** Takes a new lease. If the client was closed meanwhile, nothing else may ever end it. */
+  synchronized void add(Lease lease) {
+    releaseOnClose(lease.releaser());
+    if (closed) {
+      lease.releaser().resign();
+    }
+  }
+
+  private void releaseOnClose(Releaser releaser) {
     held.add(releaser);
     releaser.whenDone(() -> held.remove(releaser));
   }

@@ -23,6 +23,9 @@ public final class Operation {
   private static final JsonFactory JSON = new JsonFactory();
   private static final String ANY = "*";
 
+  /** Precedes the value of {@code ttl}, which nodes that would ignore a grace period then refuse. */
+  static final String GRACED = "graced:";
+
   enum Kind {
     PUT,
     DELETE,
@@ -38,8 +41,11 @@ public final class Operation {
   /** For an add, the amount in decimal. */
   private final byte[] value;
 
-  /** As the API takes it; empty for none, like the next field. */
+  /** As the API takes it; empty for none, like the next two fields. */
   private final String ttl;
+
+  /** Invariant: empty unless {@link #ttl} is a duration. */
+  private final String grace;
 
   /** The revision that the key must have, or {@link #ANY}. */
   private final String match;
@@ -50,15 +56,16 @@ public final class Operation {
   private final String lease;
 
   private Operation(Kind kind, String key, byte[] value, String ttl, String match, boolean absent) {
-    this(kind, key, value, ttl, match, absent, "");
+    this(kind, key, value, ttl, "", match, absent, "");
   }
 
   private Operation(
-      Kind kind, String key, byte[] value, String ttl, String match, boolean absent, String lease) {
+      Kind kind, String key, byte[] value, String ttl, String grace, String match, boolean absent, String lease) {
     this.kind = kind;
     this.key = key;
     this.value = value;
     this.ttl = ttl;
+    this.grace = grace;
     this.match = match;
     this.absent = absent;
     this.lease = lease;
@@ -130,14 +137,30 @@ public final class Operation {
 
   /** The value is deleted after this time. */
   public Operation ttl(Duration time) {
-    if (time.toMillis() <= 0) {
-      throw new IllegalArgumentException("a time to live is 1 ms or more, not " + time);
-    }
-    String text = time.toMillisPart() == 0 ? time.toSeconds() + "s" : time.toMillis() + "ms";
-    return new Operation(kind, key, value, text, match, absent);
+    return new Operation(kind, key, value, format("a time to live", time), grace, match, absent, "");
   }
 
-  /** The value expires when the current one would have, or belongs to the same lease. */
+  /**
+   * The value does not expire during an outage in which nobody can renew it, nor until this long
+   * after writes are possible again. Follows {@link #ttl} or {@link #renew}; a renewal without a
+   * grace period removes it. The write fails with a {@link RejectedException} while a node is of
+   * release 1.1 or earlier.
+   */
+  public Operation grace(Duration time) {
+    if (ttl.isEmpty() || ttl.equals("keep")) {
+      throw new IllegalArgumentException("a grace period extends a time to live; call ttl first");
+    }
+    return new Operation(kind, key, value, ttl, format("a grace period", time), match, absent, "");
+  }
+
+  private static String format(String subject, Duration time) {
+    if (time.toMillis() <= 0) {
+      throw new IllegalArgumentException(subject + " is 1 ms or more, not " + time);
+    }
+    return time.toMillisPart() == 0 ? time.toSeconds() + "s" : time.toMillis() + "ms";
+  }
+
+  /** The value has the expiry and grace period of the current one, or belongs to the same lease. */
   public Operation keepTtl() {
     return new Operation(kind, key, value, "keep", match, absent);
   }
@@ -156,22 +179,22 @@ public final class Operation {
       throw new IllegalArgumentException(
           "only a put or an add takes a lease, whose key is not empty");
     }
-    return new Operation(kind, key, value, "", match, absent, leaseKey);
+    return new Operation(kind, key, value, "", "", match, absent, leaseKey);
   }
 
   /**
    * Applies only if the key has this revision. Replaces any other condition, as do the next two.
    */
   public Operation ifMatch(Revision revision) {
-    return new Operation(kind, key, value, ttl, revision.toString(), false, lease);
+    return new Operation(kind, key, value, ttl, grace, revision.toString(), false, lease);
   }
 
   public Operation ifPresent() {
-    return new Operation(kind, key, value, ttl, ANY, false, lease);
+    return new Operation(kind, key, value, ttl, grace, ANY, false, lease);
   }
 
   public Operation ifAbsent() {
-    return new Operation(kind, key, value, ttl, "", true, lease);
+    return new Operation(kind, key, value, ttl, grace, "", true, lease);
   }
 
   String key() {
@@ -205,7 +228,7 @@ public final class Operation {
   /** One write with the effect of an earlier one followed by this one. */
   Operation replacing(Operation earlier) {
     return ttl.equals("keep")
-        ? new Operation(kind, key, value, earlier.ttl, match, absent, earlier.lease)
+        ? new Operation(kind, key, value, earlier.ttl, earlier.grace, match, absent, earlier.lease)
         : this;
   }
 
@@ -227,7 +250,9 @@ public final class Operation {
       return toRequest(List.of(this));
     }
     Request request = Request.ofKey(kind.name(), key).withBody(value);
-    if (!ttl.isEmpty()) {
+    if (!grace.isEmpty()) {
+      request = request.withParameter("ttl", GRACED + ttl).withParameter("grace", grace);
+    } else if (!ttl.isEmpty()) {
       request = request.withParameter("ttl", ttl);
     }
     if (!lease.isEmpty()) {
@@ -269,6 +294,9 @@ public final class Operation {
     }
     if (!ttl.isEmpty()) {
       json.writeStringField("ttl", ttl);
+    }
+    if (!grace.isEmpty()) {
+      json.writeStringField("grace", grace);
     }
     if (!lease.isEmpty()) {
       json.writeStringField("lease", lease);

@@ -328,8 +328,25 @@ public final class QuorateClient implements AutoCloseable {
    * @throws ConditionFailedException if that key exists
    */
   public Lease lease(String name, Duration ttl, Quorum quorum) {
-    Lease lease = Lease.open(calls, dispatcher, name, ttl, quorum, timeout);
-    locks.releaseOnClose(lease.releaser());
+    return lease(name, ttl, Duration.ZERO, quorum);
+  }
+
+  public Lease lease(String name, Duration ttl, Duration grace) {
+    return lease(name, ttl, grace, Quorum.DEFAULT);
+  }
+
+  /**
+   * Creates a lease that outlasts an outage of the cluster. The client tries to renew it until it
+   * is closed or the cluster reports it gone; see {@link Lease#isAlive} and {@link Lease#ended}.
+   *
+   * @param grace how long the client has to renew the lease once writes are possible again, such as
+   *     10 s; zero for a lease without a grace period
+   * @throws ConditionFailedException if the key exists
+   * @throws RejectedException for a grace period while a node is of release 1.1 or earlier
+   */
+  public Lease lease(String name, Duration ttl, Duration grace, Quorum quorum) {
+    Lease lease = Lease.open(calls, dispatcher, name, ttl, grace, quorum, timeout);
+    locks.add(lease);
     return lease;
   }
 

@@ -49,7 +49,7 @@ final class Releaser {
 
   /** Ends the validity and the renewals. The key stays until {@link #release}, or its expiry. */
   void resign() {
-    if (validity.isValid()) {
+    if (!validity.hasEnded()) {
       resigned = true;
     }
     validity.end();

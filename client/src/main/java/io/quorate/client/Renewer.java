@@ -61,12 +61,12 @@ final class Renewer {
 
   private synchronized void poll() {
     long remainingNanos = validity.remainingNanos();
-    if (!validity.isValid()) {
+    if (validity.hasEnded()) {
       Callbacks.SHARED.executeFirst(validity::end);
     } else if (remainingNanos > dueNanos) {
       schedule(remainingNanos - dueNanos);
     } else {
-      schedule(remainingNanos);
+      schedule(validity.nanosUntilEnd());
       if (!renewing) {
         renewing = true;
         renew.get().whenComplete((result, failure) -> onRenewalEnded());
@@ -76,7 +76,7 @@ final class Renewer {
 
   private synchronized void onRenewalEnded() {
     renewing = false;
-    schedule(Math.min(RETRY_NANOS, validity.remainingNanos()));
+    schedule(Math.min(RETRY_NANOS, validity.nanosUntilEnd()));
   }
 
   private synchronized void schedule(long delayNanos) {

@@ -5,7 +5,8 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * The time during which a lock or a {@link Lease} is certainly held, by this machine's monotonic
- * clock. Thread-safe.
+ * clock. When that time runs out, a strict validity ends. A resumable one only lapses, and a later
+ * renewal makes it valid again. Thread-safe.
  */
 final class Validity {
   /**
@@ -14,18 +15,25 @@ final class Validity {
   private static final int MARGIN_DIVISOR = 10;
 
   private final long validNanos;
+  private final boolean resumable;
   private final CompletableFuture<Void> lost = new CompletableFuture<>();
   private long endNanos;
 
-  /** Begins when the write that created the key was first sent. */
+  /** A strict validity. */
   Validity(Duration ttl, long sentNanos) {
+    this(ttl, sentNanos, /* resumable= */ false);
+  }
+
+  /** Begins when the write that created the key was first sent. */
+  Validity(Duration ttl, long sentNanos, boolean resumable) {
+    this.resumable = resumable;
     validNanos = ttl.minus(ttl.dividedBy(MARGIN_DIVISOR)).toNanos();
     endNanos = sentNanos + validNanos;
   }
 
   /** Extends the validity by a write that was first sent at this time, unless it has ended. */
   synchronized void extend(long sentNanos) {
-    if (isValid()) {
+    if (!hasEnded()) {
       endNanos = sentNanos + validNanos;
     }
   }
@@ -34,9 +42,19 @@ final class Validity {
     return endNanos - System.nanoTime();
   }
 
-  /** Once false, this stays false. */
+  /** The time after which this ends unless it is extended. */
+  long nanosUntilEnd() {
+    return resumable ? Long.MAX_VALUE : remainingNanos();
+  }
+
+  /** For a strict validity, the opposite of {@link #hasEnded}. */
   boolean isValid() {
     return !lost.isDone() && remainingNanos() > 0;
+  }
+
+  /** Once true, this stays true. */
+  boolean hasEnded() {
+    return lost.isDone() || nanosUntilEnd() <= 0;
   }
 
   void end() {

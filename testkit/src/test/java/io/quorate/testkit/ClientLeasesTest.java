@@ -56,6 +56,34 @@ final class ClientLeasesTest {
 
   @Test
   @Tag("slow")
+  void leaseWithGraceOutlastsAnOutageLongerThanItsTimeToLive() throws Exception {
+    try (QuorateCluster cluster = QuorateCluster.start(3)) {
+      QuorateClient client = cluster.client();
+      Duration ttl = Duration.ofSeconds(3);
+      Duration grace = Duration.ofMinutes(1);
+      Lease lease = client.lease("lease", ttl, grace, Quorum.AUTO);
+      Revision attached = lease.put("key", "value").revision();
+      client.write(Operation.put("strict", "").ttl(ttl), Quorum.AUTO);
+
+      List<QuorateNode> lost = List.of(cluster.leader(), cluster.followers().get(0));
+      lost.forEach(QuorateNode::kill);
+      Thread.sleep(ttl.plusMillis(500).toMillis());
+      assertThat(lease.isAlive()).isFalse();
+      assertThat(lease.ended()).isNotDone();
+
+      lost.get(1).start();
+      while (!lease.isAlive() && !lease.ended().isDone()) {
+        Thread.sleep(10);
+      }
+      assertThat(lease.ended()).isNotDone();
+      assertThat(client.get("key").orElseThrow().revision()).isEqualTo(attached);
+      assertThat(client.get("lease").orElseThrow().grace()).contains(grace);
+      assertThat(client.get("strict")).isEmpty();
+    }
+  }
+
+  @Test
+  @Tag("slow")
   void renewalsKeepKeysUnchangedUntilAnotherClientDeletesTheLease() throws Exception {
     try (QuorateCluster cluster = QuorateCluster.start(1)) {
       QuorateClient client = cluster.client();

@@ -1,0 +1,117 @@
+package io.quorate.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Writes and leases with a grace period. */
+@Timeout(60)
+final class GraceTest {
+  private static final Duration SECOND = Duration.ofSeconds(1);
+  private static final Duration MINUTE = Duration.ofMinutes(1);
+  private static final Operation PUT = Operation.put("k", "v").ttl(SECOND).grace(MINUTE);
+
+  private final FakeNode node = new FakeNode();
+  private final QuorateClient client = QuorateClient.connect(node.url());
+
+  @AfterEach
+  void close() {
+    client.close();
+    node.close();
+  }
+
+  private static void await(BooleanSupplier condition) throws InterruptedException {
+    while (!condition.getAsBoolean()) {
+      Thread.sleep(10);
+    }
+  }
+
+  /** Confirms all writes, and returns this value to all reads. */
+  private void serve(String value) {
+    node.when(request -> !isRead(request), 200, FakeNode.WRITTEN);
+    node.when(GraceTest::isRead, 200, "{'key':'name','value':'" + value + "','epoch':1,'version':7}");
+  }
+
+  private static boolean isRead(FakeNode.Received request) {
+    return request.target().contains("consistency=");
+  }
+
+  private static boolean setsTtl(FakeNode.Received request) {
+    return request.target().contains("ttl=graced");
+  }
+
+  /** The value that the lease has written to its key. */
+  private String owner() {
+    return node.requests().get(0).body();
+  }
+
+  private void refuseAll(int status) {
+    node.when(request -> true, status, "{'detail':'refused','outcome':'not_applied'}");
+  }
+
+  private Lease leaseInAnOutage() throws InterruptedException {
+    serve("");
+    Lease lease = client.lease("name", SECOND, MINUTE);
+    refuseAll(503);
+    await(() -> !lease.isAlive());
+    return lease;
+  }
+
+  @Test
+  void earlierReleaseRefusesTheWrite() {
+    node.then(400, "{'detail':'ttl=graced:1s: ttl takes keep','outcome':'not_applied'}")
+        .then(400, "{'detail':'item 1: grace is not a field of an item','outcome':'not_applied'}");
+    assertThatThrownBy(() -> client.write(PUT.ifAbsent())).hasMessageContaining("has no grace");
+    assertThatThrownBy(() -> client.batch(List.of(PUT))).hasMessageContaining("has no grace");
+    assertThat(node.requests().get(0).target()).contains("ttl=graced%3A1s&grace=60s");
+    assertThat(node.requests().get(1).body()).contains("\"ttl\":\"1s\",\"grace\":\"60s\"");
+  }
+
+  @Test
+  void graceGoesWithItsTimeToLive() {
+    assertThatThrownBy(() -> PUT.keepTtl().grace(MINUTE)).hasMessageContaining("call ttl first");
+    assertThat(PUT.lease("name").toRequest().target()).doesNotContain("grace");
+    assertThat(PUT.keepTtl().toRequest().target()).doesNotContain("grace");
+    assertThat(PUT.keepTtl().replacing(PUT).toRequest().target()).contains("grace=60s");
+  }
+
+  @Test
+  void leaseIsAliveAgainAfterAnOutageAndEndsWhenTheClusterSaysSo() throws Exception {
+    Lease lease = leaseInAnOutage();
+    serve(owner());
+    await(lease::isAlive);
+    assertThat(node.requests()).allMatch(request -> isRead(request) || setsTtl(request));
+
+    serve("another");
+    node.when(
+GraceTest::setsTtl,
+        412,
+        "{'detail':'replaced','outcome':'not_applied'}");
+    lease.ended().get();
+    assertThat(lease.isAlive()).isFalse();
+  }
+
+  @Test
+  void leaseEndsWhenAccessToItIsDenied() throws Exception {
+    Lease lease = leaseInAnOutage();
+    refuseAll(403);
+    lease.ended().get();
+  }
+
+  @Test
+  void leaseInDoubtTakesKeysAndIsDeletedOnClose() throws Exception {
+    Lease lease = leaseInAnOutage();
+    node.when(request -> !isRead(request) && !setsTtl(request), 200, FakeNode.WRITTEN);
+    lease.put("key", "value");
+    lease.close();
+    assertThat(node.requests())
+        .anyMatch(
+            request -> !setsTtl(request) && !request.header("If-Match").isEmpty());
+  }
+}
