@@ -68,6 +68,9 @@ final class Formats {
     if (entry.expiresAt().isPresent()) {
       json.writeNumberField("expires_at_ms", entry.expiresAt().get().toEpochMilli());
     }
+    if (entry.grace().isPresent()) {
+      json.writeNumberField("grace_ms", entry.grace().get().toMillis());
+    }
     if (entry.lease().isPresent()) {
       json.writeStringField("lease", entry.lease().get());
     }

@@ -33,6 +33,12 @@ final class PutCommand extends WriteCommand {
   private @Nullable String ttl;
 
   @Option(
+      names = "--grace",
+      paramLabel = "TIME",
+      description = "with --ttl: keep the value during an outage of the cluster, and this long after it")
+  private @Nullable String grace;
+
+  @Option(
       names = "--lease",
       paramLabel = "KEY",
       description = "delete the value together with this key, which has a time to live")
@@ -58,10 +64,17 @@ final class PutCommand extends WriteCommand {
           "--lease takes a key, and no --ttl; the time to live is that key's");
     }
     Duration time = ttl == null || ttl.equals("keep") ? null : Durations.parse(ttl);
+    if (grace != null && time == null) {
+      throw CommandException.badUsage("--grace extends a time to live; add one, such as --ttl 30s");
+    }
+    Duration graceTime = grace == null ? null : Durations.parse(grace);
     Operation put =
         value == null ? Operation.put(key, readInput(terminal)) : Operation.put(key, value);
     if (ttl != null) {
       put = time == null ? put.keepTtl() : put.ttl(time);
+    }
+    if (graceTime != null) {
+      put = put.grace(graceTime);
     }
     if (lease != null) {
       put = put.lease(lease);

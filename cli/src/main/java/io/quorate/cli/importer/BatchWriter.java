@@ -105,6 +105,9 @@ final class BatchWriter {
     } else if (entry.expiresAtMillis() != DumpEntry.NEVER) {
       put = put.ttl(Duration.ofMillis(entry.expiresAtMillis() - nowMillis));
     }
+    if (entry.hasGrace()) {
+      put = put.grace(Duration.ofMillis(entry.graceMillis()));
+    }
     return ifAbsent ? put.ifAbsent() : put;
   }
 
@@ -116,6 +119,9 @@ final class BatchWriter {
     Operation put =
         Operation.put(entry.keyText(), entry.value())
             .ifMatch(new Revision(1, 999_999_999_999_999_999L));
+    if (entry.hasGrace()) {
+      put = put.ttl(DumpParser.MAX_TTL).grace(Duration.ofMillis(entry.graceMillis()));
+    }
     try {
       client.write(entry.isLeased() ? put.lease(entry.lease()) : put, quorum);
     } catch (ConditionFailedException expected) {

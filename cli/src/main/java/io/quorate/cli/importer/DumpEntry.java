@@ -7,11 +7,12 @@ import java.nio.charset.StandardCharsets;
  *
  * @param key valid UTF-8
  * @param expiresAtMillis by this machine's clock, or {@link #NEVER}
+ * @param graceMillis 0 for none
  * @param lease the key of its lease; empty for none
  * @param line where the entry is in the input
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-record DumpEntry(byte[] key, byte[] value, long expiresAtMillis, String lease, int line) {
+record DumpEntry(byte[] key, byte[] value, long expiresAtMillis, long graceMillis, String lease, int line) {
   static final long NEVER = Long.MAX_VALUE;
 
   String keyText() {
@@ -20,6 +21,10 @@ record DumpEntry(byte[] key, byte[] value, long expiresAtMillis, String lease, i
 
   boolean isLeased() {
     return !lease.isEmpty();
+  }
+
+  boolean hasGrace() {
+    return graceMillis != 0;
   }
 
   String describe() {

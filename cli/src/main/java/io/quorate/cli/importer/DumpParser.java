@@ -38,6 +38,7 @@ public final class DumpParser {
     byte @Nullable [] key;
     byte @Nullable [] value;
     long expiresAtMillis = DumpEntry.NEVER;
+    long graceMillis;
     String lease = "";
 
     Draft(JsonLocation start) {
@@ -119,6 +120,7 @@ public final class DumpParser {
         entry.value = name.equals("value") ? in.value() : in.base64();
       }
       case "expires_at_ms" -> entry.expiresAtMillis = readExpiry();
+      case "grace_ms" -> entry.graceMillis = readGrace();
       case "lease" -> {
         entry.lease = in.text();
         if (keyProblem(in.utf8(entry.lease)) != null) {
@@ -131,22 +133,33 @@ public final class DumpParser {
           throw in.error(
               "unknown field '"
                   + in.name()
-                  + "'; use key, value, value_base64, expires_at_ms or lease, or --format object if each field is a key");
+                  + "'; use key, value, value_base64, expires_at_ms, grace_ms or lease, or --format object if each field is a key");
     }
   }
 
   private long readExpiry() throws IOException, CommandException {
+    return readMillis(
+        System.currentTimeMillis() + MAX_TTL.toMillis(),
+        "expires_at_ms takes milliseconds since 1970, at most 100 years from now; omit it for no expiry");
+  }
+
+  private long readGrace() throws IOException, CommandException {
+    return readMillis(
+        MAX_TTL.toMillis(),
+        "grace_ms takes milliseconds above 0, at most 100 years; omit it for no grace period");
+  }
+
+  private long readMillis(long max, String error) throws IOException, CommandException {
     String text = in.text();
     try {
       long millis = new BigDecimal(text).longValueExact();
-      if (millis > 0 && millis - System.currentTimeMillis() <= MAX_TTL.toMillis()) {
+      if (millis > 0 && millis <= max) {
         return millis;
       }
     } catch (NumberFormatException | ArithmeticException notAnInteger) {
       // Reported below.
     }
-    throw in.error(
-        "expires_at_ms takes milliseconds since 1970, at most 100 years from now; omit it for no expiry");
+    throw in.error(error);
   }
 
   private void readConsulField(String name, Draft entry) throws IOException, CommandException {
@@ -242,11 +255,14 @@ public final class DumpParser {
       throw JsonInput.error(
           entry.start, "lease and expires_at_ms exclude each other; give one of them");
     }
+    if (entry.graceMillis != 0 && entry.expiresAtMillis == DumpEntry.NEVER) {
+      throw JsonInput.error(entry.start, "grace_ms extends a time to live; add expires_at_ms");
+    }
     String problem = keyProblem(entry.key);
     if (problem == null) {
       spool.add(
           new DumpEntry(
-              entry.key, entry.value, entry.expiresAtMillis, entry.lease, entry.start.getLineNr()));
+              entry.key, entry.value, entry.expiresAtMillis, entry.graceMillis, entry.lease, entry.start.getLineNr()));
     } else if (settings.skipInvalidKeys()) {
       tally.add(Tally.Count.INVALID, 1);
     } else {

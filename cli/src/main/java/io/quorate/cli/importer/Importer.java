@@ -20,6 +20,7 @@ public final class Importer {
     @Nullable DumpEntry last;
     @Nullable DumpEntry largest;
     @Nullable DumpEntry leased;
+    @Nullable DumpEntry withGrace;
     long keys;
 
     @Override
@@ -29,10 +30,11 @@ public final class Importer {
       last = entry;
       largest = largest == null || entry.value().length > largest.value().length ? entry : largest;
       leased = entry.isLeased() ? entry : leased;
+      withGrace = entry.hasGrace() ? entry : withGrace;
     }
 
     List<DumpEntry> samples() {
-      return Stream.of(first, last, largest, leased).filter(Objects::nonNull).distinct().toList();
+      return Stream.of(first, last, largest, leased, withGrace).filter(Objects::nonNull).distinct().toList();
     }
   }
 

@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  * file, whose failures are thrown as {@link UncheckedIOException}. A run is a sequence of:
  *
  * <pre>
- * key length (2 bytes), key, value length (4), value, expiry (8), lease (writeUTF), line (4)
+ * key length (2 bytes), key, value length (4), value, expiry (8), grace (8), lease (writeUTF),
+ * line (4)
  * </pre>
  */
 public final class Spool implements AutoCloseable {
@@ -96,6 +97,7 @@ public final class Spool implements AutoCloseable {
         out.writeInt(entry.value().length);
         out.write(entry.value());
         out.writeLong(entry.expiresAtMillis());
+        out.writeLong(entry.graceMillis());
         out.writeUTF(entry.lease());
         out.writeInt(entry.line());
       }
@@ -179,7 +181,7 @@ public final class Spool implements AutoCloseable {
     }
 
     DumpEntry readEntry() throws IOException {
-      return new DumpEntry(key, readBytes(in.readInt()), in.readLong(), in.readUTF(), in.readInt());
+      return new DumpEntry(key, readBytes(in.readInt()), in.readLong(), in.readLong(), in.readUTF(), in.readInt());
     }
 
     private byte[] readBytes(int length) throws IOException {

@@ -97,6 +97,8 @@ final class DumpParserTest {
           {'key':'a','value_base64':'%'} | line 1, | not Base64
           {'key':'a','value':'','expires_at_ms':'soon'} | line 1, | since 1970
           {'key':'a','value':'','expires_at_ms':1e16} | line 1, | 100 years
+          {'key':'a','value':'','grace_ms':1} | line 1, | add expires_at_ms
+          {'key':'a','value':'','expires_at_ms':1,'grace_ms':0} | line 1, | above 0
           {'a':'1',~'b':null} | line 2, | null
           {'a':'1',~'':'2'} | line 2, | 0 bytes
           {'a':'1',~} | line 2, | invalid JSON
@@ -111,6 +113,14 @@ final class DumpParserTest {
         .isInstanceOf(CommandException.class)
         .hasMessageStartingWith(start)
         .hasMessageContaining(cause);
+  }
+
+  @Test
+  void graceIsKeptInTheTemporaryFile() throws Exception {
+    String first = "{'key':'a','value':'" + "v".repeat(1 << 20) + "','expires_at_ms':5,'grace_ms':7}";
+    assertThat(parse(first + "~{'key':'b','value':''}"))
+        .extracting(DumpEntry::graceMillis)
+        .containsExactly(7L, 0L);
   }
 
   @ParameterizedTest
