@@ -35,7 +35,8 @@ final class PutCommand extends WriteCommand {
   @Option(
       names = "--grace",
       paramLabel = "TIME",
-      description = "with --ttl: keep the value during an outage of the cluster, and this long after it")
+      description =
+          "with --ttl: keep the value during an outage of the cluster, and this long after it")
   private @Nullable String grace;
 
   @Option(

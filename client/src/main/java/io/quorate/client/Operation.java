@@ -23,7 +23,9 @@ public final class Operation {
   private static final JsonFactory JSON = new JsonFactory();
   private static final String ANY = "*";
 
-  /** Precedes the value of {@code ttl}, which nodes that would ignore a grace period then refuse. */
+  /**
+   * Precedes the value of {@code ttl}, which nodes that would ignore a grace period then refuse.
+   */
   static final String GRACED = "graced:";
 
   enum Kind {
@@ -60,7 +62,14 @@ public final class Operation {
   }
 
   private Operation(
-      Kind kind, String key, byte[] value, String ttl, String grace, String match, boolean absent, String lease) {
+      Kind kind,
+      String key,
+      byte[] value,
+      String ttl,
+      String grace,
+      String match,
+      boolean absent,
+      String lease) {
     this.kind = kind;
     this.key = key;
     this.value = value;
@@ -137,7 +146,8 @@ public final class Operation {
 
   /** The value is deleted after this time. */
   public Operation ttl(Duration time) {
-    return new Operation(kind, key, value, format("a time to live", time), grace, match, absent, "");
+    return new Operation(
+        kind, key, value, format("a time to live", time), grace, match, absent, "");
   }
 
   /**

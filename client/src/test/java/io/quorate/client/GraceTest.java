@@ -35,7 +35,8 @@ final class GraceTest {
   /** Confirms all writes, and returns this value to all reads. */
   private void serve(String value) {
     node.when(request -> !isRead(request), 200, FakeNode.WRITTEN);
-    node.when(GraceTest::isRead, 200, "{'key':'name','value':'" + value + "','epoch':1,'version':7}");
+    node.when(
+        GraceTest::isRead, 200, "{'key':'name','value':'" + value + "','epoch':1,'version':7}");
   }
 
   private static boolean isRead(FakeNode.Received request) {
@@ -89,10 +90,7 @@ final class GraceTest {
     assertThat(node.requests()).allMatch(request -> isRead(request) || setsTtl(request));
 
     serve("another");
-    node.when(
-GraceTest::setsTtl,
-        412,
-        "{'detail':'replaced','outcome':'not_applied'}");
+    node.when(GraceTest::setsTtl, 412, "{'detail':'replaced','outcome':'not_applied'}");
     lease.ended().get();
     assertThat(lease.isAlive()).isFalse();
   }
@@ -111,7 +109,6 @@ GraceTest::setsTtl,
     lease.put("key", "value");
     lease.close();
     assertThat(node.requests())
-        .anyMatch(
-            request -> !setsTtl(request) && !request.header("If-Match").isEmpty());
+        .anyMatch(request -> !setsTtl(request) && !request.header("If-Match").isEmpty());
   }
 }

@@ -12,7 +12,8 @@ import java.nio.charset.StandardCharsets;
  * @param line where the entry is in the input
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-record DumpEntry(byte[] key, byte[] value, long expiresAtMillis, long graceMillis, String lease, int line) {
+record DumpEntry(
+    byte[] key, byte[] value, long expiresAtMillis, long graceMillis, String lease, int line) {
   static final long NEVER = Long.MAX_VALUE;
 
   String keyText() {

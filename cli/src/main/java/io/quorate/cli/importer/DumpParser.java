@@ -262,7 +262,12 @@ public final class DumpParser {
     if (problem == null) {
       spool.add(
           new DumpEntry(
-              entry.key, entry.value, entry.expiresAtMillis, entry.graceMillis, entry.lease, entry.start.getLineNr()));
+              entry.key,
+              entry.value,
+              entry.expiresAtMillis,
+              entry.graceMillis,
+              entry.lease,
+              entry.start.getLineNr()));
     } else if (settings.skipInvalidKeys()) {
       tally.add(Tally.Count.INVALID, 1);
     } else {

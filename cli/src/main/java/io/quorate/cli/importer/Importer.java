@@ -34,7 +34,10 @@ public final class Importer {
     }
 
     List<DumpEntry> samples() {
-      return Stream.of(first, last, largest, leased, withGrace).filter(Objects::nonNull).distinct().toList();
+      return Stream.of(first, last, largest, leased, withGrace)
+          .filter(Objects::nonNull)
+          .distinct()
+          .toList();
     }
   }
 

@@ -181,7 +181,8 @@ public final class Spool implements AutoCloseable {
     }
 
     DumpEntry readEntry() throws IOException {
-      return new DumpEntry(key, readBytes(in.readInt()), in.readLong(), in.readLong(), in.readUTF(), in.readInt());
+      return new DumpEntry(
+          key, readBytes(in.readInt()), in.readLong(), in.readLong(), in.readUTF(), in.readInt());
     }
 
     private byte[] readBytes(int length) throws IOException {

@@ -117,7 +117,8 @@ final class DumpParserTest {
 
   @Test
   void graceIsKeptInTheTemporaryFile() throws Exception {
-    String first = "{'key':'a','value':'" + "v".repeat(1 << 20) + "','expires_at_ms':5,'grace_ms':7}";
+    String first =
+        "{'key':'a','value':'" + "v".repeat(1 << 20) + "','expires_at_ms':5,'grace_ms':7}";
     assertThat(parse(first + "~{'key':'b','value':''}"))
         .extracting(DumpEntry::graceMillis)
         .containsExactly(7L, 0L);

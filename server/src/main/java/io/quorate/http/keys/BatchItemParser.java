@@ -96,7 +96,13 @@ final class BatchItemParser {
         };
     boolean keepsTtl = op.equals("add") && ttlMillis == 0 && lease == null;
     return new Change(
-        key, value, condition(), keepsTtl ? Change.KEEP_TTL : ttlMillis, lease, operation, graceMillis);
+        key,
+        value,
+        condition(),
+        keepsTtl ? Change.KEEP_TTL : ttlMillis,
+        lease,
+        operation,
+        graceMillis);
   }
 
   private void validate() {

@@ -25,7 +25,12 @@ public final class LeaderWrite implements Action {
 
   /** The parsed head of a write. */
   private record WriteHead(
-      Key key, Condition condition, long ttlMillis, long graceMillis, @Nullable Key lease, WriteOptions options) {}
+      Key key,
+      Condition condition,
+      long ttlMillis,
+      long graceMillis,
+      @Nullable Key lease,
+      WriteOptions options) {}
 
   /** Other stores delete a whole folder with these. Ignoring them would leave its keys in place. */
   private static final List<String> RECURSION_PARAMETERS = List.of("recurse", "recursive");
@@ -73,7 +78,13 @@ public final class LeaderWrite implements Action {
     }
     Change change =
         new Change(
-            head.key(), value, condition, head.ttlMillis(), head.lease(), Operation.Basic.WRITE, head.graceMillis());
+            head.key(),
+            value,
+            condition,
+            head.ttlMillis(),
+            head.lease(),
+            Operation.Basic.WRITE,
+            head.graceMillis());
     long now = exchange.startNanos(System.nanoTime());
     WriteResponder.ResponseFormat format = head.options().responses(keyFormat);
     if (exchange.isWaitingWrite()) {
@@ -127,7 +138,8 @@ public final class LeaderWrite implements Action {
     return new WriteHead(key, condition, ttlMillis, graceMillis, lease, options);
   }
 
-  private static void validateDelete(Query query, long ttlMillis, long graceMillis, ValidationErrors errors) {
+  private static void validateDelete(
+      Query query, long ttlMillis, long graceMillis, ValidationErrors errors) {
     if (ttlMillis != 0) {
       errors.badRequest("a delete takes no ttl");
     } else if (graceMillis != 0) {

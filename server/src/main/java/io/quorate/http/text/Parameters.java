@@ -151,7 +151,8 @@ public final class Parameters {
         : errors.invalid(
             name,
             text,
-            alternatives + "a number with its unit (ms, s, m, h or d), above 0 and up to "
+            alternatives
+                + "a number with its unit (ms, s, m, h or d), above 0 and up to "
                 + TimeUnit.MILLISECONDS.toDays(MAX_TTL_MILLIS)
                 + "d",
             0L);

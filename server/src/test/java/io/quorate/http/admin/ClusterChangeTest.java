@@ -225,7 +225,8 @@ final class ClusterChangeTest {
     assertThat(byDefault.text())
         .contains("\"detail\":\"w is not set, which means 3: w takes 0, 4 to 5, ");
     leader.minWriteQuorum = 6;
-    assertThat(toLeader.put("/v1/kv/k?w=all", "v").text()).contains("w takes 0, auto, majority or all");
+    assertThat(toLeader.put("/v1/kv/k?w=all", "v").text())
+        .contains("w takes 0, auto, majority or all");
     assertThat(leader.lastVersion()).isZero();
   }
 }
