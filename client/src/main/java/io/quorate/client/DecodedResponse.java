@@ -45,12 +45,20 @@ record DecodedResponse(Response raw, JsonObject json, boolean fromNode) {
     if (Quorum.refusesZones(raw)) {
       return Quorum.ZONES_UNSUPPORTED;
     }
+    if (Quorum.refusesAuto(raw)) {
+      return Quorum.AUTO_UNSUPPORTED;
+    }
     if (status() == 400
         && json.getString("detail", "").matches(".*op=(check|get|add): op takes put or delete.*")) {
       return TRANSACTIONS_UNSUPPORTED;
     }
     if (status() == 400 && raw.describe().startsWith("ttl=lease:")) {
       return "the leader is of an earlier release, which has no leases; upgrade all nodes";
+    }
+    if (status() == 400
+        && (raw.describe().startsWith("ttl=" + Operation.GRACED)
+            || raw.describe().contains(": grace is not a field of an item"))) {
+      return "the leader is of release 1.1 or earlier, which has no grace periods; upgrade all nodes";
     }
     return fromNode ? raw.describe() : "not a node's response to this request: " + raw.describe();
   }

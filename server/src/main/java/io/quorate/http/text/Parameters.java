@@ -12,6 +12,9 @@ import java.util.concurrent.TimeUnit;
 /** Parses the query parameters that docs/api.md describes. */
 public final class Parameters {
 
+  /** The value of {@code w} for a majority of the followers. */
+  public static final String MAJORITY = "majority";
+
   /** A hundred years. */
   private static final long MAX_TTL_MILLIS = TimeUnit.DAYS.toMillis(36_500);
 
@@ -23,6 +26,12 @@ public final class Parameters {
    */
   private static final String ZONED = "zoned:";
 
+  /**
+   * May precede the value of {@code ttl}, so that a release that would ignore {@code grace} refuses
+   * the write.
+   */
+  private static final String GRACED = "graced:";
+
   private Parameters() {}
 
   /** Which of a key's values a read wants. */
@@ -31,14 +40,20 @@ public final class Parameters {
     LOCAL
   }
 
-  /** {@code w}: how many followers must acknowledge a write. */
+  /** The value of {@code w} without its prefix; empty for the default quorum. */
+  public static String quorumText(Query query, ValidationErrors errors) {
+    String text = query.parameter("w", errors);
+    return text.startsWith(ZONED) && query.has("zones") ? text.substring(ZONED.length()) : text;
+  }
+
+  /** How many followers must acknowledge a write with this {@link #quorumText}. */
   public static int quorum(
-      Query query, QuorumRange range, int defaultQuorum, ValidationErrors errors) {
-    String quorum = quorumText(query, errors);
+      String quorum, QuorumRange range, int defaultQuorum, ValidationErrors errors) {
     long number =
         switch (quorum) {
           case "" -> defaultQuorum;
-          case "majority" -> range.majority();
+          case "auto" -> range.automatic();
+          case MAJORITY -> range.majority();
           case "all" -> range.followers();
           default -> number(quorum);
         };
@@ -50,17 +65,7 @@ public final class Parameters {
             ? "w is not set, which means " + defaultQuorum
             : "w=" + PercentEncoding.excerpt(quorum);
     return errors.badRequest(
-        sent + ": w takes " + range.describe() + ", majority or all", defaultQuorum);
-  }
-
-  /** Whether the request itself says {@code w=0}. */
-  public static boolean isQuorumZero(Query query) {
-    return number(quorumText(query, new ValidationErrors())) == 0;
-  }
-
-  private static String quorumText(Query query, ValidationErrors errors) {
-    String text = query.parameter("w", errors);
-    return text.startsWith(ZONED) && query.has("zones") ? text.substring(ZONED.length()) : text;
+        sent + ": w takes " + range.describe() + ", auto, majority or all", defaultQuorum);
   }
 
   /**
@@ -112,7 +117,11 @@ public final class Parameters {
   /** {@code ttl}, as {@link Change#ttlMillis}; 0 if omitted. */
   public static long ttlMillis(Query query, ValidationErrors errors) {
     String text = query.parameter("ttl", errors);
-    return text.isEmpty() ? 0 : ttlMillis(text, errors);
+    if (text.isEmpty()) {
+      return 0;
+    }
+    boolean prefixed = text.startsWith(GRACED) && query.has("grace");
+    return ttlMillis(prefixed ? text.substring(GRACED.length()) : text, errors);
   }
 
   /** The milliseconds in the text of a {@code ttl}. */
@@ -120,13 +129,30 @@ public final class Parameters {
     if (text.equals("keep")) {
       return Change.KEEP_TTL;
     }
+    return lifetimeMillis("ttl", text, "keep, or ", errors);
+  }
+
+  /** {@code grace}, in milliseconds; 0 if omitted. */
+  public static long graceMillis(Query query, ValidationErrors errors) {
+    String text = query.parameter("grace", errors);
+    return text.isEmpty() ? 0 : graceMillis(text, errors);
+  }
+
+  /** The milliseconds in the text of a {@code grace}. */
+  public static long graceMillis(String text, ValidationErrors errors) {
+    return lifetimeMillis("grace", text, "", errors);
+  }
+
+  private static long lifetimeMillis(
+      String name, String text, String alternatives, ValidationErrors errors) {
     long millis = Durations.millis(text);
     return millis > 0 && millis <= MAX_TTL_MILLIS
         ? millis
         : errors.invalid(
-            "ttl",
+            name,
             text,
-            "keep, or a number with its unit (ms, s, m, h or d), above 0 and up to "
+            alternatives
+                + "a number with its unit (ms, s, m, h or d), above 0 and up to "
                 + TimeUnit.MILLISECONDS.toDays(MAX_TTL_MILLIS)
                 + "d",
             0L);
