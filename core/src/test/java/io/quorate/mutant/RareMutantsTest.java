@@ -339,8 +339,8 @@ final class RareMutantsTest {
               "a second snapshot hides the first one's entries beyond its version",
               "SnapshotBeyondItsVersionTest#historyHasAGapAfterPullingOlderWritesFromAVoter",
               "IncomingSnapshot.java",
-              "entering ? 0 : receivedThrough",
-              "0"));
+              "entering ? 0 : receivedThrough;",
+              "0;"));
 
   private final MutantCompiler compiler = new MutantCompiler("core");
 

@@ -127,6 +127,12 @@ final class RoleLog {
           epochState.leadership().epoch(),
           epochState.startVersion(),
           epochState.unclean() ? "; confirmed writes may have been lost before it" : "");
+      if (epochState.ancestors().stream()
+          .limit(1)
+          .anyMatch(parent -> parent.leadership().isAbandoned())) {
+        LOG.warn(
+            "this epoch has data from a node that was installing a snapshot, so recent batches may be incomplete");
+      }
     } else if (!follower) {
       if (nowNanos - loggedNanos < WARNING_INTERVAL_NANOS) {
         return;

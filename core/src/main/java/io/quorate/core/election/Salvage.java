@@ -92,7 +92,7 @@ final class Salvage {
   private void addPart(Holder holder, long since) {
     Peer peer = holder.peer();
     if (peer != null) {
-      parts.add(new Part(peer, peer.vote().process(), since));
+      parts.add(new Part(peer, peer.vote().process(), since, false));
     }
   }
 

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class StatePull {
 
   /** What to pull from one voter: everything newer than {@code since}, or the full state for 0. */
-  record Part(Peer from, ProcessIdentity process, long since) {}
+  record Part(Peer from, ProcessIdentity process, long since, boolean takesWrites) {}
 
   private final NodeState state;
   private final Follower localVoter;
@@ -46,8 +46,8 @@ final class StatePull {
   /** The newest version that the candidate or any voter has seen. */
   private long highestVersion;
 
-  /** The voter whose state has replaced that of another epoch; null if none has. */
-  private @Nullable Peer replacedBy;
+  /** The most advanced voter, if it has sent a snapshot instead of writes; else null. */
+  private @Nullable Peer snapshotSender;
 
   private boolean mergesPlanned;
   private long attempt = 1;
@@ -86,8 +86,8 @@ final class StatePull {
         && (!selfCounts
             || isFurther(best, state.epochState().leadership(), state.applied().through()))) {
       boolean same = selfCounts && best.leadership().equals(state.epochState().leadership());
-      parts.add(new Part(furthest, best.process(), same ? state.applied().through() : 0));
-      replacedBy = same ? null : furthest;
+      parts.add(new Part(furthest, best.process(), same ? state.applied().through() : 0, same));
+
     } else {
       planMerges();
     }
@@ -110,8 +110,8 @@ final class StatePull {
       if (vote.leadership().equals(state.epochState().leadership())) {
         mergedIncarnations.add(vote.process().incarnation());
         if (vote.lastVersion() > through) {
-          var part = new Part(peer, vote.process(), through);
-          if (peer.equals(replacedBy)) {
+          var part = new Part(peer, vote.process(), through, true);
+          if (peer.equals(snapshotSender)) {
             parts.addFirst(part); // while only its snapshot may have left a gap in the history
           } else {
             parts.addLast(part);
@@ -137,7 +137,8 @@ final class StatePull {
       outbox.pull(
           part.from().index,
           part.from().requestNumber,
-          new Pull(proposed, part.process(), attempt, nextNumber, part.since(), true));
+          new Pull(
+              proposed, part.process(), attempt, nextNumber, part.since(), part.takesWrites()));
     }
   }
 
@@ -157,7 +158,9 @@ final class StatePull {
 
   /** Whether the requested chunk fits. */
   Fit checkCapacity(SnapshotChunk chunk) {
-    return state.capacity().check(toInstall(chunk));
+    return isOfWrites(chunk)
+        ? state.capacity().check(chunk.mutations())
+        : state.capacity().check(toInstall(chunk));
   }
 
   private SnapshotChunk toInstall(SnapshotChunk chunk) {
@@ -179,9 +182,10 @@ final class StatePull {
     boolean merge = mergesPlanned;
     if (!isOfWrites(chunk)) {
       install(toInstall(chunk));
+      snapshotSender = merge ? null : parts.element().from();
     } else {
       state.applyAll(chunk.mutations(), write -> {});
-      if (chunk.last() && parts.element().from().equals(replacedBy)) {
+      if (chunk.last() && parts.element().from().equals(snapshotSender)) {
         state.incoming().onNewerWritesReceived();
       }
     }

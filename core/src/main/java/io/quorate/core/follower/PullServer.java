@@ -52,10 +52,14 @@ public final class PullServer {
   }
 
   private SnapshotHead head(Pull pull) {
-    long since = state.tombstoneFloor() <= pull.since() ? pull.since() : 0;
-    boolean hasGap = state.lastVersion() > state.applied().through();
+    // The history has the deletes, even if their tombstones are gone.
+    boolean hasDeletes =
+        state.tombstoneFloor() <= pull.since()
+            || (pull.takesWrites() && state.holdsEveryWriteAfter(pull.since()));
+    long since = hasDeletes ? pull.since() : 0;
+    boolean fitsInSnapshot = since > 0 && state.lastVersion() == state.applied().through();
     boolean everyWrite =
-        since > 0 && state.holdsEveryWriteAfter(since) && (!hasGap || pull.acceptsGaps());
+        (fitsInSnapshot || pull.takesWrites()) && state.holdsEveryWriteAfter(since);
     return new SnapshotHead(
         state.epochState().leadership(),
         pull.attempt(),

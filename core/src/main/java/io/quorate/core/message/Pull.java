@@ -12,8 +12,9 @@ import io.quorate.core.data.ProcessIdentity;
  * @param number the chunk: the first, the next, or the latest one again
  * @param since the version through which the candidate already has the same state, so that only
  *     newer entries are needed; 0 for everything
- * @param acceptsGaps whether the candidate takes single writes that the receiver has applied beyond
- *     a gap. Releases up to 1.1 would drop those from their history
+ * @param takesWrites whether the candidate is in the receiver's epoch, and applies single writes
+ *     wherever they begin and whatever gaps they have. Releases up to 1.1 take them only as a
+ *     snapshot, without gaps
  */
 public record Pull(
     Leadership leadership,
@@ -21,4 +22,4 @@ public record Pull(
     long attempt,
     int number,
     long since,
-    boolean acceptsGaps) {}
+    boolean takesWrites) {}

@@ -92,7 +92,7 @@ public final class OutageDetector {
         log.endOutage(timeMillis);
       }
       if (persisted && answered) {
-        log.recordWritable(probe.startMillis());
+        log.recordWritable(Math.min(probe.startMillis(), timeMillis));
         probe = new Probe(nowNanos, timeMillis, state.disk().position());
       }
       if (state.store().expiries().anyDueWithGrace(timeMillis)) {

@@ -27,6 +27,9 @@ public final class IncomingSnapshot {
    */
   private long receivedThrough;
 
+  /** The same, without the latest snapshot. */
+  private long receivedEarlier;
+
   IncomingSnapshot(NodeState state, long stagedBytesLimit) {
     this.state = state;
     this.stagedBytesLimit = stagedBytesLimit;
@@ -166,7 +169,8 @@ public final class IncomingSnapshot {
         head.version());
     state.setIntact(fromLeader || arriving.wasComplete());
     updateHistory(arriving, entering);
-    receivedThrough = Math.max(entering ? 0 : receivedThrough, arriving.newestReceived());
+    receivedEarlier = entering ? 0 : receivedThrough;
+    receivedThrough = Math.max(receivedEarlier, arriving.newestReceived());
     state.advanceLastVersion(arriving.newestReceived());
     if (head.isFull()) {
       state.markTombstonesMissing(fromLeader ? head.version() : head.tombstoneFloor(), entering);
@@ -230,9 +234,9 @@ public final class IncomingSnapshot {
     return receivedThrough > version;
   }
 
-  /** The sender of the snapshot that replaced the state has sent its newer writes one by one. */
+  /** The sender of the latest snapshot has sent the writes above its version one by one. */
   public void onNewerWritesReceived() {
-    receivedThrough = 0;
+    receivedThrough = receivedEarlier;
   }
 
   /**

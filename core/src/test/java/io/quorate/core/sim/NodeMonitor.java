@@ -49,9 +49,16 @@ final class NodeMonitor {
 
   /**
    * This process had no way to get the single writes through this version: it has started since, or
-   * got the newest entry of each key from a node that had nothing better to send.
+   * got a snapshot from a leader, or from a voter that had nothing better to send. The promise of
+   * watches covers that: "A node that cannot continue says so".
    */
   long missedThrough;
+
+  /**
+   * What snapshots of every write have sent again. Such a write may fill the history twice for a
+   * while.
+   */
+  long resentBytes;
 
   private Leadership votedFor = Leadership.NONE;
   private QuorumPolicy policy = QuorumPolicy.NONE;
@@ -83,6 +90,7 @@ final class NodeMonitor {
   void begin(NodeState recovered) {
     state = recovered;
     missedThrough = recovered.lastVersion();
+    resentBytes = 0;
     changes = new StateChanges(recovered, world.oracle.keys);
     store = new StoreMonitor(world, recovered, toString());
     atomicity = new AtomicityMonitor(world, recovered, toString());
@@ -131,6 +139,17 @@ final class NodeMonitor {
   /** The state that would survive a crash now; without a disk, the state in memory. */
   NodeState durableState() {
     return disk == null ? state : disk.shadow();
+  }
+
+  /** Records a leader's chunk before it is received. */
+  void onChunk(SnapshotChunk chunk) {
+    if (!chunk.head().everyWrite()) {
+      onKeysReceived(chunk);
+      return;
+    }
+    for (Mutation write : chunk.mutations()) {
+      resentBytes += state.applied().contains(write.version()) ? write.sizeBytes() : 0;
+    }
   }
 
   /** Records a chunk that has no single writes. */

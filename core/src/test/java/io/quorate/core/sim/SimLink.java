@@ -197,7 +197,7 @@ final class SimLink {
 
   void pull(long number, Pull message) {
     Request request = newControlRequest(number);
-    NodeMonitor voter = target.monitorOrNull();
+
     this.<@Nullable SnapshotChunk>transmit(
         request,
         (node, respond) -> node.peers().onPull(message, respond, target.nowNanos()),
@@ -206,7 +206,7 @@ final class SimLink {
           request.done = true;
           if (chunk != null) {
             world.events.record(SimEvent.STATE_PULLED);
-            WatchCheck.onPulled(owner, voter, chunk);
+            WatchCheck.onPulled(owner, target.monitorOrNull(), message, chunk);
           }
           owner.node().peers().onPullReply(peer, number, chunk, owner.nowNanos());
         });
@@ -353,9 +353,7 @@ final class SimLink {
         request,
         (node, respond) -> {
           world.oracle.recordQuorums();
-          if (!chunk.head().everyWrite()) {
-            target.monitor().onKeysReceived(chunk);
-          }
+          target.monitor().onChunk(chunk);
           node.peers().onSnapshot(chunk, respond, target.nowNanos());
         },
         target::checkReply,

@@ -4,6 +4,7 @@ import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Revision;
 import io.quorate.core.data.SnapshotHead;
+import io.quorate.core.message.Pull;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.role.RoleState.CandidateRole;
 import io.quorate.core.sim.InvariantViolation.Invariant;
@@ -47,17 +48,25 @@ final class WatchCheck {
    * Checks that a node cannot continue a watch. The promise of watches allows that only if the
    * writes since then exceed the history, or if the node's process never had them.
    */
-  void lost(SimNode node, Revision after) {
+  static void lost(SimNode node, Revision after) {
     Revision beginning = node.node().state().history().beginning();
-    if (beginning.version() > node.monitor().missedThrough && !exceedHistory(world, after)) {
+    if (beginning.version() > node.monitor().missedThrough
+        && !exceedHistory(node.world(), node.monitor(), after)) {
       throw new InvariantViolation(
           Invariant.WATCH_RESUMES,
           node + " has lost the writes from " + after + " to " + beginning);
     }
   }
 
+  /** Few watches are at the right position, so each new leader is checked as if one were. */
+  static void onElected(SimNode leader) {
+    Revision beginning = leader.node().state().history().beginning();
+    lost(leader, new Revision(beginning.epoch(), beginning.version() - 1));
+  }
+
   /** Records what a candidate has missed, if its voter could not have sent single writes. */
-  static void onPulled(SimNode candidate, @Nullable NodeMonitor voter, SnapshotChunk chunk) {
+  static void onPulled(
+      SimNode candidate, @Nullable NodeMonitor voter, Pull request, SnapshotChunk chunk) {
     SimWorld world = candidate.world();
     SnapshotHead head = chunk.head();
     boolean beyondGap =
@@ -67,21 +76,26 @@ final class WatchCheck {
     }
     boolean forced =
         candidate.node().role() instanceof CandidateRole role && role.election().isWithoutQuorum();
-    long since = head.isFull() ? head.version() : head.since();
+    NodeMonitor receiver = candidate.monitor();
     if (forced
         || voter == null
-        || (!head.everyWrite()
-            && (voter.missedThrough > since
-                || exceedHistory(world, new Revision(head.leadership().epoch(), since))))) {
-      candidate.monitor().onKeysReceived(chunk);
-    } else if (head.isFull()) {
-      candidate.monitor().missedThrough =
-          Math.max(candidate.monitor().missedThrough, head.version());
+        || (!head.everyWrite() && lacks(world, voter, head, head.version()))) {
+      receiver.onKeysReceived(chunk);
+    } else if (!head.everyWrite()
+        && (!request.takesWrites() || lacks(world, voter, head, request.since()))) {
+      receiver.missedThrough = Math.max(receiver.missedThrough, head.version());
     }
   }
 
-  private static boolean exceedHistory(SimWorld world, Revision after) {
-    return world.oracle.ledgers().stream().mapToLong(ledger -> ledger.bytesAfter(after)).sum()
+  /** Whether the voter may lack single writes above this version. */
+  private static boolean lacks(SimWorld world, NodeMonitor voter, SnapshotHead head, long version) {
+    return voter.missedThrough > version
+        || exceedHistory(world, voter, new Revision(head.leadership().epoch(), version));
+  }
+
+  private static boolean exceedHistory(SimWorld world, NodeMonitor node, Revision after) {
+    return node.resentBytes
+            + world.oracle.ledgers().stream().mapToLong(ledger -> ledger.bytesAfter(after)).sum()
         > world.plan.limits().backlogBytes();
   }
 

@@ -84,7 +84,7 @@ final class WatchClient {
     FeedBatch part = feed.next(after, keys, 1 + random.nextInt(600));
     switch (part.kind()) {
       case LOST -> {
-        check.lost(node, after);
+        WatchCheck.lost(node, after);
         world.events.record(SimEvent.WATCH_LOST);
         after = feed.latest();
       }

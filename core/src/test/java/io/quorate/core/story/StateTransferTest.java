@@ -71,6 +71,38 @@ final class StateTransferTest {
   }
 
   @Test
+  void watchResumesIfTheCandidateIsBehindByMoreThanTheHistory()
+      throws ReflectiveOperationException {
+    execute("start n0 n1 n2", "put first=1 w=2 at n0", "deliver", "crash n1");
+    exceedHistory();
+    long first = node("n0").state().lastVersion() + 1;
+    loseLeaderWithAGap();
+
+    execute("restart n1", "promote n1", "run 3000 ms");
+
+    for (String name : List.of("n1", "n2")) {
+      assertThat(watch(name, new Revision(1, first)))
+          .containsExactly(new Revision(1, first + 2), new Revision(1, first + 3));
+    }
+  }
+
+  @Test
+  void watchResumesIfTheClustersFirstWriteIsLost() throws ReflectiveOperationException {
+    execute("start n0 n1 n2", "put lost=1 w=1 at n0", "delay n0 to n1 n2");
+    execute("put k=1 w=1 at n0", "deliver n0 to n2", "crash n0", "delay n0 to n1");
+
+    execute("promote n1", "run 3000 ms");
+
+    assertThat(watch("n1", Revision.NONE)).containsExactly(new Revision(1, 2));
+  }
+
+  private void exceedHistory() throws ReflectiveOperationException {
+    for (int i = 0; i < 100; i++) {
+      execute("put bulk" + i + "=" + "x".repeat(50) + " w=1 at n0", "deliver");
+    }
+  }
+
+  @Test
   void watchResumesIfTheCandidateHasMissedAnEpoch() throws ReflectiveOperationException {
     execute("start n0 n1 n2", "crash n1", "transfer leadership from n0 to n2", "run 500 ms");
     execute("transfer leadership from n2 to n0", "run 500 ms");
@@ -91,9 +123,7 @@ final class StateTransferTest {
     execute("start n0 n1 n2 n3", "put deleted=1 w=3 at n0", "deliver", "crash n3");
     execute("put precious=1 w=2 at n0", "delete deleted w=2 at n0", "run 2000 ms");
     execute("cut n0 from n2", "run 2000 ms");
-    for (int i = 0; i < 100; i++) {
-      execute("put bulk" + i + "=" + "x".repeat(50) + " w=1 at n0", "deliver");
-    }
+    exceedHistory();
     execute("heal");
     while (node("n2").state().isIntact()) {
       execute("tick 20 ms", "deliver n0", "deliver n1", "deliver n2");

@@ -43,7 +43,7 @@ public final class PreallocatedSegment {
     return ready ? sizeBytes : 0;
   }
 
-  /** Whether the last attempt found the disk full. */
+  /** Whether an attempt found the disk full, and no segment has been completed since. */
   public boolean wasRefused() {
     return full;
   }
@@ -80,8 +80,8 @@ public final class PreallocatedSegment {
       if (filledBytes == sizeBytes) {
         storage.fsyncDirectory();
         ready = true;
+        full = false;
       }
-      full = false;
     } catch (NoSpaceException noSpace) {
       discard();
       full = true;

@@ -49,7 +49,7 @@ import java.util.List;
  *            | i32 min quorum | i64 read lease ns | since format 8: i64 epoch of the voter configuration
  *
  *  pull      u8 format | leadership of the candidate | process | i64 attempt | i32 number
- *            | i64 since; from format 11 on, the candidate accepts writes beyond a gap
+ *            | i64 since | since format 11: u8 takes writes
  *
  *  invite    u8 format | leadership that ends
  *
@@ -74,7 +74,7 @@ public final class ReplicationFormat {
   public static final String INVITE = "invite";
   public static final String PING = "ping";
 
-  private static final int FIRST_WITH_GAPS_IN_PULLS = 11;
+  private static final int FIRST_WITH_PULLS_OF_WRITES = 11;
 
   private ReplicationFormat() {}
 
@@ -317,10 +317,13 @@ public final class ReplicationFormat {
     Bytes.writeLeadership(out, pull.leadership());
     Bytes.writeProcess(out, pull.process());
     out.writeLong(pull.attempt()).writeInt(pull.number()).writeLong(pull.since());
+    if (format >= FIRST_WITH_PULLS_OF_WRITES) {
+      out.writeBoolean(pull.takesWrites());
+    }
   }
 
   public static Pull readPull(ByteBuf in) {
-    boolean acceptsGaps = Formats.readFormat(in) >= FIRST_WITH_GAPS_IN_PULLS;
+    int format = Formats.readFormat(in);
     Leadership leadership = Bytes.readLeadership(in);
     ProcessIdentity process = Bytes.readProcess(in);
     need(in, 20);
@@ -331,7 +334,7 @@ public final class ReplicationFormat {
             in.readLong(),
             in.readInt(),
             Bytes.readNumber(in, "base version"),
-            acceptsGaps);
+            format >= FIRST_WITH_PULLS_OF_WRITES && need(in, 1).readBoolean());
     checkEnd(in);
     return pull;
   }

@@ -282,7 +282,7 @@ public class ReplicationFormatTest {
   void pullIsReadAsItWasWritten() {
     assertThat(ReplicationFormat.readPull(pull())).isEqualTo(PULL);
     ByteBuf ofRelease11 = written(out -> ReplicationFormat.writePull(out, 10, PULL));
-    assertThat(ReplicationFormat.readPull(ofRelease11).acceptsGaps()).isFalse();
+    assertThat(ReplicationFormat.readPull(ofRelease11).takesWrites()).isFalse();
   }
 
   @Test
