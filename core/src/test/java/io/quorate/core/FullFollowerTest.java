@@ -112,6 +112,17 @@ final class FullFollowerTest {
   }
 
   @Test
+  void nodeThatHasEvictedEntriesNoLongerClaimsItsPrefix() {
+    fillWithOldKeys();
+    for (int number = 0; number < KEYS - 1; number++) {
+      assertThat(sendChunk(FIRST, number)).isEqualTo(Reply.Verdict.ACCEPTED);
+    }
+    state.voteFor(LATER);
+    assertThat(state.appliedVersion()).isZero();
+    assertThat(state.applied().last()).isEqualTo(KEYS);
+  }
+
+  @Test
   void lateAppendDoesNotCompleteASnapshotThatDroppedOldKeys() {
     fillWithOldKeys();
     for (int number = 0; number < KEYS - 1; number++) {

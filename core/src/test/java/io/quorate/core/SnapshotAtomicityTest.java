@@ -337,7 +337,7 @@ final class SnapshotAtomicityTest {
     NodeState small = nodeWithLostState(LED);
     assertThat(small.epochState().isAbandoned()).isTrue();
     assertThat(small.epochState().leadership().epoch()).isEqualTo(1);
-    assertThat(small.appliedVersion()).isZero();
+    assertThat(small.appliedVersion()).as("kept for a forced promotion").isEqualTo(1);
     assertThat(small.isUninitialised()).isFalse();
     assertThat(small.isEmpty()).isFalse();
     assertThat(small.history().holdsAllAfter(1)).isFalse();

@@ -306,6 +306,42 @@ final class RareMutantsTest {
               "&& followers.streaming() > needed",
               ""),
           Mutant.of(
+              "an old leader does not step down",
+              "old-leader.txt",
+              "RoleManager.java",
+              "leader.settings().elected() && leader.replicator().newerLeadership() != null",
+              "nowNanos < 0"),
+          Mutant.of(
+              "the remains of an abandoned snapshot are mixed with the next one",
+              "SnapshotAtomicityTest#pulledStateReplacesRemainsOfAnInPlaceSnapshot",
+              "NodeState.java",
+              "        leaveEpoch();\n",
+              ""),
+          Mutant.of(
+              "a voter omits the writes beyond its gap",
+              "story.StateTransferTest#watchResumesOnEveryNodeWithTheWritesBeyondAGap",
+              "SnapshotReader.java",
+              "|| beyondGap.hasNext()",
+              ""),
+          Mutant.of(
+              "grace runs out in an outage that the leader has not noticed",
+              "GracePeriodTest#valueOutlastsAPauseOfTheLeader",
+              "OutageHistory.java",
+              "<= Math.min(timeMillis, writableMillis)",
+              "<= timeMillis"),
+          Mutant.of(
+              "grace ignores that followers do not reply",
+              "GracePeriodTest#renewalEndsTheExtension",
+              "OutageDetector.java",
+              "if (persisted && replied) {",
+              "if (persisted) {"),
+          Mutant.of(
+              "grace ends at the second outage",
+              "GracePeriodTest#fifthOutageExtendsOnlyValuesThatWereWrittenAgain",
+              "OutageLog.java",
+              "MAX_EXTENSIONS = 4;",
+              "MAX_EXTENSIONS = 1;"),
+          Mutant.of(
               "a late chunk of an old snapshot is accepted",
               "SnapshotAtomicityTest#followerRejectsASnapshotOlderThanItsState",
               "Follower.java",

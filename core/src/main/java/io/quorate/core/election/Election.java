@@ -1,11 +1,8 @@
 package io.quorate.core.election;
 
-import io.quorate.core.data.ClusterSettings;
 import io.quorate.core.data.Disk;
-import io.quorate.core.data.EpochState;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
-import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.data.SettingsOverride;
 import io.quorate.core.follower.Follower;
 import io.quorate.core.message.Outbox;
@@ -71,18 +68,12 @@ public final class Election {
 
   private Leadership leadership = Leadership.NONE;
   private boolean newCluster;
-  private boolean withoutQuorum;
   private Tally votes;
-
-  /** The newest quorum policy among the voters, under which their votes were enough. */
-  private QuorumPolicy policy = QuorumPolicy.NONE;
-
-  /** The newest settings among those voters. */
-  private ClusterSettings inherited;
 
   private @Nullable SettingsOverride override;
   private @Nullable VoteCollector voteCollector;
   private @Nullable StatePull statePull;
+  private @Nullable NewEpoch newEpoch;
 
   private record PulledChunk(Peer from, SnapshotChunk chunk) {}
 
@@ -110,7 +101,7 @@ public final class Election {
     this.stageSinceNanos = nowNanos;
     this.progressNanos = nowNanos;
     this.members = members;
-    this.inherited = members.settings();
+
     this.electorate = new Electorate(state, localVoter.process(), members, settings, numbers);
     this.preVote = new PreVote(settings, electorate, state, localVoter, limits, outbox, nowNanos);
     this.votes = preVote.votes();
@@ -166,7 +157,7 @@ public final class Election {
 
   /** Whether this forced election continues with too few votes. */
   public boolean isWithoutQuorum() {
-    return withoutQuorum;
+    return newEpoch != null && newEpoch.isWithoutQuorum();
   }
 
   /** Whether this election begins a new cluster, as far as this node can tell. */
@@ -425,11 +416,10 @@ public final class Election {
     boolean waited = settings.hasWaited(stageSinceNanos, limits, nowNanos);
     boolean enough = newCluster ? collector.allVoted(nowNanos) : votes.isEnough();
     if (enough ? (collector.allReachableVoted(nowNanos) || waited) : (settings.force() && waited)) {
-      withoutQuorum = !enough;
-      policy = electorate.policy();
-      inherited = electorate.clusterSettings();
-      List<Peer> incomplete = withoutQuorum ? collector.incompleteVoters(nowNanos) : List.of();
-      Salvage salvage = withoutQuorum ? Salvage.plan(state, voters, incomplete) : null;
+      newEpoch =
+          new NewEpoch(settings, state, members, electorate, leadership, newCluster, !enough);
+      Salvage salvage =
+          enough ? null : Salvage.plan(state, voters, collector.incompleteVoters(nowNanos));
       statePull = new StatePull(state, localVoter, leadership, voters, salvage, outbox);
       enter(Stage.PULLING, nowNanos);
       advancePull(nowNanos);
@@ -438,7 +428,8 @@ public final class Election {
 
   private void advancePull(long nowNanos) {
     StatePull pull = statePull;
-    if (pull == null) {
+    NewEpoch epoch = newEpoch;
+    if (pull == null || epoch == null) {
       return;
     }
     if (!pull.isDone()) {
@@ -446,54 +437,9 @@ public final class Election {
       reason = pull.reason();
       return;
     }
-    Membership led = nextMembership().with(inherited).with(nextPolicy());
-    state.clusterIdentity().propose(leadership.epoch(), leadership.id());
-    state.enterEpoch(
-        new EpochState(leadership, startVersion(pull), true, isUnclean(), pull.ancestors()));
-    state.storeMembership(override == null ? led : override.applyTo(led));
+    epoch.enter(pull, override, voteCollector != null && voteCollector.ignoredReadLease());
     enter(Stage.PERSISTING, nowNanos);
     persistence.afterPersisted(() -> stage = stage == Stage.PERSISTING ? Stage.WON : stage);
-  }
-
-  private Membership nextMembership() {
-    if (settings.cause() == ElectionSettings.Cause.MEMBERSHIP_CHANGE
-        || electorate.membersEpoch() > 0) {
-      // A forced election settles the change, because the outgoing voters may be gone for good.
-      return (withoutQuorum ? members.leaveJoint() : members).atEpoch(leadership.epoch());
-    }
-    Membership stored = state.membership();
-    return stored == null || settings.cause() == ElectionSettings.Cause.ADDRESS_CHANGE
-        ? members
-        : stored;
-  }
-
-  /** The newest policy among the voters, issued again in the new epoch. */
-  private QuorumPolicy nextPolicy() {
-
-    if (!policy.isSet()) {
-      boolean isNew = newCluster || state.clusterIdentity().get().isFreshlyRestored();
-      return isNew && electorate.supportsPolicy()
-          ? settings.firstPolicy(leadership.epoch())
-          : policy;
-    }
-    // After a forced election, too few followers may be left for an automatic minimum.
-    boolean starved = withoutQuorum && policy.mode() != QuorumPolicy.Mode.FIXED;
-    return policy.next(leadership.epoch(), starved ? 1 : policy.minimum(), policy.mode());
-  }
-
-  /** Only a cluster's first leadership begins at 0, and only its followers may enter it empty. */
-  private long startVersion(StatePull pull) {
-    return newCluster
-        ? 0
-        : Math.max(1, Math.max(electorate.newestVersion(), pull.highestVersion()));
-  }
-
-  private boolean isUnclean() {
-    boolean ignoredReadLease = voteCollector != null && voteCollector.ignoredReadLease();
-    return withoutQuorum
-        || ignoredReadLease
-        || !settings.durable()
-        || (state.epochState().unclean() && !newCluster);
   }
 
   /** Handles the reply to a pull. The chunk is null if the peer refused. */
@@ -554,7 +500,7 @@ public final class Election {
         settings.initialMinimum(),
         settings.readLeaseNanos(),
         settings.availability(),
-        withoutQuorum,
+        isWithoutQuorum(),
         newCluster
             ? electorate.votedIncarnations()
             : pull == null ? Set.of() : pull.mergedIncarnations());

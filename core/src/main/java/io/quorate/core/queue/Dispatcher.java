@@ -175,7 +175,7 @@ final class Dispatcher {
    * Ends a wait that is over. A write whose conditions fail is proposed all the same, so that its
    * refusal is as certain as any other.
    *
-   * @return false if the write still waits for followers or the log
+   * @return false if the write still waits for followers, the log or the read lease
    */
   boolean attemptLast(WaitingWrite write, Leader leader, long nowNanos) {
     onJoined(write, leader, nowNanos);
@@ -190,6 +190,9 @@ final class Dispatcher {
       return propose(write, leader, nowNanos);
     }
     Key claimed = lines.claimedKey(write);
+    if (claimed != null && !leader.contact().holdsReadLease(nowNanos)) {
+      return false; // another leader may have taken over, where the key is free
+    }
     if (claimed != null) {
       List<Key> keys = write.request.changes().stream().map(Change::key).toList();
       String reason = "the wait is over, and it is the turn of a write that has waited longer";

@@ -75,13 +75,13 @@ public final class OutageDetector {
     boolean paused = isLong(timeMillis - polledMillis);
     polledMillis = timeMillis;
     boolean persisted = state.disk().persisted() >= probe.position();
-    boolean answered =
+    boolean replied =
         followers.respondedSince(probe.startNanos(), JointConfig.NO_NODE)
             >= Math.max(writeQuorum(), minimum.readLeaseQuorum());
     long waitedMillis = timeMillis - probe.startMillis();
     boolean stalled =
         (!persisted && waitedMillis > linkTimeoutMillis)
-            || (!answered && isLong(waitedMillis) && !contact.holdsReadLease(nowNanos));
+            || (!replied && isLong(waitedMillis) && !contact.holdsReadLease(nowNanos));
     if (paused || stalled || isDiskFull() || lacksFollowers(nowNanos)) {
       if (!log.isOngoing()) {
         interruptedVersion = state.lastVersion();
@@ -91,7 +91,7 @@ public final class OutageDetector {
       if (log.isOngoing()) {
         log.endOutage(timeMillis);
       }
-      if (persisted && answered) {
+      if (persisted && replied) {
         log.recordWritable(Math.min(probe.startMillis(), timeMillis));
         probe = new Probe(nowNanos, timeMillis, state.disk().position());
       }

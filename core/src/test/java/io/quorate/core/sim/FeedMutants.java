@@ -66,12 +66,6 @@ final class FeedMutants {
             "(fitsInSnapshot || pull.takesWrites())",
             "fitsInSnapshot"),
         Mutant.of(
-            "a voter omits the writes beyond its gap",
-            Invariant.ENTERED_EXACTLY,
-            "SnapshotReader.java",
-            "|| beyondGap.hasNext()",
-            ""),
-        Mutant.of(
             "a watch skips the events that did not fit",
             Invariant.WATCHED,
             "Feed.java",

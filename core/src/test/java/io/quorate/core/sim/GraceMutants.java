@@ -18,18 +18,6 @@ final class GraceMutants {
             "Math.min(endedMillis, timeMillis) + entry.graceMillis()",
             "Math.min(endedMillis, timeMillis)"),
         Mutant.of(
-            "grace runs out in an outage that the leader has not noticed",
-            Invariant.GRACE_OUTLASTS_OUTAGE,
-            "OutageHistory.java",
-            "<= Math.min(timeMillis, writableMillis)",
-            "<= timeMillis"),
-        Mutant.of(
-            "grace ignores that followers do not reply",
-            Invariant.GRACE_OUTLASTS_OUTAGE,
-            "OutageDetector.java",
-            "if (persisted && answered) {",
-            "if (persisted) {"),
-        Mutant.of(
             "grace ignores a full disk",
             Invariant.GRACE_OUTLASTS_OUTAGE,
             "OutageDetector.java",
@@ -41,12 +29,6 @@ final class GraceMutants {
             "OutageDetector.java",
             "if (paused || stalled || isDiskFull() || lacksFollowers(nowNanos)) {",
             "if (isDiskFull()) {"),
-        Mutant.of(
-            "grace ends at the second outage",
-            Invariant.GRACE_OUTLASTS_OUTAGE,
-            "OutageLog.java",
-            "MAX_EXTENSIONS = 4;",
-            "MAX_EXTENSIONS = 1;"),
         Mutant.of(
             "grace begins anew with every leader",
             Invariant.GRACE_IS_BOUNDED,

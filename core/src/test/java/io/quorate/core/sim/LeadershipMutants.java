@@ -147,7 +147,7 @@ final class LeadershipMutants {
         Mutant.of(
             "a leadership begins at the applied prefix instead of the highest version",
             Invariant.VERSIONS_RISE,
-            "Election.java",
+            "NewEpoch.java",
             "Math.max(1, Math.max(electorate.newestVersion(), pull.highestVersion()));",
             "Math.max(1, state.applied().through());"),
         Mutant.of(
@@ -199,23 +199,11 @@ final class LeadershipMutants {
             "state.incoming().addMutation(mutation);",
             "state.incoming().receiveMutation(mutation);"),
         Mutant.of(
-            "the remains of an abandoned snapshot are mixed with the next one",
-            Invariant.BATCH_ATOMICITY,
-            "NodeState.java",
-            "        leaveEpoch();\n",
-            ""),
-        Mutant.of(
             "a node that voted for the loser never follows the winner",
             Invariant.CONVERGENCE,
             "Follower.java",
             "boolean won =\n",
             "boolean won =\n          epoch < 0 &&\n"),
-        Mutant.of(
-            "an old leader does not step down",
-            Invariant.CONVERGENCE,
-            "RoleManager.java",
-            "leader.settings().elected() && leader.replicator().newerLeadership() != null",
-            "nowNanos < 0"),
         Mutant.of(
             "inherited writes are served before followers have entered",
             Invariant.ENTERED_BEFORE_SERVICE,

@@ -233,6 +233,13 @@ final class Ledger {
         .sum();
   }
 
+  long largestWriteBytes() {
+    return byVersion.stream()
+        .mapToLong(write -> write.batch.stream().mapToLong(each -> each.sizeBytes).sum())
+        .max()
+        .orElse(0);
+  }
+
   ClientWrite get(long version) {
     return byVersion.get((int) (version - base) - 1);
   }

@@ -170,7 +170,7 @@ final class Oracle {
     minimum.onBegin(begun, ledgers.values());
     ledgers.put(epochState.leadership(), begun);
     settings.onBegin(begun);
-    WatchCheck.onElected(node);
+    WatchCheck.onElected(begun);
     leases.inherited(begun);
     atomicity.inherited(begun);
     idempotency.inherited(begun);

@@ -114,7 +114,7 @@ final class ReplicationMutants {
             "if (confirmed == null || !confirmed.is(mutation)) {"),
         Mutant.of(
             "a snapshot omits pending writes",
-            Invariant.ENTERED_EXACTLY,
+            Invariant.APPLIED_IS_A_PREFIX,
             "SnapshotReader.java",
             "Entry newest = store.newest(key);",
             "Entry newest = store.confirmed(key);"),
@@ -234,7 +234,7 @@ final class ReplicationMutants {
             "chunk = bytes <= chunk.array.length ? chunk : new Chunk(Math"),
         Mutant.of(
             "the backlog's rings grow without moving their entries",
-            Invariant.CONVERGENCE,
+            Invariant.WATCHED,
             "Backlog.java",
             "if (to != from) {",
             "if (to < 0) {"),

@@ -75,7 +75,7 @@ enum SimEvent {
   WRITE_HELD("write waited until its leader served"),
   WAITER_SERVED("waiting write proposed in its turn"),
   LAST_ATTEMPT_YIELDED("last attempt refused in favour of an earlier waiter"),
-  GRANT_REVOKED("waiting write revoked after a disconnect"),
+  LOCK_REVOKED("waiting write revoked after a disconnect"),
   CONDITION_HELD("conditional write appended"),
   CONDITION_UNMET("write refused: its condition did not hold"),
   CONDITION_UNCERTAIN("write refused: not known in time whether its condition held"),

@@ -224,7 +224,7 @@ final class WaitCheck {
     if (!mustRevoke(client) || client.revoked) {
       throw new InvariantViolation(Invariant.ABANDONED_WAITS, client + " is wrongly revoked");
     }
-    world.events.record(SimEvent.GRANT_REVOKED);
+    world.events.record(SimEvent.LOCK_REVOKED);
   }
 
   /** Such a request looks like a client's delete while it awaits its refusal. */

@@ -11,6 +11,7 @@ import io.quorate.core.sim.InvariantViolation.Invariant;
 import io.quorate.core.store.Entry;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
@@ -59,7 +60,12 @@ final class WatchCheck {
   }
 
   /** Few watches are at the right position, so each new leader is checked as if one were. */
-  static void onElected(SimNode leader) {
+  static void onElected(Ledger ledger) {
+    SimNode leader = ledger.leader;
+    if (ledger.partialBatchesBelowEpoch() == ledger.leadership.epoch()) {
+      // Not promised: "A forced promotion promises nothing about earlier confirmed writes".
+      leader.monitor().missedThrough = Math.max(leader.monitor().missedThrough, ledger.base);
+    }
     Revision beginning = leader.node().state().history().beginning();
     lost(leader, new Revision(beginning.epoch(), beginning.version() - 1));
   }
@@ -93,10 +99,14 @@ final class WatchCheck {
         || exceedHistory(world, voter, new Revision(head.leadership().epoch(), version));
   }
 
+  /**
+   * A history keeps its newest write in order, even at the expense of later ones that are ahead.
+   */
   private static boolean exceedHistory(SimWorld world, NodeMonitor node, Revision after) {
-    return node.resentBytes
-            + world.oracle.ledgers().stream().mapToLong(ledger -> ledger.bytesAfter(after)).sum()
-        > world.plan.limits().backlogBytes();
+    Collection<Ledger> ledgers = world.oracle.ledgers();
+    long keptBytes = ledgers.stream().mapToLong(Ledger::largestWriteBytes).max().orElse(0);
+    long newerBytes = ledgers.stream().mapToLong(ledger -> ledger.bytesAfter(after)).sum();
+    return node.resentBytes + keptBytes + newerBytes > world.plan.limits().backlogBytes();
   }
 
   /** Checks a write that a node in the given leadership sends to a watch. */

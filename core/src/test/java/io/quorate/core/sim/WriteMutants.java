@@ -46,7 +46,7 @@ final class WriteMutants {
             "    set(wall.millis(nowNanos), nowNanos);\n    certain = true;"),
         Mutant.of(
             "a follower ignores its leader's time",
-            Invariant.CONVERGENCE,
+            Invariant.EXPIRY,
             "PeerMessages.java",
             "failStop.run(() -> clock.syncToLeader(clusterMillis, nowNanos));",
             ""),

@@ -121,10 +121,10 @@ final class BacklogTest {
         List<Mutation> read = new ArrayList<>();
         backlog.encoded(
             backlog.first(), backlog.last(), (array, at, bytes) -> read(array, at, bytes, read));
-        assertThat(read)
-            .as("seed %s, step %s", seed, step)
-            .usingElementComparator(BacklogTest::compare)
-            .containsExactlyElementsOf(model.values());
+        Mutation[] expected = model.values().toArray(Mutation[]::new);
+        assertThat(Arrays.mismatch(read.toArray(Mutation[]::new), expected, BacklogTest::compare))
+            .as("the first difference in seed %s, step %s", seed, step)
+            .isEqualTo(-1);
       }
     }
   }
