@@ -10,7 +10,6 @@ import io.quorate.core.kv.Waiter;
 import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.kv.WriteResult;
 import io.quorate.core.leader.Leader;
-import io.quorate.core.queue.QueuedWrite.Requirement;
 import io.quorate.core.queue.QueuedWrite.State;
 import io.quorate.core.write.Proposal;
 import java.util.ArrayDeque;
@@ -139,10 +138,8 @@ final class Dispatcher {
     if (lines.isEmpty() || logBusy) {
       return false;
     }
-    for (Change change : request.changes()) {
-      if (lines.involves(change.key())) {
-        leader.writes().expirer().deleteIfExpired(change.key(), nowNanos);
-      }
+    if (request.anyChange(change -> lines.involves(change.key()))) {
+      deleteExpired(request, leader, nowNanos);
     }
     serveLines(leader, nowNanos);
     return !logBusy
@@ -230,16 +227,23 @@ final class Dispatcher {
     } else if (availability.mustWait(write.request, nowNanos)) {
       awaitsFollowers = true;
       lines.stall(write);
-    } else if (!deleteExpired(write, leader, nowNanos)) {
+    } else if (!deleteExpired(write.request, leader, nowNanos)) {
       propose(write, leader, nowNanos);
     }
   }
 
-  /** Whether a key of the write had expired, so that it may be another write's turn. */
-  private static boolean deleteExpired(QueuedWrite write, Leader leader, long nowNanos) {
+  /**
+   * Whether a key or lease of the request had expired, so that it may be another write's turn. That
+   * includes keys for which nobody waits, because the end of their lease frees others.
+   */
+  private static boolean deleteExpired(WriteRequest request, Leader leader, long nowNanos) {
     long before = leader.lastVersion();
-    for (Requirement required : Objects.requireNonNull(write.line).requirements) {
-      leader.writes().expirer().deleteIfExpired(required.key(), nowNanos);
+    for (Change change : request.changes()) {
+      leader.writes().expirer().deleteIfExpired(change.key(), nowNanos);
+      Key lease = change.lease();
+      if (lease != null) {
+        leader.writes().expirer().deleteIfExpired(lease, nowNanos);
+      }
     }
     return leader.lastVersion() != before;
   }

@@ -99,7 +99,11 @@ public final class PendingResponses {
       }
       PendingResponse oldest = stuck.iterator().next();
       remove(oldest);
-      oldest.timeOut();
+      if (oldest.missing(null) == null) {
+        oldest.respond(); // its copies have come since they were last signalled
+      } else {
+        oldest.timeOut();
+      }
     }
     return true;
   }

@@ -46,7 +46,11 @@ public final class IncomingSnapshot {
     if (arriving.isInPlace()) {
       state.setIntact(false);
     }
-    containsEveryWrite = head.everyWrite() && head.since() == state.applied().through();
+    // The leader repeats a snapshot whose last reply was lost, which begins before the applied
+    // version.
+    long through = state.applied().through();
+    containsEveryWrite =
+        head.everyWrite() && (entering ? head.since() == through : head.since() <= through);
     state.disk().installStarted(head);
   }
 

@@ -33,8 +33,8 @@ final class FeedMutants {
             "a snapshot of the newest entries is treated as a complete history",
             Invariant.WATCHED,
             "IncomingSnapshot.java",
-            "head.everyWrite() && head.since() == state.applied().through();",
-            "head.since() == state.applied().through();"),
+            "head.everyWrite() && (entering ?",
+            "(entering ?"),
         Mutant.of(
             "a superseded write is missing from the history",
             Invariant.WATCHED,

@@ -45,8 +45,7 @@ final class WaitMutants {
             "a write takes an expired key ahead of a waiter",
             Invariant.WAIT_ORDER,
             "Dispatcher.java",
-            "if (lines.involves(change.key())) {",
-            "if (change == null) {"),
+            "change -> lines.involves(change.key())", "change -> false"),
         Mutant.of(
             "a delete wakes no waiter",
             Invariant.WAIT_ORDER,
