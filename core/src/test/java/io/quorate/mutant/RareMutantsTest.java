@@ -7,6 +7,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMetho
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.platform.engine.DiscoverySelector;
@@ -19,6 +20,7 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
  * such a seed after each change would take hours, so each must fail a story or unit test that sets
  * up the situation directly.
  */
+@Tag("slow")
 @DisabledIfSystemProperty(
     named = "quorate.stories",
     matches = "rewrite",

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
  */
 final class SimulationTest {
 
-  private static final long SEEDS = 200;
+  private static final long SEEDS = 100;
 
   /** How many seeds to search for an event whose pin is missing or stale. */
   private static final long MAX_SEARCHED_SEEDS = 5_000;

@@ -20,6 +20,7 @@ import io.quorate.it.upgrade.Releases.Release;
 import io.quorate.loadgen.history.History;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -150,16 +151,15 @@ final class ReleasesIT {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "V0_1, THIS",
-    "THIS, V0_1",
-    "V0_2, THIS",
-    "THIS, V0_2",
-    "V1_0, THIS",
-    "THIS, V1_0",
-    "V1_1, THIS",
-    "THIS, V1_1"
-  })
+  @Tag("soak")
+  @CsvSource({"V0_2, THIS", "THIS, V0_2", "V1_0, THIS", "THIS, V1_0"})
+  void mixedClusterWithAnIntermediateReleaseSupportsAllOperations(
+      Release leading, Release following) {
+    mixedClusterSupportsAllOperationsWhicheverReleaseLeads(leading, following);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"V0_1, THIS", "THIS, V0_1", "V1_1, THIS", "THIS, V1_1"})
   void mixedClusterSupportsAllOperationsWhicheverReleaseLeads(Release leading, Release following) {
     Cluster cluster = Releases.start(nodes, leading, following);
     NodeClient leader = cluster.leader().client();
