@@ -161,6 +161,7 @@ class PredictionTest {
   }
 
   @ParameterizedTest
+  @Tag("slow")
   @ValueSource(strings = {"a,a,b,b,c", ",a,a,,b", "a,a,a,,b", "a,b,c,d,e"})
   void predictionWithZonesAndRoundTripsAgreesWithMonteCarlo(String names) {
     long seed = System.nanoTime();

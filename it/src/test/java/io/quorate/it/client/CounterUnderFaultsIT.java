@@ -32,7 +32,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * at first.
  */
 @Tag("tls")
-@Tag("smoke")
 final class CounterUnderFaultsIT {
   private static final String COUNTER = "shared/counter";
   private static final String LOCKED_COUNTER = "shared/locked-counter";
