@@ -45,7 +45,8 @@ final class WaitMutants {
             "a write takes an expired key ahead of a waiter",
             Invariant.WAIT_ORDER,
             "Dispatcher.java",
-            "change -> lines.involves(change.key())", "change -> false"),
+            "change -> lines.involves(change.key())",
+            "change -> false"),
         Mutant.of(
             "a delete wakes no waiter",
             Invariant.WAIT_ORDER,
