@@ -106,6 +106,8 @@ final class DiskFaultsIT {
       RecordingWriter writer = new RecordingWriter(leader, history);
       assertThat(writer.put("key", "before", "w=2").status()).isEqualTo(200);
       disk.fill();
+      // One write at a time uses up the log's capacity. A refused batch would leave enough for one.
+      assertThat(writeUntilRefused(writer).status()).isIn(503, 504);
 
       for (int number = 0; number < WRITES; number++) {
         WriteResult response = writer.put("big-" + number % 20, BIG + number, "w=1");
@@ -114,7 +116,8 @@ final class DiskFaultsIT {
 
       int last = WRITES - 1;
       assertThat(leader.value("big-" + last % 20, "consistency=confirmed")).contains(BIG + last);
-      assertThat(writer.put("key", "by both", "w=2&timeout=500ms").status()).isIn(503, 504);
+      String tooBig = BIG + "y".repeat(10_000);
+      assertThat(writer.put("key", tooBig, "w=2&timeout=500ms").status()).isIn(503, 504);
       assertThat(full.client().value("key", "consistency=local")).contains("before");
       assertThat(full.isRunning()).isTrue();
       disk.freeSpace();
