@@ -41,6 +41,7 @@
     <test.jvm>-Xmx1g -ea -XX:+UseSerialGC ${test.jit} --add-opens=java.base/java.lang=ALL-UNNAMED -Dsun.net.httpserver.nodelay=true</test.jvm>
     <!-- Unit tests with this tag are left to the ci and soak tiers. -->
     <test.excludedTags>slow</test.excludedTags>
+    <test.locale/>
     <foreign.machine>-Duser.timezone=Asia/Kathmandu -Dfile.encoding=ISO-8859-1</foreign.machine>
   </properties>
 
@@ -332,7 +333,7 @@
           <version>3.6.1</version>
           <configuration>
             <trimStackTrace>false</trimStackTrace>
-            <argLine>${test.jvm}</argLine>
+            <argLine>${test.jvm} ${test.locale}</argLine>
             <!-- One more than two cores, because many tests wait for sockets and timers. -->
             <forkCount>3</forkCount>
             <excludedGroups>${test.excludedTags}</excludedGroups>
@@ -546,7 +547,7 @@
     </profile>
     <profile>
       <!--
-        The tier of continuous integration: more integration tests (see it/pom.xml), and the unit tests once more, in an
+        The tier of continuous integration: more integration tests (see it/pom.xml), and the unit tests in an
         unusual time zone and character set, with Turkish letter case and Arabic digits.
       -->
       <id>ci</id>
@@ -556,32 +557,8 @@
       </modules>
       <properties>
         <test.excludedTags/>
+        <test.locale>${foreign.machine} -Duser.language=tr -Duser.country=TR -Duser.extensions=u-nu-arab</test.locale>
       </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>locale</id>
-                <goals>
-                  <goal>test</goal>
-                </goals>
-                <configuration>
-                  <argLine>${test.jvm} ${foreign.machine} -Duser.language=tr -Duser.country=TR -Duser.extensions=u-nu-arab</argLine>
-                  <excludes>
-                    <exclude>**/*SimulationTest.java</exclude>
-                    <exclude>**/RareMutantsTest.java</exclude>
-                  </excludes>
-                  <excludedGroups>slow</excludedGroups>
-                  <reportsDirectory>${project.build.directory}/surefire-reports-locale</reportsDirectory>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
     <profile>
       <id>many-seeds</id>

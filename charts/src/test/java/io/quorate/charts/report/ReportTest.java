@@ -53,7 +53,8 @@ class ReportTest {
 
   @Test
   void pageStartsWithTheSummaryAndCollapsesItsTables() {
-    String page = page(Sweeps.complete());
+    // With the charts' contents, the search for a subsequence takes a minute.
+    String page = SVG.matcher(page(Sweeps.complete())).replaceAll("<svg>");
     assertThat(page)
         .containsSubsequence(
             "class=\"sentence\">Each further follower costs about ",

@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -80,6 +81,7 @@ final class SimulationTest {
   }
 
   @Test
+  @Tag("slow")
   void mutantsAreCaughtByTheExpectedInvariants() throws IOException {
     mutants().assertSelectedAreCaught();
   }

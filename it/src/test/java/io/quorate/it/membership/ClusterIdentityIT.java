@@ -29,7 +29,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Mixed-up disks and addresses, and the recovery steps of docs/repair.md. */
-@Tag("soak")
 final class ClusterIdentityIT {
 
   private static final ClusterPlan PLAN = ClusterPlan.withDisks(2);
@@ -37,7 +36,6 @@ final class ClusterIdentityIT {
   @RegisterExtension private final Nodes nodes = new Nodes();
 
   @Test
-  @Tag("smoke")
   void lastNodeBecomesANewClusterThatRefusesTheOldOne() throws Exception {
     ProcessCluster old = nodes.processes(PLAN);
     String oldId = Leadership.clusterId(old.leader());
@@ -89,7 +87,6 @@ final class ClusterIdentityIT {
   }
 
   @Test
-  @Tag("smoke")
   void singleNodeGrowsIntoAClusterOnlyThroughABackup() throws Exception {
     List<ProcessNode> all = nodesWithClusterUrls("node");
     ProcessNode single = all.get(1);
@@ -119,6 +116,7 @@ final class ClusterIdentityIT {
   }
 
   @Test
+  @Tag("soak")
   void allNodesMoveToNewAddresses() {
     List<ProcessNode> before = startWithClusterUrls("before");
     Cluster current =
@@ -133,6 +131,7 @@ final class ClusterIdentityIT {
   }
 
   @Test
+  @Tag("soak")
   void nodeWithTheDiskOfAnotherDoesNotStart() throws Exception {
     ProcessCluster cluster = nodes.processes(PLAN);
     cluster.follower(1).kill();
@@ -149,6 +148,7 @@ final class ClusterIdentityIT {
   }
 
   @ParameterizedTest
+  @Tag("soak")
   @ValueSource(booleans = {false, true})
   void cloneOfARunningNodeStops(boolean ofLeader) throws Exception {
     ProcessCluster cluster = nodes.processes(PLAN);
@@ -172,6 +172,7 @@ final class ClusterIdentityIT {
   }
 
   @Test
+  @Tag("soak")
   void leaderReportsTwoNodesWithOneNodeId() {
     List<ProcessNode> all = nodesWithClusterUrls("node");
     all.get(1).setVariables(Map.of("NODE_ID", "twin"));
@@ -185,6 +186,7 @@ final class ClusterIdentityIT {
   }
 
   @Test
+  @Tag("soak")
   void nodesOfANewClusterReportWrongLists() {
     List<ProcessNode> all = nodesWithClusterUrls("node");
     all.get(1).setVariables(Map.of("CLUSTER_URLS", urls(all.subList(0, 2))));

@@ -38,8 +38,20 @@ final class ReleasesIT {
 
   @RegisterExtension private final Nodes nodes = new Nodes();
 
+  @Test
+  @Tag("soak")
+  void secondReleaseIsUpgradedAndDowngradedUnderLoad() {
+    rollingUpgradeAndDowngradeUnderLoadLoseNoConfirmedWrite(Release.V0_2, "automatic");
+  }
+
+  @Test
+  @Tag("soak")
+  void thirdReleaseIsUpgradedAndDowngradedUnderLoad() {
+    clusterWithDefaultSettingsIsUpgradedAndDowngradedUnderLoad(Release.V1_0);
+  }
+
   @ParameterizedTest
-  @CsvSource({"V0_1, manual", "V0_2, automatic"})
+  @CsvSource({"V0_1, manual"})
   void rollingUpgradeAndDowngradeUnderLoadLoseNoConfirmedWrite(Release earlier, String failover) {
     Cluster cluster = Releases.start(nodes, earlier, earlier);
     WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 100, 4, 1, 2).withDeletes(20);
@@ -79,7 +91,7 @@ final class ReleasesIT {
 
   /** Default settings give the cluster a quorum policy and an ID, which both releases must keep. */
   @ParameterizedTest
-  @CsvSource({"V1_0", "V1_1"})
+  @CsvSource({"V1_1"})
   void clusterWithDefaultSettingsIsUpgradedAndDowngradedUnderLoad(Release earlier) {
     Cluster current = Releases.start(nodes, earlier, earlier, ClusterPlan.of(2));
     WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 100, 4).withDeletes(20);
