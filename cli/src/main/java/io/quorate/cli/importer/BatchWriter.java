@@ -64,7 +64,7 @@ final class BatchWriter {
   private void write(List<DumpEntry> entries) throws CommandException {
     long now = System.currentTimeMillis();
     List<DumpEntry> live = new ArrayList<>(entries);
-    live.removeIf(entry -> entry.expiresAtMillis() <= now);
+    live.removeIf(entry -> entry.millisLeft(now) <= 0);
     tally.add(Tally.Count.EXPIRED, entries.size() - live.size());
     List<Operation> puts = live.stream().map(entry -> toPut(entry, now)).toList();
     try {
@@ -103,7 +103,7 @@ final class BatchWriter {
     if (entry.isLeased()) {
       put = put.lease(entry.lease());
     } else if (entry.expiresAtMillis() != DumpEntry.NEVER) {
-      put = put.ttl(Duration.ofMillis(entry.expiresAtMillis() - nowMillis));
+      put = put.ttl(Duration.ofMillis(entry.millisLeft(nowMillis)));
     }
     if (entry.hasGrace()) {
       put = put.grace(Duration.ofMillis(entry.graceMillis()));

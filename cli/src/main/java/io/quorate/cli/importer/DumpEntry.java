@@ -28,6 +28,14 @@ record DumpEntry(
     return graceMillis != 0;
   }
 
+  /**
+   * The time to live that the key gets; 0 or less if it has expired. Nobody could renew it since
+   * the export, so it gets at least its grace period, as after an outage.
+   */
+  long millisLeft(long nowMillis) {
+    return Math.max(expiresAtMillis - nowMillis, graceMillis);
+  }
+
   String describe() {
     return "line " + line + ", key '" + keyText() + "'";
   }

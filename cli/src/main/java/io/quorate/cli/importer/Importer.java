@@ -96,7 +96,7 @@ public final class Importer {
           if (!selected.test(entry)) {
             return;
           }
-          if (entry.expiresAtMillis() <= System.currentTimeMillis()) {
+          if (entry.millisLeft(System.currentTimeMillis()) <= 0) {
             tally.add(Tally.Count.EXPIRED, 1);
           } else if (ifAbsent && existing.contains(entry)) {
             tally.add(Tally.Count.EXISTING, 1);

@@ -107,6 +107,7 @@ final class DataCommandsIT {
       String stale =
           """
           {"key":"p/expired","value":"","expires_at_ms":1}
+          {"key":"p/in-grace","value":"","expires_at_ms":1,"grace_ms":600000}
           {"key":"p/orphan","value":"","lease":"p/expired"}
           {"key":"p/empty","value":"","lease":"p/lease"}
           """;
@@ -114,9 +115,11 @@ final class DataCommandsIT {
         client.deletePrefix("p/");
         assertThat(run(0, stale + dump, "import -"))
             .endsWith(
-                "imported 6 keys; skipped 1 expired, 1 whose lease does not exist, 1 repeated later in the input");
+                "imported 7 keys; skipped 1 expired, 1 whose lease does not exist, 1 repeated later in the input");
         values.forEach(
             (key, value) -> assertThat(client.get(key).orElseThrow().value()).isEqualTo(value));
+        assertThat(client.get("p/in-grace").orElseThrow().expiresAt().orElseThrow())
+            .isAfter(Instant.now());
         assertThat(client.get("p/attached").orElseThrow().lease()).contains("p/lease");
         assertThat(client.get("p/empty").orElseThrow().lease()).isEmpty();
         assertThat(client.get("p/lease").orElseThrow().expiresAt().orElseThrow())
