@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *  |       |          |          |        | length of the id u8 | id                     |
  *  +-------+----------+----------+--------+----------------------------------------------+
  *  flags: 1 expiry, 2 with a receipt, 4 receipt only, 8 with a lease, 16 with sums,
- *         32 with a grace period
+ *         32 with a grace period, 64 followed by further items of a list
  *  sums:  one i64 for each add, after the id
  *  lease: length u16 | key, inserted at offset 12
  *  grace: ms i64, inserted at offset 12 in place of a lease
@@ -56,6 +56,7 @@ public final class AttributeCodec {
   private static final int LEASE = 8;
   private static final int SUMS = 16;
   private static final int GRACE = 32;
+  private static final int LISTED = 64;
 
   /** Longer than any client may request, and too short to overflow a time. */
   private static final long MAX_GRACE_MILLIS = Long.MAX_VALUE / 2;
@@ -96,7 +97,8 @@ public final class AttributeCodec {
             | (attributes.receiptOnly() ? RECEIPT_ONLY : 0)
             | (lease != null ? LEASE : 0)
             | (attributes.hasSums() ? SUMS : 0)
-            | (graceMillis != 0 ? GRACE : 0);
+            | (graceMillis != 0 ? GRACE : 0)
+            | (attributes.listed() ? LISTED : 0);
     out.put(at, (byte) flags).put(at + REQUIRED, (byte) attributes.required());
     out.putLong(at + EXPIRES, attributes.expiresAtMillis());
     out.putShort(at + AFTER, (short) attributes.mutationsAfter());
@@ -165,7 +167,8 @@ public final class AttributeCodec {
         hasReceipt ? readReceipt(in, shifted, idBytes, sumsBytes / Long.BYTES) : null,
         (flags & RECEIPT_ONLY) != 0,
         lease,
-        graceMillis);
+        graceMillis,
+        (flags & LISTED) != 0);
   }
 
   private static long readGrace(ByteBuffer in, int at, int bytes) {

@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  *     time
  * @param graceMillis for how long after an outage the value does not expire; 0 for none. Only a
  *     value with an expiry time has a grace period
+ * @param listed whether the mutations that follow are further items of a list. They are replicated
+ *     and logged with this one, but readers see separate writes, and keys may repeat
  */
 public record Attributes(
     int required,
@@ -25,7 +27,8 @@ public record Attributes(
     @Nullable Receipt receipt,
     boolean receiptOnly,
     @Nullable Key lease,
-    long graceMillis) {
+    long graceMillis,
+    boolean listed) {
 
   public static final Attributes NONE = new Attributes(0, 0, false, 0, null, false);
 
@@ -37,12 +40,12 @@ public record Attributes(
       int mutationsAfter,
       @Nullable Receipt receipt,
       boolean receiptOnly) {
-    this(required, expiresAtMillis, expiry, mutationsAfter, receipt, receiptOnly, null, 0);
+    this(required, expiresAtMillis, expiry, mutationsAfter, receipt, receiptOnly, null, 0, false);
   }
 
   /** Attributes of a value that is attached to a lease. */
   public static Attributes leased(int required, Key lease) {
-    return new Attributes(required, 0, false, 0, null, false, lease, 0);
+    return new Attributes(required, 0, false, 0, null, false, lease, 0, false);
   }
 
   /** Attributes of a value that expires. */
@@ -52,7 +55,8 @@ public record Attributes(
 
   /** Attributes of a value that expires, with a grace period. */
   public static Attributes expiring(int required, long expiresAtMillis, long graceMillis) {
-    return new Attributes(required, expiresAtMillis, false, 0, null, false, null, graceMillis);
+    return new Attributes(
+        required, expiresAtMillis, false, 0, null, false, null, graceMillis, false);
   }
 
   /** A copy that expires this much later. */
@@ -65,7 +69,8 @@ public record Attributes(
         receipt,
         receiptOnly,
         lease,
-        graceMillis);
+        graceMillis,
+        listed);
   }
 
   /** A copy for a receipt-only mutation. */
@@ -75,7 +80,7 @@ public record Attributes(
 
   Attributes asEndOfBatch() {
     return new Attributes(
-        required, expiresAtMillis, expiry, 0, receipt, receiptOnly, lease, graceMillis);
+        required, expiresAtMillis, expiry, 0, receipt, receiptOnly, lease, graceMillis, false);
   }
 
   /** The ID in the receipt of a sequenced write; else null. */

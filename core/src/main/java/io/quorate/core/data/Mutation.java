@@ -76,6 +76,11 @@ public final class Mutation {
     return OVERHEAD_BYTES + MutationCodec.sizeBytes(this) - MutationCodec.HEADER_BYTES;
   }
 
+  /** Whether these mutations of one write must become visible at the same moment. */
+  public static boolean areBatch(List<Mutation> write) {
+    return write.size() > 1 && !write.get(0).attributes.listed();
+  }
+
   /** The total {@link #sizeBytes()} of the mutations. */
   public static long sizeBytes(List<Mutation> mutations) {
     long bytes = 0;

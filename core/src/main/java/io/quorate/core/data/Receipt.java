@@ -11,7 +11,8 @@ import java.util.List;
  * @param appendedMillis when the write was appended, by its leader's clock; not comparable with
  *     another leader's clock. For a {@link Sequence}, at least the time in the request, and in each
  *     earlier request of its slot
- * @param sums the result of each add in the request, in order
+ * @param sums the result of each add in the request, in order. For a list, they are followed by the
+ *     index of each item that was skipped
  */
 public record Receipt(
     RequestId id,

@@ -168,7 +168,7 @@ public final class Feed {
   /** Whether this event belongs to a batch that also has a later write of these keys. */
   public boolean batchContinues(Revision event, WatchedKeys keys) {
     Backlog writes = history.backlog();
-    long end = event.version() + writes.mutationsAfter(event.version());
+    long end = event.version() + writes.restOfBatch(event.version());
     for (long version = event.version() + 1; version <= end; version++) {
       if (matches(version, keys)) {
         return true;

@@ -68,6 +68,10 @@ public record Change(
         : new Change(key, value, condition, ttlMillis, lease, operation, millis);
   }
 
+  Change withOperation(Operation other) {
+    return new Change(key, value, condition, ttlMillis, lease, other, graceMillis);
+  }
+
   /** Whether the change results in a mutation. */
   public boolean writes() {
     return operation == Operation.Basic.WRITE || operation == Operation.Basic.UPDATE || isAdd();

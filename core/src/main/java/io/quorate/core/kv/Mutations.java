@@ -28,8 +28,7 @@ public final class Mutations {
     int last = changes.size() - 1;
 
     if (last == 0) {
-      return List.of(
-          of(changes.get(0), epoch, firstVersion, request.writeQuorum(), 0, receipt, timeMillis));
+      return List.of(of(changes.get(0), epoch, firstVersion, request, 0, receipt, timeMillis));
     }
     List<Mutation> mutations = new ArrayList<>(changes.size());
     for (int i = 0; i <= last; i++) {
@@ -38,7 +37,7 @@ public final class Mutations {
               changes.get(i),
               epoch,
               firstVersion + i,
-              request.writeQuorum(),
+              request,
               last - i,
               i == last ? receipt : null,
               timeMillis));
@@ -61,7 +60,7 @@ public final class Mutations {
       Change change,
       long epoch,
       long version,
-      int required,
+      WriteRequest request,
       int mutationsAfter,
       @Nullable Receipt receipt,
       long timeMillis) {
@@ -73,14 +72,15 @@ public final class Mutations {
     long graceMillis = ttlMillis == 0 ? 0 : change.graceMillis();
     var attributes =
         new Attributes(
-            required,
+            request.writeQuorum(),
             expiresAtMillis,
             false,
             mutationsAfter,
             receipt,
             false,
             change.lease(),
-            graceMillis);
+            graceMillis,
+            request.isList() && mutationsAfter > 0);
     return new Mutation(change.key(), change.value(), epoch, version, attributes);
   }
 }

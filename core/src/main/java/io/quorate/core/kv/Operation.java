@@ -62,7 +62,7 @@ public sealed interface Operation {
           : null;
     }
 
-    private boolean overflows(long count) {
+    boolean overflows(long count) {
       return amount > 0 ? count > Long.MAX_VALUE - amount : count < Long.MIN_VALUE - amount;
     }
 

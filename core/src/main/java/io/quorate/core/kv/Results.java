@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * What the checks, gets and adds of a batch return.
  *
  * @param found one for each check and get, in order
- * @param sums one for each add, in order
+ * @param sums one for each add, in order, and then the index of each item of a list that was
+ *     skipped
  */
 public record Results(List<Found> found, List<Long> sums) {
 

@@ -6,13 +6,15 @@ import io.quorate.core.data.RequestId;
 import io.quorate.core.store.Store;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A client's request to write.
  *
- * @param changes applied atomically. At least one writes, and no two write the same key
+ * @param changes applied atomically. At least one writes, and no two write the same key. For a
+ *     list, its items, which {@link WriteLists#accepts}
  * @param idempotency identifies the request, so that it is executed once however often it is sent;
  *     null if a retry may be executed again
  * @param writeQuorum the quorum, in follower acknowledgements
@@ -22,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param waiter receives the outcome
  * @param zones in how many zones the write must be persisted, the leader's included. More than 1
  *     takes a quorum above 0, since elections preserve no other writes
+ * @param skipped null unless the request is a list. Empty until {@link WriteLists#select} has moved
+ *     the indexes of the skipped items here
  */
 public record WriteRequest(
     List<Change> changes,
@@ -30,7 +34,8 @@ public record WriteRequest(
     boolean skipsLog,
     long deadlineNanos,
     Waiter waiter,
-    int zones) {
+    int zones,
+    @Nullable List<Long> skipped) {
 
   /** This record and its list. */
   private static final long BYTES = 80;
@@ -51,6 +56,18 @@ public record WriteRequest(
     public Idempotency(String key, Receipt.Fingerprint fingerprint) {
       this(new RequestId.Text(key), fingerprint, 0);
     }
+  }
+
+  /** A request that is not a list. */
+  public WriteRequest(
+      List<Change> changes,
+      @Nullable Idempotency idempotency,
+      int writeQuorum,
+      boolean skipsLog,
+      long deadlineNanos,
+      Waiter waiter,
+      int zones) {
+    this(changes, idempotency, writeQuorum, skipsLog, deadlineNanos, waiter, zones, null);
   }
 
   /** A request that names its quorum as a number. */
@@ -76,17 +93,51 @@ public record WriteRequest(
 
   public WriteRequest withZones(int count) {
     return new WriteRequest(
-        changes, idempotency, writeQuorum, skipsLog, deadlineNanos, waiter, count);
+        changes, idempotency, writeQuorum, skipsLog, deadlineNanos, waiter, count, skipped);
   }
 
   public WriteRequest withWaiter(Waiter other, long otherDeadlineNanos) {
     return new WriteRequest(
-        changes, idempotency, writeQuorum, skipsLog, otherDeadlineNanos, other, zones);
+        changes, idempotency, writeQuorum, skipsLog, otherDeadlineNanos, other, zones, skipped);
   }
 
   WriteRequest withChanges(List<Change> others) {
     return new WriteRequest(
-        others, idempotency, writeQuorum, skipsLog, deadlineNanos, waiter, zones);
+        others, idempotency, writeQuorum, skipsLog, deadlineNanos, waiter, zones, skipped);
+  }
+
+  /** The same request, with changes that are the items of a list. */
+  public WriteRequest asList() {
+    return withSelected(changes, List.of());
+  }
+
+  WriteRequest withSelected(List<Change> applied, List<Long> skippedItems) {
+    return new WriteRequest(
+        applied, idempotency, writeQuorum, skipsLog, deadlineNanos, waiter, zones, skippedItems);
+  }
+
+  /**
+   * Whether the changes are independent writes in order. They share one receipt, and so an election
+   * keeps all or none of them.
+   */
+  public boolean isList() {
+    return skipped != null;
+  }
+
+  /** Whether the response has more than the revision. */
+  public boolean hasResults() {
+    return anyChange(Change::hasResult) || (skipped != null && !skipped.isEmpty());
+  }
+
+  /**
+   * Whether this request repeats the one with that fingerprint. A retry of a list may have
+   * withdrawn items, and then only {@link Receipt.Fingerprint#low}, which depends on no item, can
+   * be compared.
+   */
+  public boolean repeats(Receipt.Fingerprint original) {
+    Receipt.Fingerprint own = Objects.requireNonNull(idempotency).fingerprint();
+    return own.equals(original)
+        || (isList() && own.low() == original.low() && changes.contains(WriteLists.NOTHING));
   }
 
   /** The changes that result in mutations. */
@@ -96,16 +147,19 @@ public record WriteRequest(
         : changes;
   }
 
-  /** The sum of each add of a resolved request, in order. */
+  /** The {@link Receipt#sums} of a resolved request. */
   public List<Long> sums() {
     if (!anyChange(Change::isAdd)) {
-      return List.of();
+      return skipped == null ? List.of() : List.copyOf(skipped);
     }
     List<Long> sums = new ArrayList<>(changes.size());
     for (Change change : changes) {
       if (change.isAdd()) {
         sums.add(Operation.Add.parse(change.value()).orElseThrow());
       }
+    }
+    if (skipped != null) {
+      sums.addAll(skipped);
     }
     return List.copyOf(sums);
   }

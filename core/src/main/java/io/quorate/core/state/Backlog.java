@@ -1,5 +1,6 @@
 package io.quorate.core.state;
 
+import io.quorate.core.data.Attributes;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.MutationCodec;
@@ -260,14 +261,14 @@ public final class Backlog {
         && MutationCodec.keyStartsWith(owner.bytes, offsets[slot(version)], prefix.bytes());
   }
 
-  /**
-   * As {@code Attributes#mutationsAfter}, without decoding the value; 0 if the version is not held.
-   */
-  public int mutationsAfter(long version) {
+  /** How many mutations of the same batch follow this version; 0 if the version is not held. */
+  public int restOfBatch(long version) {
     Chunk owner = contains(version) ? chunks[slot(version)] : null;
-    return owner == null
-        ? 0
-        : MutationCodec.readAttributes(owner.bytes, offsets[slot(version)]).mutationsAfter();
+    if (owner == null) {
+      return 0;
+    }
+    Attributes attributes = MutationCodec.readAttributes(owner.bytes, offsets[slot(version)]);
+    return attributes.listed() ? 0 : attributes.mutationsAfter();
   }
 
   /** This mutation and the ones after it in the same write; null unless all are held. */

@@ -8,7 +8,7 @@ public enum MemberSupport {
   NONE,
   /** Sequenced writes, and the other features of release 1.1. */
   SEQUENCES,
-  /** Grace periods, which came with release 1.2. */
+  /** Grace periods and lists of writes, which came with release 1.2. */
   GRACE;
 
   public boolean includes(MemberSupport other) {

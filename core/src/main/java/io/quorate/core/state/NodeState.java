@@ -15,6 +15,7 @@ import io.quorate.core.identity.StoredIdentity;
 import io.quorate.core.message.Reply;
 import io.quorate.core.store.HeapRegions;
 import io.quorate.core.store.Store;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -155,10 +156,12 @@ public final class NodeState {
    * @param required the write's quorum, in follower acknowledgements
    */
   public void append(List<Mutation> write, int required) {
-    if (write.size() == 1) {
-      store.putUnconfirmed(write.get(0));
-    } else {
+    if (Mutation.areBatch(write)) {
       store.putUnconfirmed(write);
+    } else {
+      for (int i = 0; i < write.size(); i++) {
+        store.putUnconfirmed(write.get(i));
+      }
     }
     for (Mutation mutation : write) {
       recordSeen(mutation);
@@ -183,7 +186,7 @@ public final class NodeState {
     if (write.size() == 1) {
       apply(write.get(0));
     } else if (!applied.contains(write.get(write.size() - 1).version())) {
-      List<Mutation> newer = store.applyBatch(write);
+      List<Mutation> newer = Mutation.areBatch(write) ? store.applyBatch(write) : applyList(write);
       newer.forEach(incoming::applied);
       for (Mutation mutation : write) {
         recordSeen(mutation);
@@ -193,6 +196,16 @@ public final class NodeState {
       disk.storedBatch(write);
       incoming.endIfObsolete();
     }
+  }
+
+  private List<Mutation> applyList(List<Mutation> items) {
+    List<Mutation> newer = new ArrayList<>(items.size());
+    for (Mutation item : items) {
+      if (store.apply(item)) {
+        newer.add(item);
+      }
+    }
+    return newer;
   }
 
   /** Applies complete writes, one after the other. */
@@ -321,6 +334,7 @@ public final class NodeState {
   /** Empties the store. */
   void clear() {
     store.clear();
+    history.forgetLists();
     lastVersion = 0;
   }
 
@@ -466,7 +480,12 @@ public final class NodeState {
     return store.clientSlots().isInUse()
         || store.leases().isInUse()
         || store.receipts().hadSums()
-        || store.expiries().hadGrace();
+        || excludesRelease11();
+  }
+
+  /** Whether the data includes something that release 1.1 would mishandle, too. */
+  public boolean excludesRelease11() {
+    return store.expiries().hadGrace() || history.hadList();
   }
 
   /** Whether the features that release 1.0 lacks may be used. */
@@ -476,7 +495,12 @@ public final class NodeState {
 
   /** Whether values may have a grace period, which release 1.1 and earlier ones cannot read. */
   public boolean allowsGrace() {
-    return memberSupport.includes(MemberSupport.GRACE) || store.expiries().hadGrace();
+    return memberSupport.includes(MemberSupport.GRACE) || excludesRelease11();
+  }
+
+  /** Whether lists of writes may be used, which release 1.1 would take for batches. */
+  public boolean allowsLists() {
+    return allowsGrace();
   }
 
   public QuorumEvidence quorumEvidence() {

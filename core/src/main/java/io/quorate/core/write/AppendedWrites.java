@@ -102,10 +102,12 @@ final class AppendedWrites {
     budget.add(Account.PENDING, -write.chargedBytes);
     pendingExpiries -= write.isExpiry() ? write.mutations().size() : 0;
     List<Mutation> mutations = write.mutations();
-    if (mutations.size() == 1) {
-      store.confirm(mutations.get(0));
-    } else {
+    if (Mutation.areBatch(mutations)) {
       store.confirmBatch(mutations);
+    } else {
+      for (int i = 0; i < mutations.size(); i++) {
+        store.confirm(mutations.get(i));
+      }
     }
     for (int i = 0; i < mutations.size(); i++) {
       detachments.onVisible(mutations.get(i));

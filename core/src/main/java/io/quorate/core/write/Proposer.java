@@ -9,6 +9,7 @@ import io.quorate.core.kv.Deduplicator;
 import io.quorate.core.kv.Expirer;
 import io.quorate.core.kv.Leases;
 import io.quorate.core.kv.Results;
+import io.quorate.core.kv.WriteLists;
 import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.quorum.MinimumQuorum;
 import io.quorate.core.quorum.QuorumContact;
@@ -37,6 +38,7 @@ final class Proposer {
   private final Retries retries;
   private final Deduplicator deduplicator;
   private final Leases leases;
+  private final WriteLists lists;
   private final Expirer expirer;
   private final MinimumQuorum minimum;
   private final QuorumContact contact;
@@ -60,6 +62,7 @@ final class Proposer {
         new Retries(
             state, deduplicator, confirmer, context.progress(), context.followers(), responses);
     this.leases = new Leases(store, writes.detachments());
+    this.lists = new WriteLists(store, writes.detachments(), context.limits().storeBytes());
     this.expirer =
         new Expirer(store, writes.detachments(), clock, context.limits(), new ExpiryWrites());
   }
@@ -81,6 +84,9 @@ final class Proposer {
     }
     if (request.anyChange(Change::hasResult) && !state.membersAreCurrent()) {
       return refuse(request, Results.UNSUPPORTED, nowNanos);
+    }
+    if (request.isList() && !state.allowsLists()) {
+      return refuse(request, Refusal.unsupported("lists of writes"), nowNanos);
     }
     boolean attaches = Leases.attaches(request);
     if (attaches && !state.membersAreCurrent()) {
@@ -117,7 +123,8 @@ final class Proposer {
   }
 
   private WriteRequest resolve(WriteRequest request, long timeMillis) {
-    return Leases.requireLeases(request.resolve(store, timeMillis));
+    WriteRequest selected = request.isList() ? lists.select(request) : request;
+    return Leases.requireLeases(selected.resolve(store, timeMillis));
   }
 
   /** Refuses the request if a change cannot be applied to the newest entry of its key. */
@@ -169,7 +176,7 @@ final class Proposer {
 
   private Proposal append(WriteRequest resolved, long timeMillis, long nowNanos) {
     Results results = Results.NONE;
-    if (resolved.anyChange(Change::hasResult)) {
+    if (resolved.hasResults()) {
       results = Results.of(resolved.changes(), store::newest, resolved.sums());
       Refusal tooLarge = results.checkSize();
       if (tooLarge != null) {

@@ -56,7 +56,7 @@ final class Retries {
   void respond(WriteRequest request, Mutation original) {
     WriteRequest.Idempotency idempotency = Objects.requireNonNull(request.idempotency());
     Receipt receipt = Objects.requireNonNull(original.attributes().receipt());
-    if (!receipt.fingerprint().equals(idempotency.fingerprint())) {
+    if (!request.repeats(receipt.fingerprint())) {
       request.waiter().refused(Refusal.payloadMismatch(idempotency.id(), original.revision()));
       return;
     }

@@ -157,9 +157,9 @@ final class Write {
     state = State.CONFIRMED;
   }
 
-  /** Whether the write involves several keys, or returns what it has read. */
+  /** Whether the write changes several keys at once, or returns what it has read. */
   boolean isTransaction() {
-    if (mutations.size() > 1 || !reads.results().sums().isEmpty()) {
+    if (Mutation.areBatch(mutations) || !reads.results().sums().isEmpty()) {
       return true;
     }
     for (int i = 0; i < reads.all().size(); i++) {

@@ -27,7 +27,9 @@ final class MutationCodecTest {
               new Receipt(RECEIPT.id(), RECEIPT.fingerprint(), 2, 1, List.of(Long.MIN_VALUE, 7L)),
               false,
               Key.of("lease"),
-              0),
+              0,
+              false),
+          new Attributes(1, 0, false, 3, null, false, null, 0, true),
           Attributes.expiring(1, 7, 10_000),
           new Attributes(
               1,
@@ -37,13 +39,14 @@ final class MutationCodecTest {
               new Receipt(RECEIPT.id(), RECEIPT.fingerprint(), 1, 1, List.of(3L)),
               false,
               null,
-              5));
+              5,
+              false));
 
   @Test
   void gracePeriodThatIsOutOfRangeOrLacksAnExpiryTimeIsRejected() {
     for (Attributes malformed :
         List.of(
-            new Attributes(1, 0, false, 1, null, false, null, 5),
+            new Attributes(1, 0, false, 1, null, false, null, 5, false),
             Attributes.expiring(1, 7, -5),
             Attributes.expiring(1, 7, Long.MAX_VALUE))) {
       ByteBuffer bytes = ByteBuffer.allocate(100);

@@ -4,6 +4,7 @@ import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Receipt;
 import io.quorate.core.data.Revision;
 import io.quorate.core.data.Sequence;
+import io.quorate.core.kv.Change;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.sim.InvariantViolation.Invariant;
 import io.quorate.core.view.WriteView;
@@ -57,7 +58,7 @@ final class AppendedCheck {
     Mutation last = mutations.get(mutations.size() - 1);
     List<ClientWrite> writes = ClientWrite.of(oracle, ledger, mutations, required);
 
-    int implied = oracle.leases.impliedDeletes(ledger, writes);
+    int implied = writes.get(0).listed ? 0 : oracle.leases.impliedDeletes(ledger, writes);
     List<Mutation> own = mutations.subList(implied, mutations.size());
     if (last.attributes().expiry()) {
       own.forEach(delete -> expiries.appended(ledger, delete, required, implied > 0));
@@ -77,12 +78,16 @@ final class AppendedCheck {
     ClientWrite last = writes.get(writes.size() - 1);
     Receipt receipt = mutations.get(mutations.size() - 1).attributes().receipt();
     request.changes.forEach(change -> conditions.appended(ledger, last, change));
-    oracle.serial.requested(last, request.changes);
-
+    if (request.isList) {
+      oracle.lists.appended(ledger, request.changes, last);
+    } else {
+      oracle.serial.requested(last, request.changes);
+    }
+    List<Change> changes = request.writesOf(mutations.get(mutations.size() - 1));
     oracle.waits.appended(ledger, request);
     last.batch.forEach(write -> write.skipsLog = request.skipsLog);
-    expiries.appended(ledger, request, writes);
-    oracle.leases.requested(ledger, request, writes);
+    expiries.appended(ledger, changes, writes);
+    oracle.leases.requested(ledger, changes, writes);
     if (request.idempotency != null && request.idempotency.id() instanceof Sequence sequence) {
       oracle.sequences.appended(ledger, last, sequence, request.idempotency.timeMillis());
     }

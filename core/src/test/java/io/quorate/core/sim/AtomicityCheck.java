@@ -52,7 +52,8 @@ final class AtomicityCheck {
         ledger.leadership + " confirmed",
         key -> leader.store().confirmed(oracle.keys.get(key)),
         ledger,
-        ledger.base);
+        ledger.base,
+        /* confirmed= */ true);
   }
 
   /**
@@ -60,8 +61,14 @@ final class AtomicityCheck {
    * then all of it is visible or superseded.
    *
    * @param entries the visible entry of each key
+   * @param confirmed whether those are the entries that confirmed reads see
    */
-  void checkVisible(String where, IntFunction<@Nullable Entry> entries, Ledger ledger, long above) {
+  void checkVisible(
+      String where,
+      IntFunction<@Nullable Entry> entries,
+      Ledger ledger,
+      long above,
+      boolean confirmed) {
     for (int key = 0; key < oracle.keys.size(); key++) {
       Entry entry = entries.apply(key);
       if (entry != null
@@ -70,7 +77,7 @@ final class AtomicityCheck {
           && entry.version() <= ledger.appended()) {
         require(where, ledger.get(entry.version()), entries);
         oracle.leases.held(where, ledger.get(entry.version()), entries);
-        oracle.serial.held(where, ledger.get(entry.version()).last(), entries);
+        oracle.serial.held(where, ledger.get(entry.version()).last(), entries, confirmed);
       }
     }
   }

@@ -25,7 +25,8 @@ final class AtomicityMonitor {
           name,
           key -> state.store().newest(world.oracle.keys.get(key)),
           ledger,
-          state.appliedVersion());
+          state.appliedVersion(),
+          /* confirmed= */ false);
     }
   }
 

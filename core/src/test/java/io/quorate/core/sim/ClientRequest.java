@@ -25,6 +25,9 @@ final class ClientRequest implements Waiter {
   /** The changes that write. */
   final List<Change> writes;
 
+  /** Whether the changes are the items of a list. Such a request has an idempotency key. */
+  boolean isList;
+
   boolean replayed;
 
   /** Whether the client has stopped waiting. The node does not know, and still responds. */
@@ -90,7 +93,9 @@ final class ClientRequest implements Waiter {
   }
 
   WriteRequest toWriteRequest() {
-    return new WriteRequest(changes, idempotency, required, skipsLog, deadlineNanos, this, zones);
+    var request =
+        new WriteRequest(changes, idempotency, required, skipsLog, deadlineNanos, this, zones);
+    return isList ? request.asList() : request;
   }
 
   boolean isDone() {
@@ -102,20 +107,28 @@ final class ClientRequest implements Waiter {
     return node.isRunning() && node.boot() == boot;
   }
 
-  /** Whether the mutations of one write match this request. */
-  boolean matches(List<Mutation> mutations, int quorum, @Nullable Receipt receipt) {
-    if (quorum != required || mutations.size() != writes.size()) {
-      return false;
-    }
-    if (idempotency == null || receipt == null) {
-      return idempotency == null && receipt == null && matches(mutations);
-    }
-    return receipt.id().equals(idempotency.id())
-        && receipt.fingerprint().equals(idempotency.fingerprint())
-        && matches(mutations);
+  /** The changes that resulted in the mutations of a write with this last one. */
+  List<Change> writesOf(Mutation last) {
+    Receipt receipt = last.attributes().receipt();
+    return isList && receipt != null ? ListCheck.applied(changes, receipt, last.key()) : writes;
   }
 
-  private boolean matches(List<Mutation> mutations) {
+  /** Whether the mutations of one write match this request. */
+  boolean matches(List<Mutation> mutations, int quorum, @Nullable Receipt receipt) {
+    boolean sameId =
+        idempotency == null || receipt == null
+            ? idempotency == null && receipt == null
+            : receipt.id().equals(idempotency.id())
+                && receipt.fingerprint().equals(idempotency.fingerprint());
+    return sameId
+        && quorum == required
+        && matches(writesOf(mutations.get(mutations.size() - 1)), mutations);
+  }
+
+  private static boolean matches(List<Change> writes, List<Mutation> mutations) {
+    if (mutations.size() != writes.size()) {
+      return false;
+    }
     for (int i = 0; i < writes.size(); i++) {
       Change change = writes.get(i);
       Mutation mutation = mutations.get(i);
@@ -159,7 +172,9 @@ final class ClientRequest implements Waiter {
           Invariant.RESPONSES, this + " completed with the wrong revision " + revision);
     }
     oracle.onCompleted(this, newOutcome);
-    if (newOutcome == Outcome.CONFIRMED) {
+    if (newOutcome == Outcome.CONFIRMED && isList) {
+      ListCheck.responded(Objects.requireNonNull(appended), write.results().sums());
+    } else if (newOutcome == Outcome.CONFIRMED) {
       oracle.serial.responded(this, Objects.requireNonNull(appended), write.results());
     }
   }

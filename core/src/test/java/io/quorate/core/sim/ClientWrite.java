@@ -33,6 +33,9 @@ final class ClientWrite {
   /** Whether the leader generated this delete for an expired value. */
   final boolean isExpiry;
 
+  /** Whether the next mutation is a further item of the same list. */
+  final boolean listed;
+
   /** The leadership that appended the mutation. */
   final Ledger ledger;
 
@@ -85,6 +88,7 @@ final class ClientWrite {
     this.graceMillis = mutation.attributes().graceMillis();
     this.lease = mutation.attributes().lease();
     this.isExpiry = mutation.attributes().expiry();
+    this.listed = mutation.attributes().listed();
     this.batch = together;
     this.receipt = mutation.attributes().receipt();
     this.appendedNanos = ledger.leader.nowNanos();
@@ -122,7 +126,7 @@ final class ClientWrite {
   }
 
   boolean isTransaction() {
-    return batch.size() > 1 || last().hasResults;
+    return (batch.size() > 1 && !batch.get(0).listed) || last().hasResults;
   }
 
   boolean involves(int other) {

@@ -158,17 +158,19 @@ final class Clients {
       return;
     }
     requests++;
-    List<Change> changes = drawChanges(node, key);
+    List<Change> items = world.listClients.draw();
+    List<Change> changes = items.isEmpty() ? drawChanges(node, key) : items;
     WriteRequest.@Nullable Idempotency idempotency =
         random.nextInt(6) == 0
             ? new WriteRequest.Idempotency("r" + requests, new Receipt.Fingerprint(requests, 0))
             : world.sequenceClients.draw(requests, node.node().clusterMillis(node.nowNanos()));
-    if (idempotency == null && changes.stream().anyMatch(Change::hasResult)) {
+    if (idempotency == null && (!items.isEmpty() || changes.stream().anyMatch(Change::hasResult))) {
       idempotency =
           world.transactionClients.drawId(requests, node.node().clusterMillis(node.nowNanos()));
     }
     ClientRequest request =
         new ClientRequest(world, node, changes, idempotency, drawQuorum(), drawDeadline(node));
+    request.isList = !items.isEmpty();
     send(node, request);
     if (idempotency != null) {
       retryable.add(request);
@@ -250,8 +252,7 @@ final class Clients {
     }
     boolean same = random.nextInt(8) > 0;
     requests++;
-    send(
-        node,
+    var again =
         new ClientRequest(
             world,
             node,
@@ -260,10 +261,12 @@ final class Clients {
                 ? idempotency
                 : new WriteRequest.Idempotency(
                     idempotency.id(),
-                    new Receipt.Fingerprint(requests, 0),
+                    new Receipt.Fingerprint(requests, requests),
                     idempotency.timeMillis()),
             first.required,
-            drawDeadline(node)));
+            drawDeadline(node));
+    again.isList = same && first.isList;
+    send(node, again);
   }
 
   /** Draws changes to one or several keys. */

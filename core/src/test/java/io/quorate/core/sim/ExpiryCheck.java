@@ -40,9 +40,9 @@ final class ExpiryCheck {
   }
 
   /** Checks that the values of a client's write expire after the requested time to live. */
-  void appended(Ledger ledger, ClientRequest request, List<ClientWrite> writes) {
+  void appended(Ledger ledger, List<Change> changes, List<ClientWrite> writes) {
     for (int i = 0; i < writes.size(); i++) {
-      Change change = request.writes.get(i);
+      Change change = changes.get(i);
       ClientWrite write = writes.get(i);
       if (change.ttlMillis() == Change.KEEP_TTL) {
         requireKept(ledger, write);

@@ -59,6 +59,8 @@ final class InvariantViolation extends AssertionError {
     IDEMPOTENCY,
     /** A sequenced write is applied at most once, even after its slot is dropped. */
     SEQUENCES,
+    /** A list applies its items in order, and skips one only for a reason of its own. */
+    LISTS,
     /** A node that has waited for a write's revision returns that write or a newer one. */
     READ_YOUR_WRITES,
     /** A watch gets every confirmed write once, in order, and nothing else. */

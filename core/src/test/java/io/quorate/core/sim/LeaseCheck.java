@@ -96,9 +96,9 @@ final class LeaseCheck {
   /**
    * Checks that a client's values get the requested leases, before they are added to the ledger.
    */
-  void requested(Ledger ledger, ClientRequest request, List<ClientWrite> writes) {
+  void requested(Ledger ledger, List<Change> changes, List<ClientWrite> writes) {
     for (int i = 0; i < writes.size(); i++) {
-      Change change = request.writes.get(i);
+      Change change = changes.get(i);
       ClientWrite write = writes.get(i);
       ClientWrite before = newest(ledger).apply(write.key);
       boolean keeps = change.ttlMillis() == Change.KEEP_TTL && before != null;

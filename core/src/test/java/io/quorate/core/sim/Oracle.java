@@ -59,6 +59,7 @@ final class Oracle {
   final LeaseCheck leases;
   final ZoneCheck zones;
   final WaitCheck waits;
+  final ListCheck lists;
   private final AppendedCheck appended;
   final ReadYourWritesCheck readYourWrites;
 
@@ -67,12 +68,13 @@ final class Oracle {
 
   Oracle(SimWorld world) {
     this.world = world;
-    this.floor = new ClientWrite[world.plan.keys()];
+    this.floor = new ClientWrite[world.plan.keys() + 1]; // see ListClients
     this.readYourWrites = new ReadYourWritesCheck(world);
     this.minimum = new MinimumCheck(world);
     this.settings = new SettingsCheck(world);
     this.zones = new ZoneCheck(world);
     this.waits = new WaitCheck(world);
+    this.lists = new ListCheck(world);
     this.readLeases = new ReadLeaseCheck(world);
     this.leases = new LeaseCheck(world, this);
     this.expiries = new ExpiryCheck(world, this);
@@ -382,6 +384,9 @@ final class Oracle {
     if (refusal.kind() == Refusal.Kind.DISK_FULL && !request.node.node().state().disk().isFull()) {
       throw new InvariantViolation(
           Invariant.RESPONSES, request + " takes a busy log for a full disk");
+    }
+    if (request.isList) {
+      ListCheck.refused(request, refusal);
     }
     if (refusal.kind() == Refusal.Kind.CONDITION_UNMET) {
       conditions.unmet(ledgerOf(request.node), request);

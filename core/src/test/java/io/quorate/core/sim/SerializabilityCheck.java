@@ -258,12 +258,19 @@ final class SerializabilityCheck {
     applications.audit(ledger, done.results().found());
   }
 
-  /** Checks a write in a node's state: every election that finds it must find its sources too. */
-  void held(String where, ClientWrite last, IntFunction<@Nullable Entry> entries) {
+  /**
+   * Checks a write in a node's state: every election that finds it must find its sources too.
+   *
+   * @param confirmed whether the entries are those that readers see. There, a write may overtake
+   *     one item of a list, like any single write, while the other items are pending
+   */
+  void held(
+      String where, ClientWrite last, IntFunction<@Nullable Entry> entries, boolean confirmed) {
     for (Read read : last.reads) {
       ClientWrite source = ownSource(last, read);
       if (source != null && !isSafe(last) && !isSafe(source.last())) {
-        requireHeld(where, last, source, entries);
+        boolean separate = confirmed && !source.isTransaction();
+        requireHeld(where, last, separate ? List.of(source) : source.batch, entries);
       }
     }
   }
@@ -278,14 +285,17 @@ final class SerializabilityCheck {
     for (Read read : last.reads) {
       ClientWrite source = ownSource(last, read);
       if (source != null) {
-        requireHeld(where, last, source, entries);
+        requireHeld(where, last, source.batch, entries);
       }
     }
   }
 
   private void requireHeld(
-      String where, ClientWrite last, ClientWrite source, IntFunction<@Nullable Entry> entries) {
-    for (ClientWrite write : source.batch) {
+      String where,
+      ClientWrite last,
+      List<ClientWrite> sources,
+      IntFunction<@Nullable Entry> entries) {
+    for (ClientWrite write : sources) {
       Entry entry = entries.apply(write.key);
       if (entry == null ? !oracle.mayBeAbsent(write) : !write.isCoveredBy(entry)) {
         report(

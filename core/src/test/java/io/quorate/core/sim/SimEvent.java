@@ -96,6 +96,8 @@ enum SimEvent {
 
   REFUSED_FOR_LEASE("refused: no such lease, or a conflict with one"),
   BATCH_APPENDED("batch appended"),
+  LIST_ITEM_SKIPPED("an item of a list was skipped"),
+  LIST_REPEATED_KEY("a list wrote a key again"),
   RETRY_WAITED("retry completed when its write was confirmed"),
   RETRY_COMPLETED_AT_ONCE("retry of a confirmed write completed immediately"),
   RETRY_OWED_READS("retry had to return the checks and gets of its original"),

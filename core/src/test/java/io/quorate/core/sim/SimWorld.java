@@ -21,6 +21,7 @@ final class SimWorld {
   final TransactionClients transactionClients;
   final LeaseClients leaseClients;
   final GraceClients graceClients;
+  final ListClients listClients;
   final List<SimNode> nodes = new ArrayList<>();
   private final boolean traced;
   private long requests;
@@ -41,6 +42,7 @@ final class SimWorld {
     this.transactionClients = new TransactionClients(this);
     this.leaseClients = new LeaseClients(this);
     this.graceClients = new GraceClients(this);
+    this.listClients = new ListClients(this);
     trace(plan::toString);
     trace(zones::toString);
     for (int index = 0; index < plan.totalNodes(); index++) {

@@ -101,6 +101,7 @@ final class SimulationTest {
                 FeedMutants.all(),
                 GraceMutants.all(),
                 LeaseMutants.all(),
+                ListMutants.all(),
                 ReadMutants.all(),
                 SequenceMutants.all(),
                 TransactionMutants.all(),

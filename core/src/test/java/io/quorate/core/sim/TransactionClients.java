@@ -42,7 +42,7 @@ final class TransactionClients {
 
   TransactionClients(SimWorld world) {
     this.random = world.randomFor("transactions");
-    this.keys = world.oracle.keys.subList(0, world.plan.keys());
+    this.keys = List.copyOf(world.oracle.keys);
     this.active = random.nextBoolean();
     this.runsApplications = active && keys.size() >= APPLICATION_KEYS && random.nextBoolean();
   }

@@ -123,6 +123,13 @@ final class WatchCheck {
     }
   }
 
+  /** Checks that an event is announced as continued only within a batch. */
+  void continued(Mutation event) {
+    if (writes(event).stream().allMatch(write -> write.listed || write == write.last())) {
+      throw new InvariantViolation(Invariant.WATCHED, event + " is continued, but ends its write");
+    }
+  }
+
   /** No leadership later than that of the sending node may lose the write. */
   private void requireInLaterEpochs(ClientWrite write, @Nullable Ledger by) {
     if (write.isPromised() && by != null && !write.ledger.unclean && !by.unclean) {
@@ -197,7 +204,8 @@ final class WatchCheck {
       for (long version = first + 1; version <= end; version++) {
         ClientWrite write = ledger.get(version);
         boolean due = (epoch == next.epoch() && !later) || isSafe(ledger, write);
-        if ((only < 0 || write.key == only) && due) {
+        boolean watched = only < 0 ? write.key < world.plan.keys() : write.key == only;
+        if (watched && due) {
           return write;
         }
       }

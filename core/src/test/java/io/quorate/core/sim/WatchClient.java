@@ -114,6 +114,9 @@ final class WatchClient {
       if (!event.key().toString().startsWith(prefix.toString())) {
         throw new InvariantViolation(Invariant.WATCHED, this + " got " + event);
       }
+      if (node.node().feed().batchContinues(revision, keys)) {
+        check.continued(event);
+      }
       skip(event.revision());
       after = event.revision();
       world.events.record(

@@ -35,7 +35,7 @@ final class LeasedEntriesTest {
   void leaseAndReceiptAreEncodedTogether() {
     var receipt =
         new Receipt(new RequestId.Text("id"), new Receipt.Fingerprint(1, 2), 1, 3, List.of(4L));
-    var attributes = new Attributes(2, 0, false, 0, receipt, false, LEASE, 0);
+    var attributes = new Attributes(2, 0, false, 0, receipt, false, LEASE, 0, false);
     assertThat(MutationCodec.readAttributes(encode(put(1, attributes)), 0)).isEqualTo(attributes);
   }
 

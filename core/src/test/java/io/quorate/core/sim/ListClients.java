@@ -1,0 +1,65 @@
+package io.quorate.core.sim;
+
+import io.quorate.core.data.Key;
+import io.quorate.core.kv.Change;
+import io.quorate.core.kv.Condition;
+import io.quorate.core.kv.Operation;
+import io.quorate.core.kv.WriteLists;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+
+/** In some seeds, sends lists of independent writes, mostly of two keys that repeat. */
+final class ListClients {
+
+  private final SimWorld world;
+  private final SplittableRandom random;
+  private final boolean active;
+  private long values;
+
+  ListClients(SimWorld world) {
+    this.world = world;
+    this.random = world.randomFor("lists");
+    this.active = random.nextInt(6) == 0 && !world.transactionClients.runsApplications;
+    if (active) {
+      world.oracle.keys.add(WriteLists.NOTHING.key());
+    }
+  }
+
+  /** The items of a list; usually none, and then the client sends another kind of write. */
+  List<Change> draw() {
+    if (!active || random.nextInt(4) > 0) {
+      return List.of();
+    }
+    int keys = world.graceClients.busyKeys();
+    int first = random.nextInt(keys);
+    int distinct = random.nextInt(4) == 0 ? keys : 2;
+    boolean counts = random.nextInt(3) == 0;
+    List<Change> items = new ArrayList<>();
+    for (int count = random.nextInt(1, Plan.MAX_BATCH_KEYS + 1); count > 0; count--) {
+      items.add(drawItem(world.oracle.keys.get((first + random.nextInt(distinct)) % keys), counts));
+    }
+    return world.graceClients.adapt(items);
+  }
+
+  private Change drawItem(Key key, boolean counts) {
+    if (random.nextInt(20) == 0) {
+      return WriteLists.NOTHING;
+    }
+    long ttlMillis = random.nextInt(6) == 0 ? random.nextLong(1, 100) : 0;
+    if (counts && random.nextInt(5) > 0) {
+      var add =
+          new Operation.Add(random.nextInt(10) == 0 ? Long.MAX_VALUE : random.nextLong(-9, 10));
+      return new Change(
+          key, null, Condition.NONE, ttlMillis == 0 ? Change.KEEP_TTL : ttlMillis, null, add);
+    }
+    return random.nextInt(4) == 0
+        ? new Change(key, null, Condition.NONE, 0)
+        : new Change(
+            key,
+            Long.toString(++values).getBytes(StandardCharsets.UTF_8),
+            Condition.NONE,
+            ttlMillis);
+  }
+}
