@@ -31,6 +31,7 @@ import io.quorate.http.keys.FollowerRead;
 import io.quorate.http.keys.LeaderKeyList;
 import io.quorate.http.keys.LeaderRead;
 import io.quorate.http.keys.LeaderWrite;
+import io.quorate.http.keys.ListWrite;
 import io.quorate.http.keys.PrefixDelete;
 import io.quorate.http.keys.RedirectToLeader;
 import io.quorate.http.keys.UnsupportedConditions;
@@ -70,6 +71,9 @@ final class RouteTable {
     Action batch =
         inOrder.apply(
             new BatchWrite(leader, budgets.counts(), options.maxValueBytes(), currentRole));
+    Action list =
+        inOrder.apply(
+            new ListWrite(leader, budgets.counts(), options.maxValueBytes(), currentRole));
     BodyBudget bodies = budgets.clientBodies();
     return commonRoutes(leader, options, credentials, budgets, null)
         .get(Paths.KEYS, Permission.READ_KEY, new LeaderRead(leader))
@@ -94,6 +98,13 @@ final class RouteTable {
             Paths.BATCH,
             Permission.READ_FOUND_KEY,
             batch,
+            options.maxValueBytes(),
+            bodies)
+        .withBody(
+            HttpMethod.POST,
+            Paths.WRITE_LIST,
+            Permission.WRITE_FOUND_KEYS,
+            list,
             options.maxValueBytes(),
             bodies)
         .get(Paths.WRITES, Permission.READ_FOUND_KEY, new WriteReports(leader))
@@ -179,6 +190,13 @@ final class RouteTable {
         .on(HttpMethod.DELETE, Paths.KEY_LIST, Permission.WRITE_KEYS, toLeader)
         .withBody(
             HttpMethod.POST, Paths.BATCH, Permission.READ_FOUND_KEY, toLeader, maxBodyBytes, bodies)
+        .withBody(
+            HttpMethod.POST,
+            Paths.WRITE_LIST,
+            Permission.WRITE_FOUND_KEYS,
+            toLeader,
+            maxBodyBytes,
+            bodies)
         .get(Paths.WRITES, Permission.READ_FOUND_KEY, toLeader)
         .get(Paths.CONVERGENCE, Permission.READ_ALL, toLeader)
         .get(Paths.ARRIVALS, Permission.METRICS, toLeader)

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * fields and is used after the first membership change, when the log defines the voters. Releases
  * without membership changes refuse to open it. Format 6 does the same once the log has a quorum
  * policy, and format 7 once it has a sequenced write, a leased value, a receipt with sums or a
- * default of several zones. Format 8 has had a value with a grace period.
+ * default of several zones. Format 8 has had a grace period or a list of writes.
  */
 public final class DataDirectory implements AutoCloseable {
 
@@ -56,6 +56,7 @@ public final class DataDirectory implements AutoCloseable {
   private static final int FORMAT_WITH_LEASES = 7;
   private static final int FORMAT_WITH_SUMS = 7;
   private static final int FORMAT_WITH_GRACE = 8;
+  private static final int FORMAT_WITH_LISTS = 8;
   private static final int NEWEST_FORMAT = FORMAT_WITH_GRACE;
   private static final int FORMAT_OFFSET = 8;
   private static final int FORMAT_END = 12;
@@ -153,6 +154,9 @@ public final class DataDirectory implements AutoCloseable {
   static int formatFor(Mutation mutation) {
     if (mutation.attributes().graceMillis() != 0) {
       return FORMAT_WITH_GRACE;
+    }
+    if (mutation.attributes().listed()) {
+      return FORMAT_WITH_LISTS;
     }
     if (mutation.attributes().lease() != null) {
       return FORMAT_WITH_LEASES;

@@ -434,7 +434,8 @@ public final class NodeDriver {
             : null,
         clusterId(),
         slots.limit() > 0 && state.membersAreCurrent(),
-        state.membersAreCurrent());
+        state.membersAreCurrent(),
+        state.allowsLists());
   }
 
   <T> CompletionStage<T> onLoop(Supplier<T> read) {

@@ -133,6 +133,7 @@ public final class TestFollower implements FollowerReplica {
                 null,
                 null,
                 false,
+                false,
                 false)));
   }
 

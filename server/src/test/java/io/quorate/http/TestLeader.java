@@ -578,7 +578,8 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
               null,
               "00000000000000c1",
               true,
-              true));
+              true,
+              false));
 
   /** Node ids to revisions, null where a node has none. */
   public static Map<String, @Nullable String> versions(String leader, @Nullable String follower) {

@@ -96,6 +96,7 @@ public final class StatusJson {
     json.writeStringField("cluster_id", state.clusterId());
     json.writeBooleanField("sequenced_writes", state.sequencedWrites());
     json.writeBooleanField("transactions", state.transactions());
+    json.writeBooleanField("write_lists", state.writeLists());
     json.writeBooleanField("unclean", state.unclean());
     json.writeNumberField("granted_epoch", state.votedEpoch());
     json.writeNumberField("min_write_quorum", state.quorums().minimum());

@@ -81,6 +81,8 @@ public final class Exchange {
   /** Whether the client waits for 100 Continue before sending the body. */
   private boolean awaitsContinue;
 
+  private int operations = 1;
+
   /** Null until the response is set. */
   private @Nullable Response response;
 
@@ -244,7 +246,19 @@ public final class Exchange {
       return form.fromClient();
     }
     String path = target().path();
-    return path.startsWith(Paths.KEY_LIST) || path.equals(Paths.BATCH);
+    return path.startsWith(Paths.KEY_LIST)
+        || path.equals(Paths.BATCH)
+        || path.equals(Paths.WRITE_LIST);
+  }
+
+  /** How many reads or writes the response counts as in the metrics. */
+  public int operations() {
+    return operations;
+  }
+
+  /** Call this before the response is passed on. */
+  public void countAs(int count) {
+    operations = count;
   }
 
   /** Whether this is a peer request. */

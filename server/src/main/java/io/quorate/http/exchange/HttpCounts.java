@@ -49,9 +49,9 @@ public final class HttpCounts {
     }
   }
 
-  /** Counts one response. */
-  public void countResponse(RequestKind kind, RequestOutcome outcome) {
-    counter(kind, outcome).increment();
+  /** Counts one response, as that many reads or writes. */
+  public void countResponse(RequestKind kind, RequestOutcome outcome, int count) {
+    counter(kind, outcome).add(count);
   }
 
   public long responses(RequestKind kind, RequestOutcome outcome) {

@@ -8,7 +8,8 @@ public final class Paths {
 
   public static final String KEYS = KEY_LIST + "/";
   public static final String BATCH = "/v1/batch";
-  public static final String WRITES = "/v1/writes/";
+  public static final String WRITE_LIST = "/v1/writes";
+  public static final String WRITES = WRITE_LIST + "/";
   public static final String STATUS = "/v1/status";
   public static final String CONFIG = "/v1/config";
   public static final String CONVERGENCE = "/v1/convergence";

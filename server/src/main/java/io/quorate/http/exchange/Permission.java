@@ -20,6 +20,8 @@ public enum Permission {
   WRITE_KEY(Role.WRITE, Keys.IN_PATH),
   /** For the keys that begin with the parameter {@code prefix}. */
   WRITE_KEYS(Role.WRITE, Keys.IN_QUERY),
+  /** For keys in the body, which the action itself checks against the caller's prefix. */
+  WRITE_FOUND_KEYS(Role.WRITE, Keys.FOUND),
 
   ADMIN(Role.ADMIN, Keys.ALL),
   /** For peers only. */

@@ -11,6 +11,7 @@ public enum RequestKind {
 
   static RequestKind of(HttpMethod method, String path) {
     if (path.equals(Paths.BATCH)
+        || path.equals(Paths.WRITE_LIST)
         || (path.equals(Paths.KEY_LIST) && method.equals(HttpMethod.DELETE))) {
       return WRITE;
     }

@@ -159,9 +159,9 @@ final class BatchItemParser {
           errors.badRequest(name + " takes a string");
           return;
         }
-        long begin = parser.currentTokenLocation().getByteOffset();
-        boolean large = body.length > LARGE_BYTES && begin >= 0 && body[(int) begin] == '"';
-        if (large && name.startsWith("value")) {
+        boolean large = body.length > LARGE_BYTES && name.startsWith("value");
+        long begin = large ? parser.currentTokenLocation().getByteOffset() : -1;
+        if (begin >= 0 && body[(int) begin] == '"') {
           readLargeValue(name, JsonStringDecoder.utf8(body, (int) begin));
         } else {
           readField(name, parser.getText());
@@ -232,6 +232,9 @@ final class BatchItemParser {
 
   /** Returns null if the text has an unpaired surrogate. */
   private static byte @Nullable [] utf8(String text) {
+    if (!hasSurrogate(text)) {
+      return text.getBytes(StandardCharsets.UTF_8);
+    }
     try {
       ByteBuffer encoded = StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(text));
       byte[] bytes = new byte[encoded.remaining()];
@@ -240,6 +243,15 @@ final class BatchItemParser {
     } catch (CharacterCodingException unpairedSurrogate) {
       return null;
     }
+  }
+
+  private static boolean hasSurrogate(String text) {
+    for (int i = 0; i < text.length(); i++) {
+      if (Character.isSurrogate(text.charAt(i))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static byte @Nullable [] base64(byte[] text) {

@@ -8,6 +8,7 @@ import io.quorate.core.data.Key;
 import io.quorate.core.data.MutationCodec;
 import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Operation;
+import io.quorate.core.kv.WriteLists;
 import io.quorate.http.text.JsonText;
 import io.quorate.http.text.ValidationErrors;
 import java.io.CharConversionException;
@@ -19,8 +20,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Parses the body of a batch: a JSON array of {@link BatchItemParser items}, no two of which write
- * the same key. Any error rejects the entire batch.
+ * Parses the body of a batch or of a list of writes: a JSON array of {@link BatchItemParser items}.
+ * In a batch, no two write the same key. Any error rejects the entire body.
  */
 final class BatchParser {
 
@@ -33,6 +34,7 @@ final class BatchParser {
 
   private final byte[] body;
   private final ValidationErrors errors;
+  private final boolean isList;
   private final List<Change> changes = new ArrayList<>();
   private final Map<Key, Integer> positions = new HashMap<>();
   private long bytes;
@@ -40,8 +42,9 @@ final class BatchParser {
   /** The 1-based position of the current item; 0 before the first. */
   private int position;
 
-  private BatchParser(byte[] body, ValidationErrors errors) {
+  private BatchParser(byte[] body, boolean isList, ValidationErrors errors) {
     this.body = body;
+    this.isList = isList;
     this.errors = errors;
   }
 
@@ -52,8 +55,16 @@ final class BatchParser {
    *     together, because replication and the log are sized for one such write
    */
   static List<Change> read(byte[] body, int maxValueBytes, ValidationErrors errors) {
-    BatchParser batch = new BatchParser(body, errors);
-    try (JsonParser parser = JsonText.FACTORY.createParser(body)) {
+    return read(new BatchParser(body, /* isList= */ false, errors), maxValueBytes);
+  }
+
+  /** As {@link #read(byte[], int, ValidationErrors)}, for a list of writes. */
+  static List<Change> readList(byte[] body, int maxValueBytes, ValidationErrors errors) {
+    return read(new BatchParser(body, /* isList= */ true, errors), maxValueBytes);
+  }
+
+  private static List<Change> read(BatchParser batch, int maxValueBytes) {
+    try (JsonParser parser = JsonText.FACTORY.createParser(batch.body)) {
       batch.read(parser);
     } catch (JsonProcessingException malformed) {
       batch.itemError("the body is not a JSON list: " + JsonText.describe(malformed));
@@ -64,7 +75,7 @@ final class BatchParser {
     }
     long maxBytes = (long) maxValueBytes + SLACK_BYTES;
     if (batch.bytes > maxBytes) {
-      errors.add(
+      batch.errors.add(
           HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE,
           "the batch has "
               + batch.bytes
@@ -97,6 +108,10 @@ final class BatchParser {
   }
 
   private void readItem(JsonParser parser) throws IOException {
+    if (isList && parser.currentToken() == JsonToken.VALUE_NULL) {
+      add(WriteLists.NOTHING);
+      return;
+    }
     if (parser.currentToken() != JsonToken.START_OBJECT) {
       itemError("it is not a JSON object");
       return;
@@ -107,15 +122,26 @@ final class BatchParser {
       itemError(itemErrors.detail());
       return;
     }
+    add(change);
+    if (isList) {
+      if (!WriteLists.accepts(change)) {
+        itemError(
+            "a list of writes takes put, delete and add, without a condition, a lease or ttl=keep; use a single write or a batch");
+      }
+      return;
+    }
+    Integer duplicate = change.writes() ? positions.putIfAbsent(change.key(), position) : null;
+    if (duplicate != null) {
+      itemError("its key is also that of item " + duplicate + "; a batch writes each key once");
+    }
+  }
+
+  private void add(Change change) {
     byte[] value = change.value();
     bytes += MutationCodec.BATCH_OVERHEAD_BYTES + (long) change.key().bytes().length;
     bytes += value == null ? 0 : value.length;
     bytes += change.isAdd() ? Operation.Add.MAX_VALUE_BYTES + Long.BYTES : 0;
     changes.add(change);
-    Integer duplicate = change.writes() ? positions.putIfAbsent(change.key(), position) : null;
-    if (duplicate != null) {
-      itemError("its key is also that of item " + duplicate + "; a batch writes each key once");
-    }
   }
 
   private void itemError(String message) {

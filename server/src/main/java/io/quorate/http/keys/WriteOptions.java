@@ -90,4 +90,17 @@ record WriteOptions(
         waiter,
         zones);
   }
+
+  /** As {@link #request}, for the items of a list. */
+  WriteRequest list(List<Change> items, long startNanos, Waiter waiter) {
+    return new WriteRequest(
+            items,
+            IdempotencyKey.withDigestOfList(idempotencyKey, items),
+            required,
+            skipsLog,
+            startNanos + timeoutNanos,
+            waiter,
+            zones)
+        .asList();
+  }
 }

@@ -37,7 +37,8 @@ public final class FastPathDecoder {
         Form.of(routes, HttpMethod.POST, Paths.APPEND),
         Form.of(routes, HttpMethod.HEAD, Paths.KEYS),
         Form.of(routes, HttpMethod.DELETE, Paths.KEYS),
-        Form.of(routes, HttpMethod.POST, Paths.BATCH));
+        Form.of(routes, HttpMethod.POST, Paths.BATCH),
+        Form.of(routes, HttpMethod.POST, Paths.WRITE_LIST));
   }
 
   /** Returns an instance with the fast path disabled. */

@@ -307,7 +307,7 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
       response.release();
       return;
     }
-    counts.countResponse(exchange.kind(), response.outcome());
+    counts.countResponse(exchange.kind(), response.outcome(), exchange.operations());
     if (exchange.isAudited()) {
       AuditLog.completed(exchange, response.status());
     }

@@ -95,6 +95,7 @@ public record NodeStatus(
    * @param clusterId null until the nodes have agreed on one
    * @param sequencedWrites whether the cluster accepts them, as far as this node knows
    * @param transactions likewise, for batches with check, get or add
+   * @param writeLists likewise, for lists of writes
    */
   public record ElectionStatus(
       boolean unclean,
@@ -109,7 +110,8 @@ public record NodeStatus(
       @Nullable PreVoteStatus preVote,
       @Nullable String clusterId,
       boolean sequencedWrites,
-      boolean transactions) {}
+      boolean transactions,
+      boolean writeLists) {}
 
   /** The pending write that holds the confirmed version back. */
   public record HeldBack(long epoch, long version, int required, int acknowledgements) {}

@@ -52,7 +52,7 @@ public record Formats(int oldest, int newest) {
 
   private static final int FIRST_WITH_ZONES = 10;
 
-  /** The first format whose mutations may have a grace period. */
+  /** The first format whose mutations may have a grace period, or be items of a list. */
   public static final int FIRST_WITH_GRACE = 11;
 
   /** The HTTP header of a request that lists the sender's formats. */
@@ -105,7 +105,7 @@ public record Formats(int oldest, int newest) {
 
   /** The oldest format that a peer must support to share this state. */
   public static int requiredBy(NodeState state) {
-    if (state.store().expiries().hadGrace()) {
+    if (state.excludesRelease11()) {
       return FIRST_WITH_GRACE;
     }
     if (state.excludesOlderReleases()) {
