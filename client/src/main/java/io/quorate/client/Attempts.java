@@ -69,6 +69,10 @@ final class Attempts {
     return router.acceptsSequences() && router.acceptsTransactions();
   }
 
+  boolean mayUseLists() {
+    return router.acceptsLists();
+  }
+
   Route route() {
     return Objects.requireNonNull(route);
   }

@@ -25,6 +25,21 @@ interface Call<T> {
     return 0;
   }
 
+  /** The call as an item of a list of writes; null if it needs a request of its own. */
+  default @Nullable ListItem<T> item() {
+    return null;
+  }
+
+  /** Whether nobody wants the result any more. */
+  default boolean isAbandoned() {
+    return false;
+  }
+
+  /** Whether the last {@link #request} must be built again, unless it has been sent. */
+  default boolean isOutdated() {
+    return false;
+  }
+
   /** Whether the first attempt goes to a follower. */
   default boolean prefersFollower() {
     return false;

@@ -9,6 +9,7 @@ import io.quorate.client.http.Response;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -29,6 +30,9 @@ final class CallTask<T> extends Task<T> implements Exchange.Listener {
 
   private boolean interrupted;
 
+  /** Null unless the task may still join a list. */
+  private @Nullable ListItem<T> item;
+
   CallTask(Scheduler scheduler, Call<T> call, Origin origin) {
     this(scheduler, call, call.lane(), origin);
   }
@@ -36,6 +40,21 @@ final class CallTask<T> extends Task<T> implements Exchange.Listener {
   CallTask(Scheduler scheduler, Call<T> call, Lane lane, Origin origin) {
     super(scheduler, lane, origin);
     this.call = call;
+    this.item = lane.equals(call.lane()) ? call.item() : null;
+  }
+
+  boolean mayJoinList() {
+    return item != null;
+  }
+
+  ListItem<T> item() {
+    return Objects.requireNonNull(item);
+  }
+
+  /** The list has not applied the write, which needs a request of its own. */
+  void leaveList() {
+    carrier = null;
+    item = null;
   }
 
   @Override
@@ -120,12 +139,16 @@ final class CallTask<T> extends Task<T> implements Exchange.Listener {
 
   @Override
   public boolean isCancelled() {
-    return interrupted || result.isDone();
+    return isUnwanted() || call.isOutdated();
+  }
+
+  private boolean isUnwanted() {
+    return interrupted || result.isDone() || call.isAbandoned();
   }
 
   private void checkWanted() {
     scheduler.caller.checkOpen();
-    if (isCancelled()) {
+    if (isUnwanted()) {
       throw UnavailableException.interrupted();
     }
   }
@@ -168,12 +191,22 @@ final class CallTask<T> extends Task<T> implements Exchange.Listener {
   /** Completes the result of a blocking call now, with what is known about its outcome. */
   void interrupt() {
     interrupted = true;
+    if (carrier != null) {
+      result.completeExceptionally(carrier.outcomeNow(UnavailableException.interrupted()));
+    }
     if (exchange != null) {
       exchange.fail(new InterruptedIOException("the call was interrupted"));
     }
     step(running -> checkWanted());
     // A task that has not started keeps its place, and ends when its turn comes.
     result.completeExceptionally(UnavailableException.interrupted());
+  }
+
+  /** What is known about a call that goes on. */
+  private QuorateException outcomeNow(QuorateException reason) {
+    return exchange != null && exchange.isInFlight()
+        ? WriteCall.unknown(String.valueOf(reason.getMessage()))
+        : call.outcome(reason);
   }
 
   private void finish(@Nullable T value, @Nullable Throwable failure) {

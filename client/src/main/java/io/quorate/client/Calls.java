@@ -18,16 +18,23 @@ final class Calls {
   /** The newest revision that this client has written or read. */
   private final AtomicReference<Revision> newest = new AtomicReference<>(Revision.NONE);
 
+  private final Function<DecodedResponse, WriteResult> writeResult =
+      response -> WriteResult.of(observe(response));
+
   Calls(boolean idempotent) {
     this.idempotent = idempotent;
   }
 
   WriteCall<WriteResult> write(Operation operation, Quorum quorum) {
-    return write(operation.toRequest(), List.of(operation), quorum);
+    if (!operation.fitsInList()) {
+      return write(operation.toRequest(), List.of(operation), quorum);
+    }
+    var item = new ListItem<>(operation, quorum, (write, sum) -> write);
+    return new WriteCall<>(item, keys, idempotent, writeResult);
   }
 
   private WriteCall<WriteResult> write(Request request, List<Operation> operations, Quorum quorum) {
-    return write(request, operations, quorum, response -> WriteResult.of(observe(response)));
+    return write(request, operations, quorum, writeResult);
   }
 
   private <T> WriteCall<T> write(
@@ -71,13 +78,22 @@ final class Calls {
   }
 
   Call<Long> add(String key, long amount, Quorum quorum) {
-    List<Operation> add = List.of(Operation.add(key, amount));
-    return write(
-            Operation.toRequest(add),
-            add,
-            quorum,
-            response -> new BatchResult(add, observe(response)).sum(0))
-        .onlyWithTransactions();
+    Operation add = Operation.add(key, amount);
+    List<Operation> items = List.of(add);
+    Function<DecodedResponse, Long> result =
+        response -> new BatchResult(items, observe(response)).sum(0);
+    WriteCall<Long> call =
+        add.fitsInList()
+            ? new WriteCall<>(
+                new ListItem<>(add, quorum, (write, sum) -> sum), keys, idempotent, result)
+            : write(add.toRequest(), items, quorum, result);
+    return call.onlyWithTransactions();
+  }
+
+  /** The result has a version for each member, and a sum for each add that has a version. */
+  ListCall list(List<CallTask<?>> members) {
+    return new ListCall(
+        members, keys, idempotent, response -> ListCall.validate(observe(response), members));
   }
 
   /** A batch that only reads is retried like any read, and never has an unknown outcome. */

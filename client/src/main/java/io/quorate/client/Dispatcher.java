@@ -35,6 +35,7 @@ final class Dispatcher {
   private final Transport transport;
   private final Router router;
   private final Caller caller;
+  private final Calls calls;
   private final Duration timeout;
   private final ThreadLocal<WriteOrder> orders = ThreadLocal.withInitial(WriteOrder::new);
 
@@ -70,10 +71,11 @@ final class Dispatcher {
   /** Null until a call needs the loop, and again after its end. Written under this. */
   private volatile @Nullable Scheduler scheduler;
 
-  Dispatcher(Transport transport, Router router, Caller caller, Duration timeout) {
+  Dispatcher(Transport transport, Router router, Caller caller, Calls calls, Duration timeout) {
     this.transport = transport;
     this.router = router;
     this.caller = caller;
+    this.calls = calls;
     this.timeout = timeout;
     for (int i = 0; i < nestedBudgets.length; i++) {
       nestedBudgets[i] = new Semaphore(BUDGET_BYTES, true);
@@ -240,7 +242,8 @@ final class Dispatcher {
     try {
       if (scheduler == null) {
         scheduler =
-            new Scheduler(transport, router, caller, timeout, this::isPipelined, this::onCallEnded);
+            new Scheduler(
+                transport, router, caller, calls, timeout, this::isPipelined, this::onCallEnded);
       }
       return scheduler;
     } catch (LinkageError | IllegalStateException failed) {

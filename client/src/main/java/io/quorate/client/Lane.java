@@ -28,8 +28,8 @@ record Lane(String name, boolean pipelined) {
   }
 
   /** A write waits for its body to be sent, for its condition to be decided, and for its quorum. */
-  static Lane ofWrite(Request request, boolean conditional, Quorum quorum) {
-    boolean small = request.body().length <= MAX_PIPELINED_BYTES;
+  static Lane ofWrite(int bodyBytes, boolean conditional, Quorum quorum) {
+    boolean small = bodyBytes <= MAX_PIPELINED_BYTES;
     return small && !conditional && quorum.equals(Quorum.DEFAULT)
         ? WRITES
         : new Lane((conditional ? "conditional writes with w=" : "writes with w=") + quorum, small);

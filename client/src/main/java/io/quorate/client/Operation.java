@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A write of one key with its options, or a check or read of one in a batch. Immutable.
@@ -27,6 +28,15 @@ public final class Operation {
    * Precedes the value of {@code ttl}, which nodes that would ignore a grace period then refuse.
    */
   static final String GRACED = "graced:";
+
+  /** A larger value costs more in Base64 than a request of its own. */
+  private static final int MAX_LISTED_VALUE_BYTES = 2 << 10;
+
+  /** A key of this length has at most 512 bytes. */
+  private static final int MAX_LISTED_KEY_CHARS = 170;
+
+  /** The field names of an item, and its times. */
+  private static final int ITEM_BYTES = 64;
 
   enum Kind {
     PUT,
@@ -247,6 +257,31 @@ public final class Operation {
     return hasCondition() || ttl.equals("keep") || hasLease() || kind == Kind.ADD;
   }
 
+  /** Whether a list of writes takes the operation. Its key is then known to be valid. */
+  boolean fitsInList() {
+    boolean plain =
+        kind == Kind.ADD
+            ? !hasCondition() && !hasLease()
+            : (kind == Kind.PUT || kind == Kind.DELETE) && !isConditional();
+    if (!plain
+        || value.length > MAX_LISTED_VALUE_BYTES
+        || key.isEmpty()
+        || key.length() > MAX_LISTED_KEY_CHARS) {
+      return false;
+    }
+    for (int i = 0; i < key.length(); i++) {
+      if (Character.isSurrogate(key.charAt(i))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** About the size of the operation in JSON. */
+  int itemBytes() {
+    return ITEM_BYTES + key.length() + value.length * 4 / 3;
+  }
+
   /** Whether the condition can never hold again once it has failed. */
   boolean failsForGood() {
     return !match.isEmpty() && !match.equals(ANY);
@@ -276,17 +311,26 @@ public final class Operation {
   }
 
   static Request toRequest(List<Operation> batch) {
+    return toRequest("/v1/batch", batch);
+  }
+
+  /** A null item is one that was withdrawn from a list. */
+  static Request toRequest(String path, List<? extends @Nullable Operation> items) {
     ByteArrayOutputStream body = new ByteArrayOutputStream();
     try (JsonGenerator json = JSON.createGenerator(body)) {
       json.writeStartArray();
-      for (Operation operation : batch) {
-        operation.writeItem(json);
+      for (Operation operation : items) {
+        if (operation == null) {
+          json.writeNull();
+        } else {
+          operation.writeItem(json);
+        }
       }
       json.writeEndArray();
     } catch (IOException unencodable) {
       throw new IllegalArgumentException(unencodable.getMessage(), unencodable);
     }
-    return Request.of("POST", "/v1/batch").withBody(body.toByteArray());
+    return Request.of("POST", path).withBody(body.toByteArray());
   }
 
   private void writeItem(JsonGenerator json) throws IOException {

@@ -53,7 +53,7 @@ public final class QuorateClient implements AutoCloseable {
     this.caller = new Caller(transport, router);
     this.timeout = timeout;
     this.calls = new Calls(idempotent);
-    this.dispatcher = new Dispatcher(transport, router, caller, timeout);
+    this.dispatcher = new Dispatcher(transport, router, caller, calls, timeout);
     this.cluster = new ClusterReader(transport, router, caller, timeout);
     this.watches = new Watches(caller, timeout);
     this.async = new AsyncClient(this, calls, dispatcher);

@@ -42,6 +42,8 @@ final class Scheduler {
   final ScheduledExecutorService loop;
   final RouteSearches routes;
 
+  private final Router router;
+  private final WriteGatherer gatherer;
   private final Predicate<Lane> isPipelined;
   private final Runnable onTaskEnded;
 
@@ -67,6 +69,7 @@ final class Scheduler {
       Transport transport,
       Router router,
       Caller caller,
+      Calls calls,
       Duration timeout,
       Predicate<Lane> isPipelined,
       Runnable onTaskEnded) {
@@ -77,6 +80,8 @@ final class Scheduler {
     this.pipelines = new Pipelines(transport);
     this.loop = pipelines.loop();
     this.routes = new RouteSearches(router, loop);
+    this.router = router;
+    this.gatherer = new WriteGatherer(this, calls);
   }
 
   /** Any thread may call this. */
@@ -108,13 +113,37 @@ final class Scheduler {
   }
 
   private void admit(Task<?> task) {
-    if (task.origin == Task.Origin.BLOCKING) {
+    if (task.carrier != null) {
+      return; // it has left in the same list as its predecessor
+    }
+    if (!task.isLimited()) {
       ready.add(task);
       return;
     }
     LaneState lane = stateOf(task.lane);
     lane.waiting.add(task);
     fill(lane);
+  }
+
+  /** Lets a task run ahead of its turn, if its lane has capacity. */
+  boolean tryEnterLane(Task<?> task) {
+    if (!task.isLimited()) {
+      return true;
+    }
+    LaneState lane = stateOf(task.lane);
+    boolean enters = lane.running < Pipelines.PIPELINED_CAPACITY;
+    lane.running += enters ? 1 : 0;
+    return enters;
+  }
+
+  /** Undoes {@link #tryEnterLane}. */
+  void leaveLane(Task<?> task) {
+    leaveLane(task, false, 0);
+    startReady();
+  }
+
+  boolean takesLists(Lane lane) {
+    return router.acceptsLists() && isPipelined.test(lane);
   }
 
   private LaneState stateOf(Lane lane) {
@@ -142,7 +171,10 @@ final class Scheduler {
     starting = true;
     try {
       while (!ready.isEmpty()) {
-        ready.remove().start();
+        Task<?> task = ready.remove();
+        if (!gatherer.offer(task)) {
+          task.start();
+        }
       }
     } finally {
       starting = false;
@@ -151,6 +183,10 @@ final class Scheduler {
 
   /** Ends a task with a value or a failure, and starts those that have waited for it. */
   <T> void finish(Task<T> task, @Nullable T value, @Nullable Throwable failure) {
+    if (task.origin == Task.Origin.LIST) {
+      task.complete(value, failure);
+      return;
+    }
     if (task.fallback != null && failure instanceof RejectedException) {
       leaveLane(task, true, System.nanoTime());
       admit(task.fallback.get());
@@ -166,7 +202,7 @@ final class Scheduler {
     leaveLane(task, served, progressNanos);
     onTaskEnded.run();
     switch (task.origin) {
-      case BLOCKING -> task.complete(value, failure);
+      case BLOCKING, LIST -> task.complete(value, failure);
       case NESTED -> Callbacks.SHARED.executeFirst(() -> task.complete(value, failure));
       case ASYNC -> {
         if (completions.isEmpty() && awaitedCompletions.isEmpty()) {
@@ -186,7 +222,7 @@ final class Scheduler {
   }
 
   private void leaveLane(Task<?> task, boolean served, long progressNanos) {
-    if (task.origin != Task.Origin.BLOCKING) {
+    if (task.isLimited()) {
       LaneState lane = stateOf(task.lane);
       lane.running--;
       if (served) {

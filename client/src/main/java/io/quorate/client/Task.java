@@ -15,7 +15,11 @@ abstract sealed class Task<T> permits CallTask, JobTask {
     BLOCKING,
     ASYNC,
     /** An asynchronous call from a callback or a job, which may wait for the result. */
-    NESTED
+    NESTED,
+    /**
+     * The {@link WriteGatherer}, on the loop. The list's members count as open calls, not the list.
+     */
+    LIST
   }
 
   /** If the application completes or cancels this future, nothing more is sent. */
@@ -33,6 +37,9 @@ abstract sealed class Task<T> permits CallTask, JobTask {
 
   /** Creates the task that replaces this one if the cluster rejects it. Usually null. */
   @Nullable Supplier<Task<T>> fallback;
+
+  /** The list that carries the task's write at present; else null. */
+  @Nullable CallTask<?> carrier;
 
   /** When the timeout began to run. */
   long startNanos;
@@ -57,6 +64,11 @@ abstract sealed class Task<T> permits CallTask, JobTask {
 
   /** Starts the task, which eventually calls {@link Scheduler#finish} once. */
   abstract void start();
+
+  /** Whether the task counts towards the capacity of its lane while it runs. */
+  final boolean isLimited() {
+    return origin == Origin.ASYNC || origin == Origin.NESTED;
+  }
 
   /** Starts the timeout no earlier than this. A wait behind calls that succeed is no failure. */
   final void deferTimeout(long progressNanos) {

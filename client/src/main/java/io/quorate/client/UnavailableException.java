@@ -30,6 +30,10 @@ public final class UnavailableException extends NotAppliedException {
         "the call has timed out behind others that the cluster has not served");
   }
 
+  UnavailableException copy() {
+    return new UnavailableException(String.valueOf(getMessage()), diagnosis);
+  }
+
   /** The likely cause. */
   public Diagnosis diagnosis() {
     return diagnosis;

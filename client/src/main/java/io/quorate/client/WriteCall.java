@@ -11,14 +11,18 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** One write, through all of its attempts. Decides what is known about its outcome. */
-final class WriteCall<T> implements Call<T> {
+sealed class WriteCall<T> implements Call<T> permits ListCall {
   private enum KeyKind {
     SEQUENCED,
     RANDOM,
     NONE
   }
 
-  private final Request request;
+  /** Null until an attempt needs it, for a write that may travel in a list instead. */
+  private @Nullable Request request;
+
+  private @Nullable ListItem<T> item;
+  private final Quorum quorum;
   private final ResponseShape shape;
   private final List<Operation> operations;
   private final Lane lane;
@@ -60,11 +64,59 @@ final class WriteCall<T> implements Call<T> {
       IdempotencyKeys keys,
       boolean idempotent,
       Function<DecodedResponse, T> result) {
-    this.request = quorum.applyTo(request);
+    this(
+        Lane.ofWrite(
+            request.body().length,
+            operations.size() != 1 || operations.get(0).isConditional(),
+            quorum),
+        shape,
+        operations,
+        quorum,
+        keys,
+        idempotent,
+        result);
+    this.request = request;
+  }
+
+  /** Prepares a write that may travel in a list. The result converts a response of its own. */
+  WriteCall(
+      ListItem<T> item,
+      IdempotencyKeys keys,
+      boolean idempotent,
+      Function<DecodedResponse, T> result) {
+    this(
+        Lane.ofWrite(0, item.operation().isConditional(), item.quorum()),
+        ResponseShape.WRITE,
+        List.of(item.operation()),
+        item.quorum(),
+        keys,
+        idempotent,
+        result);
+    this.item = item;
+  }
+
+  /** Prepares a list, which overrides {@link #newRequest}. */
+  WriteCall(
+      Lane lane,
+      Quorum quorum,
+      IdempotencyKeys keys,
+      boolean idempotent,
+      Function<DecodedResponse, T> result) {
+    this(lane, ResponseShape.WRITE, List.of(), quorum, keys, idempotent, result);
+  }
+
+  private WriteCall(
+      Lane lane,
+      ResponseShape shape,
+      List<Operation> operations,
+      Quorum quorum,
+      IdempotencyKeys keys,
+      boolean idempotent,
+      Function<DecodedResponse, T> result) {
+    this.lane = lane;
     this.shape = shape;
     this.operations = operations;
-    this.lane =
-        Lane.ofWrite(request, operations.size() != 1 || operations.get(0).isConditional(), quorum);
+    this.quorum = quorum;
     this.keys = keys;
     this.kind = idempotent ? KeyKind.SEQUENCED : KeyKind.NONE;
     this.result = result;
@@ -74,11 +126,13 @@ final class WriteCall<T> implements Call<T> {
   WriteCall<T> guardedByLock() {
     kind = KeyKind.SEQUENCED;
     guarded = true;
+    item = null;
     return this;
   }
 
   WriteCall<T> withoutKey() {
     kind = KeyKind.NONE;
+    item = null;
     return this;
   }
 
@@ -108,7 +162,25 @@ final class WriteCall<T> implements Call<T> {
 
   @Override
   public int bytes() {
-    return request.body().length;
+    return request == null ? operations.get(0).itemBytes() : request.body().length;
+  }
+
+  @Override
+  public @Nullable ListItem<T> item() {
+    return item;
+  }
+
+  /** Whether an attempt has been applied, or may still be. */
+  final boolean isInDoubt() {
+    return inDoubt;
+  }
+
+  /** The request of an attempt, without its quorum and its idempotency key. */
+  Request newRequest(Attempts attempts) {
+    if (request == null) {
+      request = operations.get(0).toRequest();
+    }
+    return request;
   }
 
   @Override
@@ -126,6 +198,7 @@ final class WriteCall<T> implements Call<T> {
     if (needsTransactions && !inDoubt && !attempts.mayUseTransactions()) {
       throw new RejectedException(409, DecodedResponse.TRANSACTIONS_UNSUPPORTED);
     }
+    Request plain = quorum.applyTo(newRequest(attempts));
     if (idempotencyKey == null && kind == KeyKind.SEQUENCED) {
       idempotencyKey = attempts.clusterAcceptsSequences() ? keys.nextSequenced(slot) : null;
       kind = idempotencyKey == null ? KeyKind.RANDOM : kind;
@@ -134,7 +207,7 @@ final class WriteCall<T> implements Call<T> {
       idempotencyKey = keys.nextRandom();
       kind = idempotencyKey == null ? KeyKind.NONE : kind;
     }
-    return idempotencyKey == null ? request : request.withHeader("Idempotency-Key", idempotencyKey);
+    return idempotencyKey == null ? plain : plain.withHeader("Idempotency-Key", idempotencyKey);
   }
 
   @Override
@@ -247,7 +320,7 @@ final class WriteCall<T> implements Call<T> {
     return inDoubt && !settled ? unknown(String.valueOf(reason.getMessage())) : reason;
   }
 
-  private static UnknownOutcomeException unknown(String reason) {
+  static UnknownOutcomeException unknown(String reason) {
     return new UnknownOutcomeException("the write may or may not be applied: " + reason);
   }
 }

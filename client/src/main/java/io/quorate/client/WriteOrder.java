@@ -52,6 +52,18 @@ final class WriteOrder {
       }
     }
 
+    /** Whether all earlier writes of the same keys have ended. */
+    boolean isReleased() {
+      return predecessors == 0;
+    }
+
+    /** The write that waits for this one, if neither is in any other order; else null. */
+    @Nullable Task<?> soleSuccessor() {
+      return successors.size() == 1 && successors.get(0).predecessors == 1
+          ? successors.get(0).task
+          : null;
+    }
+
     /** Ends the write, and passes on those that have waited only for it. */
     void leave(long progressNanos, Consumer<Task<?>> released) {
       if (keys != null) {

@@ -51,6 +51,9 @@ final class ManualNode implements AutoCloseable {
   /** The headers of the status response. */
   volatile String statusFields = KEEP_ALIVE;
 
+  /** The fields of the status that report what the cluster accepts. */
+  volatile String features = "'sequenced_writes':true";
+
   /** The status is sent once this has completed. */
   volatile CompletableFuture<Void> started = CompletableFuture.completedFuture(null);
 
@@ -110,7 +113,7 @@ final class ManualNode implements AutoCloseable {
         if (line.startsWith("GET /v1/status ")) {
           started.join();
           request.respond(
-              200, statusFields, "{'role':'leader','incarnation':'1','sequenced_writes':true}");
+              200, statusFields, "{'role':'leader','incarnation':'1'," + features + "}");
         } else {
           requests.add(request);
         }

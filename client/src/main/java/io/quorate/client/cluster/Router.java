@@ -89,6 +89,9 @@ public final class Router {
   /** Written under this. */
   private volatile boolean acceptsTransactions;
 
+  /** Written under this. */
+  private volatile boolean acceptsLists;
+
   public Router(Transport transport, List<NodeUrl> nodes) {
     this.transport = transport;
     this.given = nodes.stream().map(Candidate::given).toList();
@@ -117,6 +120,14 @@ public final class Router {
   /** Whether the cluster has reported that it accepts check, get and add in batches. */
   public boolean acceptsTransactions() {
     return acceptsTransactions;
+  }
+
+  /**
+   * Whether the cluster has reported that it accepts lists of writes, and sequences. An operator
+   * turns sequences off to keep a downgrade possible, which a list would end.
+   */
+  public boolean acceptsLists() {
+    return acceptsLists && acceptsSequences;
   }
 
   /** The leader if the client can reach it, or else another node. */
@@ -159,6 +170,7 @@ public final class Router {
             || (acceptsSequences && !route.leader());
     acceptsTransactions =
         node.status().getBoolean("transactions", false) || (acceptsTransactions && !route.leader());
+    acceptsLists = node.status().getBoolean("write_lists", false);
     boolean wasProvisional = toLeader.getAndSet(route) != null && provisional;
     provisional = !route.leader() || (!acceptsSequences && node.status().has("sequenced_writes"));
     long backoffNanos = wasProvisional ? 2 * refreshNanos : FIRST_REFRESH.toNanos();

@@ -52,6 +52,11 @@ public final class Exchange {
     return !done;
   }
 
+  /** Whether the node may have seen the request, and its response is still awaited. */
+  public boolean isInFlight() {
+    return sent && !done;
+  }
+
   boolean isDone() {
     return done;
   }

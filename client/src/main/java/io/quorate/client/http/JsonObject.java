@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** A JSON object in a response. A field that is null or of another type counts as missing. */
@@ -46,7 +47,7 @@ public final class JsonObject {
     for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
       switch (parser.nextToken()) {
         case START_OBJECT -> object.fields.put(name, readObject(parser));
-        case START_ARRAY -> object.fields.put(name, readObjects(parser));
+        case START_ARRAY -> object.fields.put(name, readArray(parser));
         case VALUE_STRING -> object.fields.put(name, parser.getText());
         case VALUE_NUMBER_INT -> object.fields.put(name, parser.getLongValue());
         case VALUE_TRUE, VALUE_FALSE -> object.fields.put(name, parser.getBooleanValue());
@@ -57,9 +58,26 @@ public final class JsonObject {
     return object;
   }
 
+  /** An array that begins with an integer or null is one of numbers, and any other of objects. */
+  private static Object readArray(JsonParser parser) throws IOException {
+    JsonToken first = parser.nextToken();
+    return first == JsonToken.VALUE_NUMBER_INT || first == JsonToken.VALUE_NULL
+        ? readLongs(parser)
+        : readObjects(parser);
+  }
+
+  private static long[] readLongs(JsonParser parser) throws IOException {
+    LongStream.Builder numbers = LongStream.builder();
+    for (; !parser.hasToken(JsonToken.END_ARRAY); parser.nextToken()) {
+      numbers.add(parser.hasToken(JsonToken.VALUE_NUMBER_INT) ? parser.getLongValue() : 0);
+      parser.skipChildren();
+    }
+    return numbers.build().toArray();
+  }
+
   private static JsonObject[] readObjects(JsonParser parser) throws IOException {
     List<JsonObject> objects = new ArrayList<>();
-    while (parser.nextToken() != JsonToken.END_ARRAY) {
+    for (; !parser.hasToken(JsonToken.END_ARRAY); parser.nextToken()) {
       if (parser.isExpectedStartObjectToken()) {
         objects.add(readObject(parser));
       } else {
@@ -79,7 +97,7 @@ public final class JsonObject {
   }
 
   public boolean isArray(String name) {
-    return fields.get(name) instanceof JsonObject[];
+    return fields.get(name) instanceof JsonObject[] || fields.get(name) instanceof long[];
   }
 
   public @Nullable String getString(String name) {
@@ -101,5 +119,10 @@ public final class JsonObject {
   /** The objects in an array; empty if it is missing. */
   public List<JsonObject> getObjects(String name) {
     return fields.get(name) instanceof JsonObject[] objects ? List.of(objects) : List.of();
+  }
+
+  /** The integers in an array, with 0 for anything else; empty if it is missing. Not a copy. */
+  public long[] getLongs(String name) {
+    return fields.get(name) instanceof long[] numbers ? numbers : new long[0];
   }
 }

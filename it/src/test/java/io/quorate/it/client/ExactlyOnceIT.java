@@ -63,7 +63,9 @@ final class ExactlyOnceIT {
 
   private void run(int rounds, int writesPerFault) throws IOException {
     Cluster cluster = startBehindProxies();
-    try (var load = new CreateLoad(proxies.stream().map(LossyProxy::url).toList(), WINDOW)) {
+    try (var load =
+        new CreateLoad(
+            proxies.stream().map(LossyProxy::url).toList(), WINDOW, /* withLists= */ true)) {
       for (int round = 0; round < rounds; round++) {
         writeAcross(load, writesPerFault, () -> {});
 

@@ -11,7 +11,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 
-/** A TCP proxy that can lose the confirmation of a write, together with its connection. */
+/** A TCP proxy that can lose the confirmation of a list of writes, together with its connection. */
 final class LossyProxy implements AutoCloseable {
 
   private final ServerSocket listening =
@@ -61,7 +61,7 @@ final class LossyProxy implements AutoCloseable {
       to.setTcpNoDelay(true);
       InputStream in = from.getInputStream();
       for (int bytes = in.read(buffer); bytes >= 0; bytes = in.read(buffer)) {
-        if (new String(buffer, 0, bytes, StandardCharsets.ISO_8859_1).contains("\"acks\"")
+        if (new String(buffer, 0, bytes, StandardCharsets.ISO_8859_1).contains("\"versions\"")
             && loses.getAsBoolean()) {
           return;
         }

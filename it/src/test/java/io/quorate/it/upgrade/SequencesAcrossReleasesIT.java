@@ -155,7 +155,9 @@ final class SequencesAcrossReleasesIT {
     Cluster cluster =
         Releases.start(
             nodes, Release.V1_0, Release.V1_0, Releases.PLAN.everywhere("MAX_CLIENT_SLOTS", "0"));
-    try (var load = new CreateLoad(cluster.nodes().stream().map(NodeHandle::url).toList(), 4)) {
+    try (var load =
+        new CreateLoad(
+            cluster.nodes().stream().map(NodeHandle::url).toList(), 4, /* withLists= */ false)) {
       for (Release release : List.of(Release.THIS, Release.V1_0)) {
         load.add(5_000);
         cluster = Releases.changeAll(cluster, release);

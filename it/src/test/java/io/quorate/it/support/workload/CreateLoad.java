@@ -5,25 +5,33 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.client.KeyValue;
 import io.quorate.client.Operation;
 import io.quorate.client.QuorateClient;
+import io.quorate.client.Quorum;
 import io.quorate.client.Revision;
+import io.quorate.client.WriteResult;
 import io.quorate.it.support.client.Access;
 import io.quorate.it.support.util.Eventually;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 
 /**
- * Creates distinct keys through the Java client, many at a time. Each write requires its key to be
- * absent, so a retry that is executed again fails.
+ * Writes through the Java client, many at a time, in ways that show a retry that is executed again
+ * or out of order. A write creates a key that must be absent. With lists, two writes in three
+ * instead overwrite or increment a few keys.
  */
 public final class CreateLoad implements AutoCloseable {
 
   private static final String PREFIX = "once/";
 
+  private static final int HOT_KEYS = 7;
+
+  private final int kinds;
   private final QuorateClient client;
   private final Semaphore free;
   private final Map<Integer, Revision> confirmed = new ConcurrentHashMap<>();
@@ -37,7 +45,8 @@ public final class CreateLoad implements AutoCloseable {
   private volatile boolean closed;
 
   /** Keeps up to {@code window} writes open. */
-  public CreateLoad(List<String> urls, int window) {
+  public CreateLoad(List<String> urls, int window, boolean withLists) {
+    this.kinds = withLists ? 3 : 1;
     this.client =
         QuorateClient.builder(urls.toArray(String[]::new))
             .credentials(Access.adminCredentials().forClient())
@@ -50,19 +59,43 @@ public final class CreateLoad implements AutoCloseable {
   private void send() {
     for (int next = 0; awaitTurn(); next++) {
       int number = next;
-      client
-          .async()
-          .write(Operation.put(PREFIX + number, Integer.toString(number)).ifAbsent())
+      start(number)
           .whenComplete(
-              (result, failure) -> {
+              (revision, failure) -> {
                 if (failure == null) {
-                  confirmed.put(number, result.revision());
+                  confirmed.put(number, revision);
                 } else {
                   failures.add(failure);
                 }
                 free.release();
               });
     }
+  }
+
+  private CompletableFuture<Revision> start(int number) {
+    String text = Integer.toString(number);
+    int turn = number / kinds;
+    return switch (number % kinds) {
+      case 0 ->
+          client
+              .async()
+              .write(Operation.put(PREFIX + number, text).ifAbsent())
+              .thenApply(WriteResult::revision);
+      case 1 -> client.async().put(hotKey(number), text).thenApply(WriteResult::revision);
+      default ->
+          client
+              .async()
+              .increment(hotKey(number), 1, Quorum.DEFAULT)
+              .thenApply(
+                  sum -> {
+                    assertThat(sum).isEqualTo(turn / HOT_KEYS + 1);
+                    return Revision.NONE;
+                  });
+    };
+  }
+
+  private String hotKey(int number) {
+    return "hot/" + number % (kinds * HOT_KEYS);
   }
 
   private boolean awaitTurn() {
@@ -96,7 +129,19 @@ public final class CreateLoad implements AutoCloseable {
       assertThat(entry.revision()).isEqualTo(confirmed.get(Integer.valueOf(entry.text())));
       found++;
     }
-    assertThat(found).isEqualTo(total);
+    assertThat(found).isEqualTo((total + kinds - 1) / kinds);
+    for (int number = 1; kinds > 1 && number < total; number += kinds) {
+      int next = number + kinds * HOT_KEYS;
+      if (next < total) {
+        assertThat(
+                Objects.requireNonNull(confirmed.get(next))
+                    .isAfter(Objects.requireNonNull(confirmed.get(number))))
+            .isTrue();
+      } else {
+        assertThat(client.get(hotKey(number)).orElseThrow().revision())
+            .isEqualTo(confirmed.get(number));
+      }
+    }
   }
 
   @Override

@@ -1,0 +1,14 @@
+package io.quorate.client;
+
+/**
+ * A write that may travel in a list with others.
+ *
+ * @param result converts the item's confirmation
+ */
+record ListItem<T>(Operation operation, Quorum quorum, Converter<T> result) {
+
+  interface Converter<T> {
+    /** The sum is 0 unless the item is an add. */
+    T convert(WriteResult write, long sum);
+  }
+}
