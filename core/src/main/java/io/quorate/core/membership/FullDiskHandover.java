@@ -16,25 +16,17 @@ import io.quorate.core.state.NodeState;
  */
 public final class FullDiskHandover {
 
-  private static final int SWITCHOVER_TIMEOUTS = 2;
-
-  /** A switchover holds all writes, so the pause after each attempt doubles, up to this often. */
   private static final int MAX_DOUBLINGS = 4;
 
-  /** Earlier attempts are forgotten this many link timeouts after the last. */
   private static final int FORGET_TIMEOUTS = 4 << MAX_DOUBLINGS;
 
   private final RoleManager roles;
   private final NodeState state;
-  private final Switchover switchover;
+  private final SwitchoverBackoff backoff;
   private final NodeListener listener;
-  private final long linkTimeoutNanos;
 
   /** Since when a handover has been called for without interruption. */
   private long dueSinceNanos = Long.MAX_VALUE;
-
-  private int doublings;
-  private long attemptNanos;
 
   public FullDiskHandover(
       RoleManager roles,
@@ -44,9 +36,11 @@ public final class FullDiskHandover {
       LeaderLimits limits) {
     this.roles = roles;
     this.state = state;
-    this.switchover = switchover;
+
     this.listener = listener;
-    this.linkTimeoutNanos = limits.linkTimeoutNanos();
+    this.backoff =
+        new SwitchoverBackoff(
+            switchover, limits.linkTimeoutNanos(), 1, MAX_DOUBLINGS, FORGET_TIMEOUTS);
   }
 
   /**
@@ -62,16 +56,10 @@ public final class FullDiskHandover {
       return;
     }
     dueSinceNanos = Math.min(dueSinceNanos, nowNanos);
-    if (nowNanos - attemptNanos > FORGET_TIMEOUTS * linkTimeoutNanos) {
-      doublings = 0;
-    }
-    if (nowNanos - dueSinceNanos >= linkTimeoutNanos << doublings) {
+    if (nowNanos - dueSinceNanos >= backoff.waitNanos(nowNanos)) {
       dueSinceNanos = Long.MAX_VALUE;
-      doublings = Math.min(doublings + 1, MAX_DOUBLINGS);
-      attemptNanos = nowNanos;
       listener.onMoveFromFullDisk();
-      switchover.begin(
-          target, nowNanos + SWITCHOVER_TIMEOUTS * linkTimeoutNanos, outcome -> {}, nowNanos);
+      backoff.attempt(target, nowNanos);
     }
   }
 

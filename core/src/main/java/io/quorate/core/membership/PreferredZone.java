@@ -23,20 +23,15 @@ public final class PreferredZone {
 
   private static final int MAX_DOUBLINGS = 6;
 
-  /** Earlier attempts are forgotten this many link timeouts after the last. */
   private static final int FORGET_TIMEOUTS = 2 * (WAIT_TIMEOUTS << MAX_DOUBLINGS);
-
-  private static final int SWITCHOVER_TIMEOUTS = 2;
 
   private final RoleManager roles;
   private final NodeState state;
-  private final Switchover switchover;
+  private final SwitchoverBackoff backoff;
   private final NodeListener listener;
   private final long linkTimeoutNanos;
 
   private String zone = "";
-  private int doublings;
-  private long attemptNanos;
 
   /** The leadership to which the following fields belong. */
   private Leadership observed = Leadership.NONE;
@@ -60,9 +55,12 @@ public final class PreferredZone {
       LeaderLimits limits) {
     this.roles = roles;
     this.state = state;
-    this.switchover = switchover;
+
     this.listener = listener;
     this.linkTimeoutNanos = limits.linkTimeoutNanos();
+    this.backoff =
+        new SwitchoverBackoff(
+            switchover, linkTimeoutNanos, WAIT_TIMEOUTS, MAX_DOUBLINGS, FORGET_TIMEOUTS);
   }
 
   /**
@@ -72,9 +70,9 @@ public final class PreferredZone {
    */
   public void tick(boolean busy, long nowNanos) {
     String preferred = state.zoneSettings().leaderZone();
-    if (!preferred.equals(zone) || nowNanos - attemptNanos > FORGET_TIMEOUTS * linkTimeoutNanos) {
+    if (!preferred.equals(zone)) {
       zone = preferred;
-      doublings = 0;
+      backoff.reset();
     }
     if (zone.isEmpty()
         || busy
@@ -89,11 +87,8 @@ public final class PreferredZone {
     int target = steadyFollower(leader, nowNanos);
     if (target != JointConfig.NO_NODE && leader.followers().failuresTolerated(nowNanos) >= 0) {
       observed = Leadership.NONE;
-      doublings = Math.min(doublings + 1, MAX_DOUBLINGS);
-      attemptNanos = nowNanos;
       listener.onMoveToZone(zone);
-      switchover.begin(
-          target, nowNanos + SWITCHOVER_TIMEOUTS * linkTimeoutNanos, outcome -> {}, nowNanos);
+      backoff.attempt(target, nowNanos);
     }
   }
 
@@ -112,7 +107,7 @@ public final class PreferredZone {
 
   /** A follower that has been eligible for long enough; {@link JointConfig#NO_NODE} if none has. */
   private int steadyFollower(Leader leader, long nowNanos) {
-    long waitNanos = (WAIT_TIMEOUTS * linkTimeoutNanos) << doublings;
+    long waitNanos = backoff.waitNanos(nowNanos);
     Followers followers = leader.followers();
     int steady = JointConfig.NO_NODE;
     for (int follower = followers.sizeWithLearner() - 1; follower >= 0; follower--) {
