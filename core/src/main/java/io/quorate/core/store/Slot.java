@@ -13,17 +13,19 @@ import org.jspecify.annotations.Nullable;
  * writes; any thread reads.
  *
  * <p>A slot lives as long as its key. A small value is <em>packed</em> into the array of the key,
- * and a later value of the same length overwrites it there. So a large store consists of few
- * objects, and updating it leaves the collector nothing to move. Everything else is an {@link
- * Entry} that the slot refers to: a large or leased value, one with a grace period, a tombstone, or
- * a write that is not yet visible to all readers.
+ * and a later value of the same length overwrites it there. For another length, the slot trades its
+ * array for one of the {@link SpareArrays}. So a large store consists of few objects, and updating
+ * it leaves the collector nothing to move. Everything else is an {@link Entry} that the slot refers
+ * to: a large or leased value, one with a grace period, a tombstone, or a write that is not yet
+ * visible to all readers.
  *
  * <pre>
  *   bytes   | key | value | only if it expires: time i64, quorum u8 |
  * </pre>
  *
  * <p>Readers take no lock. While the owner packs an entry, they find that entry. A reader that
- * began earlier notices that the version has changed, and starts over.
+ * began earlier notices that the version or the array has changed, and starts over. That also goes
+ * for readers of the key, because another slot may have the array by then.
  */
 final class Slot implements Comparable<Slot> {
   /** Each read copies a packed value, which would cost more than it saves above this length. */
@@ -33,7 +35,10 @@ final class Slot implements Comparable<Slot> {
 
   private final char keyLength;
 
-  /** Begins with the key. Invariant: the versions that are packed into one array increase. */
+  /**
+   * Begins with the key. An array that holds only the key may be shared, and is never written.
+   * Invariant: the versions that this slot packs into one array increase.
+   */
   private volatile byte[] bytes;
 
   /** The entry, or the epoch of the packed value; null if the slot only stands for its key. */
@@ -51,8 +56,20 @@ final class Slot implements Comparable<Slot> {
   }
 
   Key key() {
-    byte[] current = bytes;
-    return new Key(current.length == keyLength ? current : Arrays.copyOf(current, keyLength));
+    while (true) {
+      long seenVersion = version;
+      byte[] seen = bytes;
+      byte[] key = seen.length == keyLength ? seen : Arrays.copyOf(seen, keyLength);
+      if (isStill(seen, seenVersion)) {
+        return new Key(key);
+      }
+    }
+  }
+
+  /** Whether what was just read from this array is the slot's key. */
+  private boolean isStill(byte[] seen, long seenVersion) {
+    VarHandle.acquireFence();
+    return bytes == seen && version == seenVersion;
   }
 
   /** The entry, which is a copy if its value is packed. */
@@ -124,14 +141,14 @@ final class Slot implements Comparable<Slot> {
   }
 
   /** Stores an entry that has no other entry behind it, in as little memory as possible. */
-  void store(Entry entry) {
+  void store(Entry entry, SpareArrays spares) {
     state = entry;
     byte[] value = entry.value();
     if (value == null
         || value.length > MAX_PACKED_BYTES
         || entry instanceof Entry.Leased
         || entry instanceof Entry.WithGrace) {
-      bytes = key().bytes();
+      moveTo(key().bytes(), spares);
       return;
     }
     VarHandle.storeStoreFence();
@@ -141,8 +158,11 @@ final class Slot implements Comparable<Slot> {
     int length = end + (expires ? EXPIRY_BYTES : 0);
     byte[] packed = bytes;
     if (packed.length != length || entry.version() <= version) {
-      packed = Arrays.copyOf(packed, length);
-      bytes = packed;
+      // A version that goes back needs an array that no reader has seen.
+      byte[] next = entry.version() <= version ? new byte[length] : spares.take(length);
+      System.arraycopy(packed, 0, next, 0, keyLength);
+      moveTo(next, spares);
+      packed = next;
     }
     System.arraycopy(value, 0, packed, keyLength, value.length);
     if (entry instanceof Entry.Expiring expiring) {
@@ -153,17 +173,35 @@ final class Slot implements Comparable<Slot> {
     state = entry.sharedEpoch();
   }
 
+  private void moveTo(byte[] next, SpareArrays spares) {
+    byte[] old = bytes;
+    bytes = next;
+    if (old.length > keyLength) {
+      VarHandle.storeStoreFence();
+      spares.add(old);
+    }
+  }
+
   @Override
   public int compareTo(Slot other) {
-    return Arrays.compareUnsigned(bytes, 0, keyLength, other.bytes, 0, other.keyLength);
+    while (true) {
+      long ownVersion = version;
+      byte[] own = bytes;
+      long otherVersion = other.version;
+      byte[] theirs = other.bytes;
+      int order = Arrays.compareUnsigned(own, 0, keyLength, theirs, 0, other.keyLength);
+      if (isStill(own, ownVersion) && other.isStill(theirs, otherVersion)) {
+        return order;
+      }
+    }
   }
 
   @Override
   public boolean equals(Object other) {
-    return other instanceof Slot slot
-        && Arrays.equals(bytes, 0, keyLength, slot.bytes, 0, slot.keyLength);
+    return other instanceof Slot slot && keyLength == slot.keyLength && compareTo(slot) == 0;
   }
 
+  /** Only the owner hashes a slot that is in the store. */
   @Override
   public int hashCode() {
     byte[] current = bytes;

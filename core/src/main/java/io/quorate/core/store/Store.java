@@ -56,6 +56,7 @@ public final class Store {
    */
   private final KeyIndex index = new KeyIndex();
 
+  private final SpareArrays spares = new SpareArrays(this::sizeBytes);
   private final ChangedKeys changes = new ChangedKeys();
 
   /** When values expire. Only the owner uses it. */
@@ -331,7 +332,7 @@ public final class Store {
     Slot slot = slots.get(mutation.key());
     if (slot != null && copies.isEmpty() && slot.isPlainUpdate(mutation)) {
       // No size or index changes, so the old value need not be copied out of the slot.
-      slot.store(entryOf(mutation));
+      slot.store(entryOf(mutation), spares);
       changes.record(mutation.key());
       return true;
     }
@@ -340,7 +341,7 @@ public final class Store {
       return false;
     }
     Entry entry = entryOf(mutation);
-    replace(mutation.key(), slot, held, entry, entry).store(entry);
+    replace(mutation.key(), slot, held, entry, entry).store(entry, spares);
     return true;
   }
 
@@ -362,7 +363,7 @@ public final class Store {
       }
     }
     reveal(newer);
-    staged.forEach(each -> each.slot().store(each.entry()));
+    staged.forEach(each -> each.slot().store(each.entry(), spares));
     return newer;
   }
 
@@ -378,7 +379,7 @@ public final class Store {
   public void put(Mutation mutation) {
     Slot slot = slots.get(mutation.key());
     Entry entry = entryOf(mutation);
-    replace(mutation.key(), slot, entryIn(slot), entry, entry).store(entry);
+    replace(mutation.key(), slot, entryIn(slot), entry, entry).store(entry, spares);
   }
 
   /**
@@ -455,10 +456,10 @@ public final class Store {
   }
 
   /** Packs the slot's entry if it is confirmed, and so has no other one behind it. */
-  private static void settle(Slot slot) {
+  private void settle(Slot slot) {
     Entry held = slot.read();
     if (held.isConfirmed()) {
-      slot.store(held);
+      slot.store(held, spares);
     }
   }
 

@@ -14,6 +14,7 @@ final class SlotTest {
   private static final Entry.Epoch EPOCH = new Entry.Epoch(3);
 
   private final Slot slot = new Slot(KEY);
+  private final SpareArrays spares = new SpareArrays(() -> Long.MAX_VALUE);
 
   private static Entry entry(int length, long version, Attributes attributes) {
     return Entry.of(filled(length, version), EPOCH, version, attributes);
@@ -37,7 +38,7 @@ final class SlotTest {
       Entry stored =
           entry(lengths[random.nextInt(lengths.length)], random.nextInt(1, 50), attributes);
       stored.setConfirmed(random.nextBoolean() ? stored : null);
-      slot.store(stored);
+      slot.store(stored, spares);
       Entry read = slot.read();
       assertThat(read.value()).isEqualTo(stored.value());
       assertThat(read.revision()).isEqualTo(stored.revision());
@@ -50,21 +51,21 @@ final class SlotTest {
 
   @Test
   void entryThatWasReadIsUnaffectedByALaterValueOfTheSameLength() {
-    slot.store(entry(100, 1, Attributes.NONE));
+    slot.store(entry(100, 1, Attributes.NONE), spares);
     Entry first = slot.read();
-    slot.store(entry(100, 2, Attributes.NONE));
+    slot.store(entry(100, 2, Attributes.NONE), spares);
     assertThat(first.value()).isEqualTo(filled(100, 1));
   }
 
   /** Versions also go back, as when a snapshot of another leadership is installed. */
   @Test
   void readerNeverSeesPartsOfTwoWrites() {
-    slot.store(numbered(1));
+    slot.store(numbered(1), spares);
     CompletableFuture<Void> owner =
         CompletableFuture.runAsync(
             () -> {
               for (int write = 0; write < 500_000; write++) {
-                slot.store(numbered(1 + write % 50));
+                slot.store(numbered(1 + write % 50), spares);
               }
             });
     do {
@@ -74,6 +75,43 @@ final class SlotTest {
       assertThat(read.attributes()).isEqualTo(expected.attributes());
     } while (!owner.isDone());
     owner.join();
+  }
+
+  @Test
+  void readerNeverSeesTheKeyOrValueOfASlotThatTookItsArray() {
+    var other = new Slot(Key.of("KEY"));
+    var wanted = new Slot(KEY);
+    slot.store(entry(1, 1, Attributes.NONE), spares);
+    CompletableFuture<Void> owner =
+        CompletableFuture.runAsync(
+            () -> {
+              for (int version = 2; version < 500_000; version++) {
+                slot.store(entry(2 - version % 2, version, Attributes.NONE), spares);
+                other.store(entry(1 + version % 2, version + 100, Attributes.NONE), spares);
+              }
+            });
+    boolean intact;
+    do {
+      Entry read = slot.read();
+      intact =
+          wanted.equals(slot)
+              && slot.key().equals(KEY)
+              && Arrays.equals(read.value(), filled(2 - (int) read.version() % 2, read.version()));
+    } while (intact && !owner.isDone());
+    owner.join();
+    assertThat(intact).isTrue();
+  }
+
+  @Test
+  void spareArraysAreReusedWithinTheirShareOfTheStore() {
+    var limited = new SpareArrays(() -> 64 * 200);
+    byte[] first = new byte[100];
+    limited.add(first);
+    assertThat(limited.take(99)).hasSize(99);
+    assertThat(limited.take(100)).isSameAs(first);
+    limited.add(first);
+    limited.add(new byte[101]);
+    assertThat(limited.take(100)).isNotSameAs(first);
   }
 
   /** All these entries take an array of the same length. */
