@@ -1,6 +1,6 @@
 package io.quorate.core;
 
-import java.util.function.Consumer;
+import io.quorate.core.role.NodeListener;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FailStop {
 
-  private final Consumer<Throwable> listener;
+  private final NodeListener listener;
 
   /** The exception of the first step that failed; null while none has. */
   private @Nullable Throwable failure;
@@ -19,7 +19,7 @@ public final class FailStop {
   /** The number of steps on the call stack. */
   private int depth;
 
-  FailStop(Consumer<Throwable> listener) {
+  FailStop(NodeListener listener) {
     this.listener = listener;
   }
 
@@ -57,14 +57,16 @@ public final class FailStop {
   }
 
   void exit() {
-    depth--;
+    if (--depth == 0) {
+      listener.onStepEnded();
+    }
   }
 
   /** Stops the core for good. Only the first failure is reported. */
   public void fail(Throwable bug) {
     if (failure == null) {
       failure = bug;
-      listener.accept(bug);
+      listener.onFailure(bug);
     }
   }
 

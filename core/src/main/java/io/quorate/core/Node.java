@@ -65,6 +65,7 @@ public final class Node {
   private final CommitNotifier notifier;
   private final ClusterIdGuard guard;
   private final FailStop failStop;
+  private final IdleTime idleTime;
   private final Steps steps;
   private final ClientRequests clients;
   private final PeerMessages peers;
@@ -79,7 +80,7 @@ public final class Node {
       NodeSettings settings, NodeState state, Outbox outbox, NodeListener listener, long nowNanos) {
     this.settings = settings;
     this.state = state;
-    this.failStop = new FailStop(listener::onFailure);
+    this.failStop = new FailStop(listener);
     this.clock = new ClusterClock(settings.wall(), state.store(), nowNanos);
     this.persistence = new PersistenceWaits(state.disk());
     this.follower =
@@ -99,6 +100,7 @@ public final class Node {
     this.guard = new ClusterIdGuard(settings, state, roles, persistence);
     this.availability = new LeaderAvailability(roles, slot, follower);
     this.queue = new WriteQueue(availability, state, clock, settings.limits(), responses);
+    this.idleTime = new IdleTime(state, clock, roles, responses, queue);
     this.switchover = new Switchover(roles, state, slot, outbox, settings.limits());
     MembershipRules rules = new MembershipRules(settings.durable(), settings.initialMinimum());
     this.change = new MembershipChange(state, roles, slot, switchover, rules, settings.limits());
@@ -139,7 +141,10 @@ public final class Node {
         });
   }
 
-  /** Runs the timers. Call it every few milliseconds to tens of milliseconds. */
+  /**
+   * Runs the timers. Call it every few milliseconds to tens of milliseconds, or see {@link
+   * #idleNanos}.
+   */
   public void tick(long nowNanos) {
     failStop.run(
         () -> {
@@ -159,6 +164,16 @@ public final class Node {
             steps.advance(nowNanos);
           }
         });
+  }
+
+  /**
+   * For how long after a tick no other one is needed, unless a step comes in between; 0 or less if
+   * the node is busy.
+   */
+  public long idleNanos(long nowNanos) {
+    return slot.isOccupied() || change.isInProgress() || quorums.isInProgress()
+        ? 0
+        : idleTime.nanos(nowNanos);
   }
 
   /**

@@ -14,7 +14,6 @@ import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.VoteRequest;
 import io.quorate.core.role.NodeListener;
 import io.quorate.core.role.RoleState.CandidateRole;
-import io.quorate.core.role.RoleState.FollowerRole;
 import io.quorate.core.role.RoleState.LeaderRole;
 import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;
@@ -37,6 +36,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -81,6 +81,8 @@ public final class NodeDriver {
 
   /** The newest version at the previous tick. */
   private long tickedVersion;
+
+  private boolean ticking;
 
   /**
    * Does nothing before {@link #start}.
@@ -194,8 +196,14 @@ public final class NodeDriver {
     }
 
     @Override
+    public void onStepEnded() {
+      if (!ticking) {
+        ticker.wake();
+      }
+    }
+
+    @Override
     public void onTransition() {
-      ticker.setIdle(false);
       publisher.onTransition();
     }
 
@@ -267,6 +275,7 @@ public final class NodeDriver {
   private void tick() {
     try {
       long now = System.nanoTime();
+      ticking = true;
       long pausedNanos = ticker.pausedBefore(now);
       if (pausedNanos > 0) {
         core.onPaused(pausedNanos);
@@ -284,22 +293,22 @@ public final class NodeDriver {
         leading.tick(now);
       }
       export.poll(now);
-      ticker.setIdle(isIdle(now));
+      ticking = false;
+      ticker.scheduleNext(idleNanos(now));
       tickedVersion = core.state().lastVersion();
     } catch (Throwable bug) {
       core.failStop().fail(bug);
     }
   }
 
-  /**
-   * Whether this node only receives heartbeats, and its election timer cannot expire before the
-   * next idle tick.
-   */
-  private boolean isIdle(long nowNanos) {
-    return core.role() instanceof FollowerRole
-        && core.state().lastVersion() == tickedVersion
-        && watches.size() == 0
-        && (!isDurable() || core.hasLiveLeader(nowNanos + Ticker.IDLE_NANOS));
+  private long idleNanos(long nowNanos) {
+    if (core.state().lastVersion() != tickedVersion || watches.size() > 0) {
+      return 0;
+    }
+    // Followers that lose their leader together must not start their elections in step.
+    long earlyNanos =
+        core.role().isLeader() ? 0 : ThreadLocalRandom.current().nextLong(Ticker.INTERVAL_NANOS);
+    return core.idleNanos(nowNanos) - earlyNanos;
   }
 
   /**

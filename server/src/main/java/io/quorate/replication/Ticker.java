@@ -5,10 +5,12 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a node's timers, less often while the node is idle. Owned by the core's loop. */
+/**
+ * Runs a node's timers every few milliseconds, except while the node is idle. Each tick schedules
+ * the next. Owned by the core's loop.
+ */
 final class Ticker {
-  private static final long BUSY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
-  static final long IDLE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+  static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
   /** A tick that is less late was only delayed by other work. */
   private static final long MIN_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -19,8 +21,10 @@ final class Ticker {
   /** Null before the start and after the stop. */
   private @Nullable Future<?> task;
 
+  private long dueNanos;
+
+  /** Whether the last tick has scheduled the next one later than usual. */
   private boolean idle;
-  private long lastTickNanos = System.nanoTime();
 
   Ticker(EventLoop loop, Runnable tick) {
     this.loop = loop;
@@ -28,13 +32,12 @@ final class Ticker {
   }
 
   void start() {
-    task = loop.scheduleWithFixedDelay(tick, 0, BUSY_NANOS, TimeUnit.NANOSECONDS);
+    schedule(0);
   }
 
   /** For how long the loop was paused before this tick; 0 if the tick is about on time. */
   long pausedBefore(long tickNanos) {
-    long lateNanos = tickNanos - lastTickNanos - (idle ? IDLE_NANOS : BUSY_NANOS);
-    lastTickNanos = tickNanos;
+    long lateNanos = tickNanos - dueNanos;
     return lateNanos > MIN_PAUSE_NANOS ? lateNanos : 0;
   }
 
@@ -42,13 +45,29 @@ final class Ticker {
     return idle;
   }
 
-  void setIdle(boolean nowIdle) {
-    if (task != null && nowIdle != idle) {
-      idle = nowIdle;
-      task.cancel(false);
-      long intervalNanos = idle ? IDLE_NANOS : BUSY_NANOS;
-      task = loop.scheduleWithFixedDelay(tick, intervalNanos, intervalNanos, TimeUnit.NANOSECONDS);
+  /** Ends a tick, after which the node has nothing to do for this long. */
+  void scheduleNext(long idleNanos) {
+    idle = idleNanos > INTERVAL_NANOS;
+    reschedule(Math.max(idleNanos, INTERVAL_NANOS));
+  }
+
+  /** Something has happened, so the next tick comes no later than on a busy node. */
+  void wake() {
+    if (idle && dueNanos - System.nanoTime() > INTERVAL_NANOS) {
+      reschedule(INTERVAL_NANOS);
     }
+  }
+
+  private void reschedule(long delayNanos) {
+    if (task != null) {
+      task.cancel(false);
+      schedule(delayNanos);
+    }
+  }
+
+  private void schedule(long delayNanos) {
+    dueNanos = System.nanoTime() + delayNanos;
+    task = loop.schedule(tick, delayNanos, TimeUnit.NANOSECONDS);
   }
 
   void stop() {

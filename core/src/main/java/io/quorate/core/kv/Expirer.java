@@ -74,6 +74,11 @@ public final class Expirer {
     return Math.min(MAX_PENDING, Math.max(1, limits.waitingWrites() / WAITING_WRITES_PER_DELETE));
   }
 
+  /** Whether inherited keys without a lease may be left. */
+  public boolean isSearching() {
+    return searchedThrough != null;
+  }
+
   /** Listings get as large a share of the pending writes as the schedule. */
   public boolean mayDeleteAhead() {
     return deletes.pendingKeys() < 2 * maxPending();

@@ -51,6 +51,10 @@ public final class WriteQueue {
     return queued.places();
   }
 
+  public boolean isEmpty() {
+    return queued.isEmpty();
+  }
+
   /** As {@code ClientRequests.propose}. */
   public void submit(WriteRequest request, long nowNanos) {
     if (!queued.isEmpty() || dispatcher.isLogBusy()) {

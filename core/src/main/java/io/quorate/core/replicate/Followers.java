@@ -452,4 +452,18 @@ public final class Followers {
   public int available(long nowNanos) {
     return count(follower -> follower.entered && isConnected(follower, nowNanos));
   }
+
+  /**
+   * The time until a heartbeat is due; 0 unless all followers stream and have replied to the last.
+   */
+  public long nanosUntilHeartbeat(long nowNanos) {
+    long nanos = Long.MAX_VALUE;
+    for (FollowerProgress follower : all()) {
+      if (follower.state != FollowerState.STREAMING || follower.heartbeatInFlight) {
+        return 0;
+      }
+      nanos = Math.min(nanos, follower.nextHeartbeatNanos - nowNanos);
+    }
+    return nanos;
+  }
 }

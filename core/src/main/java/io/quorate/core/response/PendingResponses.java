@@ -60,6 +60,10 @@ public final class PendingResponses {
     return budget;
   }
 
+  public boolean isEmpty() {
+    return writes == 0 && reads == 0;
+  }
+
   /** Whether no further write may wait for its response. */
   public boolean isFull() {
     return isFull(Account.RESPONSES);

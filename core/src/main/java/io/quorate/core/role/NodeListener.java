@@ -3,7 +3,7 @@ package io.quorate.core.role;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.message.VoteRequest;
 
-/** The port through which the core reports events. Each call comes in the middle of a step. */
+/** The port through which the core reports events. No listener may call the core. */
 public interface NodeListener {
 
   /**
@@ -23,6 +23,9 @@ public interface NodeListener {
 
   /** This leader begins a switchover because its disk is full. */
   default void onMoveFromFullDisk() {}
+
+  /** A step has ended, and may have set a timer. */
+  default void onStepEnded() {}
 
   /** A step has thrown, and the core runs no more steps. Called at most once. */
   default void onFailure(Throwable bug) {}

@@ -502,6 +502,14 @@ public final class RoleManager {
     return !stopped && isAutomaticFailover() && state.membership() != null && !isRemoved();
   }
 
+  /** How long a follower goes on waiting for its leader; 0 if anything else may be due sooner. */
+  public long nanosUntilElection(long nowNanos) {
+    if (persistence.isWaiting() || schedule.seeksReelection() || promotion.isPending()) {
+      return 0;
+    }
+    return settings.durable() ? electionTimer.leaderLeftNanos(nowNanos) : Long.MAX_VALUE;
+  }
+
   public boolean hasLostLeader() {
     return leaderLost;
   }

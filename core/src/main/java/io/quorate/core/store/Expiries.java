@@ -48,6 +48,10 @@ public final class Expiries {
     return withGrace.due(timeMillis, maxKeys);
   }
 
+  public boolean anyDue(long timeMillis) {
+    return strict.anyDue(timeMillis) || withGrace.anyDue(timeMillis);
+  }
+
   public boolean anyDueWithGrace(long timeMillis) {
     return withGrace.anyDue(timeMillis);
   }

@@ -96,6 +96,7 @@ enum SimEvent {
 
   REFUSED_FOR_LEASE("refused: no such lease, or a conflict with one"),
   BATCH_APPENDED("batch appended"),
+  TICK_SKIPPED("an idle node skipped a tick"),
   LIST_ITEM_SKIPPED("an item of a list was skipped"),
   LIST_REPEATED_KEY("a list wrote a key again"),
   RETRY_WAITED("retry completed when its write was confirmed"),

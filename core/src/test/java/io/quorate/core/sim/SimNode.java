@@ -83,6 +83,9 @@ final class SimNode implements Outbox {
   /** When this node last ran its timers, on its own clock. */
   long tickedNanos;
 
+  /** No tick runs before this time, unless a step comes first. */
+  private long idleUntilNanos = Long.MIN_VALUE;
+
   /** How many switchovers and membership changes of the operator this process has yet to end. */
   int clusterChanges;
 
@@ -265,6 +268,11 @@ final class SimNode implements Outbox {
     public void onTransition() {}
 
     @Override
+    public void onStepEnded() {
+      idleUntilNanos = Long.MIN_VALUE;
+    }
+
+    @Override
     public void onMoveToZone(String zone) {
       onMove();
     }
@@ -385,8 +393,7 @@ final class SimNode implements Outbox {
     }
     run(
         () -> {
-          tickedNanos = nowNanos();
-          node().tick(nowNanos());
+          tickUnlessIdle();
           // At least until the next tick, so that no break in between is missed.
           boolean holdsReadLease =
               isServing() && leader().contact().readableUntilNanos() > nowNanos() + Plan.TICK_NANOS;
@@ -402,6 +409,18 @@ final class SimNode implements Outbox {
       world.oracle.checkReceipts(this);
     }
     world.timeline.after(Plan.TICK_NANOS, this::tick);
+  }
+
+  private void tickUnlessIdle() {
+    if (nowNanos() < idleUntilNanos) {
+      world.events.record(SimEvent.TICK_SKIPPED);
+      return;
+    }
+    tickedNanos = nowNanos();
+    node().tick(nowNanos());
+    if (world.skipsIdleTicks) {
+      idleUntilNanos = nowNanos() + node().idleNanos(nowNanos());
+    }
   }
 
   private @Nullable Long since(boolean holds, @Nullable Long before) {

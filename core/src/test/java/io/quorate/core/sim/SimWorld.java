@@ -29,6 +29,9 @@ final class SimWorld {
   /** Whether nodes send the cluster header. Older releases do not, and must be safe without it. */
   final boolean clusterHeaders;
 
+  /** Whether nodes run their timers only when they need to, as the server does. */
+  final boolean skipsIdleTicks;
+
   SimWorld(long seed, EventCounts tally, boolean traced) {
     this.seed = seed;
     this.plan = Plan.draw(randomFor("plan"), randomFor("size"));
@@ -36,6 +39,7 @@ final class SimWorld {
     this.events = tally;
     this.traced = traced;
     this.clusterHeaders = randomFor("cluster headers").nextBoolean();
+    this.skipsIdleTicks = randomFor("idle ticks").nextInt(6) == 0;
     this.network = new SimNetwork(timeline, randomFor("network"), plan, tally);
     this.sequenceClients = new SequenceClients(randomFor("sequences"));
     this.oracle = new Oracle(this);
