@@ -48,6 +48,9 @@ final class PendingWrites {
   /** How many pending writes require several zones. */
   private int zoned;
 
+  /** How many items the pending lists have beyond their first. */
+  private int furtherItems;
+
   /** The size of all pending writes. */
   private long sizeBytes;
 
@@ -77,6 +80,11 @@ final class PendingWrites {
     countByZones[write.requiredZones()]++;
     zoned += write.requiredZones() > 1 ? 1 : 0;
     sizeBytes += write.sizeBytes();
+    furtherItems += furtherItems(write);
+  }
+
+  private static int furtherItems(Write write) {
+    return Mutation.areBatch(write.mutations()) ? 0 : write.mutations().size() - 1;
   }
 
   private void addToSlot(Write write) {
@@ -121,6 +129,7 @@ final class PendingWrites {
     countByZones[write.requiredZones()]--;
     zoned -= write.requiredZones() > 1 ? 1 : 0;
     sizeBytes -= write.sizeBytes();
+    furtherItems -= furtherItems(write);
     overdue -= write.overdue ? 1 : 0;
   }
 
@@ -176,6 +185,10 @@ final class PendingWrites {
   /** How many writes are not overdue. */
   int waiting() {
     return size - overdue;
+  }
+
+  int furtherItems() {
+    return furtherItems;
   }
 
   int overdue() {

@@ -120,9 +120,9 @@ public final class WritePath {
     return confirmer.isDrained();
   }
 
-  /** How many writes are pending, and have not timed out. */
+  /** How many writes are pending, and have not timed out. A list counts as its items. */
   public int unconfirmed() {
-    return writes.pending().waiting();
+    return writes.pending().waiting() + writes.pending().furtherItems();
   }
 
   /**
