@@ -37,6 +37,7 @@ final class OwnClusterTest {
   }
 
   @Test
+  @Tag("slow")
   void sweepStartsAndStopsItsOwnCluster() throws IOException {
     int status =
         run(

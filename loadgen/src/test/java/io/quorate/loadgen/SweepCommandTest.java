@@ -129,6 +129,7 @@ final class SweepCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void sweepEndsAndKeepsItsResultsWhenTheClusterStopsConfirming() {
     leader.writeStatus = number -> number <= 1_005 ? 200 : 503;
     assertThat(sweep("--writes", "500", NO_WARMUP, "--timeout", "100ms", "--connections", "1"))
@@ -239,6 +240,7 @@ final class SweepCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void quorumCompletionsCountOnlyTheMeasuredWrites() throws IOException {
     leader.completions =
         () ->
@@ -268,6 +270,7 @@ final class SweepCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void compareAcceptsTheDirectoryThatASweepPrints() {
     assertThat(sweep("--writes=50", NO_WARMUP, "--quorums=1", "--connections=2")).isZero();
     String named = printed().lines().reduce((one, last) -> last).orElseThrow();
@@ -401,6 +404,7 @@ final class SweepCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void resultsOfAReleasedVersionOpenInCompareAndChoose() throws Exception {
     String released =
         Path.of(Objects.requireNonNull(getClass().getResource("released-sweep.json")).toURI())
@@ -420,6 +424,7 @@ final class SweepCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void zonesAndRoundTripsOfARunningClusterArePredictedAndReported() throws IOException {
     leader.config = "{\"min_delay_ms\":1,\"max_delay_ms\":1}";
     leader.members = "\"zone\":\"a\",";

@@ -82,6 +82,7 @@ final class TargetCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void unreachableFollowersReduceTheChecks() throws Exception {
     TargetSweep sweep =
         TargetSweep.run(

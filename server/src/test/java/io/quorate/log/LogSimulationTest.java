@@ -6,6 +6,7 @@ import io.quorate.mutant.MutantSuite;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -71,6 +72,7 @@ final class LogSimulationTest {
   }
 
   @Test
+  @Tag("slow")
   void mutantsAreCaughtByTheExpectedPromises() throws IOException {
     mutants().assertSelectedAreCaught();
   }

@@ -12,6 +12,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ final class OddRequestsTest {
   private final Set<Integer> statuses = ConcurrentHashMap.newKeySet();
 
   @Test
+  @Tag("slow")
   void noRequestStopsANode(@TempDir Path disks) throws Exception {
     System.out.println("seed " + SEED);
     SplittableRandom seeds = new SplittableRandom(SEED);

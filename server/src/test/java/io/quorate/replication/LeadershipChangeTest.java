@@ -28,6 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -88,6 +89,7 @@ final class LeadershipChangeTest {
   }
 
   @Test
+  @Tag("slow")
   void switchoverToAnUnreachableFollowerNamesItsProblem() {
     third.cutOff();
     await().until(() -> problemOf("third") != null);
@@ -232,6 +234,7 @@ final class LeadershipChangeTest {
   }
 
   @Test
+  @Tag("slow")
   void switchoverDoesNotWaitForAWriteThatNeedsAFollowerThatIsCutOff() {
     third.cutOff();
     ThreeNodes.RecordingWaiter outcome = new ThreeNodes.RecordingWaiter();

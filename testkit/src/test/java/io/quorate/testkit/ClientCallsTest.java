@@ -41,6 +41,7 @@ final class ClientCallsTest {
   private static final String ODD_KEY = "../a b+%/?#\u00e9\n";
 
   @Test
+  @Tag("slow")
   void everyCallWorksThroughAFollowersAddress() throws Exception {
     makeEveryCall(QuorateCluster.builder(3));
   }

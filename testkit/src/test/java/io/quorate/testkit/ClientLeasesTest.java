@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Timeout;
 final class ClientLeasesTest {
 
   @Test
+  @Tag("slow")
   void fullLeaseOfLongKeysOutlastsItsLeaderAndEndsInOneWrite() throws Exception {
     ClusterBuilder smallest =
         QuorateCluster.builder(3)

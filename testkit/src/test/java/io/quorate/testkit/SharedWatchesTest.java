@@ -86,6 +86,7 @@ final class SharedWatchesTest {
   }
 
   @Test
+  @Tag("slow")
   void shortLivedWatchesSeeEachBatchOnceAcrossAFailover() {
     long seed = Long.getLong("quorate.seed", System.nanoTime());
     SplittableRandom random = new SplittableRandom(seed);
@@ -155,6 +156,7 @@ final class SharedWatchesTest {
   /** One blocked listener exceeds the limit of its own queue, and forty that of the client. */
   @ParameterizedTest
   @CsvSource({"1, 8", "40, 3"})
+  @Tag("slow")
   void blockedAndFailingListenersHarmNoOtherWatch(int blocked, int writes) {
     Watch failing =
         client.watchKey(

@@ -15,6 +15,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -116,6 +117,7 @@ final class KeyPageTest {
   }
 
   @Test
+  @Tag("slow")
   void pagesDuringWritesShowEachLastingKeyExactlyOnce() throws InterruptedException {
     Set<Key> stableKeys = new TreeSet<>();
     for (int i = 0; i < 3000; i += 3) {

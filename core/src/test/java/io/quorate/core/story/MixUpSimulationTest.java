@@ -8,6 +8,7 @@ import io.quorate.mutant.MutantSuite;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -129,6 +130,7 @@ final class MixUpSimulationTest {
   }
 
   @Test
+  @Tag("slow")
   void mutantsAreCaughtByTheExpectedInvariants() throws IOException {
     var suite = new MutantSuite("core", "mix-up-mutants.txt", new MixUpSeedRun(), MUTANTS);
     suite.assertAllApply();

@@ -10,6 +10,7 @@ import java.util.Random;
 import java.util.function.Function;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -58,6 +59,7 @@ final class ConfidenceTest {
   }
 
   @Test
+  @Tag("slow")
   void intervalsFromBlocksCoverTheTrueFigures() {
     assertThat(covered(10, 5e4, false, Confidence::ofMean, 1_000)).isBetween(180L, 198L);
     assertThat(covered(10, 5e4, false, confidence -> confidence.ofPercentile(50), 1_000))
@@ -85,6 +87,7 @@ final class ConfidenceTest {
   }
 
   @Test
+  @Tag("slow")
   void intervalsThatIgnoreTheBlocksDoNot() {
     assertThat(covered(10, 5e4, true, Confidence::ofMean, 1_000)).isLessThan(120);
   }

@@ -180,6 +180,7 @@ final class FastPathTest {
   }
 
   @Test
+  @Tag("slow")
   void randomRequestsGetTheSameResponseHoweverTheyAreSplit() {
     long seed = System.nanoTime();
     for (int round = 0; round < 3000; round++) {

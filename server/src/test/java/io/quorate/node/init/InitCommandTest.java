@@ -15,6 +15,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.cert.X509Certificate;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,6 +52,7 @@ final class InitCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void laterRunsKeepKeysNamesAndEditsUnlessToldOtherwise() throws Exception {
     init(0, "--days=29", "Node-1,192.0.2.1,[2001:db8::1],*.a.example,bücher.example");
     X509Certificate first = certificate("node-1");
