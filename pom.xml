@@ -85,6 +85,12 @@
       </dependency>
       <dependency>
         <groupId>io.quorate</groupId>
+        <artifactId>client</artifactId>
+        <version>${project.version}</version>
+        <classifier>unshaded</classifier>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
         <artifactId>command</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -38,6 +38,7 @@
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>client</artifactId>
+      <classifier>unshaded</classifier>
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>

@@ -13,21 +13,26 @@
   <description>The Java client: failover, safe retries, watches, a cache and locks.</description>
 
   <dependencies>
+    <!-- Shaded into this jar, so applications inherit none of them. -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>org.apache.httpcomponents.core5</groupId>
       <artifactId>httpcore5</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-codec-http</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-handler</artifactId>
+      <optional>true</optional>
     </dependency>
   </dependencies>
 
@@ -37,11 +42,91 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
-          <archive>
-            <manifestEntries>
-              <Automatic-Module-Name>io.quorate.client</Automatic-Module-Name>
-            </manifestEntries>
-          </archive>
+          <!-- Otherwise a second build would shade the shaded jar. -->
+          <forceCreation>true</forceCreation>
+        </configuration>
+        <executions>
+          <execution>
+            <!-- For Quorate's own programs, which would otherwise contain and load the libraries twice. -->
+            <id>unshaded</id>
+            <goals>
+              <goal>jar</goal>
+            </goals>
+            <configuration>
+              <classifier>unshaded</classifier>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- The libraries are relocated, because an application may have other versions of them. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-shade-plugin</artifactId>
+        <configuration>
+          <shadedArtifactAttached>false</shadedArtifactAttached>
+          <artifactSet>
+            <excludes>
+              <exclude>org.jspecify:*</exclude>
+              <exclude>io.netty:netty-codec-compression</exclude>
+            </excludes>
+          </artifactSet>
+          <filters combine.children="append">
+            <filter>
+              <artifact>*:*</artifact>
+              <excludes>
+                <exclude>META-INF/services/**</exclude>
+                <exclude>META-INF/native-image/**</exclude>
+                <exclude>META-INF/versions/**</exclude>
+                <exclude>META-INF/io.netty.versions.properties</exclude>
+                <exclude>META-INF/DEPENDENCIES</exclude>
+                <!-- Large parts that the client never loads. -->
+                <exclude>io/netty/handler/codec/http/multipart/**</exclude>
+                <exclude>io/netty/handler/codec/http/websocketx/**</exclude>
+                <exclude>io/netty/handler/codec/spdy/**</exclude>
+                <exclude>org/apache/hc/core5/http/impl/bootstrap/**</exclude>
+                <exclude>org/apache/hc/core5/http/impl/nio/**</exclude>
+                <exclude>org/apache/hc/core5/http/nio/**</exclude>
+                <exclude>org/apache/hc/core5/reactor/**</exclude>
+              </excludes>
+            </filter>
+          </filters>
+          <relocations>
+            <relocation>
+              <pattern>io.netty</pattern>
+              <shadedPattern>io.quorate.client.shaded.io.netty</shadedPattern>
+            </relocation>
+            <relocation>
+              <pattern>com.fasterxml.jackson</pattern>
+              <shadedPattern>io.quorate.client.shaded.com.fasterxml.jackson</shadedPattern>
+            </relocation>
+            <relocation>
+              <pattern>org.apache.hc</pattern>
+              <shadedPattern>io.quorate.client.shaded.org.apache.hc</shadedPattern>
+            </relocation>
+          </relocations>
+          <transformers combine.self="override">
+            <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheNoticeResourceTransformer"/>
+          </transformers>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.moditect</groupId>
+        <artifactId>moditect-maven-plugin</artifactId>
+        <version>1.2.2.Final</version>
+        <executions>
+          <execution>
+            <phase>package</phase>
+            <goals>
+              <goal>add-module-info</goal>
+            </goals>
+          </execution>
+        </executions>
+        <configuration>
+          <jvmVersion>base</jvmVersion>
+          <overwriteExistingFiles>true</overwriteExistingFiles>
+          <module>
+            <moduleInfoFile>${project.basedir}/src/main/module/module-info.java</moduleInfoFile>
+          </module>
         </configuration>
       </plugin>
     </plugins>
@@ -81,6 +166,11 @@
               </execution>
             </executions>
             <configuration>
+              <!-- The packages that the module exports. -->
+              <sourceFileIncludes>
+                <include>io/quorate/client/*.java</include>
+                <include>io/quorate/client/http/*.java</include>
+              </sourceFileIncludes>
               <doclint>all,-missing</doclint>
               <legacyMode>true</legacyMode>
               <quiet>true</quiet>

@@ -16,6 +16,24 @@
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>client</artifactId>
+      <classifier>unshaded</classifier>
+    </dependency>
+    <!-- The client's libraries, which its pom does not pass on. -->
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.httpcomponents.core5</groupId>
+      <artifactId>httpcore5</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-codec-http</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-handler</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>

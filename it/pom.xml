@@ -37,6 +37,7 @@
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>client</artifactId>
+      <classifier>unshaded</classifier>
       <scope>test</scope>
     </dependency>
     <dependency>

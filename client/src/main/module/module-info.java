@@ -1,0 +1,13 @@
+/**
+ * The Java client of a Quorate cluster. This describes the shaded jar, which contains its
+ * libraries.
+ */
+module io.quorate.client {
+  // Netty logs through java.logging here, and allocates its buffers through jdk.unsupported.
+  requires java.logging;
+  requires jdk.unsupported;
+  requires static org.jspecify;
+
+  exports io.quorate.client;
+  exports io.quorate.client.http;
+}
