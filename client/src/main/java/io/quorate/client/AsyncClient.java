@@ -56,7 +56,7 @@ public final class AsyncClient {
 
   public CompletableFuture<byte[]> update(
       String key, Function<Optional<KeyValue>, byte[]> function, Quorum quorum) {
-    return dispatcher.submitJob(List.of(key), () -> client.update(key, function, quorum));
+    return dispatcher.submitFunction(List.of(key), () -> client.update(key, function, quorum));
   }
 
   public CompletableFuture<Long> increment(String key, long amount, Quorum quorum) {
@@ -70,7 +70,7 @@ public final class AsyncClient {
    */
   public <T extends @Nullable Object> CompletableFuture<T> transact(
       Function<Transaction, T> function, Quorum quorum) {
-    return dispatcher.submitJob(/* keys= */ null, () -> client.transact(function, quorum));
+    return dispatcher.submitFunction(/* keys= */ null, () -> client.transact(function, quorum));
   }
 
   public CompletableFuture<BatchResult> execute(List<Operation> operations, Quorum quorum) {

@@ -1,5 +1,6 @@
 package io.quorate.client;
 
+import io.quorate.client.thread.FailureLog;
 import io.quorate.client.cluster.Router;
 import io.quorate.client.cluster.Router.Route;
 import io.quorate.client.http.Diagnosis;
@@ -37,7 +38,8 @@ final class Attempts {
   /** Only a first attempt can go to a follower. */
   private boolean atFollower;
 
-  private boolean redirected;
+  private int count;
+private boolean redirected;
   private boolean tokenReloaded;
   private boolean skipPause;
 
@@ -82,8 +84,10 @@ final class Attempts {
     if (retries.isOver()) {
       throw unavailable();
     }
-    route = target;
-  }
+    route = target; count++; }
+
+/** How many attempts have begun. */
+int count() { return count; }
 
   /** The time for a search or a node. A request that is not repeatable gets all that remains. */
   Duration timeout(boolean repeatable) {

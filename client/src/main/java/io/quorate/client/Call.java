@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 interface Call<T> {
   Lane lane();
 
+CallReport.Kind kind();
+
   /** The keys that the call writes; null if it may write any. */
   default @Nullable List<String> keys() {
     return List.of();

@@ -44,7 +44,7 @@ final class CallTask<T> extends Task<T> implements Exchange.Listener {
   }
 
   boolean mayJoinList() {
-    return item != null;
+    return item != null && !expired;
   }
 
   ListItem<T> item() {
@@ -211,8 +211,7 @@ final class CallTask<T> extends Task<T> implements Exchange.Listener {
 
   private void finish(@Nullable T value, @Nullable Throwable failure) {
     if (attempts != null) {
-      attempts = null;
-      call.end();
+      attemptCount += attempts.count(); attempts = null; call.end();
       scheduler.finish(this, value, failure);
     }
   }

@@ -1,5 +1,7 @@
 package io.quorate.client;
 
+import io.quorate.client.thread.ClientThreads;
+import io.quorate.client.thread.FailureLog;
 import io.quorate.client.cluster.Router;
 import io.quorate.client.cluster.Router.Route;
 import io.quorate.client.http.Request;
@@ -75,31 +77,43 @@ final class Caller {
 
   private final Transport transport;
   private final Router router;
-  private final FailureLog log = new FailureLog();
+  private final ClientThreads threads;
+private final FailureLog log;
+
+/** Null unless the application has set a listener. */
+private final @Nullable Reporter reporter;
+
+
   private volatile boolean closed;
 
-  Caller(Transport transport, Router router) {
-    this.transport = transport;
-    this.router = router;
-  }
+  Caller(Transport transport, Router router, ClientThreads threads, @Nullable Reporter reporter) { this.transport = transport; this.router = router; this.threads = threads; this.reporter = reporter;
+this.log = new FailureLog(threads.callbacks(), "a request has failed: "); }
+
+ClientThreads threads() { return threads; }
+
+/** Null without a listener, like the next two. */
+Reporter.@Nullable Observation observe(Call<?> call) { return reporter == null ? null : reporter.begin(call.kind()); }
+
+Reporter.@Nullable Observation observe(CallReport.Kind kind) { return reporter == null ? null : reporter.begin(kind); }
+
+Reporter.@Nullable Observation observeInBackground(CallReport.Kind kind) { return reporter == null ? null : reporter.beginInBackground(kind); }
 
   Attempts newAttempts(Retries retries, boolean atFollower) {
     return new Attempts(router, transport, log, retries, atFollower);
   }
 
-  <T> T run(Call<T> call, Duration timeout) {
-    Attempts attempts = newAttempts(new Retries(timeout), call.prefersFollower());
-    call.begin();
-    try {
-      return repeat(attempts, attempt -> send(call, attempts));
-    } catch (QuorateException failed) {
-      throw call.outcome(failed);
-    } finally {
-      call.end();
-    }
-  }
+  <T> T run(Call<T> call, Duration timeout) { return run(call, timeout, observe(call)); }
 
-  private <T> @Nullable T send(Call<T> call, Attempts attempts) {
+<T> T run(Call<T> call, Duration timeout, Reporter.@Nullable Observation observation) {
+Attempts attempts = newAttempts(new Retries(timeout), call.prefersFollower());
+Throwable failure = null;
+call.begin();
+try { return repeat(attempts, attempt -> send(call, attempts)); }
+catch (QuorateException failed) { QuorateException outcome = call.outcome(failed); failure = outcome; throw outcome; }
+catch (RuntimeException | Error unexpected) { failure = unexpected; throw unexpected; }
+finally { call.end(); if (observation != null) { observation.end(attempts.count(), failure); } } }
+
+private <T> @Nullable T send(Call<T> call, Attempts attempts) {
     Request request = call.request(attempts);
     try {
       return call.onResponse(
@@ -121,9 +135,11 @@ final class Caller {
   }
 
   /** Makes attempts at the leader until one has a result. */
-  <T> T call(Duration timeout, Sender<T> sender) {
-    return repeat(newAttempts(new Retries(timeout), false), sender);
-  }
+  <T> T call(Duration timeout, Reporter.@Nullable Observation observation, Sender<T> sender) {
+Attempts attempts = newAttempts(new Retries(timeout), false);
+Throwable failure = null;
+try { return repeat(attempts, sender); } catch (RuntimeException | Error failed) { failure = failed; throw failed; }
+finally { if (observation != null) { observation.end(attempts.count(), failure); } } }
 
   /** Makes one attempt at a follower. Null if it has no result. */
   <T> @Nullable T tryFollower(Duration timeout, Sender<T> sender) {

@@ -1,5 +1,7 @@
 package io.quorate.client;
 
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
 import io.quorate.client.http.Credentials;
 import io.quorate.client.http.NodeUrl;
 import java.time.Duration;
@@ -17,6 +19,7 @@ public final class ClientBuilder {
   private Credentials credentials = Credentials.NONE;
   private Duration timeout = Duration.ofSeconds(10);
   private boolean idempotent = true;
+private @Nullable ClientListener listener;
 
   ClientBuilder(String... urls) {
     nodes = Arrays.stream(String.join(",", urls).split(",", -1)).map(ClientBuilder::parse).toList();
@@ -41,8 +44,8 @@ public final class ClientBuilder {
    * cluster's {@code IDEMPOTENCY_MS}.
    */
   public ClientBuilder timeout(Duration limit) {
-    if (limit.compareTo(MAX_TIMEOUT) > 0 || limit.toMillis() <= 0) {
-      throw new IllegalArgumentException("a timeout is from 1 ms to 5 minutes");
+    if (limit.compareTo(MAX_TIMEOUT) > 0 || limit.compareTo(Duration.ofMillis(1)) < 0) {
+      throw new IllegalArgumentException("a timeout is from 1 ms to 5 minutes, not " + limit);
     }
     timeout = limit;
     return this;
@@ -57,7 +60,11 @@ public final class ClientBuilder {
     return this;
   }
 
-  public QuorateClient build() {
-    return new QuorateClient(nodes, credentials, timeout, idempotent);
+  /** Reports each call and each change of the leader, for metrics and traces. */
+public ClientBuilder listener(ClientListener observer) { listener = Objects.requireNonNull(observer, "listener"); return this; }
+
+/** The client's threads get the context class loader of the calling thread. */
+public QuorateClient build() {
+    return new QuorateClient(nodes, credentials, timeout, idempotent, listener);
   }
 }

@@ -1,5 +1,10 @@
 package io.quorate.client;
 
+import io.quorate.client.thread.Callbacks;
+import io.quorate.client.thread.ClientThreads;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.RejectedExecutionException;
+import java.lang.ref.WeakReference;
 import io.quorate.client.cluster.Router;
 import io.quorate.client.cluster.Router.Route;
 import io.quorate.client.http.Threads;
@@ -32,12 +37,22 @@ final class Dispatcher {
   /** What an open call costs besides its body. */
   private static final int CALL_BYTES = 2 << 10;
 
-  private final Transport transport;
+  /** How many concurrent calls that cannot be pipelined may each open a connection. */
+private static final int MAX_UNSHARED_CALLS = 32;
+
+private static final long IDLE_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
+private final Transport transport;
   private final Router router;
   private final Caller caller;
   private final Calls calls;
   private final Duration timeout;
-  private final ThreadLocal<WriteOrder> orders = ThreadLocal.withInitial(WriteOrder::new);
+  
+/**
+ * Weak, so that a container's thread does not keep the application's class loader alive. The open
+ * writes refer to their order, and an empty one can be replaced.
+ */
+private final ThreadLocal<WeakReference<WriteOrder>> orders = new ThreadLocal<>();
 
   /**
    * Callbacks count as one thread, because successive calls of a listener run on different ones.
@@ -56,16 +71,11 @@ final class Dispatcher {
   private final Semaphore threadedRenewals = new Semaphore(8);
 
   /** Submits renewals, one for each lock or lease at most, because {@link #enter} can block. */
-  private final Executor renewalStarter =
-      new ThreadPoolExecutor(
-          0,
-          1,
-          1,
-          TimeUnit.SECONDS,
-          new LinkedBlockingQueue<>(),
-          task -> Threads.daemon("renewal-starter", task));
+  private final Executor renewalStarter;
 
-  /** The open calls. The loop ends once the client is closed and this is 0. */
+private final Semaphore unsharedCalls = new Semaphore(MAX_UNSHARED_CALLS);
+
+/** The open calls. The loop ends once the client is closed and this is 0. */
   private final AtomicInteger open = new AtomicInteger();
 
   /** Null until a call needs the loop, and again after its end. Written under this. */
@@ -77,27 +87,26 @@ final class Dispatcher {
     this.caller = caller;
     this.calls = calls;
     this.timeout = timeout;
+this.renewalStarter = caller.threads().newPool("renewal-starter", 1);
     for (int i = 0; i < nestedBudgets.length; i++) {
       nestedBudgets[i] = new Semaphore(BUDGET_BYTES, true);
     }
   }
 
-  /** Runs a call, and waits for its result. */
+  ClientThreads threads() { return caller.threads(); }
+
+/** Runs a call, and waits for its result. */
   <T> T run(Call<T> call) {
     WriteOrder order = currentOrder();
     boolean ordered = !order.isEmpty() && call instanceof WriteCall;
-    if (!ordered && (open.get() == 0 || !isPipelined(call.lane()))) {
-      open.incrementAndGet();
-      try {
-        return caller.run(call, timeout);
-      } finally {
-        onCallEnded();
-      }
-    }
-    if (Thread.currentThread().isInterrupted()) {
+    if (!ordered && open.get() == 0) { return runHere(call); }
+// No lane is pipelined during a failover, which is when all of the application's threads wait.
+if (!ordered && !isPipelined(call.lane()) && unsharedCalls.tryAcquire()) { try { return runHere(call); } finally { unsharedCalls.release(); } }
+if (Thread.currentThread().isInterrupted()) {
       throw UnavailableException.interrupted();
     }
-    CallTask<T> task = new CallTask<>(enter(), call, Task.Origin.BLOCKING);
+    Reporter.Observation observation = caller.observe(call);
+CallTask<T> task = new CallTask<>(enter(), call, Task.Origin.BLOCKING); task.observation = observation;
     if (ordered) {
       order.add(task, call.keys());
     }
@@ -105,9 +114,14 @@ final class Dispatcher {
     return await(task);
   }
 
-  private WriteOrder currentOrder() {
-    return Callbacks.isCurrentThread() ? callbackOrder : orders.get();
-  }
+  private <T> T runHere(Call<T> call) { open.incrementAndGet(); try { return caller.run(call, timeout); } finally { onCallEnded(); } }
+
+private WriteOrder currentOrder() {
+if (Callbacks.isCurrentThread()) { return callbackOrder; }
+WeakReference<WriteOrder> known = orders.get();
+WriteOrder order = known == null ? null : known.get();
+if (order == null) { order = new WriteOrder(); orders.set(new WeakReference<>(order)); }
+return order; }
 
   private boolean isPipelined(Lane lane) {
     Route route = lane.pipelined() ? router.knownLeader() : null;
@@ -122,8 +136,7 @@ final class Dispatcher {
           return task.result.get();
         } catch (InterruptedException stop) {
           interrupted = true;
-          // Only the loop knows whether the request has been sent.
-          task.scheduler.loop.execute(task::interrupt);
+          interrupt(task);
         }
       }
     } catch (ExecutionException failed) {
@@ -139,7 +152,12 @@ final class Dispatcher {
     }
   }
 
-  /** Starts a call. Invalid arguments fail the future, too. */
+  /** Only the loop knows whether the request has been sent. */
+private static void interrupt(CallTask<?> task) { try { task.scheduler.loop.execute(task::interrupt); } catch (RejectedExecutionException closed) {
+// The loop has outlasted all of its tasks, so the result is complete.
+} }
+
+/** Starts a call. Invalid arguments fail the future, too. */
   <T> CompletableFuture<T> submit(Supplier<Call<T>> factory) {
     return submit(factory, null);
   }
@@ -154,11 +172,11 @@ final class Dispatcher {
     } catch (RuntimeException invalid) {
       return CompletableFuture.failedFuture(invalid);
     }
-    return start(
-        call.keys(),
+    Reporter.Observation observation = caller.observe(call);
+return start( call.keys(),
         call.bytes(),
         (running, origin) -> {
-          Task<T> task = new CallTask<>(running, call, origin);
+          Task<T> task = new CallTask<>(running, call, origin); task.observation = observation;
           if (fallback != null) {
             int depth = JobTask.callerDepth();
             task.fallback = () -> new JobTask<>(task, fallback, depth);
@@ -172,9 +190,10 @@ final class Dispatcher {
    * with the application's calls.
    */
   <T> CompletableFuture<T> submitRenewal(Call<T> call) {
-    if (scheduler == null && threadedRenewals.tryAcquire()) {
+    Reporter.Observation observation = caller.observeInBackground(CallReport.Kind.RENEWAL);
+if (scheduler == null && threadedRenewals.tryAcquire()) {
       return CompletableFuture.supplyAsync(
-              () -> caller.run(call, timeout), Callbacks.SHARED::executeFirst)
+              () -> caller.run(call, timeout, observation), threads().callbacks()::executeFirst)
           .whenComplete((result, failure) -> threadedRenewals.release());
     }
     return CompletableFuture.supplyAsync(this::enter, renewalStarter)
@@ -182,7 +201,7 @@ final class Dispatcher {
             running -> {
               Task<T> task =
                   new CallTask<>(running, call, call.lane().forRenewals(), Task.Origin.NESTED);
-              running.submit(task);
+              task.observation = observation; running.submit(task);
               return task.result;
             });
   }
@@ -193,14 +212,17 @@ final class Dispatcher {
    * @param keys those that the job writes; null if it may write any
    */
   <T> CompletableFuture<T> submitJob(@Nullable List<String> keys, Callable<T> job) {
-    return start(keys, 0, (running, origin) -> new JobTask<>(running, job, origin));
-  }
+    return start(keys, 0, (running, origin) -> new JobTask<>(running, job, false, origin)); }
+
+/** As {@link #submitJob}, for a method that runs a function of the application. */
+<T> CompletableFuture<T> submitFunction(@Nullable List<String> keys, Callable<T> job) { return start(keys, 0, (running, origin) -> new JobTask<>(running, job, true, origin)); }
 
   private <T> CompletableFuture<T> start(
       @Nullable List<String> keys, int bytes, BiFunction<Scheduler, Task.Origin, Task<T>> factory) {
     boolean writes = keys == null || !keys.isEmpty();
     int depth = JobTask.callerDepth();
-    Semaphore budget = depth > 0 ? nestedBudgets[depth - 1] : writes ? writeBudget : readBudget;
+    if (depth > JobTask.MAX_DEPTH) { return CompletableFuture.failedFuture(new IllegalStateException("asynchronous updates and transactions are nested more than " + JobTask.MAX_DEPTH + " levels deep; use the blocking calls inside their functions")); }
+Semaphore budget = depth > 0 ? nestedBudgets[depth - 1] : writes ? writeBudget : readBudget;
     int cost = CALL_BYTES + Math.min(bytes, BUDGET_BYTES - CALL_BYTES);
     try {
       // Every holder of the budget ends by its timeout, so this wait needs none.
@@ -248,7 +270,7 @@ final class Dispatcher {
       return scheduler;
     } catch (LinkageError | IllegalStateException failed) {
       throw new UnavailableException(
-          "cannot start the event loop, which needs Netty 4.1 or 4.2: " + failed);
+          "cannot start the event loop:  " + failed);
     }
   }
 
@@ -271,4 +293,13 @@ final class Dispatcher {
     caller.close();
     stopLoopIfIdle();
   }
+
+/** Waits until no call is open, even on an interrupted thread. */
+void awaitIdle(long deadlineNanos) {
+boolean interrupted = false;
+while (open.get() > 0 && deadlineNanos - System.nanoTime() > 0) { LockSupport.parkNanos(IDLE_POLL_NANOS); interrupted |= Thread.interrupted(); }
+if (interrupted) { Thread.currentThread().interrupt(); } }
+
+/** Fails the requests that are in flight on the loop. */
+synchronized void abort() { Scheduler running = scheduler; if (running != null) { running.loop.execute(running.pipelines::closeConnections); } }
 }

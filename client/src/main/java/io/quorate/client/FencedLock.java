@@ -43,7 +43,7 @@ public final class FencedLock implements AutoCloseable {
   }
 
   FencedLock start() {
-    Renewer.start(validity, claim.ttl(), this::renewInTurn);
+    Renewer.start(calls.dispatcher().threads(), validity, claim.ttl(), this::renewInTurn);
     return this;
   }
 
@@ -165,7 +165,7 @@ public final class FencedLock implements AutoCloseable {
     if (own.isPresent()) {
       revision = own.get();
     } else {
-      Callbacks.SHARED.executeFirst(validity::end);
+      validity.endSoon();
     }
   }
 

@@ -31,8 +31,9 @@ final class GetCall implements Call<Optional<KeyValue>> {
     this.observer = observer;
   }
 
-  @Override
-  public Lane lane() {
+  @Override public CallReport.Kind kind() { return CallReport.Kind.GET; }
+
+@Override public Lane lane() {
     return prefersFollower() ? Lane.FOLLOWER_READS : Lane.READS;
   }
 

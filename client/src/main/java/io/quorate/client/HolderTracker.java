@@ -15,10 +15,16 @@ final class HolderTracker {
   private final String name;
   private final Consumer<Optional<String>> listener;
 
-  /** Null while the lock is free. */
+  private final Thread creator = Thread.currentThread();
+
+/** Null while the lock is free. */
   private @Nullable KeyValue current;
 
-  private boolean reported;
+  /** The last load's result, which counts if {@link #loadUnreported}. */
+private @Nullable KeyValue loaded;
+
+private boolean loadUnreported;
+private boolean reported;
 
   HolderTracker(QuorateClient client, String name, Consumer<Optional<String>> listener) {
     this.client = client;
@@ -31,12 +37,14 @@ final class HolderTracker {
    */
   Revision load() {
     Page page = client.page(name, "", 1, true);
-    update(page.entries().stream().filter(each -> each.key().equals(name)).findAny().orElse(null));
-    return page.revision();
-  }
+    loaded = page.entries().stream().filter(each -> each.key().equals(name)).findAny().orElse(null);
+loadUnreported = true;
+// A later load runs on a thread that all caches share, and is followed by a call of apply.
+if (Thread.currentThread().equals(creator)) { apply(List.of()); }
+return page.revision(); }
 
-  void apply(List<Event> events) {
-    for (Event event : events) {
+void apply(List<Event> events) { if (loadUnreported) { loadUnreported = false; update(loaded); }
+for (Event event : events) {
       if (current == null || event.entry().revision().isAfter(current.revision())) {
         update(event.type() == Event.Type.PUT ? event.entry() : null);
       }

@@ -1,5 +1,8 @@
 package io.quorate.client;
 
+import io.quorate.client.thread.Callbacks;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import io.quorate.client.http.Threads;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
@@ -11,32 +14,34 @@ import org.jspecify.annotations.Nullable;
  * make several requests, run the application's code or read a stream.
  */
 final class JobTask<T> extends Task<T> {
-  /** The capacity of each client's lanes bounds the number of threads. */
-  private static final Executor THREADS =
-      Executors.newCachedThreadPool(task -> Threads.daemon("call", task));
+  /** Each level has its own lane and budget. Deeper calls are refused, so that both stay bounded. */
+static final int MAX_DEPTH = 16;
 
-  /** Deeper calls share a lane and a budget, so that both stay bounded. */
-  static final int MAX_DEPTH = 4;
-
-  private static final ThreadLocal<Integer> DEPTH = ThreadLocal.withInitial(() -> 0);
+private static final ThreadLocal<Integer> DEPTH = ThreadLocal.withInitial(() -> 0);
 
   private final Callable<T> job;
   private final int depth;
 
+/** Whether the job runs a function of the application. */
+private final boolean hasFunction;
+
+/** Null unless the job may deadlock. */
+private @Nullable Future<?> watchdog;
+
   /** Null unless the job is running. Guarded by this. */
   private @Nullable Thread thread;
 
-  JobTask(Scheduler scheduler, Callable<T> job, Origin origin) {
+  JobTask(Scheduler scheduler, Callable<T> job, boolean hasFunction, Origin origin) {
     super(scheduler, Lane.ofJob(callerDepth()), origin);
     this.job = job;
-    this.depth = callerDepth();
+    this.depth = callerDepth(); this.hasFunction = hasFunction;
   }
 
   /** The fallback of a task that was submitted at this {@link #callerDepth}. */
   JobTask(Task<T> replaced, Callable<T> job, int depth) {
     super(replaced, Lane.ofJob(depth));
     this.job = job;
-    this.depth = depth;
+    this.depth = depth; this.hasFunction = false;
   }
 
   /** In how many jobs and callbacks a call from the current thread is nested. */
@@ -52,19 +57,19 @@ final class JobTask<T> extends Task<T> {
     }
     result.whenComplete((value, failure) -> interrupt());
     try {
-      THREADS.execute(this::run);
-    } catch (OutOfMemoryError noThread) {
-      scheduler.finish(this, null, noThread);
-    }
-  }
+      scheduler.jobThreads.execute(this::run); } catch (OutOfMemoryError noThread) { scheduler.finish(this, null, noThread); return; }
+if (hasFunction && origin == Origin.NESTED) { long nanos = scheduler.timeout.toNanos();
+watchdog = scheduler.loop.scheduleWithFixedDelay(() -> scheduler.expireWaitersOf(this), nanos, nanos, TimeUnit.NANOSECONDS); } }
+
+private void finish(@Nullable T value, @Nullable Throwable failure) { if (watchdog != null) { watchdog.cancel(false); } scheduler.finish(this, value, failure); }
 
   private void run() {
-    DEPTH.set(Math.min(depth + 1, MAX_DEPTH));
+    DEPTH.set(depth + 1);
     try {
       T value = callUnlessCancelled();
-      scheduler.loop.execute(() -> scheduler.finish(this, value, null));
-    } catch (Exception | Error failure) {
-      scheduler.loop.execute(() -> scheduler.finish(this, null, failure));
+      scheduler.loop.execute(() -> finish( value, null));
+    } catch (Throwable failure) {
+      scheduler.loop.execute(() -> finish( null, failure));
     }
   }
 

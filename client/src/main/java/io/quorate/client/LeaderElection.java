@@ -1,5 +1,9 @@
 package io.quorate.client;
 
+import io.quorate.client.thread.ClientThreads;
+import io.quorate.client.thread.Completion;
+import java.util.concurrent.CountDownLatch;
+import java.util.Objects;
 import io.quorate.client.http.Threads;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -42,29 +46,31 @@ public final class LeaderElection implements AutoCloseable {
   private final Quorum quorum;
   private final Task task;
   private final Thread thread;
-  private final CompletableFuture<Void> done = new CompletableFuture<>();
+  private final ClientThreads threads;
+private final Completion done;
 
-  /**
-   * Completes after {@link #stop}, once the thread has ended or the client's timeout has passed.
-   */
-  private final CompletableFuture<Void> graceEnded = new CompletableFuture<>();
+/** Opens when the thread has released its last lock. */
+private final CountDownLatch ended = new CountDownLatch(1);
 
-  /** The lock while the task runs. Guarded by this. */
+/** Until when the task may run once the election is stopped. Written before {@link #stopped}. */
+private volatile long graceEndNanos;
+
+/** The lock while the task runs. Guarded by this. */
   private @Nullable FencedLock term;
 
   /** Written under this. */
   private volatile boolean stopped;
 
   LeaderElection(
-      QuorateClient client, String name, String value, Duration ttl, Quorum quorum, Task task) {
+      QuorateClient client, ClientThreads threads, String name, String value, Duration ttl, Quorum quorum, Task task) {
     LockClaim.checkTtl(ttl);
     this.client = client;
     this.name = name;
     this.value = value;
     this.ttl = ttl;
     this.quorum = quorum;
-    this.task = task;
-    this.thread = Threads.daemon("election", this::run);
+    this.task = Objects.requireNonNull(task, "task"); this.threads = threads; this.done = new Completion(threads.callbacks());
+    this.thread = threads.create("election", this::run);
   }
 
   LeaderElection start() {
@@ -82,7 +88,7 @@ public final class LeaderElection implements AutoCloseable {
    * the lock for good, such as with a {@link RejectedException}.
    */
   public CompletableFuture<Void> done() {
-    return done.copy();
+    return done.newFuture();
   }
 
   private void run() {
@@ -95,8 +101,7 @@ public final class LeaderElection implements AutoCloseable {
       done.complete(null);
     } catch (RuntimeException | Error failure) {
       log("the election " + name + " has failed", failure);
-      done.completeExceptionally(failure);
-    }
+      done.complete(failure); } finally { ended.countDown(); }
   }
 
   /** Returns false after a failure that may pass. */
@@ -116,7 +121,7 @@ public final class LeaderElection implements AutoCloseable {
   private synchronized boolean begin(FencedLock lock) {
     if (!stopped) {
       term = lock;
-      lock.ended().thenRun(() -> interruptDuring(lock));
+      lock.releaser().whenEnded(() -> interruptDuring(lock));
     }
     return !stopped;
   }
@@ -131,7 +136,7 @@ public final class LeaderElection implements AutoCloseable {
     try {
       task.lead(lock);
       return true;
-    } catch (Exception failure) {
+    } catch (Throwable failure) {
       if (lock.isHeld() && !stopped) {
         log("the leader of " + name + " resigns, because its task has failed", failure);
       }
@@ -150,16 +155,18 @@ public final class LeaderElection implements AutoCloseable {
 
   synchronized void stop() {
     if (!stopped) {
-      stopped = true;
-      thread.interrupt();
-      done.whenComplete((result, failure) -> graceEnded.complete(null));
-      graceEnded
-          .completeOnTimeout(null, client.timeout().toNanos(), TimeUnit.NANOSECONDS)
-          .thenRunAsync(this::resign, Callbacks.SHARED::executeFirst);
-    }
-  }
+      long graceNanos = client.timeout().toNanos();
+graceEndNanos = System.nanoTime() + graceNanos;
+stopped = true; thread.interrupt();
+threads.schedule(() -> threads.callbacks().executeFirst(this::resign), graceNanos); } }
 
-  /** A task that has swallowed its interrupt would otherwise lead forever. */
+private void awaitEnd() {
+boolean interrupted = false;
+while (ended.getCount() > 0 && graceEndNanos - System.nanoTime() > 0) {
+try { ended.await(graceEndNanos - System.nanoTime(), TimeUnit.NANOSECONDS); } catch (InterruptedException kept) { interrupted = true; } }
+if (interrupted) { Thread.currentThread().interrupt(); } }
+
+/** A task that has swallowed its interrupt would otherwise lead forever. */
   private void resign() {
     FencedLock last;
     synchronized (this) {
@@ -179,7 +186,7 @@ public final class LeaderElection implements AutoCloseable {
   public void close() {
     stop();
     if (!Thread.currentThread().equals(thread)) {
-      graceEnded.join();
+      awaitEnd();
       resign();
     }
   }

@@ -70,13 +70,13 @@ public final class Lease implements AutoCloseable {
       Quorum quorum,
       Duration timeout) {
     if (!isInRange(ttl)) {
-      throw new IllegalArgumentException("the time to live of a lease is from a second to a year");
+      throw new IllegalArgumentException("the time to live of a lease is from a second to a year, not " + ttl);
     }
     if (!grace.isZero() && !isInRange(grace)) {
-      throw new IllegalArgumentException("the grace period of a lease is from a second to a year");
+      throw new IllegalArgumentException("the grace period of a lease is from a second to a year, not " + grace);
     }
     Lease lease = new Lease(calls, dispatcher, key, ttl, grace, quorum, timeout);
-    Renewer.start(lease.validity, ttl, lease::renew);
+    Renewer.start(dispatcher.threads(), lease.validity, ttl, lease::renew);
     return lease;
   }
 
@@ -91,7 +91,7 @@ public final class Lease implements AutoCloseable {
   private Validity create(Retries retries) {
     Operation put = withGrace(Operation.put(key, owner).ttl(ttl)).ifAbsent();
     do {
-      Validity created = new Validity(ttl, System.nanoTime(), /* resumable= */ !grace.isZero());
+      Validity created = new Validity(ttl, System.nanoTime(), /* resumable= */ !grace.isZero(), dispatcher.threads().callbacks());
       revision = dispatcher.run(guarded(put)).revision();
       if (created.remainingNanos() > ttl.toNanos() / 2) {
         return created;
@@ -171,7 +171,7 @@ public final class Lease implements AutoCloseable {
         .thenAccept(
             current -> {
               if (!refresh(current)) {
-                Callbacks.SHARED.executeFirst(validity::end);
+                validity.endSoon();
               }
             })
         .whenComplete((ignored, failure) -> endIfDenied(failure));
@@ -183,7 +183,7 @@ public final class Lease implements AutoCloseable {
         && failure.getCause() instanceof RejectedException rejected
         && (rejected.status() == 401 || rejected.status() == 403)
         && !isAlive()) {
-      Callbacks.SHARED.executeFirst(validity::end);
+      validity.endSoon();
     }
   }
 

@@ -1,5 +1,6 @@
 package io.quorate.client;
 
+import java.util.function.Supplier;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -19,12 +20,14 @@ final class Locks {
     private enum State {
       WAITING,
       WOKEN,
-      LEAVING
+      UNINTERRUPTIBLE
     }
 
     final CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
     private final Thread thread = Thread.currentThread();
-    private State state = State.WAITING;
+    private State state;
+
+Waiter(State state) { this.state = state; }
 
     synchronized void wake() {
       if (state == State.WAITING && !thread.isInterrupted()) {
@@ -37,7 +40,7 @@ final class Locks {
       if (state == State.WOKEN) {
         Thread.interrupted();
       }
-      state = State.LEAVING;
+      state = State.UNINTERRUPTIBLE;
     }
   }
 
@@ -50,7 +53,7 @@ final class Locks {
   private boolean closed;
 
   Optional<FencedLock> acquire(String name, LockWait wait) throws InterruptedException {
-    Waiter waiter = enter();
+    Waiter waiter = enter(Waiter.State.WAITING);
     try {
       FencedLock lock = wait.acquire(waiter::onWaitEnded);
       if (lock != null) {
@@ -70,22 +73,20 @@ final class Locks {
     }
   }
 
-  /** Takes a new lease. If the client was closed meanwhile, nothing else may ever end it. */
-  synchronized void add(Lease lease) {
-    releaseOnClose(lease.releaser());
-    if (closed) {
-      lease.releaser().resign();
-    }
-  }
+  /** Creates a lease. {@link #close} does not interrupt that, which could leave its key behind. */
+Lease open(Supplier<Lease> creation) {
+Waiter waiter = enter(Waiter.State.UNINTERRUPTIBLE);
+try { Lease lease = creation.get(); releaseOnClose(lease.releaser()); checkOpen(); return lease; }
+finally { leave(waiter); waiter.ended.complete(null); } }
 
-  private void releaseOnClose(Releaser releaser) {
+private void releaseOnClose(Releaser releaser) {
     held.add(releaser);
     releaser.whenDone(() -> held.remove(releaser));
   }
 
-  private synchronized Waiter enter() {
+  private synchronized Waiter enter(Waiter.State state) {
     checkOpen();
-    Waiter waiter = new Waiter();
+    Waiter waiter = new Waiter(state);
     waiting.add(waiter);
     return waiter;
   }
@@ -116,7 +117,9 @@ final class Locks {
       waiting.forEach(Waiter::wake);
       waiters = List.copyOf(waiting);
     }
-    waiters.forEach(waiter -> waiter.ended.join());
+    for (Waiter waiter : waiters) {
+// A token source or a listener may close the client in the middle of a wait.
+if (!waiter.thread.equals(Thread.currentThread())) { waiter.ended.join(); } }
     elections.forEach(LeaderElection::close);
     releaseAll();
   }

@@ -1,5 +1,6 @@
 package io.quorate.client;
 
+import java.util.concurrent.TimeUnit;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.quorate.client.http.JsonObject;
@@ -174,10 +175,9 @@ public final class Operation {
   }
 
   private static String format(String subject, Duration time) {
-    if (time.toMillis() <= 0) {
-      throw new IllegalArgumentException(subject + " is 1 ms or more, not " + time);
-    }
-    return time.toMillisPart() == 0 ? time.toSeconds() + "s" : time.toMillis() + "ms";
+    if (time.compareTo(Duration.ofMillis(1)) < 0) { throw new IllegalArgumentException(subject + " is 1 ms or more, not " + time); }
+if (TimeUnit.NANOSECONDS.convert(time) == Long.MAX_VALUE) { throw new IllegalArgumentException(subject + " of " + time + " is too long"); }
+return time.toMillisPart() == 0 ? time.toSeconds() + "s" : time.toMillis() + "ms";
   }
 
   /** The value has the expiry and grace period of the current one, or belongs to the same lease. */

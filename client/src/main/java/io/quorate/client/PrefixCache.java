@@ -66,7 +66,7 @@ public final class PrefixCache implements AutoCloseable {
   private final Watch watch;
 
   PrefixCache(QuorateClient client, Watches watches, String prefix) {
-    entries = new Entries(after -> client.page(prefix, after, QuorateClient.MAX_PAGE, true));
+    entries = new Entries(after -> client.page(prefix, after, Calls.MAX_PAGE, true));
     watch = watches.loadAndOpen(WatchFilter.prefix(prefix), entries::load, entries::apply);
   }
 

@@ -45,7 +45,7 @@ record QueueCall(Call<WriteResult> write, Place place) implements Call<QueueCall
     private String ticket = "";
 
     Place(Duration wait, Duration poll) {
-      this.wait = wait;
+      this.wait = wait.isNegative() ? Duration.ZERO : wait;
       this.poll = poll;
     }
 
@@ -60,8 +60,9 @@ record QueueCall(Call<WriteResult> write, Place place) implements Call<QueueCall
     }
   }
 
-  @Override
-  public Lane lane() {
+  @Override public CallReport.Kind kind() { return CallReport.Kind.LOCK; }
+
+@Override public Lane lane() {
     return Lane.WAITS;
   }
 

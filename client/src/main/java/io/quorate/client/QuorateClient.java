@@ -1,5 +1,6 @@
 package io.quorate.client;
 
+import io.quorate.client.thread.ClientThreads;
 import io.quorate.client.cluster.Router;
 import io.quorate.client.http.Credentials;
 import io.quorate.client.http.JsonObject;
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * a call in the same way, and the thread stays interrupted.
  */
 public final class QuorateClient implements AutoCloseable {
-  static final int MAX_PAGE = 1_000;
+  
 
   private final Calls calls;
   private final Dispatcher dispatcher;
@@ -46,18 +47,22 @@ public final class QuorateClient implements AutoCloseable {
   /** What {@link #close} has to close. */
   private final Locks locks = new Locks();
 
+private final Shutdown shutdown;
+
   QuorateClient(
-      List<NodeUrl> nodes, Credentials credentials, Duration timeout, boolean idempotent) {
-    Transport transport = new Transport(credentials);
-    Router router = new Router(transport, nodes);
-    this.caller = new Caller(transport, router);
-    this.timeout = timeout;
+      List<NodeUrl> nodes, Credentials credentials, Duration timeout, boolean idempotent, @Nullable ClientListener listener) {
+ClientThreads threads = new ClientThreads();
+Transport transport = new Transport(credentials, null, threads);
+Reporter reporter = listener == null ? null : new Reporter(listener, threads);
+Router router = new Router(transport, nodes, threads, reporter == null ? null : reporter::onLeaderChange);
+this.caller = new Caller(transport, router, threads, reporter);
+this.timeout = timeout;
     this.calls = new Calls(idempotent);
     this.dispatcher = new Dispatcher(transport, router, caller, calls, timeout);
     this.cluster = new ClusterReader(transport, router, caller, timeout);
     this.watches = new Watches(caller, timeout);
     this.async = new AsyncClient(this, calls, dispatcher);
-  }
+this.shutdown = new Shutdown(threads, transport, dispatcher); }
 
   /** A client with the default settings, see {@link #builder}. */
   public static QuorateClient connect(String... urls) {
@@ -265,19 +270,19 @@ public final class QuorateClient implements AutoCloseable {
    * fetched as they are needed, and show different moments.
    */
   public Iterable<KeyValue> list(String prefix) {
-    return () -> new PagingIterator(after -> page(prefix, after, MAX_PAGE, true));
+    return () -> new PagingIterator(after -> page(prefix, after, Calls.MAX_PAGE, true));
   }
 
   /** As {@link #list}, with empty values. */
   public Iterable<KeyValue> listKeys(String prefix) {
-    return () -> new PagingIterator(after -> page(prefix, after, MAX_PAGE, false));
+    return () -> new PagingIterator(after -> page(prefix, after, Calls.MAX_PAGE, false));
   }
 
   /**
    * One page of a confirmed listing.
    *
    * @param after only keys above this one; empty for the first page
-   * @param limit 1 to 1,000
+   * @param limit 1 or more; a page has at most 1,000 keys
    */
   public Page page(String prefix, String after, int limit, boolean values) {
     return dispatcher.run(calls.page(prefix, after, limit, values));
@@ -345,9 +350,7 @@ public final class QuorateClient implements AutoCloseable {
    * @throws RejectedException for a grace period while a node is of release 1.1 or earlier
    */
   public Lease lease(String name, Duration ttl, Duration grace, Quorum quorum) {
-    Lease lease = Lease.open(calls, dispatcher, name, ttl, grace, quorum, timeout);
-    locks.add(lease);
-    return lease;
+    return locks.open(() -> Lease.open(calls, dispatcher, name, ttl, grace, quorum, timeout));
   }
 
   /**
@@ -367,7 +370,7 @@ public final class QuorateClient implements AutoCloseable {
   }
 
   /**
-   * As {@link #lock}; empty if others hold the lock for all of {@code wait}. The quorum applies to
+   * As {@link #lock}; empty if others hold the lock for all of {@code wait}. A wait of zero or less makes one attempt. The quorum applies to
    * all writes of the lock, and must be above 0 if there are followers.
    */
   public Optional<FencedLock> tryLock(String name, Duration ttl, Duration wait, Quorum quorum)
@@ -406,7 +409,7 @@ public final class QuorateClient implements AutoCloseable {
   /** Joins an election, and returns at once. The task runs whenever this candidate has the lock. */
   public LeaderElection campaign(
       String name, String value, Duration ttl, Quorum quorum, LeaderElection.Task task) {
-    return locks.start(new LeaderElection(this, name, value, ttl, quorum, task));
+    return locks.start(new LeaderElection(this, caller.threads(), name, value, ttl, quorum, task));
   }
 
   /**
@@ -425,13 +428,17 @@ public final class QuorateClient implements AutoCloseable {
   }
 
   /**
-   * Releases this client's locks and leases, and closes its watches, caches and connections. Calls
-   * that are running make no further attempt.
+   * Releases this client's locks and leases, and ends its watches, caches, connections and threads.
+   * Any thread may call this, also a callback or a shutdown hook. Later calls fail with an {@link UnavailableException}.
+   *
+   * <p>Calls that are running make no further attempt. Requests in flight and running callbacks
+   * get two seconds. Then the requests fail, and the callbacks are interrupted. A thread of the client does not wait for that.
    */
   @Override
   public void close() {
     locks.close();
     watches.close();
     dispatcher.close();
+shutdown.runOrStart();
   }
 }

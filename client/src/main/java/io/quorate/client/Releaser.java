@@ -25,8 +25,7 @@ final class Releaser {
     this.quorum = quorum;
     this.delete = delete;
     validity
-        .ended()
-        .thenRun(
+        .whenEnded(
             () -> {
               if (!resigned) {
                 done.complete(true);
@@ -43,7 +42,10 @@ final class Releaser {
     return released;
   }
 
-  void whenDone(Runnable action) {
+  /** Runs an action when the validity ends. */
+void whenEnded(Runnable action) { validity.whenEnded(action); }
+
+void whenDone(Runnable action) {
     done.thenRun(action);
   }
 

@@ -1,5 +1,6 @@
 package io.quorate.client;
 
+import io.quorate.client.thread.ClientThreads;
 import io.quorate.client.http.Threads;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
@@ -12,15 +13,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Renews a lock or a lease until its {@link Validity} ends, and ends that on time even while a
- * renewal is blocked. All renewers share one timer thread, which runs no code of the application.
+ * renewal is blocked. A client's renewers share one timer thread, which runs no code of the application.
  * Thread-safe.
  */
 final class Renewer {
 
   private static final int RENEWALS_PER_TTL = 3;
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-  private static final long IDLE_SECONDS = 10;
-  private static final ScheduledExecutorService TIMER = newTimer();
+  
+  
+private final ClientThreads threads;
 
   private final Validity validity;
   private final Supplier<? extends CompletionStage<?>> renew;
@@ -33,18 +35,10 @@ final class Renewer {
 
   private boolean renewing;
 
-  private Renewer(Validity validity, Duration ttl, Supplier<? extends CompletionStage<?>> renew) {
+  private Renewer(ClientThreads threads, Validity validity, Duration ttl, Supplier<? extends CompletionStage<?>> renew) { this.threads = threads;
     this.validity = validity;
     this.renew = renew;
     this.dueNanos = ttl.minus(ttl.dividedBy(RENEWALS_PER_TTL)).toNanos();
-  }
-
-  private static ScheduledExecutorService newTimer() {
-    var timer = new ScheduledThreadPoolExecutor(1, task -> Threads.daemon("renewer", task));
-    timer.setRemoveOnCancelPolicy(true);
-    timer.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
-    timer.allowCoreThreadTimeOut(true);
-    return timer;
   }
 
   /**
@@ -53,16 +47,16 @@ final class Renewer {
    * @param renew starts one renewal without blocking. Unless the renewal extends or ends the
    *     validity, another one follows shortly
    */
-  static void start(Validity validity, Duration ttl, Supplier<? extends CompletionStage<?>> renew) {
-    Renewer renewer = new Renewer(validity, ttl, renew);
+  static void start(ClientThreads threads, Validity validity, Duration ttl, Supplier<? extends CompletionStage<?>> renew) {
+    Renewer renewer = new Renewer(threads, validity, ttl, renew);
     renewer.schedule(validity.remainingNanos() - renewer.dueNanos);
-    validity.ended().thenRun(renewer::cancel);
+    validity.whenEnded(renewer::cancel);
   }
 
   private synchronized void poll() {
     long remainingNanos = validity.remainingNanos();
     if (validity.hasEnded()) {
-      Callbacks.SHARED.executeFirst(validity::end);
+      validity.endSoon();
     } else if (remainingNanos > dueNanos) {
       schedule(remainingNanos - dueNanos);
     } else {
@@ -81,7 +75,7 @@ final class Renewer {
 
   private synchronized void schedule(long delayNanos) {
     cancel();
-    timer = TIMER.schedule(this::poll, delayNanos, TimeUnit.NANOSECONDS);
+    timer = threads.schedule(this::poll, delayNanos);
   }
 
   private synchronized void cancel() {

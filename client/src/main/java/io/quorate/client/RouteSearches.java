@@ -1,5 +1,6 @@
 package io.quorate.client;
 
+import io.quorate.client.thread.ClientThreads;
 import io.quorate.client.cluster.Router;
 import io.quorate.client.cluster.Router.Route;
 import io.quorate.client.http.Threads;
@@ -20,13 +21,14 @@ final class RouteSearches {
 
   private final Router router;
   private final Executor loop;
+private final ClientThreads threads;
 
   /** Invariant: a search is running exactly if its list is not empty. */
   private final List<Listener> awaitingLeader = new ArrayList<>();
 
   private final List<Listener> awaitingFollower = new ArrayList<>();
 
-  RouteSearches(Router router, Executor loop) {
+  RouteSearches(Router router, Executor loop, ClientThreads threads) { this.threads = threads;
     this.router = router;
     this.loop = loop;
   }
@@ -47,7 +49,7 @@ final class RouteSearches {
             listeners.forEach(each -> each.onSearched(route, failure));
           },
           loop);
-      Threads.daemon("search", () -> run(follower, timeout, search)).start();
+      threads.create("search", () -> run(follower, timeout, search)).start();
     }
     waiting.add(listener);
   }

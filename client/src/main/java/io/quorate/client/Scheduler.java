@@ -1,5 +1,8 @@
 package io.quorate.client;
 
+import io.quorate.client.thread.Callbacks;
+import io.quorate.client.thread.ClientThreads;
+import java.util.concurrent.Executor;
 import io.quorate.client.cluster.Router;
 import io.quorate.client.http.Pipelines;
 import io.quorate.client.http.Transport;
@@ -22,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * waits for its {@link WriteOrder}, and then for capacity in its {@link Lane}.
  *
  * <p>A waiting task needs no timer: it waits only for tasks that either time out before it, or
- * succeed and so defer its timeout.
+ * succeed and so defer its timeout. The application's functions are the exception, see {@link #expireWaitersOf}.
  */
 final class Scheduler {
   private static final int DRAIN_LIMIT = 256;
@@ -41,6 +44,12 @@ final class Scheduler {
   final Pipelines pipelines;
   final ScheduledExecutorService loop;
   final RouteSearches routes;
+final Callbacks callbacks;
+
+/** The capacity of the lanes bounds the number of its threads. */
+final Executor jobThreads;
+
+
 
   private final Router router;
   private final WriteGatherer gatherer;
@@ -79,7 +88,10 @@ final class Scheduler {
     this.onTaskEnded = onTaskEnded;
     this.pipelines = new Pipelines(transport);
     this.loop = pipelines.loop();
-    this.routes = new RouteSearches(router, loop);
+    ClientThreads threads = caller.threads();
+loop.execute(() -> threads.adopt(Thread.currentThread()));
+this.callbacks = threads.callbacks(); this.jobThreads = threads.newPool("call");
+this.routes = new RouteSearches(router, loop, threads);
     this.router = router;
     this.gatherer = new WriteGatherer(this, calls);
   }
@@ -172,7 +184,7 @@ final class Scheduler {
     try {
       while (!ready.isEmpty()) {
         Task<?> task = ready.remove();
-        if (!gatherer.offer(task)) {
+        if (task.expired) { finish(task, null, UnavailableException.waitedForFunction()); } else if (!gatherer.offer(task)) {
           task.start();
         }
       }
@@ -181,13 +193,26 @@ final class Scheduler {
     }
   }
 
-  /** Ends a task with a value or a failure, and starts those that have waited for it. */
+  /**
+ * Fails the tasks that have waited a whole timeout for a running job. All callbacks share one
+ * order and one lane, so the job's function may in turn be waiting for one of these tasks.
+ */
+void expireWaitersOf(JobTask<?> job) {
+long longAgo = System.nanoTime() - timeout.toNanos();
+List<Task<?>> waiters = new ArrayList<>();
+if (job.order != null) { waiters.addAll(job.order.allSuccessors()); }
+LaneState lane = stateOf(job.lane);
+if (lane.progressNanos - longAgo <= 0) { waiters.addAll(lane.waiting); }
+for (Task<?> waiter : waiters) { if (!waiter.expired && waiter.startNanos - longAgo <= 0) { waiter.expire(UnavailableException.waitedForFunction()); } } }
+
+/** Ends a task with a value or a failure, and starts those that have waited for it. */
   <T> void finish(Task<T> task, @Nullable T value, @Nullable Throwable failure) {
     if (task.origin == Task.Origin.LIST) {
       task.complete(value, failure);
       return;
     }
-    if (task.fallback != null && failure instanceof RejectedException) {
+    task.report(failure);
+if (task.fallback != null && failure instanceof RejectedException) {
       leaveLane(task, true, System.nanoTime());
       admit(task.fallback.get());
       startReady();
@@ -203,7 +228,7 @@ final class Scheduler {
     onTaskEnded.run();
     switch (task.origin) {
       case BLOCKING, LIST -> task.complete(value, failure);
-      case NESTED -> Callbacks.SHARED.executeFirst(() -> task.complete(value, failure));
+      case NESTED -> callbacks.executeFirst(() -> task.complete(value, failure));
       case ASYNC -> {
         if (completions.isEmpty() && awaitedCompletions.isEmpty()) {
           loop.execute(this::deliver);
@@ -235,7 +260,7 @@ final class Scheduler {
   private void deliver() {
     completions.addAll(awaitedCompletions);
     awaitedCompletions.clear();
-    Callbacks.SHARED.executeAll(completions);
+    callbacks.executeAll(completions);
     completions.clear();
   }
 }

@@ -1,5 +1,6 @@
 package io.quorate.client;
 
+import io.quorate.client.thread.Completion;
 import java.lang.System.Logger.Level;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -39,7 +40,7 @@ final class Subscription {
 
   final WatchFilter filter;
   final int weight;
-  final CompletableFuture<Void> done = new CompletableFuture<>();
+  final Completion done;
 
   private final Watches watches;
   private final Consumer<List<Event>> listener;
@@ -54,7 +55,10 @@ final class Subscription {
   /** Whether a task is queued or running. Invariant: there is at most one. */
   private boolean scheduled;
 
-  private State state = State.ACTIVE;
+  /** Whether the listener has yet to learn of a reload. */
+private boolean reloaded;
+
+private State state = State.ACTIVE;
   private @Nullable Throwable failure;
 
   /** Invariant: null unless {@link State#ACTIVE}. */
@@ -74,7 +78,7 @@ final class Subscription {
       WatchConnector.Start start,
       Consumer<List<Event>> listener,
       @Nullable Supplier<Revision> reload) {
-    this.watches = watches;
+    this.watches = watches; this.done = new Completion(watches.threads.callbacks());
     this.filter = filter;
     this.weight = filter.weight();
     this.listener = listener;
@@ -198,8 +202,8 @@ final class Subscription {
     if (scheduled) {
       return;
     }
-    if (!queue.isEmpty()) {
-      start(Callbacks.SHARED, this::deliver);
+    if (reloaded && state != State.ENDED) { reloaded = false; start(watches.threads.callbacks(), () -> listener.accept(List.of())); return; }
+if (!queue.isEmpty()) { start(watches.threads.callbacks(), this::deliver);
       return;
     }
     switch (state) {
@@ -208,7 +212,7 @@ final class Subscription {
         watches.addPending(this);
       }
       case STALE -> start(watches.reloads, this::reloadCache);
-      case FAILING -> start(Callbacks.SHARED, () -> end(failure));
+      case FAILING -> start(watches.threads.callbacks(), () -> end(failure));
       case ACTIVE, ENDED -> {}
     }
   }
@@ -220,7 +224,7 @@ final class Subscription {
           try {
             task.run();
           } catch (Throwable thrown) {
-            Callbacks.SHARED.execute(() -> end(thrown));
+            watches.threads.callbacks().execute(() -> end(thrown));
             return;
           }
           synchronized (watches) {
@@ -252,7 +256,7 @@ final class Subscription {
       Revision loaded = Objects.requireNonNull(reload).get();
       synchronized (watches) {
         if (state == State.STALE) {
-          received = loaded;
+          received = loaded; reloaded = true;
           state = State.ACTIVE;
           disconnect();
         }
@@ -278,7 +282,7 @@ final class Subscription {
           Level.WARNING,
           "the watch of '" + filter.text() + "' has failed after " + position(),
           cause);
-      done.completeExceptionally(cause);
+      done.complete(cause);
     }
   }
 }

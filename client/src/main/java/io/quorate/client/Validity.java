@@ -1,5 +1,7 @@
 package io.quorate.client;
 
+import io.quorate.client.thread.Callbacks;
+import io.quorate.client.thread.Completion;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
@@ -16,16 +18,17 @@ final class Validity {
 
   private final long validNanos;
   private final boolean resumable;
+private final Callbacks callbacks;
   private final CompletableFuture<Void> lost = new CompletableFuture<>();
-  private long endNanos;
+  private final Completion ended;
+private long endNanos;
 
   /** A strict validity. */
-  Validity(Duration ttl, long sentNanos) {
-    this(ttl, sentNanos, /* resumable= */ false);
+  Validity(Duration ttl, long sentNanos, Callbacks callbacks) { this(ttl, sentNanos, /* resumable= */ false, callbacks);
   }
 
   /** Begins when the write that created the key was first sent. */
-  Validity(Duration ttl, long sentNanos, boolean resumable) {
+  Validity(Duration ttl, long sentNanos, boolean resumable, Callbacks callbacks) { this.callbacks = callbacks; this.ended = new Completion(callbacks);
     this.resumable = resumable;
     validNanos = ttl.minus(ttl.dividedBy(MARGIN_DIVISOR)).toNanos();
     endNanos = sentNanos + validNanos;
@@ -58,11 +61,16 @@ final class Validity {
   }
 
   void end() {
-    lost.complete(null);
-  }
+    lost.complete(null); ended.complete(null); }
 
-  /** Completes at {@link #end}, which the {@link Renewer} calls on time. */
+/** As {@link #end}, for a thread that must not wait. */
+void endSoon() { callbacks.executeFirst(this::end); }
+
+/** Runs the client's own code at {@link #end}, on the same thread. */
+void whenEnded(Runnable action) { lost.thenRun(action); }
+
+  /** For the application. Completes at {@link #end}, which the {@link Renewer} calls on time. */
   CompletableFuture<Void> ended() {
-    return lost.copy();
+    return ended.newFuture();
   }
 }

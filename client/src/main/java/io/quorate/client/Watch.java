@@ -34,7 +34,7 @@ public final class Watch implements AutoCloseable {
    * RejectedException}, or what the listener has thrown.
    */
   public CompletableFuture<Void> done() {
-    return subscription.done.copy();
+    return subscription.done.newFuture();
   }
 
   /** Ends the watch. A call of the listener that has begun may still be running. */

@@ -88,7 +88,7 @@ final class WatchConnector {
 
   private <T> T call(Caller.Sender<T> sender) {
     try {
-      return caller.call(timeout, sender);
+      return caller.call(timeout, caller.observeInBackground(CallReport.Kind.WATCH), sender);
     } catch (HistoryGoneException gone) {
       // A restarted leader has less history than its followers.
       T other = caller.tryFollower(MAX_SILENCE, sender);

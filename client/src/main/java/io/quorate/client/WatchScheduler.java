@@ -58,7 +58,7 @@ final class WatchScheduler {
   void wake() {
     woken = true;
     if (!running) {
-      Threads.daemon("watch-scheduler", this::run).start();
+      watches.threads.create("watch-scheduler", this::run).start();
       running = true;
     }
   }

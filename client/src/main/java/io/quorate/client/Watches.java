@@ -1,5 +1,9 @@
 package io.quorate.client;
 
+import io.quorate.client.thread.ClientThreads;
+import java.util.concurrent.Executor;
+import io.quorate.client.thread.FailureLog;
+import java.util.Objects;
 import io.quorate.client.http.Threads;
 import java.time.Duration;
 import java.util.Comparator;
@@ -33,18 +37,11 @@ final class Watches {
   private static final int RELOAD_THREADS = 4;
 
   /** Loads caches. Its queue has at most one task for each. */
-  final ThreadPoolExecutor reloads =
-      new ThreadPoolExecutor(
-          RELOAD_THREADS,
-          RELOAD_THREADS,
-          1,
-          TimeUnit.SECONDS,
-          new LinkedBlockingQueue<>(),
-          task -> Threads.daemon("cache", task));
+  final Executor reloads;
 
-  final FailureLog lostStreams = new FailureLog();
-
-  private final WatchConnector connector;
+final ClientThreads threads;
+final FailureLog lostStreams;
+private final WatchConnector connector;
   private final WatchScheduler scheduler;
   private final Set<Subscription> all = new HashSet<>();
 
@@ -60,10 +57,10 @@ final class Watches {
   private long queuedBytes;
   private boolean closed;
 
-  Watches(Caller caller, Duration timeout) {
+  Watches(Caller caller, Duration timeout) { threads = caller.threads(); reloads = threads.newPool("cache", RELOAD_THREADS); lostStreams = new FailureLog(threads.callbacks(), "a request has failed: ");
     connector = new WatchConnector(caller, timeout);
     scheduler = new WatchScheduler(this, connector);
-    reloads.allowCoreThreadTimeOut(true);
+    
   }
 
   static System.Logger log() {
@@ -79,7 +76,8 @@ final class Watches {
       @Nullable Revision after,
       Consumer<List<Event>> listener,
       @Nullable Supplier<Revision> reload) {
-    boolean ownStream;
+    Objects.requireNonNull(listener, "listener");
+boolean ownStream;
     synchronized (this) {
       ownStream = all.size() + opening++ < WatchScheduler.UNMERGED_STREAMS;
     }
@@ -94,7 +92,7 @@ final class Watches {
     }
   }
 
-  /** Watches after the revision that {@code load} returns, and loads again if it cannot go on. */
+  /** Watches after the revision that {@code load} returns, and loads again if it cannot go on. The listener then gets an empty list. */
   Watch loadAndOpen(WatchFilter filter, Supplier<Revision> load, Consumer<List<Event>> listener) {
     for (int attempt = 0; attempt < 2; attempt++) {
       try {
@@ -167,7 +165,7 @@ final class Watches {
       closeStream(stream);
     } else {
       streams.add(stream);
-      Threads.daemon("watch", new WatchReader(this, connector, stream)).start();
+      threads.create("watch", new WatchReader(this, connector, stream)).start();
     }
   }
 

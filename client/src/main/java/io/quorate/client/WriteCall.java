@@ -145,8 +145,12 @@ sealed class WriteCall<T> implements Call<T> permits ListCall {
     return this;
   }
 
-  @Override
-  public Lane lane() {
+  @Override public CallReport.Kind kind() { if (shape == ResponseShape.PREFIX_DELETE) { return CallReport.Kind.DELETE_PREFIX; }
+if (operations.size() == 1 && operations.get(0).kind() == Operation.Kind.ADD) { return CallReport.Kind.INCREMENT; }
+return switch (request == null ? operations.get(0).kind().name() : request.method()) {
+case "PUT" -> CallReport.Kind.PUT; case "DELETE" -> CallReport.Kind.DELETE; case "PATCH" -> CallReport.Kind.RENEWAL; default -> CallReport.Kind.BATCH; }; }
+
+@Override public Lane lane() {
     return lane;
   }
 

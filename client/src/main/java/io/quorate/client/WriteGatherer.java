@@ -122,11 +122,13 @@ final class WriteGatherer {
       var carrier = new CallTask<>(scheduler, calls.list(members), Task.Origin.LIST);
       carrier.startNanos = startNanos;
       members.forEach(member -> member.carrier = carrier);
-      carrier.result.whenComplete(this::distribute);
+      carrier.result.whenComplete((response, failure) -> distribute(carrier, response, failure));
       carrier.start();
     }
 
-    private void distribute(@Nullable JsonObject response, @Nullable Throwable failure) {
+    private void distribute(CallTask<?> carrier, @Nullable JsonObject response, @Nullable Throwable failure) {
+for (int i = 0; i < members.size(); i++) { members.get(i).attemptCount += carrier.attemptCount; }
+
       if (response != null) {
         confirm(response);
       } else if (failure instanceof RejectedException rejected) {

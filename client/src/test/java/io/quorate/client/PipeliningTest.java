@@ -3,6 +3,8 @@ package io.quorate.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.client.thread.Callbacks;
+import io.quorate.client.thread.ClientThreads;
 import io.quorate.client.ManualNode.Pending;
 import io.quorate.client.http.Pipelines;
 import io.quorate.client.http.Threads;
@@ -235,13 +237,14 @@ final class PipeliningTest {
 
   @Test
   void writesOfCallbacksOnDifferentThreadsKeepTheirOrder() throws Exception {
-    Runnable second = () -> async.put("k", "second");
+    Callbacks callbacks = new ClientThreads().callbacks();
+Runnable second = () -> async.put("k", "second");
     CompletableFuture.runAsync(
             () -> {
               async.put("k", "first");
-              CompletableFuture.runAsync(second, Callbacks.SHARED).join();
+              CompletableFuture.runAsync(second, callbacks).join();
             },
-            Callbacks.SHARED)
+            callbacks)
         .get();
     assertThat(node.next().body()).isEqualTo("first");
     assertNothingElseIsSent();
@@ -296,10 +299,11 @@ final class PipeliningTest {
 
   @Test
   void blockedCallbacksDoNotHoldUpOthers() throws Exception {
-    CountDownLatch running = new CountDownLatch(100);
+    Callbacks callbacks = new ClientThreads().callbacks();
+CountDownLatch running = new CountDownLatch(100);
     CompletableFuture<Void> released = new CompletableFuture<>();
     for (int i = 0; i < 100; i++) {
-      Callbacks.SHARED.execute(
+      callbacks.execute(
           () -> {
             running.countDown();
             released.join();
@@ -314,9 +318,9 @@ final class PipeliningTest {
     var sent = async.put("k", "v");
     var waiting = async.put("k", "v");
     Pending request = node.next();
-    client.close();
-    request.confirm();
-    assertThat(sent.join().acks()).isOne();
+    Thread closing = new Thread(client::close); closing.start();
+while (closing.getState() != Thread.State.TIMED_WAITING) { Thread.onSpinWait(); }
+request.confirm(); assertThat(sent.join().acks()).isOne();
     assertThatThrownBy(waiting::join).hasRootCauseMessage("the client is closed");
     assertThatThrownBy(async.get("k")::join).hasRootCauseMessage("the client is closed");
   }

@@ -1,5 +1,6 @@
 package io.quorate.client.cluster;
 
+import io.quorate.client.thread.ClientThreads;
 import io.quorate.client.http.Diagnosis;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Threads;
@@ -87,11 +88,12 @@ public final class LeaderSearch {
   }
 
   private final Transport transport;
-  private final Duration timeout;
+  private final ClientThreads threads;
+private final Duration timeout;
   private final Set<NodeUrl> probed = new HashSet<>();
   private final BlockingQueue<Probe> outcomes = new LinkedBlockingQueue<>();
 
-  private LeaderSearch(Transport transport, Duration timeout) {
+  private LeaderSearch(Transport transport, ClientThreads threads, Duration timeout) { this.threads = threads;
     this.transport = transport;
     this.timeout = timeout;
   }
@@ -99,19 +101,18 @@ public final class LeaderSearch {
   /** Searches through these nodes, and waits up to {@code timeout} for each request. */
   public static Result run(Transport transport, List<NodeUrl> nodes, Duration timeout)
       throws InterruptedException {
-    return new LeaderSearch(transport, timeout)
-        .await(nodes.stream().map(Candidate::given).toList(), timeout.multipliedBy(2));
+    return new LeaderSearch(transport, new ClientThreads(), timeout).await(nodes.stream().map(Candidate::given).toList(), timeout.multipliedBy(2));
   }
 
   /** As {@link #run}, but prefers a follower that has responded to a long wait for the leader. */
-  static Result quick(Transport transport, List<Candidate> candidates, Duration timeout)
+  static Result quick(Transport transport, ClientThreads threads, List<Candidate> candidates, Duration timeout)
       throws InterruptedException {
-    return new LeaderSearch(transport, timeout).await(candidates, AFTER_FIRST_RESPONSE);
+    return new LeaderSearch(transport, threads, timeout).await(candidates, AFTER_FIRST_RESPONSE);
   }
 
   private void start(Candidate candidate) {
     if (probed.add(candidate.url())) {
-      Threads.daemon("search", () -> outcomes.add(Probe.of(candidate, transport, timeout))).start();
+      threads.create("search", () -> outcomes.add(Probe.of(candidate, transport, timeout))).start();
     }
   }
 

@@ -1,5 +1,9 @@
 package io.quorate.client.cluster;
 
+import io.quorate.client.thread.ClientThreads;
+import java.util.function.Consumer;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
 import io.quorate.client.http.Diagnosis;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Threads;
@@ -63,7 +67,9 @@ public final class Router {
   }
 
   private final Transport transport;
-  private final List<Candidate> given;
+  private final ClientThreads threads;
+private final @Nullable Consumer<Route> onLeaderChange;
+private final List<Candidate> given;
   private final AtomicReference<@Nullable Route> toLeader = new AtomicReference<>();
   private final AtomicReference<@Nullable Route> toFollower = new AtomicReference<>();
   private final AtomicBoolean refreshing = new AtomicBoolean();
@@ -92,7 +98,10 @@ public final class Router {
   /** Written under this. */
   private volatile boolean acceptsLists;
 
-  public Router(Transport transport, List<NodeUrl> nodes) {
+  public Router(Transport transport, List<NodeUrl> nodes) { this(transport, nodes, new ClientThreads(), null); }
+
+/** The consumer of new leaders must not block. */
+public Router(Transport transport, List<NodeUrl> nodes, ClientThreads threads, @Nullable Consumer<Route> onLeaderChange) { this.threads = threads; this.onLeaderChange = onLeaderChange;
     this.transport = transport;
     this.given = nodes.stream().map(Candidate::given).toList();
   }
@@ -176,16 +185,18 @@ public final class Router {
     long backoffNanos = wasProvisional ? 2 * refreshNanos : FIRST_REFRESH.toNanos();
     refreshNanos = provisional ? Math.min(backoffNanos, REFRESH.toNanos()) : REFRESH.toNanos();
     if (route.leader()) {
-      logIfChanged(route);
+      reportIfChanged(route);
     }
     return route;
   }
 
-  private void logIfChanged(Route leader) {
+  private void reportIfChanged(Route leader) {
     if (lastLeader != null && lastLeader.epoch() != leader.epoch()) {
-      System.getLogger("io.quorate.client")
-          .log(Level.INFO, "the leader is now " + leader.url() + ", in epoch " + leader.epoch());
-    }
+      String message = "the leader is now " + leader.url() + ", in epoch " + leader.epoch();
+// The application's logging may block, and all calls wait for this search.
+threads.callbacks().execute(() -> System.getLogger("io.quorate.client").log(Level.INFO, message));
+if (onLeaderChange != null) { onLeaderChange.accept(leader); }
+}
     lastLeader = leader;
   }
 
@@ -210,17 +221,12 @@ public final class Router {
                             first.complete(candidate.url());
                           }
                         },
-                        task -> Threads.daemon("search", task).start()))
+                        task -> threads.create("search", task).start()))
             .toArray(CompletableFuture<?>[]::new);
     CompletableFuture.allOf(probes).thenRun(() -> first.complete(leader.url()));
-    NodeUrl found =
-        first
-            .completeOnTimeout(
-                leader.url(),
-                Math.min(timeout.toNanos(), PROBE_TIMEOUT.toNanos()),
-                TimeUnit.NANOSECONDS)
-            .join();
-    route = new Route(found, false, leader.epoch(), System.nanoTime());
+    NodeUrl found;
+try { found = first.get(Math.min(timeout.toNanos(), PROBE_TIMEOUT.toNanos()), TimeUnit.NANOSECONDS); } catch (TimeoutException | ExecutionException noFollower) { found = leader.url(); }
+route = new Route(found, false, leader.epoch(), System.nanoTime());
     toFollower.set(route);
     return route;
   }
@@ -233,7 +239,7 @@ public final class Router {
 
   /** Searches through all known nodes now. */
   public LeaderSearch.Result search(Duration timeout) throws InterruptedException {
-    LeaderSearch.Result result = LeaderSearch.quick(transport, candidates(), timeout);
+    LeaderSearch.Result result = LeaderSearch.quick(transport, threads, candidates(), timeout);
     NodeReport leader = result.leader();
     if (leader != null) {
       Candidate itself =
@@ -257,7 +263,7 @@ public final class Router {
   private void refreshIfOld(Route route) {
     if (System.nanoTime() - route.foundNanos() > refreshNanos
         && refreshing.compareAndSet(false, true)) {
-      Threads.daemon("search", this::refresh).start();
+      threads.create("search", this::refresh).start();
     }
   }
 

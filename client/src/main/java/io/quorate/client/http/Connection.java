@@ -45,7 +45,8 @@ final class Connection implements Closeable {
       Http1Config.custom().setMaxLineLength(64 << 10).setMaxHeaderCount(200).build();
 
   private final NodeUrl node;
-  private final InetAddress address;
+  private final Endpoint peer;
+private final InetAddress address;
 
   /** Whether the address is that of an HTTP proxy. */
   private final boolean proxied;
@@ -54,10 +55,10 @@ final class Connection implements Closeable {
   private final DefaultBHttpClientConnection http = new DefaultBHttpClientConnection(LIMITS);
   private boolean keepAlive;
 
-  private Connection(NodeUrl node, InetAddress address, boolean proxied) throws IOException {
+  private Connection(NodeUrl node, Endpoint peer, InetAddress address) throws IOException {
     this.node = node;
     this.address = address;
-    this.proxied = proxied;
+    this.peer = peer; this.proxied = !peer.url().equals(node);
     this.channel = SocketChannel.open();
   }
 
@@ -69,7 +70,7 @@ final class Connection implements Closeable {
   static Connection open(NodeUrl node, Endpoint peer, long deadlineNanos) throws IOException {
     List<InetAddress> addresses = resolve(peer, deadlineNanos);
     for (int i = 0; ; i++) {
-      Connection connection = new Connection(node, addresses.get(i), !peer.url().equals(node));
+      Connection connection = new Connection(node, peer, addresses.get(i)); peer.onOpened(connection);
       try {
         Socket socket = connection.channel.socket();
         socket.setTcpNoDelay(true);
@@ -204,7 +205,7 @@ final class Connection implements Closeable {
 
   /** Makes a read fail after this much silence. */
   void limitSilence(Duration timeout) throws IOException {
-    channel.socket().setSoTimeout(Math.toIntExact(Math.max(1, timeout.toMillis())));
+    channel.socket().setSoTimeout((int) Math.min(Integer.MAX_VALUE, Math.max(1, TimeUnit.MILLISECONDS.convert(timeout))));
   }
 
   /** Whether another request can be sent: the node has neither announced nor begun a close. */
@@ -220,8 +221,7 @@ final class Connection implements Closeable {
   }
 
   @Override
-  public void close() {
-    try {
+  public void close() { peer.onClosed(this); try {
       channel.close();
     } catch (IOException ignored) {
       // The descriptor is released anyway.

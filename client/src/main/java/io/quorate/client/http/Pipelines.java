@@ -2,7 +2,8 @@ package io.quorate.client.http;
 
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.nio.NioEventLoopGroup;
+import io.netty.channel.SingleThreadIoEventLoop;
+import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.HashMap;
 import java.util.List;
@@ -25,9 +26,6 @@ public final class Pipelines {
   /** A node stops reading a connection that has this many pending requests. */
   private static final int MAX_DEPTH = 128;
 
-  /** Netty ends a loop on a non-daemon thread, which would delay an exit that follows at once. */
-  private static final long SHUTDOWN_DELAY_SECONDS = 2;
-
   private record PoolKey(NodeUrl node, String lane, boolean pipelined) {}
 
   private final Transport transport;
@@ -35,14 +33,11 @@ public final class Pipelines {
   private final Map<PoolKey, ConnectionPool> pools = new HashMap<>();
 
   /** Shares the transport's credentials, and what it knows about each node. */
-  @SuppressWarnings("deprecation") // Applications may bring Netty 4.1, which lacks the replacement.
   public Pipelines(Transport transport) {
     this.transport = transport;
     ThreadFactory threads = new DefaultThreadFactory("quorate-io", /* daemon= */ true);
-    // The class has another next() in each version, so the call goes through the interface.
-    EventLoopGroup group = new NioEventLoopGroup(1, threads);
-    this.loop = group.next();
-  }
+    // A group would report the loop's end on Netty's global thread, which is no daemon.
+this.loop = new SingleThreadIoEventLoop(null, threads, NioIoHandler.newFactory());}
 
   public ScheduledExecutorService loop() {
     return loop;
@@ -66,12 +61,9 @@ public final class Pipelines {
         : new ConnectionPool(connector, EXCLUSIVE_CAPACITY, 1);
   }
 
-  /** Closes all connections, and ends the loop. */
-  public void close() {
-    List.copyOf(pools.values()).forEach(ConnectionPool::close);
-    loop.schedule(
-        () -> loop.parent().shutdownGracefully(0, 0, TimeUnit.SECONDS),
-        SHUTDOWN_DELAY_SECONDS,
-        TimeUnit.SECONDS);
-  }
+  /** Fails the requests in flight. */
+public void closeConnections() { List.copyOf(pools.values()).forEach(ConnectionPool::close); }
+
+/** Closes all connections, and ends the loop. */
+public void close() { closeConnections(); loop.shutdownGracefully(0, 0, TimeUnit.SECONDS); }
 }

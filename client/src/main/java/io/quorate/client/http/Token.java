@@ -66,7 +66,7 @@ final class Token {
       failing = false;
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
-    } catch (Exception unreadable) {
+    } catch (Exception | Error unreadable) {
       if (!failing) {
         System.getLogger("io.quorate.client")
             .log(

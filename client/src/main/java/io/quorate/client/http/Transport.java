@@ -1,5 +1,7 @@
 package io.quorate.client.http;
 
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadFactory;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -22,14 +24,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Transport implements AutoCloseable {
 
-  /** Ends requests that take too long. A socket's own timeout does not cover writes. */
-  private static final ScheduledThreadPoolExecutor TIMER = newTimer();
+  /** Stands for any longer timeout, so that deadlines do not overflow. */
+private static final long MAX_TIMEOUT_NANOS = Long.MAX_VALUE / 4;
 
-  private final Credentials credentials;
+/** Ends requests that take too long. A socket's own timeout does not cover writes. */
+private final ScheduledThreadPoolExecutor timer;
+
+private final ThreadFactory threads;
+private final Credentials credentials;
   private final Endpoint.Resolver resolver;
   private final @Nullable ProxySelector proxies;
   private final Map<NodeUrl, Endpoint> endpoints = new ConcurrentHashMap<>();
   private volatile boolean closed;
+private volatile boolean aborted;
 
   /** The part of an exchange that follows the head of the response. */
   private interface Receiver<T> {
@@ -43,10 +50,12 @@ public final class Transport implements AutoCloseable {
 
   /** Connects through the HTTP proxy that the selector names first for a node, if any. */
   public Transport(Credentials credentials, @Nullable ProxySelector proxies) {
-    this(credentials, proxies, InetAddress::getAllByName);
-  }
+    this(credentials, proxies, task -> Threads.daemon("timer", task)); }
 
-  Transport(Credentials credentials, @Nullable ProxySelector proxies, Endpoint.Resolver resolver) {
+/** Takes the thread that ends late requests from this factory. */
+public Transport(Credentials credentials, @Nullable ProxySelector proxies, ThreadFactory threads) { this(credentials, proxies, threads, InetAddress::getAllByName); }
+
+  Transport(Credentials credentials, @Nullable ProxySelector proxies, ThreadFactory threads, Endpoint.Resolver resolver) { this.threads = threads; this.timer = newTimer(threads);
     this.credentials = credentials;
     this.proxies = proxies;
     this.resolver = resolver;
@@ -68,13 +77,20 @@ public final class Transport implements AutoCloseable {
         : endpoints.computeIfAbsent(url, first -> new Endpoint(url, resolver));
   }
 
-  private static ScheduledThreadPoolExecutor newTimer() {
-    var timer = new ScheduledThreadPoolExecutor(1, task -> Threads.daemon("timer", task));
+  private static ScheduledThreadPoolExecutor newTimer(ThreadFactory threads) { var timer = new ScheduledThreadPoolExecutor(1, threads);
     timer.setRemoveOnCancelPolicy(true);
     timer.setKeepAliveTime(1, TimeUnit.MINUTES);
     timer.allowCoreThreadTimeOut(true);
-    return timer;
-  }
+    return timer; }
+
+private ScheduledFuture<?> schedule(Runnable task, long deadlineNanos) {
+long delayNanos = deadlineNanos - System.nanoTime();
+try { return timer.schedule(task, delayNanos, TimeUnit.NANOSECONDS); } catch (RejectedExecutionException afterClose) {
+ScheduledThreadPoolExecutor once = newTimer(threads);
+ScheduledFuture<?> scheduled = once.schedule(task, delayNanos, TimeUnit.NANOSECONDS);
+once.shutdown(); return scheduled; } }
+
+private static long nanos(Duration timeout) { return Math.max(0, Math.min(MAX_TIMEOUT_NANOS, TimeUnit.NANOSECONDS.convert(timeout))); }
 
   /**
    * Sends a request, and waits for its whole response.
@@ -95,7 +111,7 @@ public final class Transport implements AutoCloseable {
   private Response send(NodeUrl node, Request request, String token, Duration timeout)
       throws IOException {
     Endpoint endpoint = endpoint(node);
-    long deadlineNanos = System.nanoTime() + timeout.toNanos();
+    long deadlineNanos = System.nanoTime() + nanos(timeout);
     Connection idle = endpoint.acquire();
     Connection connection = idle != null ? idle : open(node, deadlineNanos);
     Response response =
@@ -124,7 +140,7 @@ public final class Transport implements AutoCloseable {
   public StreamedResponse stream(
       NodeUrl node, Request request, Duration timeout, Duration maxSilence) throws IOException {
     String token = credentials.token();
-    long deadlineNanos = System.nanoTime() + timeout.toNanos();
+    long deadlineNanos = System.nanoTime() + nanos(timeout);
     Connection connection = open(node, deadlineNanos);
     return exchange(
         connection,
@@ -140,7 +156,9 @@ public final class Transport implements AutoCloseable {
 
   private Connection open(NodeUrl node, long deadlineNanos) throws NotSentException {
     try {
-      return Connection.open(node, endpoint(firstHop(node)), deadlineNanos);
+      Endpoint peer = endpoint(firstHop(node));
+if (aborted) { throw new IOException("the client is closed"); }
+return Connection.open(node, peer, deadlineNanos);
     } catch (IOException failed) {
       throw new NotSentException(failed);
     }
@@ -166,13 +184,11 @@ public final class Transport implements AutoCloseable {
       throws IOException {
     AtomicBoolean late = new AtomicBoolean();
     ScheduledFuture<?> deadline =
-        TIMER.schedule(
+        schedule(
             () -> {
               late.set(true);
               connection.close();
-            },
-            deadlineNanos - System.nanoTime(),
-            TimeUnit.NANOSECONDS);
+            }, deadlineNanos);
     boolean connected = false;
     try {
       connection.handshake(credentials);
@@ -185,7 +201,7 @@ public final class Transport implements AutoCloseable {
       }
       IOException cause =
           late.get()
-              ? new SocketTimeoutException("no response within " + timeout.toMillis() + " ms")
+              ? new SocketTimeoutException("no response within " + TimeUnit.NANOSECONDS.toMillis(nanos(timeout)) + " ms")
               : failed;
       throw connected ? cause : new NotSentException(cause);
     } finally {
@@ -210,6 +226,8 @@ public final class Transport implements AutoCloseable {
   @Override
   public void close() {
     closed = true;
-    endpoints.values().forEach(Endpoint::closeIdle);
-  }
+    timer.shutdown(); endpoints.values().forEach(Endpoint::closeIdle); }
+
+/** As {@link #close}, but also fails the requests and streams in progress, and all later ones. */
+public void abort() { aborted = true; timer.shutdown(); for (Endpoint endpoint : endpoints.values()) { endpoint.abort(); } }
 }

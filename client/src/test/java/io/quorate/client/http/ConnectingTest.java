@@ -53,7 +53,7 @@ final class ConnectingTest {
 
   private Response send(Endpoint.Resolver resolver, boolean blocking, Duration timeout)
       throws Exception {
-    try (Transport transport = new Transport(Credentials.NONE, null, resolver)) {
+    try (Transport transport = new Transport(Credentials.NONE, null, Thread::new, resolver)) {
       return blocking
           ? transport.send(node, Request.get("/a"), timeout)
           : sendOn(new Pipelines(transport), timeout);

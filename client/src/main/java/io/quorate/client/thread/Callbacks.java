@@ -1,4 +1,4 @@
-package io.quorate.client;
+package io.quorate.client.thread;
 
 import io.quorate.client.http.Threads;
 import java.lang.System.Logger.Level;
@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * the newest worker, and adds another if that one is blocked. A fixed pool would deadlock once all
  * of its threads waited for a queued task.
  */
-final class Callbacks implements Executor {
-  static final Callbacks SHARED = new Callbacks();
+public final class Callbacks implements Executor {
+  
 
   private static final long SAMPLE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
@@ -31,10 +31,9 @@ final class Callbacks implements Executor {
 
   private static final ThreadLocal<Boolean> IN_CALLBACK = ThreadLocal.withInitial(() -> false);
 
-  private final Executor threads =
-      Executors.newCachedThreadPool(task -> Threads.daemon("callback", task));
+  private final ClientThreads owner;
 
-  /** Guarded by this, like all fields below. The submitters bound its length. */
+/** Guarded by this, like all fields below. The submitters bound its length. */
   private final Deque<Runnable> queue = new ArrayDeque<>();
 
   /** Invariant: not null while a task is queued. */
@@ -42,6 +41,9 @@ final class Callbacks implements Executor {
 
   private int workers;
   private boolean monitored;
+
+/** Null until the first task. */
+private @Nullable Executor threads;
 
   private static final class Worker {
     @Nullable Thread thread;
@@ -56,8 +58,10 @@ final class Callbacks implements Executor {
     }
   }
 
-  /** Whether the current thread runs a callback. */
-  static boolean isCurrentThread() {
+  Callbacks(ClientThreads owner) { this.owner = owner; }
+
+/** Whether the current thread runs a callback. */
+  public static boolean isCurrentThread() {
     return IN_CALLBACK.get();
   }
 
@@ -67,12 +71,12 @@ final class Callbacks implements Executor {
     onQueued();
   }
 
-  synchronized void executeAll(List<Runnable> tasks) {
+  public synchronized void executeAll(List<Runnable> tasks) {
     tasks.forEach(this::execute);
   }
 
   /** Runs a task ahead of the queued ones, because a running callback may be waiting for it. */
-  synchronized void executeFirst(Runnable task) {
+  public synchronized void executeFirst(Runnable task) {
     queue.addFirst(task);
     onQueued();
   }
@@ -81,14 +85,16 @@ final class Callbacks implements Executor {
     if (newest == null) {
       addWorker();
     } else if (!monitored) {
-      threads.execute(this::monitor);
+      threads().execute(this::monitor);
       monitored = true;
     }
   }
 
-  private void addWorker() {
+  private Executor threads() { if (threads == null) { threads = owner.newPool("callback"); } return threads; }
+
+private void addWorker() {
     Worker worker = new Worker();
-    threads.execute(() -> work(worker));
+    threads().execute(() -> work(worker));
     newest = worker;
     workers++;
   }
@@ -101,8 +107,7 @@ final class Callbacks implements Executor {
       } catch (Throwable failure) {
         System.getLogger("io.quorate.client").log(Level.WARNING, "a callback has failed", failure);
       }
-      // An interrupt is meant for one task.
-      Thread.interrupted();
+      owner.resetCurrent();
     }
   }
 

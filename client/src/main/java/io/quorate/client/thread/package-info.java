@@ -1,0 +1,5 @@
+/** The threads of a client, and the hand-over to the application's code. */
+@NullMarked
+package io.quorate.client.thread;
+
+import org.jspecify.annotations.NullMarked;
