@@ -11,11 +11,16 @@ import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.commons.support.ModifierSupport;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
  * Runs a {@link QuorateCluster} for JUnit Jupiter tests. In an instance field, each test gets a new
  * cluster. In a static field, or with {@code ExtendWith} on a class, the class's tests share one.
- * Tests may take the cluster or its {@link QuorateClient} as parameters.
+ * In a static field of a base class, all subclasses share one, until the end of the test run. Tests
+ * may take the cluster or its {@link QuorateClient} as parameters.
  */
 public final class QuorateExtension
     implements BeforeAllCallback,
@@ -29,6 +34,21 @@ public final class QuorateExtension
   private final Set<String> users = new HashSet<>();
 
   private @Nullable QuorateCluster cluster;
+
+  /** JUnit closes this after the last test. Before 5.13, it knows only the deprecated interface. */
+  @SuppressWarnings("deprecation")
+  private final class EndOfRun implements ExtensionContext.Store.CloseableResource, AutoCloseable {
+    private final ExtensionContext root;
+
+    EndOfRun(ExtensionContext root) {
+      this.root = root;
+    }
+
+    @Override
+    public void close() {
+      release(root);
+    }
+  }
 
   /** A single node. */
   public QuorateExtension() {
@@ -59,6 +79,25 @@ public final class QuorateExtension
   @Override
   public void beforeAll(ExtensionContext context) {
     retain(context);
+    if (isInheritedBy(context.getRequiredTestClass())) {
+      retainUntilEnd(context.getRoot());
+    }
+  }
+
+  /** Spring keeps a context, and so the cluster's URLs, for all subclasses of a base class. */
+  private boolean isInheritedBy(Class<?> test) {
+    return AnnotationSupport.findAnnotatedFields(test, RegisterExtension.class).stream()
+        .filter(field -> ModifierSupport.isStatic(field) && field.getDeclaringClass() != test)
+        .anyMatch(
+            field ->
+                equals(
+                    ReflectionSupport.tryToReadFieldValue(field, null).toOptional().orElse(null)));
+  }
+
+  private synchronized void retainUntilEnd(ExtensionContext root) {
+    if (users.add(root.getUniqueId())) {
+      root.getStore(ExtensionContext.Namespace.GLOBAL).put(this, new EndOfRun(root));
+    }
   }
 
   @Override

@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.client.QuorateClient;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -40,4 +43,22 @@ final class QuorateExtensionTest {
       assertThat(client.increment("n", 1)).isEqualTo(run.getCurrentRepetition());
     }
   }
+
+  abstract static class Base {
+    @RegisterExtension static final QuorateExtension SHARED = new QuorateExtension();
+
+    private static final Set<String> URLS = new HashSet<>();
+
+    @Test
+    void subclassesShareACluster() {
+      URLS.add(SHARED.cluster().urls());
+      assertThat(URLS).hasSize(1);
+    }
+  }
+
+  @Nested
+  final class FirstSubclass extends Base {}
+
+  @Nested
+  final class SecondSubclass extends Base {}
 }
