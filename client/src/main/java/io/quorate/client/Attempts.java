@@ -1,11 +1,11 @@
 package io.quorate.client;
 
-import io.quorate.client.thread.FailureLog;
 import io.quorate.client.cluster.Router;
 import io.quorate.client.cluster.Router.Route;
 import io.quorate.client.http.Diagnosis;
 import io.quorate.client.http.Request;
 import io.quorate.client.http.Transport;
+import io.quorate.client.thread.FailureLog;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
@@ -39,7 +39,7 @@ final class Attempts {
   private boolean atFollower;
 
   private int count;
-private boolean redirected;
+  private boolean redirected;
   private boolean tokenReloaded;
   private boolean skipPause;
 
@@ -84,10 +84,14 @@ private boolean redirected;
     if (retries.isOver()) {
       throw unavailable();
     }
-    route = target; count++; }
+    route = target;
+    count++;
+  }
 
-/** How many attempts have begun. */
-int count() { return count; }
+  /** How many attempts have begun. */
+  int count() {
+    return count;
+  }
 
   /** The time for a search or a node. A request that is not repeatable gets all that remains. */
   Duration timeout(boolean repeatable) {

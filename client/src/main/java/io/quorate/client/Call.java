@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 interface Call<T> {
   Lane lane();
 
-CallReport.Kind kind();
+  CallReport.Kind kind();
 
   /** The keys that the call writes; null if it may write any. */
   default @Nullable List<String> keys() {
@@ -49,6 +49,12 @@ CallReport.Kind kind();
 
   /** Called once before the first attempt. {@link #end} follows in any case. */
   default void begin() {}
+
+  /**
+   * Ends the call if no node could serve it any more. Called before the search for a node, which
+   * may be slow.
+   */
+  default void checkSendable() {}
 
   /** The request of the attempt that has just begun. */
   Request request(Attempts attempts);

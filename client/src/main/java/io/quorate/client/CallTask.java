@@ -87,6 +87,7 @@ final class CallTask<T> extends Task<T> implements Exchange.Listener {
 
   private void route(Attempts running) {
     checkWanted();
+    call.checkSendable();
     Route known = scheduler.routes.known(running.isAtFollower());
     if (known != null) {
       send(running, known);
@@ -211,7 +212,9 @@ final class CallTask<T> extends Task<T> implements Exchange.Listener {
 
   private void finish(@Nullable T value, @Nullable Throwable failure) {
     if (attempts != null) {
-      attemptCount += attempts.count(); attempts = null; call.end();
+      attemptCount += attempts.count();
+      attempts = null;
+      call.end();
       scheduler.finish(this, value, failure);
     }
   }

@@ -1,13 +1,13 @@
 package io.quorate.client;
 
-import io.quorate.client.thread.ClientThreads;
-import io.quorate.client.thread.FailureLog;
 import io.quorate.client.cluster.Router;
 import io.quorate.client.cluster.Router.Route;
 import io.quorate.client.http.Request;
 import io.quorate.client.http.Response;
 import io.quorate.client.http.StreamedResponse;
 import io.quorate.client.http.Transport;
+import io.quorate.client.thread.ClientThreads;
+import io.quorate.client.thread.FailureLog;
 import java.io.IOException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -78,42 +78,69 @@ final class Caller {
   private final Transport transport;
   private final Router router;
   private final ClientThreads threads;
-private final FailureLog log;
+  private final FailureLog log;
 
-/** Null unless the application has set a listener. */
-private final @Nullable Reporter reporter;
-
+  /** Null unless the application has set a listener. */
+  private final @Nullable Reporter reporter;
 
   private volatile boolean closed;
 
-  Caller(Transport transport, Router router, ClientThreads threads, @Nullable Reporter reporter) { this.transport = transport; this.router = router; this.threads = threads; this.reporter = reporter;
-this.log = new FailureLog(threads.callbacks(), "a request has failed: "); }
+  Caller(Transport transport, Router router, ClientThreads threads, @Nullable Reporter reporter) {
+    this.transport = transport;
+    this.router = router;
+    this.threads = threads;
+    this.reporter = reporter;
+    this.log = new FailureLog(threads.callbacks(), "a request has failed: ");
+  }
 
-ClientThreads threads() { return threads; }
+  ClientThreads threads() {
+    return threads;
+  }
 
-/** Null without a listener, like the next two. */
-Reporter.@Nullable Observation observe(Call<?> call) { return reporter == null ? null : reporter.begin(call.kind()); }
+  /** Null without a listener, like the next two. */
+  Reporter.@Nullable Observation observe(Call<?> call) {
+    return reporter == null ? null : reporter.begin(call.kind());
+  }
 
-Reporter.@Nullable Observation observe(CallReport.Kind kind) { return reporter == null ? null : reporter.begin(kind); }
+  Reporter.@Nullable Observation observe(CallReport.Kind kind) {
+    return reporter == null ? null : reporter.begin(kind);
+  }
 
-Reporter.@Nullable Observation observeInBackground(CallReport.Kind kind) { return reporter == null ? null : reporter.beginInBackground(kind); }
+  Reporter.@Nullable Observation observeInBackground(CallReport.Kind kind) {
+    return reporter == null ? null : reporter.beginInBackground(kind);
+  }
 
   Attempts newAttempts(Retries retries, boolean atFollower) {
     return new Attempts(router, transport, log, retries, atFollower);
   }
 
-  <T> T run(Call<T> call, Duration timeout) { return run(call, timeout, observe(call)); }
+  <T> T run(Call<T> call, Duration timeout) {
+    return run(call, timeout, observe(call));
+  }
 
-<T> T run(Call<T> call, Duration timeout, Reporter.@Nullable Observation observation) {
-Attempts attempts = newAttempts(new Retries(timeout), call.prefersFollower());
-Throwable failure = null;
-call.begin();
-try { return repeat(attempts, attempt -> send(call, attempts)); }
-catch (QuorateException failed) { QuorateException outcome = call.outcome(failed); failure = outcome; throw outcome; }
-catch (RuntimeException | Error unexpected) { failure = unexpected; throw unexpected; }
-finally { call.end(); if (observation != null) { observation.end(attempts.count(), failure); } } }
+  <T> T run(Call<T> call, Duration timeout, Reporter.@Nullable Observation observation) {
+    Attempts attempts = newAttempts(new Retries(timeout), call.prefersFollower());
+    Throwable failure = null;
+    call.begin();
+    try {
+      call.checkSendable();
+      return repeat(attempts, attempt -> send(call, attempts));
+    } catch (QuorateException failed) {
+      QuorateException outcome = call.outcome(failed);
+      failure = outcome;
+      throw outcome;
+    } catch (RuntimeException | Error unexpected) {
+      failure = unexpected;
+      throw unexpected;
+    } finally {
+      call.end();
+      if (observation != null) {
+        observation.end(attempts.count(), failure);
+      }
+    }
+  }
 
-private <T> @Nullable T send(Call<T> call, Attempts attempts) {
+  private <T> @Nullable T send(Call<T> call, Attempts attempts) {
     Request request = call.request(attempts);
     try {
       return call.onResponse(
@@ -136,10 +163,19 @@ private <T> @Nullable T send(Call<T> call, Attempts attempts) {
 
   /** Makes attempts at the leader until one has a result. */
   <T> T call(Duration timeout, Reporter.@Nullable Observation observation, Sender<T> sender) {
-Attempts attempts = newAttempts(new Retries(timeout), false);
-Throwable failure = null;
-try { return repeat(attempts, sender); } catch (RuntimeException | Error failed) { failure = failed; throw failed; }
-finally { if (observation != null) { observation.end(attempts.count(), failure); } } }
+    Attempts attempts = newAttempts(new Retries(timeout), false);
+    Throwable failure = null;
+    try {
+      return repeat(attempts, sender);
+    } catch (RuntimeException | Error failed) {
+      failure = failed;
+      throw failed;
+    } finally {
+      if (observation != null) {
+        observation.end(attempts.count(), failure);
+      }
+    }
+  }
 
   /** Makes one attempt at a follower. Null if it has no result. */
   <T> @Nullable T tryFollower(Duration timeout, Sender<T> sender) {

@@ -12,8 +12,7 @@ import java.util.function.Function;
 
 /** Builds the calls that the blocking and the asynchronous API share. Thread-safe. */
 final class Calls {
-static final int MAX_PAGE = 1_000;
-
+  static final int MAX_PAGE = 1_000;
 
   private final IdempotencyKeys keys = new IdempotencyKeys();
   private final boolean idempotent;
@@ -141,9 +140,15 @@ static final int MAX_PAGE = 1_000;
   }
 
   Call<Page> page(String prefix, String after, int limit, boolean values) {
-if (limit < 1) { throw new IllegalArgumentException("the limit of a page is 1 or more, not " + limit); }
-Request request =
-        Request.get("/v1/kv?consistency=confirmed&limit=" + Math.min(limit, MAX_PAGE) + "&values=" + values)
+    if (limit < 1) {
+      throw new IllegalArgumentException("the limit of a page is 1 or more, not " + limit);
+    }
+    Request request =
+        Request.get(
+                "/v1/kv?consistency=confirmed&limit="
+                    + Math.min(limit, MAX_PAGE)
+                    + "&values="
+                    + values)
             .withParameter("prefix", prefix)
             .withParameter("after", after);
     ResponseShape shape = values ? ResponseShape.VALUE_PAGE : ResponseShape.KEY_PAGE;

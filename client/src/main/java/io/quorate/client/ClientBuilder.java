@@ -1,12 +1,12 @@
 package io.quorate.client;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import io.quorate.client.http.Credentials;
 import io.quorate.client.http.NodeUrl;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** The settings of a {@link QuorateClient}. */
 public final class ClientBuilder {
@@ -19,7 +19,7 @@ public final class ClientBuilder {
   private Credentials credentials = Credentials.NONE;
   private Duration timeout = Duration.ofSeconds(10);
   private boolean idempotent = true;
-private @Nullable ClientListener listener;
+  private @Nullable ClientListener listener;
 
   ClientBuilder(String... urls) {
     nodes = Arrays.stream(String.join(",", urls).split(",", -1)).map(ClientBuilder::parse).toList();
@@ -61,10 +61,13 @@ private @Nullable ClientListener listener;
   }
 
   /** Reports each call and each change of the leader, for metrics and traces. */
-public ClientBuilder listener(ClientListener observer) { listener = Objects.requireNonNull(observer, "listener"); return this; }
+  public ClientBuilder listener(ClientListener observer) {
+    listener = Objects.requireNonNull(observer, "listener");
+    return this;
+  }
 
-/** The client's threads get the context class loader of the calling thread. */
-public QuorateClient build() {
+  /** The client's threads get the context class loader of the calling thread. */
+  public QuorateClient build() {
     return new QuorateClient(nodes, credentials, timeout, idempotent, listener);
   }
 }

@@ -36,7 +36,8 @@ final class ClusterReader {
   }
 
   boolean snapshot(OutputStream out) throws IOException {
-    try (StreamedResponse response = caller.call(timeout, caller.observe(CallReport.Kind.SNAPSHOT), this::openSnapshot)) {
+    try (StreamedResponse response =
+        caller.call(timeout, caller.observe(CallReport.Kind.SNAPSHOT), this::openSnapshot)) {
       byte[] start = response.body().readNBytes(SNAPSHOT_MAGIC.length());
       if (!new String(start, StandardCharsets.US_ASCII).equals(SNAPSHOT_MAGIC)) {
         throw new UnavailableException("not a node's response: the download is not a snapshot");
@@ -63,13 +64,23 @@ final class ClusterReader {
 
   /** The nodes of the cluster. Does not wait for a leader. */
   ClusterStatus status() {
-caller.checkOpen();
-Reporter.Observation observation = caller.observe(CallReport.Kind.STATUS);
-Throwable failure = null;
-try { return searchStatus(); } catch (RuntimeException | Error failed) { failure = failed; throw failed; }
-finally { if (observation != null) { observation.end(1, failure); } } }
+    caller.checkOpen();
+    Reporter.Observation observation = caller.observe(CallReport.Kind.STATUS);
+    Throwable failure = null;
+    try {
+      return searchStatus();
+    } catch (RuntimeException | Error failed) {
+      failure = failed;
+      throw failed;
+    } finally {
+      if (observation != null) {
+        observation.end(1, failure);
+      }
+    }
+  }
 
-private ClusterStatus searchStatus() { try {
+  private ClusterStatus searchStatus() {
+    try {
       LeaderSearch.Result found = router.search(timeout);
       NodeReport best = found.best();
       if (best == null) {

@@ -1,25 +1,22 @@
 package io.quorate.client;
 
-import io.quorate.client.thread.Callbacks;
-import io.quorate.client.thread.ClientThreads;
-import java.util.concurrent.locks.LockSupport;
-import java.util.concurrent.RejectedExecutionException;
-import java.lang.ref.WeakReference;
 import io.quorate.client.cluster.Router;
 import io.quorate.client.cluster.Router.Route;
-import io.quorate.client.http.Threads;
 import io.quorate.client.http.Transport;
+import io.quorate.client.thread.Callbacks;
+import io.quorate.client.thread.ClientThreads;
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -38,21 +35,21 @@ final class Dispatcher {
   private static final int CALL_BYTES = 2 << 10;
 
   /** How many concurrent calls that cannot be pipelined may each open a connection. */
-private static final int MAX_UNSHARED_CALLS = 32;
+  private static final int MAX_UNSHARED_CALLS = 32;
 
-private static final long IDLE_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+  private static final long IDLE_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
-private final Transport transport;
+  private final Transport transport;
   private final Router router;
   private final Caller caller;
   private final Calls calls;
   private final Duration timeout;
-  
-/**
- * Weak, so that a container's thread does not keep the application's class loader alive. The open
- * writes refer to their order, and an empty one can be replaced.
- */
-private final ThreadLocal<WeakReference<WriteOrder>> orders = new ThreadLocal<>();
+
+  /**
+   * Weak, so that a container's thread does not keep the application's class loader alive. The open
+   * writes refer to their order, and an empty one can be replaced.
+   */
+  private final ThreadLocal<WeakReference<WriteOrder>> orders = new ThreadLocal<>();
 
   /**
    * Callbacks count as one thread, because successive calls of a listener run on different ones.
@@ -73,9 +70,9 @@ private final ThreadLocal<WeakReference<WriteOrder>> orders = new ThreadLocal<>(
   /** Submits renewals, one for each lock or lease at most, because {@link #enter} can block. */
   private final Executor renewalStarter;
 
-private final Semaphore unsharedCalls = new Semaphore(MAX_UNSHARED_CALLS);
+  private final Semaphore unsharedCalls = new Semaphore(MAX_UNSHARED_CALLS);
 
-/** The open calls. The loop ends once the client is closed and this is 0. */
+  /** The open calls. The loop ends once the client is closed and this is 0. */
   private final AtomicInteger open = new AtomicInteger();
 
   /** Null until a call needs the loop, and again after its end. Written under this. */
@@ -87,26 +84,37 @@ private final Semaphore unsharedCalls = new Semaphore(MAX_UNSHARED_CALLS);
     this.caller = caller;
     this.calls = calls;
     this.timeout = timeout;
-this.renewalStarter = caller.threads().newPool("renewal-starter", 1);
+    this.renewalStarter = caller.threads().newPool("renewal-starter", 1);
     for (int i = 0; i < nestedBudgets.length; i++) {
       nestedBudgets[i] = new Semaphore(BUDGET_BYTES, true);
     }
   }
 
-  ClientThreads threads() { return caller.threads(); }
+  ClientThreads threads() {
+    return caller.threads();
+  }
 
-/** Runs a call, and waits for its result. */
+  /** Runs a call, and waits for its result. */
   <T> T run(Call<T> call) {
     WriteOrder order = currentOrder();
     boolean ordered = !order.isEmpty() && call instanceof WriteCall;
-    if (!ordered && open.get() == 0) { return runHere(call); }
-// No lane is pipelined during a failover, which is when all of the application's threads wait.
-if (!ordered && !isPipelined(call.lane()) && unsharedCalls.tryAcquire()) { try { return runHere(call); } finally { unsharedCalls.release(); } }
-if (Thread.currentThread().isInterrupted()) {
+    if (!ordered && open.get() == 0) {
+      return runHere(call);
+    }
+    // No lane is pipelined during a failover, which is when all of the application's threads wait.
+    if (!ordered && !isPipelined(call.lane()) && unsharedCalls.tryAcquire()) {
+      try {
+        return runHere(call);
+      } finally {
+        unsharedCalls.release();
+      }
+    }
+    if (Thread.currentThread().isInterrupted()) {
       throw UnavailableException.interrupted();
     }
     Reporter.Observation observation = caller.observe(call);
-CallTask<T> task = new CallTask<>(enter(), call, Task.Origin.BLOCKING); task.observation = observation;
+    CallTask<T> task = new CallTask<>(enter(), call, Task.Origin.BLOCKING);
+    task.observation = observation;
     if (ordered) {
       order.add(task, call.keys());
     }
@@ -114,14 +122,27 @@ CallTask<T> task = new CallTask<>(enter(), call, Task.Origin.BLOCKING); task.obs
     return await(task);
   }
 
-  private <T> T runHere(Call<T> call) { open.incrementAndGet(); try { return caller.run(call, timeout); } finally { onCallEnded(); } }
+  private <T> T runHere(Call<T> call) {
+    open.incrementAndGet();
+    try {
+      return caller.run(call, timeout);
+    } finally {
+      onCallEnded();
+    }
+  }
 
-private WriteOrder currentOrder() {
-if (Callbacks.isCurrentThread()) { return callbackOrder; }
-WeakReference<WriteOrder> known = orders.get();
-WriteOrder order = known == null ? null : known.get();
-if (order == null) { order = new WriteOrder(); orders.set(new WeakReference<>(order)); }
-return order; }
+  private WriteOrder currentOrder() {
+    if (Callbacks.isCurrentThread()) {
+      return callbackOrder;
+    }
+    WeakReference<WriteOrder> known = orders.get();
+    WriteOrder order = known == null ? null : known.get();
+    if (order == null) {
+      order = new WriteOrder();
+      orders.set(new WeakReference<>(order));
+    }
+    return order;
+  }
 
   private boolean isPipelined(Lane lane) {
     Route route = lane.pipelined() ? router.knownLeader() : null;
@@ -153,11 +174,15 @@ return order; }
   }
 
   /** Only the loop knows whether the request has been sent. */
-private static void interrupt(CallTask<?> task) { try { task.scheduler.loop.execute(task::interrupt); } catch (RejectedExecutionException closed) {
-// The loop has outlasted all of its tasks, so the result is complete.
-} }
+  private static void interrupt(CallTask<?> task) {
+    try {
+      task.scheduler.loop.execute(task::interrupt);
+    } catch (RejectedExecutionException closed) {
+      // The loop has outlasted all of its tasks, so the result is complete.
+    }
+  }
 
-/** Starts a call. Invalid arguments fail the future, too. */
+  /** Starts a call. Invalid arguments fail the future, too. */
   <T> CompletableFuture<T> submit(Supplier<Call<T>> factory) {
     return submit(factory, null);
   }
@@ -173,10 +198,12 @@ private static void interrupt(CallTask<?> task) { try { task.scheduler.loop.exec
       return CompletableFuture.failedFuture(invalid);
     }
     Reporter.Observation observation = caller.observe(call);
-return start( call.keys(),
+    return start(
+        call.keys(),
         call.bytes(),
         (running, origin) -> {
-          Task<T> task = new CallTask<>(running, call, origin); task.observation = observation;
+          Task<T> task = new CallTask<>(running, call, origin);
+          task.observation = observation;
           if (fallback != null) {
             int depth = JobTask.callerDepth();
             task.fallback = () -> new JobTask<>(task, fallback, depth);
@@ -191,7 +218,7 @@ return start( call.keys(),
    */
   <T> CompletableFuture<T> submitRenewal(Call<T> call) {
     Reporter.Observation observation = caller.observeInBackground(CallReport.Kind.RENEWAL);
-if (scheduler == null && threadedRenewals.tryAcquire()) {
+    if (scheduler == null && threadedRenewals.tryAcquire()) {
       return CompletableFuture.supplyAsync(
               () -> caller.run(call, timeout, observation), threads().callbacks()::executeFirst)
           .whenComplete((result, failure) -> threadedRenewals.release());
@@ -201,7 +228,8 @@ if (scheduler == null && threadedRenewals.tryAcquire()) {
             running -> {
               Task<T> task =
                   new CallTask<>(running, call, call.lane().forRenewals(), Task.Origin.NESTED);
-              task.observation = observation; running.submit(task);
+              task.observation = observation;
+              running.submit(task);
               return task.result;
             });
   }
@@ -212,17 +240,26 @@ if (scheduler == null && threadedRenewals.tryAcquire()) {
    * @param keys those that the job writes; null if it may write any
    */
   <T> CompletableFuture<T> submitJob(@Nullable List<String> keys, Callable<T> job) {
-    return start(keys, 0, (running, origin) -> new JobTask<>(running, job, false, origin)); }
+    return start(keys, 0, (running, origin) -> new JobTask<>(running, job, false, origin));
+  }
 
-/** As {@link #submitJob}, for a method that runs a function of the application. */
-<T> CompletableFuture<T> submitFunction(@Nullable List<String> keys, Callable<T> job) { return start(keys, 0, (running, origin) -> new JobTask<>(running, job, true, origin)); }
+  /** As {@link #submitJob}, for a method that runs a function of the application. */
+  <T> CompletableFuture<T> submitFunction(@Nullable List<String> keys, Callable<T> job) {
+    return start(keys, 0, (running, origin) -> new JobTask<>(running, job, true, origin));
+  }
 
   private <T> CompletableFuture<T> start(
       @Nullable List<String> keys, int bytes, BiFunction<Scheduler, Task.Origin, Task<T>> factory) {
     boolean writes = keys == null || !keys.isEmpty();
     int depth = JobTask.callerDepth();
-    if (depth > JobTask.MAX_DEPTH) { return CompletableFuture.failedFuture(new IllegalStateException("asynchronous updates and transactions are nested more than " + JobTask.MAX_DEPTH + " levels deep; use the blocking calls inside their functions")); }
-Semaphore budget = depth > 0 ? nestedBudgets[depth - 1] : writes ? writeBudget : readBudget;
+    if (depth > JobTask.MAX_DEPTH) {
+      return CompletableFuture.failedFuture(
+          new IllegalStateException(
+              "asynchronous updates and transactions are nested more than "
+                  + JobTask.MAX_DEPTH
+                  + " levels deep; use the blocking calls inside their functions"));
+    }
+    Semaphore budget = depth > 0 ? nestedBudgets[depth - 1] : writes ? writeBudget : readBudget;
     int cost = CALL_BYTES + Math.min(bytes, BUDGET_BYTES - CALL_BYTES);
     try {
       // Every holder of the budget ends by its timeout, so this wait needs none.
@@ -269,8 +306,7 @@ Semaphore budget = depth > 0 ? nestedBudgets[depth - 1] : writes ? writeBudget :
       }
       return scheduler;
     } catch (LinkageError | IllegalStateException failed) {
-      throw new UnavailableException(
-          "cannot start the event loop:  " + failed);
+      throw new UnavailableException("cannot start the event loop:  " + failed);
     }
   }
 
@@ -294,12 +330,23 @@ Semaphore budget = depth > 0 ? nestedBudgets[depth - 1] : writes ? writeBudget :
     stopLoopIfIdle();
   }
 
-/** Waits until no call is open, even on an interrupted thread. */
-void awaitIdle(long deadlineNanos) {
-boolean interrupted = false;
-while (open.get() > 0 && deadlineNanos - System.nanoTime() > 0) { LockSupport.parkNanos(IDLE_POLL_NANOS); interrupted |= Thread.interrupted(); }
-if (interrupted) { Thread.currentThread().interrupt(); } }
+  /** Waits until no call is open, even on an interrupted thread. */
+  void awaitIdle(long deadlineNanos) {
+    boolean interrupted = false;
+    while (open.get() > 0 && deadlineNanos - System.nanoTime() > 0) {
+      LockSupport.parkNanos(IDLE_POLL_NANOS);
+      interrupted |= Thread.interrupted();
+    }
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
 
-/** Fails the requests that are in flight on the loop. */
-synchronized void abort() { Scheduler running = scheduler; if (running != null) { running.loop.execute(running.pipelines::closeConnections); } }
+  /** Fails the requests that are in flight on the loop. */
+  synchronized void abort() {
+    Scheduler running = scheduler;
+    if (running != null) {
+      running.loop.execute(running.pipelines::closeConnections);
+    }
+  }
 }

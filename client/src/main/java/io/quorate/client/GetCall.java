@@ -31,9 +31,13 @@ final class GetCall implements Call<Optional<KeyValue>> {
     this.observer = observer;
   }
 
-  @Override public CallReport.Kind kind() { return CallReport.Kind.GET; }
+  @Override
+  public CallReport.Kind kind() {
+    return CallReport.Kind.GET;
+  }
 
-@Override public Lane lane() {
+  @Override
+  public Lane lane() {
     return prefersFollower() ? Lane.FOLLOWER_READS : Lane.READS;
   }
 

@@ -17,14 +17,14 @@ final class HolderTracker {
 
   private final Thread creator = Thread.currentThread();
 
-/** Null while the lock is free. */
+  /** Null while the lock is free. */
   private @Nullable KeyValue current;
 
   /** The last load's result, which counts if {@link #loadUnreported}. */
-private @Nullable KeyValue loaded;
+  private @Nullable KeyValue loaded;
 
-private boolean loadUnreported;
-private boolean reported;
+  private boolean loadUnreported;
+  private boolean reported;
 
   HolderTracker(QuorateClient client, String name, Consumer<Optional<String>> listener) {
     this.client = client;
@@ -38,13 +38,20 @@ private boolean reported;
   Revision load() {
     Page page = client.page(name, "", 1, true);
     loaded = page.entries().stream().filter(each -> each.key().equals(name)).findAny().orElse(null);
-loadUnreported = true;
-// A later load runs on a thread that all caches share, and is followed by a call of apply.
-if (Thread.currentThread().equals(creator)) { apply(List.of()); }
-return page.revision(); }
+    loadUnreported = true;
+    // A later load runs on a thread that all caches share, and is followed by a call of apply.
+    if (Thread.currentThread().equals(creator)) {
+      apply(List.of());
+    }
+    return page.revision();
+  }
 
-void apply(List<Event> events) { if (loadUnreported) { loadUnreported = false; update(loaded); }
-for (Event event : events) {
+  void apply(List<Event> events) {
+    if (loadUnreported) {
+      loadUnreported = false;
+      update(loaded);
+    }
+    for (Event event : events) {
       if (current == null || event.entry().revision().isAfter(current.revision())) {
         update(event.type() == Event.Type.PUT ? event.entry() : null);
       }

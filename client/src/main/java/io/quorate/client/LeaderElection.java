@@ -2,12 +2,11 @@ package io.quorate.client;
 
 import io.quorate.client.thread.ClientThreads;
 import io.quorate.client.thread.Completion;
-import java.util.concurrent.CountDownLatch;
-import java.util.Objects;
-import io.quorate.client.http.Threads;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -47,29 +46,37 @@ public final class LeaderElection implements AutoCloseable {
   private final Task task;
   private final Thread thread;
   private final ClientThreads threads;
-private final Completion done;
+  private final Completion done;
 
-/** Opens when the thread has released its last lock. */
-private final CountDownLatch ended = new CountDownLatch(1);
+  /** Opens when the thread has released its last lock. */
+  private final CountDownLatch ended = new CountDownLatch(1);
 
-/** Until when the task may run once the election is stopped. Written before {@link #stopped}. */
-private volatile long graceEndNanos;
+  /** Until when the task may run once the election is stopped. Written before {@link #stopped}. */
+  private volatile long graceEndNanos;
 
-/** The lock while the task runs. Guarded by this. */
+  /** The lock while the task runs. Guarded by this. */
   private @Nullable FencedLock term;
 
   /** Written under this. */
   private volatile boolean stopped;
 
   LeaderElection(
-      QuorateClient client, ClientThreads threads, String name, String value, Duration ttl, Quorum quorum, Task task) {
+      QuorateClient client,
+      ClientThreads threads,
+      String name,
+      String value,
+      Duration ttl,
+      Quorum quorum,
+      Task task) {
     LockClaim.checkTtl(ttl);
     this.client = client;
     this.name = name;
     this.value = value;
     this.ttl = ttl;
     this.quorum = quorum;
-    this.task = Objects.requireNonNull(task, "task"); this.threads = threads; this.done = new Completion(threads.callbacks());
+    this.task = Objects.requireNonNull(task, "task");
+    this.threads = threads;
+    this.done = new Completion(threads.callbacks());
     this.thread = threads.create("election", this::run);
   }
 
@@ -101,7 +108,10 @@ private volatile long graceEndNanos;
       done.complete(null);
     } catch (RuntimeException | Error failure) {
       log("the election " + name + " has failed", failure);
-      done.complete(failure); } finally { ended.countDown(); }
+      done.complete(failure);
+    } finally {
+      ended.countDown();
+    }
   }
 
   /** Returns false after a failure that may pass. */
@@ -156,17 +166,28 @@ private volatile long graceEndNanos;
   synchronized void stop() {
     if (!stopped) {
       long graceNanos = client.timeout().toNanos();
-graceEndNanos = System.nanoTime() + graceNanos;
-stopped = true; thread.interrupt();
-threads.schedule(() -> threads.callbacks().executeFirst(this::resign), graceNanos); } }
+      graceEndNanos = System.nanoTime() + graceNanos;
+      stopped = true;
+      thread.interrupt();
+      threads.schedule(() -> threads.callbacks().executeFirst(this::resign), graceNanos);
+    }
+  }
 
-private void awaitEnd() {
-boolean interrupted = false;
-while (ended.getCount() > 0 && graceEndNanos - System.nanoTime() > 0) {
-try { ended.await(graceEndNanos - System.nanoTime(), TimeUnit.NANOSECONDS); } catch (InterruptedException kept) { interrupted = true; } }
-if (interrupted) { Thread.currentThread().interrupt(); } }
+  private void awaitEnd() {
+    boolean interrupted = false;
+    while (ended.getCount() > 0 && graceEndNanos - System.nanoTime() > 0) {
+      try {
+        ended.await(graceEndNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+      } catch (InterruptedException kept) {
+        interrupted = true;
+      }
+    }
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
 
-/** A task that has swallowed its interrupt would otherwise lead forever. */
+  /** A task that has swallowed its interrupt would otherwise lead forever. */
   private void resign() {
     FencedLock last;
     synchronized (this) {

@@ -70,10 +70,12 @@ public final class Lease implements AutoCloseable {
       Quorum quorum,
       Duration timeout) {
     if (!isInRange(ttl)) {
-      throw new IllegalArgumentException("the time to live of a lease is from a second to a year, not " + ttl);
+      throw new IllegalArgumentException(
+          "the time to live of a lease is from a second to a year, not " + ttl);
     }
     if (!grace.isZero() && !isInRange(grace)) {
-      throw new IllegalArgumentException("the grace period of a lease is from a second to a year, not " + grace);
+      throw new IllegalArgumentException(
+          "the grace period of a lease is from a second to a year, not " + grace);
     }
     Lease lease = new Lease(calls, dispatcher, key, ttl, grace, quorum, timeout);
     Renewer.start(dispatcher.threads(), lease.validity, ttl, lease::renew);
@@ -91,7 +93,12 @@ public final class Lease implements AutoCloseable {
   private Validity create(Retries retries) {
     Operation put = withGrace(Operation.put(key, owner).ttl(ttl)).ifAbsent();
     do {
-      Validity created = new Validity(ttl, System.nanoTime(), /* resumable= */ !grace.isZero(), dispatcher.threads().callbacks());
+      Validity created =
+          new Validity(
+              ttl,
+              System.nanoTime(),
+              /* resumable= */ !grace.isZero(),
+              dispatcher.threads().callbacks());
       revision = dispatcher.run(guarded(put)).revision();
       if (created.remainingNanos() > ttl.toNanos() / 2) {
         return created;
@@ -146,10 +153,6 @@ public final class Lease implements AutoCloseable {
    * @throws ConditionFailedException if the lease has ended
    */
   public WriteResult put(String attachedKey, byte[] value) {
-    if (validity.hasEnded()) {
-      throw new ConditionFailedException(
-          "the lease " + key + " has ended; create a new one", 0, /* leaseMissing= */ true);
-    }
     return dispatcher.run(calls.write(Operation.put(attachedKey, value).lease(this), quorum));
   }
 
@@ -206,6 +209,10 @@ public final class Lease implements AutoCloseable {
   @Override
   public void close() {
     releaser.release();
+  }
+
+  boolean hasEnded() {
+    return validity.hasEnded();
   }
 
   Releaser releaser() {

@@ -25,7 +25,8 @@ record LockClaim(String name, String content, Duration ttl, Quorum quorum) {
 
   static void checkTtl(Duration ttl) {
     if (ttl.compareTo(Duration.ofSeconds(1)) < 0 || ttl.toDays() > 365) {
-      throw new IllegalArgumentException("the time to live of a lock is from a second to a year, not " + ttl);
+      throw new IllegalArgumentException(
+          "the time to live of a lock is from a second to a year, not " + ttl);
     }
   }
 

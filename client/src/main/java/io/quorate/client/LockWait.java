@@ -177,7 +177,8 @@ final class LockWait {
       throw new IllegalArgumentException(
           "a lock with w=0 can get a second holder in a failover; use a quorum of 1 or more");
     }
-    Validity validity = new Validity(claim.ttl(), sentNanos, calls.dispatcher().threads().callbacks());
+    Validity validity =
+        new Validity(claim.ttl(), sentNanos, calls.dispatcher().threads().callbacks());
     if (validity.remainingNanos() <= claim.ttl().toNanos() / 2) {
       return null;
     }
@@ -190,5 +191,15 @@ final class LockWait {
       Cleanup.run(() -> calls.withTimeout(CLEANUP_TIMEOUT).release(null));
     }
     // A proxy may keep a request in the queue until its poll ends.
-    calls.dispatcher().threads().schedule(() -> { if (lock == null || lock.releaser().isReleased()) { calls.releaseAsync(); } }, poll.plus(RETRY).toNanos()); }
+    calls
+        .dispatcher()
+        .threads()
+        .schedule(
+            () -> {
+              if (lock == null || lock.releaser().isReleased()) {
+                calls.releaseAsync();
+              }
+            },
+            poll.plus(RETRY).toNanos());
+  }
 }

@@ -1,6 +1,5 @@
 package io.quorate.client;
 
-import java.util.function.Supplier;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -8,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The locks that one client holds or waits for, its leases and its elections. Thread-safe. */
@@ -27,7 +27,9 @@ final class Locks {
     private final Thread thread = Thread.currentThread();
     private State state;
 
-Waiter(State state) { this.state = state; }
+    Waiter(State state) {
+      this.state = state;
+    }
 
     synchronized void wake() {
       if (state == State.WAITING && !thread.isInterrupted()) {
@@ -74,12 +76,20 @@ Waiter(State state) { this.state = state; }
   }
 
   /** Creates a lease. {@link #close} does not interrupt that, which could leave its key behind. */
-Lease open(Supplier<Lease> creation) {
-Waiter waiter = enter(Waiter.State.UNINTERRUPTIBLE);
-try { Lease lease = creation.get(); releaseOnClose(lease.releaser()); checkOpen(); return lease; }
-finally { leave(waiter); waiter.ended.complete(null); } }
+  Lease open(Supplier<Lease> creation) {
+    Waiter waiter = enter(Waiter.State.UNINTERRUPTIBLE);
+    try {
+      Lease lease = creation.get();
+      releaseOnClose(lease.releaser());
+      checkOpen();
+      return lease;
+    } finally {
+      leave(waiter);
+      waiter.ended.complete(null);
+    }
+  }
 
-private void releaseOnClose(Releaser releaser) {
+  private void releaseOnClose(Releaser releaser) {
     held.add(releaser);
     releaser.whenDone(() -> held.remove(releaser));
   }
@@ -118,8 +128,11 @@ private void releaseOnClose(Releaser releaser) {
       waiters = List.copyOf(waiting);
     }
     for (Waiter waiter : waiters) {
-// A token source or a listener may close the client in the middle of a wait.
-if (!waiter.thread.equals(Thread.currentThread())) { waiter.ended.join(); } }
+      // A token source or a listener may close the client in the middle of a wait.
+      if (!waiter.thread.equals(Thread.currentThread())) {
+        waiter.ended.join();
+      }
+    }
     elections.forEach(LeaderElection::close);
     releaseAll();
   }

@@ -1,6 +1,5 @@
 package io.quorate.client;
 
-import java.util.concurrent.TimeUnit;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.quorate.client.http.JsonObject;
@@ -12,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,8 +68,11 @@ public final class Operation {
   /** The key of the lease; empty for none. */
   private final String lease;
 
+  /** Null unless the lease was given as a {@link Lease}. */
+  private final @Nullable Lease owner;
+
   private Operation(Kind kind, String key, byte[] value, String ttl, String match, boolean absent) {
-    this(kind, key, value, ttl, "", match, absent, "");
+    this(kind, key, value, ttl, "", match, absent, "", null);
   }
 
   private Operation(
@@ -80,7 +83,8 @@ public final class Operation {
       String grace,
       String match,
       boolean absent,
-      String lease) {
+      String lease,
+      @Nullable Lease owner) {
     this.kind = kind;
     this.key = key;
     this.value = value;
@@ -89,6 +93,7 @@ public final class Operation {
     this.match = match;
     this.absent = absent;
     this.lease = lease;
+    this.owner = owner;
   }
 
   /** Stores a copy of the value. */
@@ -158,7 +163,7 @@ public final class Operation {
   /** The value is deleted after this time. */
   public Operation ttl(Duration time) {
     return new Operation(
-        kind, key, value, format("a time to live", time), grace, match, absent, "");
+        kind, key, value, format("a time to live", time), grace, match, absent, "", null);
   }
 
   /**
@@ -171,13 +176,18 @@ public final class Operation {
     if (ttl.isEmpty() || ttl.equals("keep")) {
       throw new IllegalArgumentException("a grace period extends a time to live; call ttl first");
     }
-    return new Operation(kind, key, value, ttl, format("a grace period", time), match, absent, "");
+    return new Operation(
+        kind, key, value, ttl, format("a grace period", time), match, absent, "", null);
   }
 
   private static String format(String subject, Duration time) {
-    if (time.compareTo(Duration.ofMillis(1)) < 0) { throw new IllegalArgumentException(subject + " is 1 ms or more, not " + time); }
-if (TimeUnit.NANOSECONDS.convert(time) == Long.MAX_VALUE) { throw new IllegalArgumentException(subject + " of " + time + " is too long"); }
-return time.toMillisPart() == 0 ? time.toSeconds() + "s" : time.toMillis() + "ms";
+    if (time.compareTo(Duration.ofMillis(1)) < 0) {
+      throw new IllegalArgumentException(subject + " is 1 ms or more, not " + time);
+    }
+    if (TimeUnit.NANOSECONDS.convert(time) == Long.MAX_VALUE) {
+      throw new IllegalArgumentException(subject + " of " + time + " is too long");
+    }
+    return time.toMillisPart() == 0 ? time.toSeconds() + "s" : time.toMillis() + "ms";
   }
 
   /** The value has the expiry and grace period of the current one, or belongs to the same lease. */
@@ -185,9 +195,12 @@ return time.toMillisPart() == 0 ? time.toSeconds() + "s" : time.toMillis() + "ms
     return new Operation(kind, key, value, "keep", match, absent);
   }
 
-  /** As {@link #lease(String)}. */
+  /**
+   * As {@link #lease(String)}, but once this lease has {@linkplain Lease#ended ended}, the
+   * operation's condition fails even if another lease has taken its name.
+   */
   public Operation lease(Lease owner) {
-    return lease(owner.key());
+    return lease(owner.key(), owner);
   }
 
   /**
@@ -195,26 +208,30 @@ return time.toMillisPart() == 0 ? time.toSeconds() + "s" : time.toMillis() + "ms
    * condition fails if there is no such key. Replaces a time to live, and is replaced by one.
    */
   public Operation lease(String leaseKey) {
+    return lease(leaseKey, null);
+  }
+
+  private Operation lease(String leaseKey, @Nullable Lease leaseOwner) {
     if ((kind != Kind.PUT && kind != Kind.ADD) || leaseKey.isEmpty()) {
       throw new IllegalArgumentException(
           "only a put or an add takes a lease, whose key is not empty");
     }
-    return new Operation(kind, key, value, "", "", match, absent, leaseKey);
+    return new Operation(kind, key, value, "", "", match, absent, leaseKey, leaseOwner);
   }
 
   /**
    * Applies only if the key has this revision. Replaces any other condition, as do the next two.
    */
   public Operation ifMatch(Revision revision) {
-    return new Operation(kind, key, value, ttl, grace, revision.toString(), false, lease);
+    return new Operation(kind, key, value, ttl, grace, revision.toString(), false, lease, owner);
   }
 
   public Operation ifPresent() {
-    return new Operation(kind, key, value, ttl, grace, ANY, false, lease);
+    return new Operation(kind, key, value, ttl, grace, ANY, false, lease, owner);
   }
 
   public Operation ifAbsent() {
-    return new Operation(kind, key, value, ttl, grace, "", true, lease);
+    return new Operation(kind, key, value, ttl, grace, "", true, lease, owner);
   }
 
   String key() {
@@ -238,6 +255,11 @@ return time.toMillisPart() == 0 ? time.toSeconds() + "s" : time.toMillis() + "ms
     return !lease.isEmpty();
   }
 
+  /** Whether the name of the lease may now be that of a successor. */
+  boolean hasEndedLease() {
+    return owner != null && owner.hasEnded();
+  }
+
   /** What a read finds after this put or delete. */
   Optional<KeyValue> writtenValue() {
     return kind == Kind.PUT
@@ -248,7 +270,16 @@ return time.toMillisPart() == 0 ? time.toSeconds() + "s" : time.toMillis() + "ms
   /** One write with the effect of an earlier one followed by this one. */
   Operation replacing(Operation earlier) {
     return ttl.equals("keep")
-        ? new Operation(kind, key, value, earlier.ttl, earlier.grace, match, absent, earlier.lease)
+        ? new Operation(
+            kind,
+            key,
+            value,
+            earlier.ttl,
+            earlier.grace,
+            match,
+            absent,
+            earlier.lease,
+            earlier.owner)
         : this;
   }
 

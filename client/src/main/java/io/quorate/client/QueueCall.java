@@ -60,9 +60,13 @@ record QueueCall(Call<WriteResult> write, Place place) implements Call<QueueCall
     }
   }
 
-  @Override public CallReport.Kind kind() { return CallReport.Kind.LOCK; }
+  @Override
+  public CallReport.Kind kind() {
+    return CallReport.Kind.LOCK;
+  }
 
-@Override public Lane lane() {
+  @Override
+  public Lane lane() {
     return Lane.WAITS;
   }
 

@@ -1,11 +1,11 @@
 package io.quorate.client;
 
-import io.quorate.client.thread.ClientThreads;
 import io.quorate.client.cluster.Router;
 import io.quorate.client.http.Credentials;
 import io.quorate.client.http.JsonObject;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Transport;
+import io.quorate.client.thread.ClientThreads;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -33,7 +33,6 @@ import org.jspecify.annotations.Nullable;
  * a call in the same way, and the thread stays interrupted.
  */
 public final class QuorateClient implements AutoCloseable {
-  
 
   private final Calls calls;
   private final Dispatcher dispatcher;
@@ -47,22 +46,28 @@ public final class QuorateClient implements AutoCloseable {
   /** What {@link #close} has to close. */
   private final Locks locks = new Locks();
 
-private final Shutdown shutdown;
+  private final Shutdown shutdown;
 
   QuorateClient(
-      List<NodeUrl> nodes, Credentials credentials, Duration timeout, boolean idempotent, @Nullable ClientListener listener) {
-ClientThreads threads = new ClientThreads();
-Transport transport = new Transport(credentials, null, threads);
-Reporter reporter = listener == null ? null : new Reporter(listener, threads);
-Router router = new Router(transport, nodes, threads, reporter == null ? null : reporter::onLeaderChange);
-this.caller = new Caller(transport, router, threads, reporter);
-this.timeout = timeout;
+      List<NodeUrl> nodes,
+      Credentials credentials,
+      Duration timeout,
+      boolean idempotent,
+      @Nullable ClientListener listener) {
+    ClientThreads threads = new ClientThreads();
+    Transport transport = new Transport(credentials, null, threads);
+    Reporter reporter = listener == null ? null : new Reporter(listener, threads);
+    Router router =
+        new Router(transport, nodes, threads, reporter == null ? null : reporter::onLeaderChange);
+    this.caller = new Caller(transport, router, threads, reporter);
+    this.timeout = timeout;
     this.calls = new Calls(idempotent);
     this.dispatcher = new Dispatcher(transport, router, caller, calls, timeout);
     this.cluster = new ClusterReader(transport, router, caller, timeout);
     this.watches = new Watches(caller, timeout);
     this.async = new AsyncClient(this, calls, dispatcher);
-this.shutdown = new Shutdown(threads, transport, dispatcher); }
+    this.shutdown = new Shutdown(threads, transport, dispatcher);
+  }
 
   /** A client with the default settings, see {@link #builder}. */
   public static QuorateClient connect(String... urls) {
@@ -370,8 +375,9 @@ this.shutdown = new Shutdown(threads, transport, dispatcher); }
   }
 
   /**
-   * As {@link #lock}; empty if others hold the lock for all of {@code wait}. A wait of zero or less makes one attempt. The quorum applies to
-   * all writes of the lock, and must be above 0 if there are followers.
+   * As {@link #lock}; empty if others hold the lock for all of {@code wait}. A wait of zero or less
+   * makes one attempt. The quorum applies to all writes of the lock, and must be above 0 if there
+   * are followers.
    */
   public Optional<FencedLock> tryLock(String name, Duration ttl, Duration wait, Quorum quorum)
       throws InterruptedException {
@@ -429,16 +435,18 @@ this.shutdown = new Shutdown(threads, transport, dispatcher); }
 
   /**
    * Releases this client's locks and leases, and ends its watches, caches, connections and threads.
-   * Any thread may call this, also a callback or a shutdown hook. Later calls fail with an {@link UnavailableException}.
+   * Any thread may call this, also a callback or a shutdown hook. Later calls fail with an {@link
+   * UnavailableException}.
    *
-   * <p>Calls that are running make no further attempt. Requests in flight and running callbacks
-   * get two seconds. Then the requests fail, and the callbacks are interrupted. A thread of the client does not wait for that.
+   * <p>Calls that are running make no further attempt. Requests in flight and running callbacks get
+   * two seconds. Then the requests fail, and the callbacks are interrupted. A thread of the client
+   * does not wait for that.
    */
   @Override
   public void close() {
     locks.close();
     watches.close();
     dispatcher.close();
-shutdown.runOrStart();
+    shutdown.runOrStart();
   }
 }

@@ -13,9 +13,17 @@ import org.jspecify.annotations.Nullable;
 record ReadCall<T>(
     Lane lane, Request request, ResponseShape shape, Function<DecodedResponse, T> result)
     implements Call<T> {
-  @Override public CallReport.Kind kind() { return switch (shape) { case BATCH_READ -> CallReport.Kind.BATCH; case WRITE_STATUS -> CallReport.Kind.LOOK_UP; default -> CallReport.Kind.LIST; }; }
+  @Override
+  public CallReport.Kind kind() {
+    return switch (shape) {
+      case BATCH_READ -> CallReport.Kind.BATCH;
+      case WRITE_STATUS -> CallReport.Kind.LOOK_UP;
+      default -> CallReport.Kind.LIST;
+    };
+  }
 
-@Override public int bytes() {
+  @Override
+  public int bytes() {
     return request.body().length;
   }
 

@@ -24,13 +24,12 @@ final class Releaser {
     this.validity = validity;
     this.quorum = quorum;
     this.delete = delete;
-    validity
-        .whenEnded(
-            () -> {
-              if (!resigned) {
-                done.complete(true);
-              }
-            });
+    validity.whenEnded(
+        () -> {
+          if (!resigned) {
+            done.complete(true);
+          }
+        });
   }
 
   Quorum quorum() {
@@ -43,9 +42,11 @@ final class Releaser {
   }
 
   /** Runs an action when the validity ends. */
-void whenEnded(Runnable action) { validity.whenEnded(action); }
+  void whenEnded(Runnable action) {
+    validity.whenEnded(action);
+  }
 
-void whenDone(Runnable action) {
+  void whenDone(Runnable action) {
     done.thenRun(action);
   }
 

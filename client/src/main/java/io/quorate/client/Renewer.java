@@ -1,28 +1,24 @@
 package io.quorate.client;
 
 import io.quorate.client.thread.ClientThreads;
-import io.quorate.client.http.Threads;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Renews a lock or a lease until its {@link Validity} ends, and ends that on time even while a
- * renewal is blocked. A client's renewers share one timer thread, which runs no code of the application.
- * Thread-safe.
+ * renewal is blocked. A client's renewers share one timer thread, which runs no code of the
+ * application. Thread-safe.
  */
 final class Renewer {
 
   private static final int RENEWALS_PER_TTL = 3;
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-  
-  
-private final ClientThreads threads;
+
+  private final ClientThreads threads;
 
   private final Validity validity;
   private final Supplier<? extends CompletionStage<?>> renew;
@@ -35,7 +31,12 @@ private final ClientThreads threads;
 
   private boolean renewing;
 
-  private Renewer(ClientThreads threads, Validity validity, Duration ttl, Supplier<? extends CompletionStage<?>> renew) { this.threads = threads;
+  private Renewer(
+      ClientThreads threads,
+      Validity validity,
+      Duration ttl,
+      Supplier<? extends CompletionStage<?>> renew) {
+    this.threads = threads;
     this.validity = validity;
     this.renew = renew;
     this.dueNanos = ttl.minus(ttl.dividedBy(RENEWALS_PER_TTL)).toNanos();
@@ -47,7 +48,11 @@ private final ClientThreads threads;
    * @param renew starts one renewal without blocking. Unless the renewal extends or ends the
    *     validity, another one follows shortly
    */
-  static void start(ClientThreads threads, Validity validity, Duration ttl, Supplier<? extends CompletionStage<?>> renew) {
+  static void start(
+      ClientThreads threads,
+      Validity validity,
+      Duration ttl,
+      Supplier<? extends CompletionStage<?>> renew) {
     Renewer renewer = new Renewer(threads, validity, ttl, renew);
     renewer.schedule(validity.remainingNanos() - renewer.dueNanos);
     validity.whenEnded(renewer::cancel);

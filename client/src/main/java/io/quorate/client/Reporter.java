@@ -1,14 +1,14 @@
 package io.quorate.client;
 
-import io.quorate.client.thread.ClientThreads;
-import java.time.Duration;
-import java.util.concurrent.Executor;
-import io.quorate.client.thread.FailureLog;
-import java.time.Instant;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import io.quorate.client.cluster.Router;
+import io.quorate.client.thread.ClientThreads;
+import io.quorate.client.thread.FailureLog;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
 
 /** Delivers reports to the application's {@link ClientListener}. Thread-safe. */
 final class Reporter {

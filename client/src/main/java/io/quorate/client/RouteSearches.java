@@ -1,9 +1,8 @@
 package io.quorate.client;
 
-import io.quorate.client.thread.ClientThreads;
 import io.quorate.client.cluster.Router;
 import io.quorate.client.cluster.Router.Route;
-import io.quorate.client.http.Threads;
+import io.quorate.client.thread.ClientThreads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,14 +20,15 @@ final class RouteSearches {
 
   private final Router router;
   private final Executor loop;
-private final ClientThreads threads;
+  private final ClientThreads threads;
 
   /** Invariant: a search is running exactly if its list is not empty. */
   private final List<Listener> awaitingLeader = new ArrayList<>();
 
   private final List<Listener> awaitingFollower = new ArrayList<>();
 
-  RouteSearches(Router router, Executor loop, ClientThreads threads) { this.threads = threads;
+  RouteSearches(Router router, Executor loop, ClientThreads threads) {
+    this.threads = threads;
     this.router = router;
     this.loop = loop;
   }

@@ -1,11 +1,10 @@
 package io.quorate.client;
 
-import io.quorate.client.thread.Callbacks;
-import io.quorate.client.thread.ClientThreads;
-import java.util.concurrent.Executor;
 import io.quorate.client.cluster.Router;
 import io.quorate.client.http.Pipelines;
 import io.quorate.client.http.Transport;
+import io.quorate.client.thread.Callbacks;
+import io.quorate.client.thread.ClientThreads;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * waits for its {@link WriteOrder}, and then for capacity in its {@link Lane}.
  *
  * <p>A waiting task needs no timer: it waits only for tasks that either time out before it, or
- * succeed and so defer its timeout. The application's functions are the exception, see {@link #expireWaitersOf}.
+ * succeed and so defer its timeout. The application's functions are the exception, see {@link
+ * #expireWaitersOf}.
  */
 final class Scheduler {
   private static final int DRAIN_LIMIT = 256;
@@ -44,12 +45,10 @@ final class Scheduler {
   final Pipelines pipelines;
   final ScheduledExecutorService loop;
   final RouteSearches routes;
-final Callbacks callbacks;
+  final Callbacks callbacks;
 
-/** The capacity of the lanes bounds the number of its threads. */
-final Executor jobThreads;
-
-
+  /** The capacity of the lanes bounds the number of its threads. */
+  final Executor jobThreads;
 
   private final Router router;
   private final WriteGatherer gatherer;
@@ -89,9 +88,10 @@ final Executor jobThreads;
     this.pipelines = new Pipelines(transport);
     this.loop = pipelines.loop();
     ClientThreads threads = caller.threads();
-loop.execute(() -> threads.adopt(Thread.currentThread()));
-this.callbacks = threads.callbacks(); this.jobThreads = threads.newPool("call");
-this.routes = new RouteSearches(router, loop, threads);
+    loop.execute(() -> threads.adopt(Thread.currentThread()));
+    this.callbacks = threads.callbacks();
+    this.jobThreads = threads.newPool("call");
+    this.routes = new RouteSearches(router, loop, threads);
     this.router = router;
     this.gatherer = new WriteGatherer(this, calls);
   }
@@ -184,7 +184,9 @@ this.routes = new RouteSearches(router, loop, threads);
     try {
       while (!ready.isEmpty()) {
         Task<?> task = ready.remove();
-        if (task.expired) { finish(task, null, UnavailableException.waitedForFunction()); } else if (!gatherer.offer(task)) {
+        if (task.expired) {
+          finish(task, null, UnavailableException.waitedForFunction());
+        } else if (!gatherer.offer(task)) {
           task.start();
         }
       }
@@ -194,25 +196,34 @@ this.routes = new RouteSearches(router, loop, threads);
   }
 
   /**
- * Fails the tasks that have waited a whole timeout for a running job. All callbacks share one
- * order and one lane, so the job's function may in turn be waiting for one of these tasks.
- */
-void expireWaitersOf(JobTask<?> job) {
-long longAgo = System.nanoTime() - timeout.toNanos();
-List<Task<?>> waiters = new ArrayList<>();
-if (job.order != null) { waiters.addAll(job.order.allSuccessors()); }
-LaneState lane = stateOf(job.lane);
-if (lane.progressNanos - longAgo <= 0) { waiters.addAll(lane.waiting); }
-for (Task<?> waiter : waiters) { if (!waiter.expired && waiter.startNanos - longAgo <= 0) { waiter.expire(UnavailableException.waitedForFunction()); } } }
+   * Fails the tasks that have waited a whole timeout for a running job. All callbacks share one
+   * order and one lane, so the job's function may in turn be waiting for one of these tasks.
+   */
+  void expireWaitersOf(JobTask<?> job) {
+    long longAgo = System.nanoTime() - timeout.toNanos();
+    List<Task<?>> waiters = new ArrayList<>();
+    if (job.order != null) {
+      waiters.addAll(job.order.allSuccessors());
+    }
+    LaneState lane = stateOf(job.lane);
+    if (lane.progressNanos - longAgo <= 0) {
+      waiters.addAll(lane.waiting);
+    }
+    for (Task<?> waiter : waiters) {
+      if (!waiter.expired && waiter.startNanos - longAgo <= 0) {
+        waiter.expire(UnavailableException.waitedForFunction());
+      }
+    }
+  }
 
-/** Ends a task with a value or a failure, and starts those that have waited for it. */
+  /** Ends a task with a value or a failure, and starts those that have waited for it. */
   <T> void finish(Task<T> task, @Nullable T value, @Nullable Throwable failure) {
     if (task.origin == Task.Origin.LIST) {
       task.complete(value, failure);
       return;
     }
     task.report(failure);
-if (task.fallback != null && failure instanceof RejectedException) {
+    if (task.fallback != null && failure instanceof RejectedException) {
       leaveLane(task, true, System.nanoTime());
       admit(task.fallback.get());
       startReady();

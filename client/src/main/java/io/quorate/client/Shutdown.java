@@ -1,9 +1,9 @@
 package io.quorate.client;
 
-import java.util.concurrent.atomic.AtomicBoolean;
+import io.quorate.client.http.Transport;
 import io.quorate.client.thread.ClientThreads;
 import java.util.concurrent.TimeUnit;
-import io.quorate.client.http.Transport;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * The last step of closing a client, which already refuses new calls: ends its open calls, its

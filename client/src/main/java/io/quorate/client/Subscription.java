@@ -6,7 +6,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -56,9 +55,9 @@ final class Subscription {
   private boolean scheduled;
 
   /** Whether the listener has yet to learn of a reload. */
-private boolean reloaded;
+  private boolean reloaded;
 
-private State state = State.ACTIVE;
+  private State state = State.ACTIVE;
   private @Nullable Throwable failure;
 
   /** Invariant: null unless {@link State#ACTIVE}. */
@@ -78,7 +77,8 @@ private State state = State.ACTIVE;
       WatchConnector.Start start,
       Consumer<List<Event>> listener,
       @Nullable Supplier<Revision> reload) {
-    this.watches = watches; this.done = new Completion(watches.threads.callbacks());
+    this.watches = watches;
+    this.done = new Completion(watches.threads.callbacks());
     this.filter = filter;
     this.weight = filter.weight();
     this.listener = listener;
@@ -202,8 +202,13 @@ private State state = State.ACTIVE;
     if (scheduled) {
       return;
     }
-    if (reloaded && state != State.ENDED) { reloaded = false; start(watches.threads.callbacks(), () -> listener.accept(List.of())); return; }
-if (!queue.isEmpty()) { start(watches.threads.callbacks(), this::deliver);
+    if (reloaded && state != State.ENDED) {
+      reloaded = false;
+      start(watches.threads.callbacks(), () -> listener.accept(List.of()));
+      return;
+    }
+    if (!queue.isEmpty()) {
+      start(watches.threads.callbacks(), this::deliver);
       return;
     }
     switch (state) {
@@ -256,7 +261,8 @@ if (!queue.isEmpty()) { start(watches.threads.callbacks(), this::deliver);
       Revision loaded = Objects.requireNonNull(reload).get();
       synchronized (watches) {
         if (state == State.STALE) {
-          received = loaded; reloaded = true;
+          received = loaded;
+          reloaded = true;
           state = State.ACTIVE;
           disconnect();
         }

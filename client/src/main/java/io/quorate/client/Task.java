@@ -42,15 +42,15 @@ abstract sealed class Task<T> permits CallTask, JobTask {
   @Nullable CallTask<?> carrier;
 
   /** Null without a listener, and once the task is reported. */
-Reporter.@Nullable Observation observation;
+  Reporter.@Nullable Observation observation;
 
-/** The attempts that have ended, including those in a list. */
-int attemptCount;
+  /** The attempts that have ended, including those in a list. */
+  int attemptCount;
 
-/** Whether the task has failed while it waited. It keeps its place, and is never started. */
-boolean expired;
+  /** Whether the task has failed while it waited. It keeps its place, and is never started. */
+  boolean expired;
 
-/** When the timeout began to run. */
+  /** When the timeout began to run. */
   long startNanos;
 
   Task(Scheduler scheduler, Lane lane, Origin origin) {
@@ -86,17 +86,23 @@ boolean expired;
     }
   }
 
-  final void report(@Nullable Throwable failure) { if (observation != null) { observation.end(attemptCount, failure); observation = null; } }
+  final void report(@Nullable Throwable failure) {
+    if (observation != null) {
+      observation.end(attemptCount, failure);
+      observation = null;
+    }
+  }
 
-/** Fails a task that has not started. */
-final void expire(UnavailableException reason) {
-expired = true;
-report(reason);
-release.run();
-release = () -> {};
-scheduler.callbacks.executeFirst(() -> result.completeExceptionally(reason)); }
+  /** Fails a task that has not started. */
+  final void expire(UnavailableException reason) {
+    expired = true;
+    report(reason);
+    release.run();
+    release = () -> {};
+    scheduler.callbacks.executeFirst(() -> result.completeExceptionally(reason));
+  }
 
-final void complete(@Nullable T value, @Nullable Throwable failure) {
+  final void complete(@Nullable T value, @Nullable Throwable failure) {
     release.run();
     if (failure != null) {
       result.completeExceptionally(failure);

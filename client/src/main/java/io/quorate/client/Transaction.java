@@ -140,7 +140,10 @@ public final class Transaction {
     if (writes.isEmpty() && readRequests <= 1) {
       return; // One request shows one moment.
     }
-    List<Operation> batch = toBatch();
+    execute(toBatch(), quorum);
+  }
+
+  private void execute(List<Operation> batch, Quorum quorum) throws ConflictException {
     try {
       if (!batch.isEmpty()) {
         client.execute(batch, quorum);
@@ -150,7 +153,10 @@ public final class Transaction {
       if (!failed.isLeaseMissing()) {
         throw new ConflictException(operation.key());
       }
-      throw failed; // A lease is missing, which no retry would change.
+      // The function may have chosen the lease from a stale read. Otherwise no retry would help.
+      writes.clear();
+      execute(toBatch(), quorum);
+      throw failed;
     }
   }
 
@@ -161,8 +167,7 @@ public final class Transaction {
     reads.forEach(
         (key, read) -> {
           Operation item = writes.get(key);
-          // A separate check distinguishes a conflict from a missing lease.
-          if (item == null || item.hasLease()) {
+          if (item == null) {
             item = Operation.check(key);
           } else {
             unconditional.remove(key);

@@ -30,10 +30,13 @@ public final class UnavailableException extends NotAppliedException {
         "the call has timed out behind others that the cluster has not served");
   }
 
-  static UnavailableException waitedForFunction() { return new UnavailableException("the call has timed out behind an update or a transaction whose function has not returned;"
-+ " that function must not wait for a call that a callback makes"); }
+  static UnavailableException waitedForFunction() {
+    return new UnavailableException(
+        "the call has timed out behind an update or a transaction whose function has not returned;"
+            + " that function must not wait for a call that a callback makes");
+  }
 
-UnavailableException copy() {
+  UnavailableException copy() {
     return new UnavailableException(String.valueOf(getMessage()), diagnosis);
   }
 

@@ -18,17 +18,20 @@ final class Validity {
 
   private final long validNanos;
   private final boolean resumable;
-private final Callbacks callbacks;
+  private final Callbacks callbacks;
   private final CompletableFuture<Void> lost = new CompletableFuture<>();
   private final Completion ended;
-private long endNanos;
+  private long endNanos;
 
   /** A strict validity. */
-  Validity(Duration ttl, long sentNanos, Callbacks callbacks) { this(ttl, sentNanos, /* resumable= */ false, callbacks);
+  Validity(Duration ttl, long sentNanos, Callbacks callbacks) {
+    this(ttl, sentNanos, /* resumable= */ false, callbacks);
   }
 
   /** Begins when the write that created the key was first sent. */
-  Validity(Duration ttl, long sentNanos, boolean resumable, Callbacks callbacks) { this.callbacks = callbacks; this.ended = new Completion(callbacks);
+  Validity(Duration ttl, long sentNanos, boolean resumable, Callbacks callbacks) {
+    this.callbacks = callbacks;
+    this.ended = new Completion(callbacks);
     this.resumable = resumable;
     validNanos = ttl.minus(ttl.dividedBy(MARGIN_DIVISOR)).toNanos();
     endNanos = sentNanos + validNanos;
@@ -61,13 +64,19 @@ private long endNanos;
   }
 
   void end() {
-    lost.complete(null); ended.complete(null); }
+    lost.complete(null);
+    ended.complete(null);
+  }
 
-/** As {@link #end}, for a thread that must not wait. */
-void endSoon() { callbacks.executeFirst(this::end); }
+  /** As {@link #end}, for a thread that must not wait. */
+  void endSoon() {
+    callbacks.executeFirst(this::end);
+  }
 
-/** Runs the client's own code at {@link #end}, on the same thread. */
-void whenEnded(Runnable action) { lost.thenRun(action); }
+  /** Runs the client's own code at {@link #end}, on the same thread. */
+  void whenEnded(Runnable action) {
+    lost.thenRun(action);
+  }
 
   /** For the application. Completes at {@link #end}, which the {@link Renewer} calls on time. */
   CompletableFuture<Void> ended() {

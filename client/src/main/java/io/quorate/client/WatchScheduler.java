@@ -1,6 +1,5 @@
 package io.quorate.client;
 
-import io.quorate.client.http.Threads;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,21 +1,17 @@
 package io.quorate.client;
 
 import io.quorate.client.thread.ClientThreads;
-import java.util.concurrent.Executor;
 import io.quorate.client.thread.FailureLog;
-import java.util.Objects;
-import io.quorate.client.http.Threads;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -39,9 +35,9 @@ final class Watches {
   /** Loads caches. Its queue has at most one task for each. */
   final Executor reloads;
 
-final ClientThreads threads;
-final FailureLog lostStreams;
-private final WatchConnector connector;
+  final ClientThreads threads;
+  final FailureLog lostStreams;
+  private final WatchConnector connector;
   private final WatchScheduler scheduler;
   private final Set<Subscription> all = new HashSet<>();
 
@@ -57,10 +53,12 @@ private final WatchConnector connector;
   private long queuedBytes;
   private boolean closed;
 
-  Watches(Caller caller, Duration timeout) { threads = caller.threads(); reloads = threads.newPool("cache", RELOAD_THREADS); lostStreams = new FailureLog(threads.callbacks(), "a request has failed: ");
+  Watches(Caller caller, Duration timeout) {
+    threads = caller.threads();
+    reloads = threads.newPool("cache", RELOAD_THREADS);
+    lostStreams = new FailureLog(threads.callbacks(), "a request has failed: ");
     connector = new WatchConnector(caller, timeout);
     scheduler = new WatchScheduler(this, connector);
-    
   }
 
   static System.Logger log() {
@@ -77,7 +75,7 @@ private final WatchConnector connector;
       Consumer<List<Event>> listener,
       @Nullable Supplier<Revision> reload) {
     Objects.requireNonNull(listener, "listener");
-boolean ownStream;
+    boolean ownStream;
     synchronized (this) {
       ownStream = all.size() + opening++ < WatchScheduler.UNMERGED_STREAMS;
     }
@@ -92,7 +90,10 @@ boolean ownStream;
     }
   }
 
-  /** Watches after the revision that {@code load} returns, and loads again if it cannot go on. The listener then gets an empty list. */
+  /**
+   * Watches after the revision that {@code load} returns, and loads again if it cannot go on. The
+   * listener then gets an empty list.
+   */
   Watch loadAndOpen(WatchFilter filter, Supplier<Revision> load, Consumer<List<Event>> listener) {
     for (int attempt = 0; attempt < 2; attempt++) {
       try {

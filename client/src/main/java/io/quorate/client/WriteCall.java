@@ -145,12 +145,24 @@ sealed class WriteCall<T> implements Call<T> permits ListCall {
     return this;
   }
 
-  @Override public CallReport.Kind kind() { if (shape == ResponseShape.PREFIX_DELETE) { return CallReport.Kind.DELETE_PREFIX; }
-if (operations.size() == 1 && operations.get(0).kind() == Operation.Kind.ADD) { return CallReport.Kind.INCREMENT; }
-return switch (request == null ? operations.get(0).kind().name() : request.method()) {
-case "PUT" -> CallReport.Kind.PUT; case "DELETE" -> CallReport.Kind.DELETE; case "PATCH" -> CallReport.Kind.RENEWAL; default -> CallReport.Kind.BATCH; }; }
+  @Override
+  public CallReport.Kind kind() {
+    if (shape == ResponseShape.PREFIX_DELETE) {
+      return CallReport.Kind.DELETE_PREFIX;
+    }
+    if (operations.size() == 1 && operations.get(0).kind() == Operation.Kind.ADD) {
+      return CallReport.Kind.INCREMENT;
+    }
+    return switch (request == null ? operations.get(0).kind().name() : request.method()) {
+      case "PUT" -> CallReport.Kind.PUT;
+      case "DELETE" -> CallReport.Kind.DELETE;
+      case "PATCH" -> CallReport.Kind.RENEWAL;
+      default -> CallReport.Kind.BATCH;
+    };
+  }
 
-@Override public Lane lane() {
+  @Override
+  public Lane lane() {
     return lane;
   }
 
@@ -193,12 +205,26 @@ case "PUT" -> CallReport.Kind.PUT; case "DELETE" -> CallReport.Kind.DELETE; case
   }
 
   @Override
+  public void checkSendable() {
+    for (int i = 0; i < operations.size(); i++) {
+      if (operations.get(i).hasEndedLease()) {
+        String problem =
+            "the lease for the key " + operations.get(i).key() + " has ended; create a new one";
+        throw inDoubt
+            ? unknown(problem)
+            : new ConditionFailedException(problem, i, /* leaseMissing= */ true);
+      }
+    }
+  }
+
+  @Override
   public void end() {
     keys.releaseSlot(slot);
   }
 
   @Override
   public Request request(Attempts attempts) {
+    checkSendable();
     if (needsTransactions && !inDoubt && !attempts.mayUseTransactions()) {
       throw new RejectedException(409, DecodedResponse.TRANSACTIONS_UNSUPPORTED);
     }

@@ -126,8 +126,11 @@ final class WriteGatherer {
       carrier.start();
     }
 
-    private void distribute(CallTask<?> carrier, @Nullable JsonObject response, @Nullable Throwable failure) {
-for (int i = 0; i < members.size(); i++) { members.get(i).attemptCount += carrier.attemptCount; }
+    private void distribute(
+        CallTask<?> carrier, @Nullable JsonObject response, @Nullable Throwable failure) {
+      for (int i = 0; i < members.size(); i++) {
+        members.get(i).attemptCount += carrier.attemptCount;
+      }
 
       if (response != null) {
         confirm(response);

@@ -1,13 +1,13 @@
 package io.quorate.client;
 
 import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.LinkedHashSet;
-import java.util.Set;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -69,13 +69,19 @@ final class WriteOrder {
     }
 
     /** The writes that wait for this one, directly or not. */
-Set<Task<?>> allSuccessors() {
-Set<Task<?>> found = new LinkedHashSet<>();
-Deque<Entry> unvisited = new ArrayDeque<>(successors);
-while (!unvisited.isEmpty()) { Entry next = unvisited.remove(); if (found.add(next.task)) { unvisited.addAll(next.successors); } }
-return found; }
+    Set<Task<?>> allSuccessors() {
+      Set<Task<?>> found = new LinkedHashSet<>();
+      Deque<Entry> unvisited = new ArrayDeque<>(successors);
+      while (!unvisited.isEmpty()) {
+        Entry next = unvisited.remove();
+        if (found.add(next.task)) {
+          unvisited.addAll(next.successors);
+        }
+      }
+      return found;
+    }
 
-/** Ends the write, and passes on those that have waited only for it. */
+    /** Ends the write, and passes on those that have waited only for it. */
     void leave(long progressNanos, Consumer<Task<?>> released) {
       if (keys != null) {
         for (String key : keys) {

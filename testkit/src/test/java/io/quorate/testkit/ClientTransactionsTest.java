@@ -179,6 +179,69 @@ final class ClientTransactionsTest {
   }
 
   @Test
+  void transactionReadsAndLeasesAsManyKeysAsABatchTakes() {
+    List<String> keys = IntStream.range(0, 1_000).mapToObj(i -> "claims/" + i).toList();
+    try (Lease lease = client.lease("c", Duration.ofHours(1))) {
+      client.transact(
+          tx -> {
+            tx.getAll(keys);
+            keys.forEach(key -> tx.write(Operation.put(key, "v").lease(lease)));
+            return true;
+          });
+      assertThat(client.list("claims/")).hasSize(1_000);
+    }
+  }
+
+  @Test
+  void missingLeaseFromAStaleReadIsAConflict() {
+    client.transact(
+        tx -> {
+          boolean stale = tx.get("b").orElseThrow().text().equals("50");
+          if (attempts.incrementAndGet() == 1) {
+            client.put("b", "51");
+          }
+          Operation put = Operation.put("a", tx.get("a").orElseThrow().value());
+          tx.write(stale ? put.lease("c") : put);
+          return true;
+        });
+    assertThat(attempts).hasValue(2);
+  }
+
+  @Test
+  void endedLeaseAttachesNothingToItsSuccessor() throws InterruptedException {
+    Lease ended = client.lease("c", Duration.ofHours(1));
+    Operation stale = Operation.put("a", "stale").lease(ended).ifPresent();
+    Operation unconditional = Operation.put("a", "stale").lease(ended);
+    ended.close();
+    try (Lease successor = client.lease("c", Duration.ofHours(1));
+        FencedLock lock = client.lock("lock", Duration.ofHours(1))) {
+      successor.put("a", "successor");
+      List<Runnable> writes =
+          List.of(
+              () -> client.write(stale),
+              () -> client.write(Operation.add("n", 1).lease(ended)),
+              () -> client.batch(List.of(Operation.delete("b"), stale)),
+              () -> lock.write(stale),
+              () ->
+                  client.transact(
+                      tx -> {
+                        tx.write(unconditional);
+                        tx.write(Operation.put("a", "again").keepTtl());
+                        return tx.get("b");
+                      }));
+      for (Runnable write : writes) {
+        assertThatThrownBy(write::run)
+            .isInstanceOfSatisfying(
+                ConditionFailedException.class,
+                failed -> assertThat(failed.isLeaseMissing()).isTrue());
+      }
+      assertThatThrownBy(client.async().write(stale)::join)
+          .hasCauseInstanceOf(ConditionFailedException.class);
+      assertThat(client.get("a").orElseThrow().text()).isEqualTo("successor");
+    }
+  }
+
+  @Test
   void missingLeaseIsNoConflict() {
     assertThatThrownBy(
             () ->

@@ -1,10 +1,9 @@
 package io.quorate.client.cluster;
 
-import io.quorate.client.thread.ClientThreads;
 import io.quorate.client.http.Diagnosis;
 import io.quorate.client.http.NodeUrl;
-import io.quorate.client.http.Threads;
 import io.quorate.client.http.Transport;
+import io.quorate.client.thread.ClientThreads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -89,11 +88,12 @@ public final class LeaderSearch {
 
   private final Transport transport;
   private final ClientThreads threads;
-private final Duration timeout;
+  private final Duration timeout;
   private final Set<NodeUrl> probed = new HashSet<>();
   private final BlockingQueue<Probe> outcomes = new LinkedBlockingQueue<>();
 
-  private LeaderSearch(Transport transport, ClientThreads threads, Duration timeout) { this.threads = threads;
+  private LeaderSearch(Transport transport, ClientThreads threads, Duration timeout) {
+    this.threads = threads;
     this.transport = transport;
     this.timeout = timeout;
   }
@@ -101,11 +101,13 @@ private final Duration timeout;
   /** Searches through these nodes, and waits up to {@code timeout} for each request. */
   public static Result run(Transport transport, List<NodeUrl> nodes, Duration timeout)
       throws InterruptedException {
-    return new LeaderSearch(transport, new ClientThreads(), timeout).await(nodes.stream().map(Candidate::given).toList(), timeout.multipliedBy(2));
+    return new LeaderSearch(transport, new ClientThreads(), timeout)
+        .await(nodes.stream().map(Candidate::given).toList(), timeout.multipliedBy(2));
   }
 
   /** As {@link #run}, but prefers a follower that has responded to a long wait for the leader. */
-  static Result quick(Transport transport, ClientThreads threads, List<Candidate> candidates, Duration timeout)
+  static Result quick(
+      Transport transport, ClientThreads threads, List<Candidate> candidates, Duration timeout)
       throws InterruptedException {
     return new LeaderSearch(transport, threads, timeout).await(candidates, AFTER_FIRST_RESPONSE);
   }

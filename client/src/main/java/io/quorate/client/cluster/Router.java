@@ -1,13 +1,9 @@
 package io.quorate.client.cluster;
 
-import io.quorate.client.thread.ClientThreads;
-import java.util.function.Consumer;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeoutException;
 import io.quorate.client.http.Diagnosis;
 import io.quorate.client.http.NodeUrl;
-import io.quorate.client.http.Threads;
 import io.quorate.client.http.Transport;
+import io.quorate.client.thread.ClientThreads;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -15,10 +11,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -68,8 +67,8 @@ public final class Router {
 
   private final Transport transport;
   private final ClientThreads threads;
-private final @Nullable Consumer<Route> onLeaderChange;
-private final List<Candidate> given;
+  private final @Nullable Consumer<Route> onLeaderChange;
+  private final List<Candidate> given;
   private final AtomicReference<@Nullable Route> toLeader = new AtomicReference<>();
   private final AtomicReference<@Nullable Route> toFollower = new AtomicReference<>();
   private final AtomicBoolean refreshing = new AtomicBoolean();
@@ -98,10 +97,18 @@ private final List<Candidate> given;
   /** Written under this. */
   private volatile boolean acceptsLists;
 
-  public Router(Transport transport, List<NodeUrl> nodes) { this(transport, nodes, new ClientThreads(), null); }
+  public Router(Transport transport, List<NodeUrl> nodes) {
+    this(transport, nodes, new ClientThreads(), null);
+  }
 
-/** The consumer of new leaders must not block. */
-public Router(Transport transport, List<NodeUrl> nodes, ClientThreads threads, @Nullable Consumer<Route> onLeaderChange) { this.threads = threads; this.onLeaderChange = onLeaderChange;
+  /** The consumer of new leaders must not block. */
+  public Router(
+      Transport transport,
+      List<NodeUrl> nodes,
+      ClientThreads threads,
+      @Nullable Consumer<Route> onLeaderChange) {
+    this.threads = threads;
+    this.onLeaderChange = onLeaderChange;
     this.transport = transport;
     this.given = nodes.stream().map(Candidate::given).toList();
   }
@@ -193,10 +200,14 @@ public Router(Transport transport, List<NodeUrl> nodes, ClientThreads threads, @
   private void reportIfChanged(Route leader) {
     if (lastLeader != null && lastLeader.epoch() != leader.epoch()) {
       String message = "the leader is now " + leader.url() + ", in epoch " + leader.epoch();
-// The application's logging may block, and all calls wait for this search.
-threads.callbacks().execute(() -> System.getLogger("io.quorate.client").log(Level.INFO, message));
-if (onLeaderChange != null) { onLeaderChange.accept(leader); }
-}
+      // The application's logging may block, and all calls wait for this search.
+      threads
+          .callbacks()
+          .execute(() -> System.getLogger("io.quorate.client").log(Level.INFO, message));
+      if (onLeaderChange != null) {
+        onLeaderChange.accept(leader);
+      }
+    }
     lastLeader = leader;
   }
 
@@ -225,8 +236,12 @@ if (onLeaderChange != null) { onLeaderChange.accept(leader); }
             .toArray(CompletableFuture<?>[]::new);
     CompletableFuture.allOf(probes).thenRun(() -> first.complete(leader.url()));
     NodeUrl found;
-try { found = first.get(Math.min(timeout.toNanos(), PROBE_TIMEOUT.toNanos()), TimeUnit.NANOSECONDS); } catch (TimeoutException | ExecutionException noFollower) { found = leader.url(); }
-route = new Route(found, false, leader.epoch(), System.nanoTime());
+    try {
+      found = first.get(Math.min(timeout.toNanos(), PROBE_TIMEOUT.toNanos()), TimeUnit.NANOSECONDS);
+    } catch (TimeoutException | ExecutionException noFollower) {
+      found = leader.url();
+    }
+    route = new Route(found, false, leader.epoch(), System.nanoTime());
     toFollower.set(route);
     return route;
   }

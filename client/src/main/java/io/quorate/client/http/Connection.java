@@ -46,7 +46,7 @@ final class Connection implements Closeable {
 
   private final NodeUrl node;
   private final Endpoint peer;
-private final InetAddress address;
+  private final InetAddress address;
 
   /** Whether the address is that of an HTTP proxy. */
   private final boolean proxied;
@@ -58,7 +58,8 @@ private final InetAddress address;
   private Connection(NodeUrl node, Endpoint peer, InetAddress address) throws IOException {
     this.node = node;
     this.address = address;
-    this.peer = peer; this.proxied = !peer.url().equals(node);
+    this.peer = peer;
+    this.proxied = !peer.url().equals(node);
     this.channel = SocketChannel.open();
   }
 
@@ -70,7 +71,8 @@ private final InetAddress address;
   static Connection open(NodeUrl node, Endpoint peer, long deadlineNanos) throws IOException {
     List<InetAddress> addresses = resolve(peer, deadlineNanos);
     for (int i = 0; ; i++) {
-      Connection connection = new Connection(node, peer, addresses.get(i)); peer.onOpened(connection);
+      Connection connection = new Connection(node, peer, addresses.get(i));
+      peer.onOpened(connection);
       try {
         Socket socket = connection.channel.socket();
         socket.setTcpNoDelay(true);
@@ -205,7 +207,10 @@ private final InetAddress address;
 
   /** Makes a read fail after this much silence. */
   void limitSilence(Duration timeout) throws IOException {
-    channel.socket().setSoTimeout((int) Math.min(Integer.MAX_VALUE, Math.max(1, TimeUnit.MILLISECONDS.convert(timeout))));
+    channel
+        .socket()
+        .setSoTimeout(
+            (int) Math.min(Integer.MAX_VALUE, Math.max(1, TimeUnit.MILLISECONDS.convert(timeout))));
   }
 
   /** Whether another request can be sent: the node has neither announced nor begun a close. */
@@ -221,7 +226,9 @@ private final InetAddress address;
   }
 
   @Override
-  public void close() { peer.onClosed(this); try {
+  public void close() {
+    peer.onClosed(this);
+    try {
       channel.close();
     } catch (IOException ignored) {
       // The descriptor is released anyway.

@@ -39,8 +39,8 @@ record Connector(EventLoop loop, Endpoint endpoint, Credentials credentials) {
     ChannelFuture connecting =
         new Bootstrap()
             .group(loop)
-// A resolver would await the loop's end on Netty's global thread.
-.disableResolver()
+            // A resolver would await the loop's end on Netty's global thread.
+            .disableResolver()
             .channel(NioSocketChannel.class)
             .option(ChannelOption.TCP_NODELAY, true)
             .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, millis)

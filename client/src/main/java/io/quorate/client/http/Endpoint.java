@@ -1,13 +1,13 @@
 package io.quorate.client.http;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Set;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.BlockingDeque;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -25,12 +25,12 @@ final class Endpoint {
   private final NodeUrl url;
   private final Resolver resolver;
   private final BlockingDeque<Connection> idle = new LinkedBlockingDeque<>(MAX_IDLE);
-  
-/** The blocking connections that are open, idle or not. */
-private final Set<Connection> open = ConcurrentHashMap.newKeySet();
 
-private volatile boolean aborted;
-private final AtomicInteger failures = new AtomicInteger();
+  /** The blocking connections that are open, idle or not. */
+  private final Set<Connection> open = ConcurrentHashMap.newKeySet();
+
+  private volatile boolean aborted;
+  private final AtomicInteger failures = new AtomicInteger();
   private volatile boolean pipelining;
 
   /** The addresses that have failed, the most recent one last. Guarded by this. */
@@ -145,10 +145,22 @@ private final AtomicInteger failures = new AtomicInteger();
     }
   }
 
-void onOpened(Connection connection) { open.add(connection); if (aborted) { connection.close(); } }
+  void onOpened(Connection connection) {
+    open.add(connection);
+    if (aborted) {
+      connection.close();
+    }
+  }
 
-void onClosed(Connection connection) { open.remove(connection); }
+  void onClosed(Connection connection) {
+    open.remove(connection);
+  }
 
-/** Closes all blocking connections, and any that are opened later. */
-void abort() { aborted = true; for (Connection connection : open) { connection.close(); } }
+  /** Closes all blocking connections, and any that are opened later. */
+  void abort() {
+    aborted = true;
+    for (Connection connection : open) {
+      connection.close();
+    }
+  }
 }

@@ -1,7 +1,6 @@
 package io.quorate.client.http;
 
 import io.netty.channel.EventLoop;
-import io.netty.channel.EventLoopGroup;
 import io.netty.channel.SingleThreadIoEventLoop;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -37,7 +36,8 @@ public final class Pipelines {
     this.transport = transport;
     ThreadFactory threads = new DefaultThreadFactory("quorate-io", /* daemon= */ true);
     // A group would report the loop's end on Netty's global thread, which is no daemon.
-this.loop = new SingleThreadIoEventLoop(null, threads, NioIoHandler.newFactory());}
+    this.loop = new SingleThreadIoEventLoop(null, threads, NioIoHandler.newFactory());
+  }
 
   public ScheduledExecutorService loop() {
     return loop;
@@ -62,8 +62,13 @@ this.loop = new SingleThreadIoEventLoop(null, threads, NioIoHandler.newFactory()
   }
 
   /** Fails the requests in flight. */
-public void closeConnections() { List.copyOf(pools.values()).forEach(ConnectionPool::close); }
+  public void closeConnections() {
+    List.copyOf(pools.values()).forEach(ConnectionPool::close);
+  }
 
-/** Closes all connections, and ends the loop. */
-public void close() { closeConnections(); loop.shutdownGracefully(0, 0, TimeUnit.SECONDS); }
+  /** Closes all connections, and ends the loop. */
+  public void close() {
+    closeConnections();
+    loop.shutdownGracefully(0, 0, TimeUnit.SECONDS);
+  }
 }

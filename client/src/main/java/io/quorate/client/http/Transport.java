@@ -1,7 +1,5 @@
 package io.quorate.client.http;
 
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadFactory;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -12,8 +10,10 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -25,18 +25,18 @@ import org.jspecify.annotations.Nullable;
 public final class Transport implements AutoCloseable {
 
   /** Stands for any longer timeout, so that deadlines do not overflow. */
-private static final long MAX_TIMEOUT_NANOS = Long.MAX_VALUE / 4;
+  private static final long MAX_TIMEOUT_NANOS = Long.MAX_VALUE / 4;
 
-/** Ends requests that take too long. A socket's own timeout does not cover writes. */
-private final ScheduledThreadPoolExecutor timer;
+  /** Ends requests that take too long. A socket's own timeout does not cover writes. */
+  private final ScheduledThreadPoolExecutor timer;
 
-private final ThreadFactory threads;
-private final Credentials credentials;
+  private final ThreadFactory threads;
+  private final Credentials credentials;
   private final Endpoint.Resolver resolver;
   private final @Nullable ProxySelector proxies;
   private final Map<NodeUrl, Endpoint> endpoints = new ConcurrentHashMap<>();
   private volatile boolean closed;
-private volatile boolean aborted;
+  private volatile boolean aborted;
 
   /** The part of an exchange that follows the head of the response. */
   private interface Receiver<T> {
@@ -50,12 +50,22 @@ private volatile boolean aborted;
 
   /** Connects through the HTTP proxy that the selector names first for a node, if any. */
   public Transport(Credentials credentials, @Nullable ProxySelector proxies) {
-    this(credentials, proxies, task -> Threads.daemon("timer", task)); }
+    this(credentials, proxies, task -> Threads.daemon("timer", task));
+  }
 
-/** Takes the thread that ends late requests from this factory. */
-public Transport(Credentials credentials, @Nullable ProxySelector proxies, ThreadFactory threads) { this(credentials, proxies, threads, InetAddress::getAllByName); }
+  /** Takes the thread that ends late requests from this factory. */
+  public Transport(
+      Credentials credentials, @Nullable ProxySelector proxies, ThreadFactory threads) {
+    this(credentials, proxies, threads, InetAddress::getAllByName);
+  }
 
-  Transport(Credentials credentials, @Nullable ProxySelector proxies, ThreadFactory threads, Endpoint.Resolver resolver) { this.threads = threads; this.timer = newTimer(threads);
+  Transport(
+      Credentials credentials,
+      @Nullable ProxySelector proxies,
+      ThreadFactory threads,
+      Endpoint.Resolver resolver) {
+    this.threads = threads;
+    this.timer = newTimer(threads);
     this.credentials = credentials;
     this.proxies = proxies;
     this.resolver = resolver;
@@ -77,20 +87,29 @@ public Transport(Credentials credentials, @Nullable ProxySelector proxies, Threa
         : endpoints.computeIfAbsent(url, first -> new Endpoint(url, resolver));
   }
 
-  private static ScheduledThreadPoolExecutor newTimer(ThreadFactory threads) { var timer = new ScheduledThreadPoolExecutor(1, threads);
+  private static ScheduledThreadPoolExecutor newTimer(ThreadFactory threads) {
+    var timer = new ScheduledThreadPoolExecutor(1, threads);
     timer.setRemoveOnCancelPolicy(true);
     timer.setKeepAliveTime(1, TimeUnit.MINUTES);
     timer.allowCoreThreadTimeOut(true);
-    return timer; }
+    return timer;
+  }
 
-private ScheduledFuture<?> schedule(Runnable task, long deadlineNanos) {
-long delayNanos = deadlineNanos - System.nanoTime();
-try { return timer.schedule(task, delayNanos, TimeUnit.NANOSECONDS); } catch (RejectedExecutionException afterClose) {
-ScheduledThreadPoolExecutor once = newTimer(threads);
-ScheduledFuture<?> scheduled = once.schedule(task, delayNanos, TimeUnit.NANOSECONDS);
-once.shutdown(); return scheduled; } }
+  private ScheduledFuture<?> schedule(Runnable task, long deadlineNanos) {
+    long delayNanos = deadlineNanos - System.nanoTime();
+    try {
+      return timer.schedule(task, delayNanos, TimeUnit.NANOSECONDS);
+    } catch (RejectedExecutionException afterClose) {
+      ScheduledThreadPoolExecutor once = newTimer(threads);
+      ScheduledFuture<?> scheduled = once.schedule(task, delayNanos, TimeUnit.NANOSECONDS);
+      once.shutdown();
+      return scheduled;
+    }
+  }
 
-private static long nanos(Duration timeout) { return Math.max(0, Math.min(MAX_TIMEOUT_NANOS, TimeUnit.NANOSECONDS.convert(timeout))); }
+  private static long nanos(Duration timeout) {
+    return Math.max(0, Math.min(MAX_TIMEOUT_NANOS, TimeUnit.NANOSECONDS.convert(timeout)));
+  }
 
   /**
    * Sends a request, and waits for its whole response.
@@ -157,8 +176,10 @@ private static long nanos(Duration timeout) { return Math.max(0, Math.min(MAX_TI
   private Connection open(NodeUrl node, long deadlineNanos) throws NotSentException {
     try {
       Endpoint peer = endpoint(firstHop(node));
-if (aborted) { throw new IOException("the client is closed"); }
-return Connection.open(node, peer, deadlineNanos);
+      if (aborted) {
+        throw new IOException("the client is closed");
+      }
+      return Connection.open(node, peer, deadlineNanos);
     } catch (IOException failed) {
       throw new NotSentException(failed);
     }
@@ -188,7 +209,8 @@ return Connection.open(node, peer, deadlineNanos);
             () -> {
               late.set(true);
               connection.close();
-            }, deadlineNanos);
+            },
+            deadlineNanos);
     boolean connected = false;
     try {
       connection.handshake(credentials);
@@ -201,7 +223,8 @@ return Connection.open(node, peer, deadlineNanos);
       }
       IOException cause =
           late.get()
-              ? new SocketTimeoutException("no response within " + TimeUnit.NANOSECONDS.toMillis(nanos(timeout)) + " ms")
+              ? new SocketTimeoutException(
+                  "no response within " + TimeUnit.NANOSECONDS.toMillis(nanos(timeout)) + " ms")
               : failed;
       throw connected ? cause : new NotSentException(cause);
     } finally {
@@ -226,8 +249,16 @@ return Connection.open(node, peer, deadlineNanos);
   @Override
   public void close() {
     closed = true;
-    timer.shutdown(); endpoints.values().forEach(Endpoint::closeIdle); }
+    timer.shutdown();
+    endpoints.values().forEach(Endpoint::closeIdle);
+  }
 
-/** As {@link #close}, but also fails the requests and streams in progress, and all later ones. */
-public void abort() { aborted = true; timer.shutdown(); for (Endpoint endpoint : endpoints.values()) { endpoint.abort(); } }
+  /** As {@link #close}, but also fails the requests and streams in progress, and all later ones. */
+  public void abort() {
+    aborted = true;
+    timer.shutdown();
+    for (Endpoint endpoint : endpoints.values()) {
+      endpoint.abort();
+    }
+  }
 }

@@ -1,12 +1,10 @@
 package io.quorate.client.thread;
 
-import io.quorate.client.http.Threads;
 import java.lang.System.Logger.Level;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  * of its threads waited for a queued task.
  */
 public final class Callbacks implements Executor {
-  
 
   private static final long SAMPLE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
@@ -33,7 +30,7 @@ public final class Callbacks implements Executor {
 
   private final ClientThreads owner;
 
-/** Guarded by this, like all fields below. The submitters bound its length. */
+  /** Guarded by this, like all fields below. The submitters bound its length. */
   private final Deque<Runnable> queue = new ArrayDeque<>();
 
   /** Invariant: not null while a task is queued. */
@@ -42,8 +39,8 @@ public final class Callbacks implements Executor {
   private int workers;
   private boolean monitored;
 
-/** Null until the first task. */
-private @Nullable Executor threads;
+  /** Null until the first task. */
+  private @Nullable Executor threads;
 
   private static final class Worker {
     @Nullable Thread thread;
@@ -58,9 +55,11 @@ private @Nullable Executor threads;
     }
   }
 
-  Callbacks(ClientThreads owner) { this.owner = owner; }
+  Callbacks(ClientThreads owner) {
+    this.owner = owner;
+  }
 
-/** Whether the current thread runs a callback. */
+  /** Whether the current thread runs a callback. */
   public static boolean isCurrentThread() {
     return IN_CALLBACK.get();
   }
@@ -90,9 +89,14 @@ private @Nullable Executor threads;
     }
   }
 
-  private Executor threads() { if (threads == null) { threads = owner.newPool("callback"); } return threads; }
+  private Executor threads() {
+    if (threads == null) {
+      threads = owner.newPool("callback");
+    }
+    return threads;
+  }
 
-private void addWorker() {
+  private void addWorker() {
     Worker worker = new Worker();
     threads().execute(() -> work(worker));
     newest = worker;

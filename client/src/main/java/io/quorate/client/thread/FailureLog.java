@@ -11,14 +11,17 @@ public final class FailureLog {
   private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private final Callbacks callbacks;
-private final String subject;
-private long nextNanos = System.nanoTime();
+  private final String subject;
+  private long nextNanos = System.nanoTime();
   private long skipped;
 
   /** The subject begins each message. */
-public FailureLog(Callbacks callbacks, String subject) { this.subject = subject; this.callbacks = callbacks; }
+  public FailureLog(Callbacks callbacks, String subject) {
+    this.subject = subject;
+    this.callbacks = callbacks;
+  }
 
-public synchronized void add(String problem) {
+  public synchronized void add(String problem) {
     if (System.nanoTime() - nextNanos < 0) {
       skipped++;
       return;
@@ -30,7 +33,6 @@ public synchronized void add(String problem) {
     nextNanos = System.nanoTime() + INTERVAL_NANOS;
     skipped = 0;
     // The application's logging may block, and the caller may be the event loop.
-    callbacks.execute(
-        () -> System.getLogger("io.quorate.client").log(Level.WARNING, message));
+    callbacks.execute(() -> System.getLogger("io.quorate.client").log(Level.WARNING, message));
   }
 }
