@@ -3,11 +3,11 @@ package io.quorate.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.client.thread.Callbacks;
-import io.quorate.client.thread.ClientThreads;
 import io.quorate.client.ManualNode.Pending;
 import io.quorate.client.http.Pipelines;
 import io.quorate.client.http.Threads;
+import io.quorate.client.thread.Callbacks;
+import io.quorate.client.thread.ClientThreads;
 import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
@@ -44,8 +44,8 @@ final class PipeliningTest {
 
   @AfterEach
   void close() throws IOException {
+    node.close(); // first, because the client would wait for its requests in flight
     client.close();
-    node.close();
   }
 
   /** Makes the calls before the client has a route, so that they are sent together. */
@@ -238,7 +238,7 @@ final class PipeliningTest {
   @Test
   void writesOfCallbacksOnDifferentThreadsKeepTheirOrder() throws Exception {
     Callbacks callbacks = new ClientThreads().callbacks();
-Runnable second = () -> async.put("k", "second");
+    Runnable second = () -> async.put("k", "second");
     CompletableFuture.runAsync(
             () -> {
               async.put("k", "first");
@@ -300,7 +300,7 @@ Runnable second = () -> async.put("k", "second");
   @Test
   void blockedCallbacksDoNotHoldUpOthers() throws Exception {
     Callbacks callbacks = new ClientThreads().callbacks();
-CountDownLatch running = new CountDownLatch(100);
+    CountDownLatch running = new CountDownLatch(100);
     CompletableFuture<Void> released = new CompletableFuture<>();
     for (int i = 0; i < 100; i++) {
       callbacks.execute(
@@ -318,9 +318,13 @@ CountDownLatch running = new CountDownLatch(100);
     var sent = async.put("k", "v");
     var waiting = async.put("k", "v");
     Pending request = node.next();
-    Thread closing = new Thread(client::close); closing.start();
-while (closing.getState() != Thread.State.TIMED_WAITING) { Thread.onSpinWait(); }
-request.confirm(); assertThat(sent.join().acks()).isOne();
+    Thread closing = new Thread(client::close);
+    closing.start();
+    while (closing.getState() != Thread.State.TIMED_WAITING) {
+      Thread.onSpinWait();
+    }
+    request.confirm();
+    assertThat(sent.join().acks()).isOne();
     assertThatThrownBy(waiting::join).hasRootCauseMessage("the client is closed");
     assertThatThrownBy(async.get("k")::join).hasRootCauseMessage("the client is closed");
   }
