@@ -9,11 +9,11 @@ import java.util.Optional;
 
 /** The results of a batch, by the index of each operation. Immutable. */
 public final class BatchResult {
-  private final List<Operation> operations;
+  private final List<Item> operations;
   private final JsonObject response;
   private final List<JsonObject> results;
 
-  BatchResult(List<Operation> operations, JsonObject response) {
+  BatchResult(List<Item> operations, JsonObject response) {
     this.operations = operations;
     this.response = response;
     this.results = response.getObjects("results");
@@ -21,7 +21,7 @@ public final class BatchResult {
 
   /** The confirmation of the writes; empty if the batch only reads. */
   public Optional<WriteResult> write() {
-    return response.has("version") ? Optional.of(WriteResult.of(response)) : Optional.empty();
+    return response.has("version") ? Optional.of(Results.write(response)) : Optional.empty();
   }
 
   /**
@@ -42,7 +42,7 @@ public final class BatchResult {
    * @throws IllegalStateException if {@link #readsLost}
    */
   public Optional<KeyValue> value(int index) {
-    JsonObject result = resultOf(index, Operation.Kind.GET);
+    JsonObject result = resultOf(index, Item.Kind.GET);
     if (isLost(result)) {
       throw new IllegalStateException(
           "the batch is applied, but the response with its reads was lost");
@@ -53,11 +53,11 @@ public final class BatchResult {
 
   /** The sum of an {@link Operation#add}. */
   public long sum(int index) {
-    return resultOf(index, Operation.Kind.ADD).getLong("sum", 0);
+    return resultOf(index, Item.Kind.ADD).getLong("sum", 0);
   }
 
-  private JsonObject resultOf(int index, Operation.Kind expected) {
-    Operation.Kind kind = operations.get(index).kind();
+  private JsonObject resultOf(int index, Item.Kind expected) {
+    Item.Kind kind = operations.get(index).kind();
     if (kind != expected) {
       throw new IllegalArgumentException(
           "operation " + index + " is " + kind + ", not " + expected);
@@ -65,12 +65,4 @@ public final class BatchResult {
     return results.get(index);
   }
 
-  /** The keys that a batch of gets has found, in order. */
-  Map<String, KeyValue> found() {
-    Map<String, KeyValue> found = new LinkedHashMap<>();
-    for (int i = 0; i < operations.size(); i++) {
-      value(i).ifPresent(entry -> found.put(entry.key(), entry));
-    }
-    return Collections.unmodifiableMap(found);
   }
-}

@@ -66,7 +66,7 @@ final class CallTask<T> extends Task<T> implements Exchange.Listener {
     step(
         running -> {
           if (running.retries().isOver()) {
-            throw UnavailableException.waitedTooLong();
+            throw Failures.waitedTooLong();
           }
           route(running);
         });
@@ -150,7 +150,7 @@ final class CallTask<T> extends Task<T> implements Exchange.Listener {
   private void checkWanted() {
     scheduler.caller.checkOpen();
     if (isUnwanted()) {
-      throw UnavailableException.interrupted();
+      throw Failures.interrupted();
     }
   }
 
@@ -193,14 +193,14 @@ final class CallTask<T> extends Task<T> implements Exchange.Listener {
   void interrupt() {
     interrupted = true;
     if (carrier != null) {
-      result.completeExceptionally(carrier.outcomeNow(UnavailableException.interrupted()));
+      result.completeExceptionally(carrier.outcomeNow(Failures.interrupted()));
     }
     if (exchange != null) {
       exchange.fail(new InterruptedIOException("the call was interrupted"));
     }
     step(running -> checkWanted());
     // A task that has not started keeps its place, and ends when its turn comes.
-    result.completeExceptionally(UnavailableException.interrupted());
+    result.completeExceptionally(Failures.interrupted());
   }
 
   /** What is known about a call that goes on. */

@@ -194,7 +194,7 @@ final class Caller {
       }
       Retries.sleep(attempts.nextPauseMillis());
     }
-    throw UnavailableException.interrupted();
+    throw Failures.interrupted();
   }
 
   private <T> @Nullable T attempt(Attempts attempts, Sender<T> sender) {
@@ -226,7 +226,7 @@ final class Caller {
 
   void checkOpen() {
     if (closed) {
-      throw UnavailableException.closed();
+      throw Failures.closed();
     }
   }
 

@@ -1,9 +1,11 @@
 package io.quorate.client;
 
+import java.util.Collections;
 import io.quorate.client.http.JsonObject;
 import io.quorate.client.http.Request;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,13 +23,13 @@ final class Calls {
   private final AtomicReference<Revision> newest = new AtomicReference<>(Revision.NONE);
 
   private final Function<DecodedResponse, WriteResult> writeResult =
-      response -> WriteResult.of(observe(response));
+      response -> Results.write(observe(response));
 
   Calls(boolean idempotent) {
     this.idempotent = idempotent;
   }
 
-  WriteCall<WriteResult> write(Operation operation, Quorum quorum) {
+  WriteCall<WriteResult> write(Operation given, Quorum quorum) { Item operation = Access.get().item(given);
     if (!operation.fitsInList()) {
       return write(operation.toRequest(), List.of(operation), quorum);
     }
@@ -35,13 +37,12 @@ final class Calls {
     return new WriteCall<>(item, keys, idempotent, writeResult);
   }
 
-  private WriteCall<WriteResult> write(Request request, List<Operation> operations, Quorum quorum) {
+  private WriteCall<WriteResult> write(Request request, List<Item> operations, Quorum quorum) {
     return write(request, operations, quorum, writeResult);
   }
 
   private <T> WriteCall<T> write(
-      Request request,
-      List<Operation> operations,
+      Request request, List<Item> operations,
       Quorum quorum,
       Function<DecodedResponse, T> result) {
     return new WriteCall<>(
@@ -49,41 +50,41 @@ final class Calls {
   }
 
   WriteCall<WriteResult> batch(List<Operation> operations, Quorum quorum) {
-    if (onlyReads(operations)) {
+    List<Item> items = itemsOf(operations);
+if (onlyReads(items)) {
       throw new IllegalArgumentException("this batch writes nothing; pass it to execute");
     }
-    return write(Operation.toRequest(operations), List.copyOf(operations), quorum);
+    return write(Item.toRequest(items), items, quorum);
   }
 
   Call<BatchResult> execute(List<Operation> operations, Quorum quorum) {
-    List<Operation> items = List.copyOf(operations);
+    List<Item> items = itemsOf(operations);
     return anyBatch(
-        Operation.toRequest(items),
+        Item.toRequest(items),
         items,
         quorum,
-        response -> new BatchResult(items, response.json()));
+        response -> Access.get().newBatchResult(items, response.json()));
   }
 
   Call<String> executeJson(String items, Quorum quorum) {
     Request request =
         Request.of("POST", "/v1/batch").withBody(items.getBytes(StandardCharsets.UTF_8));
-    return anyBatch(request, Operation.outline(items), quorum, response -> response.raw().text());
+    return anyBatch(request, Item.outline(items), quorum, response -> response.raw().text());
   }
 
   Call<Map<String, KeyValue>> getAll(Collection<String> wanted) {
-    List<Operation> gets = wanted.stream().distinct().map(Operation::get).toList();
+    List<Item> gets = itemsOf(wanted.stream().distinct().map(Operation::get).toList());
     return anyBatch(
-        Operation.toRequest(gets),
+        Item.toRequest(gets),
         gets,
         Quorum.DEFAULT,
-        response -> new BatchResult(gets, response.json()).found());
+        response -> found(gets.size(), Access.get().newBatchResult(gets, response.json())));
   }
 
   Call<Long> add(String key, long amount, Quorum quorum) {
-    Operation add = Operation.add(key, amount);
-    List<Operation> items = List.of(add);
+    Item add = Access.get().item(Operation.add(key, amount)); List<Item> items = List.of(add);
     Function<DecodedResponse, Long> result =
-        response -> new BatchResult(items, observe(response)).sum(0);
+        response -> Access.get().newBatchResult(items, observe(response)).sum(0);
     WriteCall<Long> call =
         add.fitsInList()
             ? new WriteCall<>(
@@ -100,7 +101,7 @@ final class Calls {
 
   /** A batch that only reads is retried like any read, and never has an unknown outcome. */
   private <T> Call<T> anyBatch(
-      Request request, List<Operation> items, Quorum quorum, Function<DecodedResponse, T> convert) {
+      Request request, List<Item> items, Quorum quorum, Function<DecodedResponse, T> convert) {
     Function<DecodedResponse, T> result =
         response -> {
           if (response.status() == 412) {
@@ -117,8 +118,15 @@ final class Calls {
         : write(request, items, quorum, result);
   }
 
-  private static boolean onlyReads(List<Operation> items) {
-    return !items.isEmpty() && items.stream().noneMatch(Operation::isWrite);
+  private static List<Item> itemsOf(List<Operation> operations) { return operations.stream().map(Access.get()::item).toList(); }
+
+/** The keys that a batch of gets has found, in order. */
+private static Map<String, KeyValue> found(int gets, BatchResult result) { Map<String, KeyValue> found = new LinkedHashMap<>();
+for (int i = 0; i < gets; i++) { result.value(i).ifPresent(entry -> found.put(entry.key(), entry)); }
+return Collections.unmodifiableMap(found); }
+
+private static boolean onlyReads(List<Item> items) {
+    return !items.isEmpty() && items.stream().noneMatch(Item::isWrite);
   }
 
   /** One step of deleting a prefix. */
@@ -152,7 +160,7 @@ final class Calls {
             .withParameter("prefix", prefix)
             .withParameter("after", after);
     ResponseShape shape = values ? ResponseShape.VALUE_PAGE : ResponseShape.KEY_PAGE;
-    return new ReadCall<>(Lane.PAGES, request, shape, response -> Page.of(response.result()));
+    return new ReadCall<>(Lane.PAGES, request, shape, response -> Results.page(response.result()));
   }
 
   Call<Optional<WriteStatus>> lookUp(Revision write) {
@@ -160,7 +168,7 @@ final class Calls {
         Lane.READS,
         Request.get("/v1/writes/" + write),
         ResponseShape.WRITE_STATUS,
-        response -> ifFound(response).map(WriteStatus::of));
+        response -> ifFound(response).map(Results::writeStatus));
   }
 
   private static Optional<JsonObject> ifFound(DecodedResponse response) {
@@ -169,7 +177,7 @@ final class Calls {
 
   private JsonObject observe(DecodedResponse response) {
     JsonObject json = response.result();
-    advanceTo(Revision.of(json));
+    advanceTo(Results.revision(json));
     return json;
   }
 

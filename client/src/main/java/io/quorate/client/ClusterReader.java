@@ -87,14 +87,14 @@ final class ClusterReader {
         throw new UnavailableException(found.describe(), found.diagnosis());
       }
       if (best.isServingLeader()) {
-        return ClusterStatus.ofLeader(best.status(), best.url().toString());
+        return StatusParser.ofLeader(best.status(), best.url().toString());
       }
       return best.knowsLeader()
           ? statusThrough(best.url(), found)
-          : ClusterStatus.withoutLeader(found, found.describe());
+          : StatusParser.withoutLeader(found, found.describe());
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
-      throw UnavailableException.interrupted();
+      throw Failures.interrupted();
     }
   }
 
@@ -106,7 +106,7 @@ final class ClusterReader {
           transport.send(follower, Request.get("/v1/status" + FROM_LEADER), timeout);
       JsonObject status = response.json();
       if (new NodeReport(follower, response, status).isServingLeader()) {
-        return ClusterStatus.ofLeader(status, status.getString("leader_url", ""));
+        return StatusParser.ofLeader(status, status.getString("leader_url", ""));
       }
       if (response.isProblem()) {
         reason = follower + " cannot get its leader's status: " + response.describe();
@@ -117,6 +117,6 @@ final class ClusterReader {
     } catch (IOException failed) {
       // The search has already found why the leader is out of reach.
     }
-    return ClusterStatus.withoutLeader(found, reason);
+    return StatusParser.withoutLeader(found, reason);
   }
 }

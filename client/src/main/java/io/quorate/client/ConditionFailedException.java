@@ -7,11 +7,11 @@ public final class ConditionFailedException extends NotAppliedException {
   private final int index;
   private final boolean leaseMissing;
 
-  ConditionFailedException(String message, int index) {
+  public ConditionFailedException(String message, int index) {
     this(message, index, false);
   }
 
-  ConditionFailedException(String message, int index, boolean leaseMissing) {
+  public ConditionFailedException(String message, int index, boolean leaseMissing) {
     super(message);
     this.leaseMissing = leaseMissing;
     this.index = index;

@@ -19,7 +19,18 @@ record DecodedResponse(Response raw, JsonObject json, boolean fromNode) {
   static final String TRANSACTIONS_UNSUPPORTED =
       "check, get and add in a batch need release 1.1 or later; upgrade all nodes";
 
-  int status() {
+  /** Precedes the value of {@code w}, which nodes that would ignore zones then refuse. */
+  static final String ZONED = "zoned:";
+
+  static final String ZONES_UNSUPPORTED =
+      "the leader is of release 1.0 or earlier, which has no zones: upgrade all nodes";
+
+  static final String AUTO_UNSUPPORTED =
+      "the leader is of release 1.1 or earlier, which has no w=auto: upgrade all nodes, or give a number";
+
+  
+
+int status() {
     return raw.status();
   }
 
@@ -42,11 +53,11 @@ record DecodedResponse(Response raw, JsonObject json, boolean fromNode) {
   }
 
   String describe() {
-    if (Quorum.refusesZones(raw)) {
-      return Quorum.ZONES_UNSUPPORTED;
+    if (refusesZones(raw)) {
+      return ZONES_UNSUPPORTED;
     }
-    if (Quorum.refusesAuto(raw)) {
-      return Quorum.AUTO_UNSUPPORTED;
+    if (refusesAuto(raw)) {
+      return AUTO_UNSUPPORTED;
     }
     if (status() == 400
         && json.getString("detail", "").matches(".*op=(check|get|add): op takes put or delete.*")) {
@@ -56,10 +67,30 @@ record DecodedResponse(Response raw, JsonObject json, boolean fromNode) {
       return "the leader is of an earlier release, which has no leases; upgrade all nodes";
     }
     if (status() == 400
-        && (raw.describe().startsWith("ttl=" + Operation.GRACED)
+        && (raw.describe().startsWith("ttl=" + Item.GRACED)
             || raw.describe().contains(": grace is not a field of an item"))) {
       return "the leader is of release 1.1 or earlier, which has no grace periods; upgrade all nodes";
     }
     return fromNode ? raw.describe() : "not a node's response to this request: " + raw.describe();
   }
+
+/** Whether a release without zones has refused a write because it requested some. */
+  private static boolean refusesZones(Response response) {
+    return response.status() == 400 && response.describe().startsWith("w=" + ZONED);
+  }
+
+  /** Whether a write was refused by a release that does not list {@code auto} as a quorum. */
+  private static boolean refusesAuto(Response response) {
+    return response.status() == 400
+        && response.describe().startsWith("w=auto:")
+        && !response.describe().contains(", auto");
+  }
+
+  /** Whether a release without zones has confirmed a retry, whose {@code w} it does not check. */
+  static boolean ignoresZones(Response response) {
+    return response.header("ignored-parameters").contains("zones");
+  }
+
+  
+
 }

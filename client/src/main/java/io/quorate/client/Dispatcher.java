@@ -110,7 +110,7 @@ final class Dispatcher {
       }
     }
     if (Thread.currentThread().isInterrupted()) {
-      throw UnavailableException.interrupted();
+      throw Failures.interrupted();
     }
     Reporter.Observation observation = caller.observe(call);
     CallTask<T> task = new CallTask<>(enter(), call, Task.Origin.BLOCKING);
@@ -275,7 +275,7 @@ final class Dispatcher {
       return task.result;
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
-      return CompletableFuture.failedFuture(UnavailableException.interrupted());
+      return CompletableFuture.failedFuture(Failures.interrupted());
     } catch (UnavailableException notStarted) {
       budget.release(cost);
       return CompletableFuture.failedFuture(notStarted);

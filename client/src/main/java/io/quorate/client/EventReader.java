@@ -45,14 +45,14 @@ final class EventReader {
         }
         Event.Type deletion =
             data.getBoolean("expired", false) ? Event.Type.EXPIRE : Event.Type.DELETE;
-        KeyValue entry = new KeyValue(data);
+        KeyValue entry = Results.entry(data);
         events.add(new Event(name.equals("put") ? Event.Type.PUT : deletion, entry));
         if (!data.getBoolean("more", false)) {
           return new Step(List.copyOf(events), entry.revision());
         }
       } else if (events.isEmpty() && fields.containsKey("id")) {
         String id = fields.getOrDefault("id", "");
-        if (!Revision.isValid(id)) {
+        if (!Results.isRevision(id)) {
           throw new IOException("the watch has a malformed event ID");
         }
         return new Step(List.of(), Revision.parse(id));

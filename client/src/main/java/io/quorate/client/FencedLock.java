@@ -115,7 +115,7 @@ public final class FencedLock implements AutoCloseable {
             new Revision(
                 result.revision().epoch(),
                 result.revision().version()
-                    - operations.stream().filter(Operation::isWrite).count());
+                    - operations.stream().filter(operation -> operation.item.isWrite()).count());
         validity.extend(sentNanos);
         return result;
       } catch (ConditionFailedException failed) {

@@ -63,9 +63,9 @@ final class GetCall implements Call<Optional<KeyValue>> {
     if (raw.status() == 200
         && raw.header("content-type").equals("application/octet-stream")
         && attempts.isDirect()) {
-      Revision revision = Revision.tryParse(raw.header("etag"));
+      Revision revision = Results.tryParseRevision(raw.header("etag"));
       if (revision != null) {
-        return found(new KeyValue(key, raw.body(), revision));
+        return found(Access.get().newEntry(key, raw.body(), revision));
       }
     }
     DecodedResponse response = ResponseShape.VALUE.decode(raw);
@@ -74,7 +74,7 @@ final class GetCall implements Call<Optional<KeyValue>> {
     if (!attempts.accept(response) || refusedByFollower) {
       return null;
     }
-    return raw.status() == 404 ? Optional.empty() : found(new KeyValue(response.result()));
+    return raw.status() == 404 ? Optional.empty() : found(Results.entry(response.result()));
   }
 
   private Optional<KeyValue> found(KeyValue entry) {

@@ -4,7 +4,7 @@ package io.quorate.client;
 public final class HistoryGoneException extends NotAppliedException {
   private static final long serialVersionUID = 1;
 
-  HistoryGoneException(String message) {
+  public HistoryGoneException(String message) {
     super(message);
   }
 }

@@ -53,7 +53,7 @@ final class JobTask<T> extends Task<T> {
   @Override
   void start() {
     if (new Retries(scheduler.timeout, startNanos).isOver()) {
-      scheduler.finish(this, null, UnavailableException.waitedTooLong());
+      scheduler.finish(this, null, Failures.waitedTooLong());
       return;
     }
     result.whenComplete((value, failure) -> interrupt());
@@ -92,7 +92,7 @@ final class JobTask<T> extends Task<T> {
     setThread(Thread.currentThread());
     try {
       if (result.isDone()) {
-        throw UnavailableException.interrupted();
+        throw Failures.interrupted();
       }
       return job.call();
     } finally {

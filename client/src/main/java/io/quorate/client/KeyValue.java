@@ -32,7 +32,7 @@ public final class KeyValue {
   }
 
   KeyValue(JsonObject json) {
-    this(json, Revision.of(json));
+    this(json, Results.revision(json));
   }
 
   KeyValue(JsonObject json, Revision revision) {

@@ -80,10 +80,7 @@ public final class LeaderElection implements AutoCloseable {
     this.thread = threads.create("election", this::run);
   }
 
-  LeaderElection start() {
-    thread.start();
-    return this;
-  }
+  void start() { thread.start(); }
 
   /** Whether this candidate leads now, as {@link FencedLock#isHeld}. */
   public synchronized boolean isLeader() {

@@ -33,14 +33,14 @@ final class ListCall extends WriteCall<JsonObject> {
     if (!isInDoubt() && !(attempts.mayUseLists() && attempts.isDirect())) {
       throw new RejectedException(409, "this node takes no lists of writes");
     }
-    List<@Nullable Operation> items = new ArrayList<>(members.size());
+    List<@Nullable Item> items = new ArrayList<>(members.size());
     withdrawn = 0;
     for (CallTask<?> member : members) {
       boolean wanted = !member.result.isDone();
       items.add(wanted ? member.item().operation() : null);
       withdrawn += wanted ? 0 : 1;
     }
-    return Operation.toRequest("/v1/writes", items);
+    return Item.toRequest("/v1/writes", items);
   }
 
   @Override
@@ -67,7 +67,7 @@ final class ListCall extends WriteCall<JsonObject> {
     int adds = 0;
     for (int i = 0; i < Math.min(versions.length, members.size()); i++) {
       adds +=
-          versions[i] != 0 && members.get(i).item().operation().kind() == Operation.Kind.ADD
+          versions[i] != 0 && members.get(i).item().operation().kind() == Item.Kind.ADD
               ? 1
               : 0;
     }

@@ -5,7 +5,7 @@ package io.quorate.client;
  *
  * @param result converts the item's confirmation
  */
-record ListItem<T>(Operation operation, Quorum quorum, Converter<T> result) {
+record ListItem<T>(Item operation, Quorum quorum, Converter<T> result) {
 
   interface Converter<T> {
     /** The sum is 0 unless the item is an add. */

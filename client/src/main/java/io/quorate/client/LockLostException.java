@@ -4,7 +4,7 @@ package io.quorate.client;
 public final class LockLostException extends NotAppliedException {
   private static final long serialVersionUID = 1;
 
-  LockLostException(String message) {
+  public LockLostException(String message) {
     super(message);
   }
 }

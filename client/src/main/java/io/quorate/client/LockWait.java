@@ -128,7 +128,7 @@ final class LockWait {
       released.tryAcquire(place.remaining(pause).toNanos(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
-      throw UnavailableException.interrupted();
+      throw Failures.interrupted();
     }
     return place.isOver() ? tryOnce() : null;
   }
@@ -183,7 +183,7 @@ final class LockWait {
       return null;
     }
     inDoubt = wasInDoubt;
-    return new FencedLock(calls, written.revision(), validity).start();
+    return Access.get().startLock(calls, written.revision(), validity);
   }
 
   private void cleanUp(@Nullable FencedLock lock) {
@@ -196,7 +196,7 @@ final class LockWait {
         .threads()
         .schedule(
             () -> {
-              if (lock == null || lock.releaser().isReleased()) {
+              if (lock == null || Access.get().releaser(lock).isReleased()) {
                 calls.releaseAsync();
               }
             },

@@ -59,7 +59,7 @@ final class Locks {
     try {
       FencedLock lock = wait.acquire(waiter::onWaitEnded);
       if (lock != null) {
-        releaseOnClose(lock.releaser());
+        releaseOnClose(Access.get().releaser(lock));
       }
       checkOpen();
       return Optional.ofNullable(lock);
@@ -80,7 +80,7 @@ final class Locks {
     Waiter waiter = enter(Waiter.State.UNINTERRUPTIBLE);
     try {
       Lease lease = creation.get();
-      releaseOnClose(lease.releaser());
+      releaseOnClose(Access.get().releaser(lease));
       checkOpen();
       return lease;
     } finally {
@@ -107,7 +107,7 @@ final class Locks {
 
   private synchronized void checkOpen() {
     if (closed) {
-      throw UnavailableException.closed();
+      throw Failures.closed();
     }
   }
 
@@ -115,7 +115,7 @@ final class Locks {
     checkOpen();
     elections.add(election);
     election.done().whenComplete((result, failure) -> elections.remove(election));
-    return election.start();
+    Access.get().start(election); return election;
   }
 
   /** Ends the waits first, so that none gets a lock when the client can no longer release it. */
@@ -123,7 +123,7 @@ final class Locks {
     List<Waiter> waiters;
     synchronized (this) {
       closed = true;
-      elections.forEach(LeaderElection::stop);
+      elections.forEach(Access.get()::stop);
       waiting.forEach(Waiter::wake);
       waiters = List.copyOf(waiting);
     }

@@ -1,5 +1,6 @@
 package io.quorate.client;
 
+import java.util.function.BooleanSupplier;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.quorate.client.http.JsonObject;
@@ -22,61 +23,15 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 public final class Operation {
-  private static final JsonFactory JSON = new JsonFactory();
-  private static final String ANY = "*";
+final Item item;
 
-  /**
-   * Precedes the value of {@code ttl}, which nodes that would ignore a grace period then refuse.
-   */
-  static final String GRACED = "graced:";
 
-  /** A larger value costs more in Base64 than a request of its own. */
-  private static final int MAX_LISTED_VALUE_BYTES = 2 << 10;
-
-  /** A key of this length has at most 512 bytes. */
-  private static final int MAX_LISTED_KEY_CHARS = 170;
-
-  /** The field names of an item, and its times. */
-  private static final int ITEM_BYTES = 64;
-
-  enum Kind {
-    PUT,
-    DELETE,
-    PATCH,
-    ADD,
-    CHECK,
-    GET
-  }
-
-  private final Kind kind;
-  private final String key;
-
-  /** For an add, the amount in decimal. */
-  private final byte[] value;
-
-  /** As the API takes it; empty for none, like the next two fields. */
-  private final String ttl;
-
-  /** Invariant: empty unless {@link #ttl} is a duration. */
-  private final String grace;
-
-  /** The revision that the key must have, or {@link #ANY}. */
-  private final String match;
-
-  private final boolean absent;
-
-  /** The key of the lease; empty for none. */
-  private final String lease;
-
-  /** Null unless the lease was given as a {@link Lease}. */
-  private final @Nullable Lease owner;
-
-  private Operation(Kind kind, String key, byte[] value, String ttl, String match, boolean absent) {
+  private Operation(Item.Kind kind, String key, byte[] value, String ttl, String match, boolean absent) {
     this(kind, key, value, ttl, "", match, absent, "", null);
   }
 
   private Operation(
-      Kind kind,
+      Item.Kind kind,
       String key,
       byte[] value,
       String ttl,
@@ -84,31 +39,22 @@ public final class Operation {
       String match,
       boolean absent,
       String lease,
-      @Nullable Lease owner) {
-    this.kind = kind;
-    this.key = key;
-    this.value = value;
-    this.ttl = ttl;
-    this.grace = grace;
-    this.match = match;
-    this.absent = absent;
-    this.lease = lease;
-    this.owner = owner;
-  }
+      @Nullable BooleanSupplier leaseEnded) {
+    this.item = new Item(kind, key, value, ttl, grace, match, absent, lease, leaseEnded);}
 
   /** Stores a copy of the value. */
   public static Operation put(String key, byte[] value) {
-    return new Operation(Kind.PUT, key, value.clone(), "", "", false);
+    return new Operation(Item.Kind.PUT, key, value.clone(), "", "", false);
   }
 
   /** Stores the text as UTF-8. */
   public static Operation put(String key, String value) {
-    return put(key, value.getBytes(StandardCharsets.UTF_8));
+    return new Operation(Item.Kind.PUT, key, value.getBytes(StandardCharsets.UTF_8), "", "", false);
   }
 
   /** Succeeds whether or not the key exists. */
   public static Operation delete(String key) {
-    return new Operation(Kind.DELETE, key, new byte[0], "", "", false);
+    return new Operation(Item.Kind.DELETE, key, new byte[0], "", "", false);
   }
 
   /**
@@ -116,7 +62,7 @@ public final class Operation {
    * no value. Not for batches.
    */
   public static Operation renew(String key, Duration ttl) {
-    return new Operation(Kind.PATCH, key, new byte[0], "", ANY, false).ttl(ttl);
+    return new Operation(Item.Kind.PATCH, key, new byte[0], "", Item.ANY, false).ttl(ttl);
   }
 
   /**
@@ -125,45 +71,25 @@ public final class Operation {
    */
   public static Operation add(String key, long amount) {
     return new Operation(
-        Kind.ADD, key, Long.toString(amount).getBytes(StandardCharsets.US_ASCII), "", "", false);
+        Item.Kind.ADD, key, Long.toString(amount).getBytes(StandardCharsets.US_ASCII), "", "", false);
   }
 
   /**
    * A condition of a batch, without a write: that the key exists, unless given another condition.
    */
   public static Operation check(String key) {
-    return new Operation(Kind.CHECK, key, new byte[0], "", ANY, false);
+    return new Operation(Item.Kind.CHECK, key, new byte[0], "", Item.ANY, false);
   }
 
   /** Reads a key as it is before the batch, see {@link BatchResult#value}. */
   public static Operation get(String key) {
-    return new Operation(Kind.GET, key, new byte[0], "", "", false);
-  }
-
-  /**
-   * What ordering and retries need to know about the items of a JSON batch; none if it is
-   * malformed.
-   */
-  static List<Operation> outline(String items) {
-    byte[] wrapped = ("{\"items\":" + items + "}").getBytes(StandardCharsets.UTF_8);
-    return JsonObject.parse(wrapped).getObjects("items").stream().map(Operation::outline).toList();
-  }
-
-  private static Operation outline(JsonObject item) {
-    Kind kind =
-        switch (item.getString("op", "")) {
-          case "check" -> Kind.CHECK;
-          case "get" -> Kind.GET;
-          default -> Kind.PUT;
-        };
-    return new Operation(
-        kind, item.getString("key", ""), new byte[0], "", item.getString("if_match", ANY), false);
+    return new Operation(Item.Kind.GET, key, new byte[0], "", "", false);
   }
 
   /** The value is deleted after this time. */
   public Operation ttl(Duration time) {
     return new Operation(
-        kind, key, value, format("a time to live", time), grace, match, absent, "", null);
+        item.kind(), item.key(), item.value(), format("a time to live", time), item.grace(), item.match(), item.absent(), "", null);
   }
 
   /**
@@ -173,11 +99,11 @@ public final class Operation {
    * release 1.1 or earlier.
    */
   public Operation grace(Duration time) {
-    if (ttl.isEmpty() || ttl.equals("keep")) {
+    if (item.ttl().isEmpty() || item.ttl().equals("keep")) {
       throw new IllegalArgumentException("a grace period extends a time to live; call ttl first");
     }
     return new Operation(
-        kind, key, value, ttl, format("a grace period", time), match, absent, "", null);
+        item.kind(), item.key(), item.value(), item.ttl(), format("a grace period", time), item.match(), item.absent(), "", null);
   }
 
   private static String format(String subject, Duration time) {
@@ -192,7 +118,7 @@ public final class Operation {
 
   /** The value has the expiry and grace period of the current one, or belongs to the same lease. */
   public Operation keepTtl() {
-    return new Operation(kind, key, value, "keep", match, absent);
+    return new Operation(item.kind(), item.key(), item.value(), "keep", item.match(), item.absent());
   }
 
   /**
@@ -200,7 +126,7 @@ public final class Operation {
    * operation's condition fails even if another lease has taken its name.
    */
   public Operation lease(Lease owner) {
-    return lease(owner.key(), owner);
+    return lease(owner.key(), owner::hasEnded);
   }
 
   /**
@@ -211,187 +137,50 @@ public final class Operation {
     return lease(leaseKey, null);
   }
 
-  private Operation lease(String leaseKey, @Nullable Lease leaseOwner) {
-    if ((kind != Kind.PUT && kind != Kind.ADD) || leaseKey.isEmpty()) {
+  private Operation lease(String leaseKey, @Nullable BooleanSupplier ended) {
+    if ((item.kind() != Item.Kind.PUT && item.kind() != Item.Kind.ADD) || leaseKey.isEmpty()) {
       throw new IllegalArgumentException(
           "only a put or an add takes a lease, whose key is not empty");
     }
-    return new Operation(kind, key, value, "", "", match, absent, leaseKey, leaseOwner);
+    return new Operation(item.kind(), item.key(), item.value(), "", "", item.match(), item.absent(), leaseKey, ended);
   }
 
   /**
    * Applies only if the key has this revision. Replaces any other condition, as do the next two.
    */
   public Operation ifMatch(Revision revision) {
-    return new Operation(kind, key, value, ttl, grace, revision.toString(), false, lease, owner);
+    return new Operation(item.kind(), item.key(), item.value(), item.ttl(), item.grace(), revision.toString(), false, item.lease(), item.leaseEnded());
   }
 
   public Operation ifPresent() {
-    return new Operation(kind, key, value, ttl, grace, ANY, false, lease, owner);
+    return new Operation(item.kind(), item.key(), item.value(), item.ttl(), item.grace(), Item.ANY, false, item.lease(), item.leaseEnded());
   }
 
   public Operation ifAbsent() {
-    return new Operation(kind, key, value, ttl, grace, "", true, lease, owner);
-  }
-
-  String key() {
-    return key;
-  }
-
-  Kind kind() {
-    return kind;
-  }
-
-  /** Whether the operation gets a version. */
-  boolean isWrite() {
-    return kind != Kind.CHECK && kind != Kind.GET;
-  }
-
-  boolean hasCondition() {
-    return absent || !match.isEmpty();
-  }
-
-  boolean hasLease() {
-    return !lease.isEmpty();
-  }
-
-  /** Whether the name of the lease may now be that of a successor. */
-  boolean hasEndedLease() {
-    return owner != null && owner.hasEnded();
+    return new Operation(item.kind(), item.key(), item.value(), item.ttl(), item.grace(), "", true, item.lease(), item.leaseEnded());
   }
 
   /** What a read finds after this put or delete. */
   Optional<KeyValue> writtenValue() {
-    return kind == Kind.PUT
-        ? Optional.of(new KeyValue(key, value, Revision.NONE))
+    return item.kind() == Item.Kind.PUT
+        ? Optional.of(new KeyValue(item.key(), item.value(), Revision.NONE))
         : Optional.empty();
   }
 
   /** One write with the effect of an earlier one followed by this one. */
   Operation replacing(Operation earlier) {
-    return ttl.equals("keep")
+    return item.ttl().equals("keep")
         ? new Operation(
-            kind,
-            key,
-            value,
-            earlier.ttl,
-            earlier.grace,
-            match,
-            absent,
-            earlier.lease,
-            earlier.owner)
+            item.kind(),
+            item.key(),
+            item.value(),
+            earlier.item.ttl(),
+            earlier.item.grace(),
+            item.match(),
+            item.absent(),
+            earlier.item.lease(),
+            earlier.item.leaseEnded())
         : this;
   }
 
-  /** Whether the operation depends on the current state of its key. */
-  boolean isConditional() {
-    return hasCondition() || ttl.equals("keep") || hasLease() || kind == Kind.ADD;
   }
-
-  /** Whether a list of writes takes the operation. Its key is then known to be valid. */
-  boolean fitsInList() {
-    boolean plain =
-        kind == Kind.ADD
-            ? !hasCondition() && !hasLease()
-            : (kind == Kind.PUT || kind == Kind.DELETE) && !isConditional();
-    if (!plain
-        || value.length > MAX_LISTED_VALUE_BYTES
-        || key.isEmpty()
-        || key.length() > MAX_LISTED_KEY_CHARS) {
-      return false;
-    }
-    for (int i = 0; i < key.length(); i++) {
-      if (Character.isSurrogate(key.charAt(i))) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  /** About the size of the operation in JSON. */
-  int itemBytes() {
-    return ITEM_BYTES + key.length() + value.length * 4 / 3;
-  }
-
-  /** Whether the condition can never hold again once it has failed. */
-  boolean failsForGood() {
-    return !match.isEmpty() && !match.equals(ANY);
-  }
-
-  Request toRequest() {
-    if (!isWrite()) {
-      throw new IllegalArgumentException("a check or get writes nothing; pass it to execute");
-    }
-    if (kind == Kind.ADD) {
-      return toRequest(List.of(this));
-    }
-    Request request = Request.ofKey(kind.name(), key).withBody(value);
-    if (!grace.isEmpty()) {
-      request = request.withParameter("ttl", GRACED + ttl).withParameter("grace", grace);
-    } else if (!ttl.isEmpty()) {
-      request = request.withParameter("ttl", ttl);
-    }
-    if (!lease.isEmpty()) {
-      // An earlier release would ignore the lease, but refuses this ttl.
-      request = request.withParameter("lease", lease).withParameter("ttl", "lease");
-    }
-    if (!match.isEmpty()) {
-      request = request.withHeader("If-Match", match.equals(ANY) ? ANY : '"' + match + '"');
-    }
-    return absent ? request.withHeader("If-None-Match", ANY) : request;
-  }
-
-  static Request toRequest(List<Operation> batch) {
-    return toRequest("/v1/batch", batch);
-  }
-
-  /** A null item is one that was withdrawn from a list. */
-  static Request toRequest(String path, List<? extends @Nullable Operation> items) {
-    ByteArrayOutputStream body = new ByteArrayOutputStream();
-    try (JsonGenerator json = JSON.createGenerator(body)) {
-      json.writeStartArray();
-      for (Operation operation : items) {
-        if (operation == null) {
-          json.writeNull();
-        } else {
-          operation.writeItem(json);
-        }
-      }
-      json.writeEndArray();
-    } catch (IOException unencodable) {
-      throw new IllegalArgumentException(unencodable.getMessage(), unencodable);
-    }
-    return Request.of("POST", path).withBody(body.toByteArray());
-  }
-
-  private void writeItem(JsonGenerator json) throws IOException {
-    if (kind == Kind.PATCH) {
-      throw new IllegalArgumentException("a batch takes no renewal; put the value again instead");
-    }
-    json.writeStartObject();
-    json.writeStringField("op", kind.name().toLowerCase(Locale.ROOT));
-    json.writeStringField("key", key);
-    if (kind == Kind.PUT) {
-      json.writeBinaryField("value_base64", value);
-    } else if (kind == Kind.ADD) {
-      json.writeFieldName("amount");
-      json.writeNumber(new String(value, StandardCharsets.US_ASCII));
-    }
-    if (!ttl.isEmpty()) {
-      json.writeStringField("ttl", ttl);
-    }
-    if (!grace.isEmpty()) {
-      json.writeStringField("grace", grace);
-    }
-    if (!lease.isEmpty()) {
-      json.writeStringField("lease", lease);
-    }
-    if (!match.isEmpty()) {
-      json.writeStringField("if_match", match);
-    }
-    if (absent) {
-      json.writeStringField("if_none_match", ANY);
-    }
-    json.writeEndObject();
-  }
-}

@@ -15,10 +15,4 @@ public record Page(List<KeyValue> entries, Optional<String> next, Revision revis
     entries = List.copyOf(entries);
   }
 
-  static Page of(JsonObject json) {
-    return new Page(
-        json.getObjects("keys").stream().map(KeyValue::new).toList(),
-        Optional.ofNullable(json.getString("next")),
-        Revision.parse(json.getString("revision", "0.0")));
   }
-}

@@ -34,7 +34,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class QuorateClient implements AutoCloseable {
 
-  private final Calls calls;
+  static { Access.install(new PackageAccess()); }
+
+private final Calls calls;
   private final Dispatcher dispatcher;
   private final ClusterReader cluster;
   private final Caller caller;

@@ -22,15 +22,6 @@ public final class Quorum {
 
   public static final Quorum ALL = new Quorum("all");
 
-  /** Precedes the value of {@code w}, which nodes that would ignore zones then refuse. */
-  private static final String ZONED = "zoned:";
-
-  static final String ZONES_UNSUPPORTED =
-      "the leader is of release 1.0 or earlier, which has no zones: upgrade all nodes";
-
-  static final String AUTO_UNSUPPORTED =
-      "the leader is of release 1.1 or earlier, which has no w=auto: upgrade all nodes, or give a number";
-
   private final String parameter;
 
   /** 0 for the cluster's default. */
@@ -70,27 +61,10 @@ public final class Quorum {
     return new Quorum(parameter, count);
   }
 
-  /** Whether a release without zones has refused a write because it requested some. */
-  static boolean refusesZones(Response response) {
-    return response.status() == 400 && response.describe().startsWith("w=" + ZONED);
-  }
-
-  /** Whether a write was refused by a release that does not list {@code auto} as a quorum. */
-  static boolean refusesAuto(Response response) {
-    return response.status() == 400
-        && response.describe().startsWith("w=auto:")
-        && !response.describe().contains(", auto");
-  }
-
-  /** Whether a release without zones has confirmed a retry, whose {@code w} it does not check. */
-  static boolean ignoresZones(Response response) {
-    return response.header("ignored-parameters").contains("zones");
-  }
-
   Request applyTo(Request request) {
     if (zones > 0) {
       return request
-          .withParameter("w", ZONED + parameter)
+          .withParameter("w", DecodedResponse.ZONED + parameter)
           .withParameter("zones", Integer.toString(zones));
     }
     return parameter.isEmpty() ? request : request.withParameter("w", parameter);

@@ -6,7 +6,7 @@ public final class RejectedException extends NotAppliedException {
 
   private final int status;
 
-  RejectedException(int status, String message) {
+  public RejectedException(int status, String message) {
     super(message);
     this.status = status;
   }

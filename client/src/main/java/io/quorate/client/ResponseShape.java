@@ -41,11 +41,11 @@ enum ResponseShape {
       case KEY_PAGE, VALUE_PAGE ->
           hasNext(json)
               && json.isArray("keys")
-              && Revision.isValid(json.getString("revision", "0.0"))
+              && Results.isRevision(json.getString("revision", "0.0"))
               && json.getObjects("keys").stream()
                   .allMatch(entry -> isEntry(entry, this == VALUE_PAGE));
       case WRITE_STATUS -> isAcknowledged(json) && json.has("key") && json.has("confirmed");
-      case WATCH_START -> Revision.isValid(json.getString("after", ""));
+      case WATCH_START -> Results.isRevision(json.getString("after", ""));
       case STREAM -> false;
     };
   }

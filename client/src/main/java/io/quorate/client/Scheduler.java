@@ -185,7 +185,7 @@ final class Scheduler {
       while (!ready.isEmpty()) {
         Task<?> task = ready.remove();
         if (task.expired) {
-          finish(task, null, UnavailableException.waitedForFunction());
+          finish(task, null, Failures.waitedForFunction());
         } else if (!gatherer.offer(task)) {
           task.start();
         }
@@ -211,7 +211,7 @@ final class Scheduler {
     }
     for (Task<?> waiter : waiters) {
       if (!waiter.expired && waiter.startNanos - longAgo <= 0) {
-        waiter.expire(UnavailableException.waitedForFunction());
+        waiter.expire(Failures.waitedForFunction());
       }
     }
   }

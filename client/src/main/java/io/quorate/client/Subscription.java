@@ -160,7 +160,7 @@ final class Subscription {
 
   /** Queues the matching events of one write, which are all after the cursor. */
   void offer(List<Event> events) {
-    long bytes = events.stream().mapToLong(event -> event.entry().sizeBytes()).sum();
+    long bytes = events.stream().mapToLong(event -> Access.get().sizeBytes(event.entry())).sum();
     queue.add(new Delivery(cursor(), List.copyOf(events), bytes));
     account(bytes);
     received = events.get(events.size() - 1).entry().revision();

@@ -79,12 +79,12 @@ public final class Transaction {
    */
   public void write(Operation operation) {
     checkOpen();
-    Operation.Kind kind = operation.kind();
-    if ((kind != Operation.Kind.PUT && kind != Operation.Kind.DELETE) || operation.hasCondition()) {
+    Item.Kind kind = operation.item.kind();
+    if ((kind != Item.Kind.PUT && kind != Item.Kind.DELETE) || operation.item.hasCondition()) {
       throw new IllegalArgumentException(
           "a transaction takes puts and deletes without conditions; read the key instead");
     }
-    writes.merge(operation.key(), operation, (earlier, later) -> later.replacing(earlier));
+    writes.merge(operation.item.key(), operation, (earlier, later) -> later.replacing(earlier));
   }
 
   private void checkOpen() {
@@ -102,7 +102,7 @@ public final class Transaction {
       } catch (ConflictException conflict) {
         if (!retries.pause()) {
           throw Thread.currentThread().isInterrupted()
-              ? UnavailableException.interrupted()
+              ? Failures.interrupted()
               : new ConditionFailedException(
                   "the transaction had conflicts until its timeout, last on the key "
                       + conflict.key,
@@ -151,7 +151,7 @@ public final class Transaction {
     } catch (ConditionFailedException failed) {
       Operation operation = batch.get(failed.index());
       if (!failed.isLeaseMissing()) {
-        throw new ConflictException(operation.key());
+        throw new ConflictException(operation.item.key());
       }
       // The function may have chosen the lease from a stale read. Otherwise no retry would help.
       writes.clear();
@@ -176,7 +176,7 @@ public final class Transaction {
         });
     // A refusal names the first failed item. Only a changed revision proves that an attempt whose
     // response was lost can never be applied, so those conditions go first.
-    batch.sort(Comparator.comparing(item -> !item.failsForGood()));
+    batch.sort(Comparator.comparing(operation -> !operation.item.failsForGood()));
     batch.addAll(unconditional.values());
     return batch;
   }

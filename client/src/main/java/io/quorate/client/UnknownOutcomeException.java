@@ -4,7 +4,7 @@ package io.quorate.client;
 public final class UnknownOutcomeException extends QuorateException {
   private static final long serialVersionUID = 1;
 
-  UnknownOutcomeException(String message) {
+  public UnknownOutcomeException(String message) {
     super(message);
   }
 }

@@ -109,7 +109,7 @@ final class WatchStream {
       for (int length : prefixLengths.headSet(key.length(), true)) {
         wanted |= collect(WatchFilter.prefix(key.substring(0, length)), event, matches);
       }
-      wastedBytes += wanted ? 0 : event.entry().sizeBytes();
+      wastedBytes += wanted ? 0 : Access.get().sizeBytes(event.entry());
     }
     matches.forEach(Subscription::offer);
     position = step.position();

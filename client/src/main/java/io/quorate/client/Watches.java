@@ -122,7 +122,7 @@ final class Watches {
     } else {
       startStream(source, List.of(added));
     }
-    return new Watch(added);
+    return Access.get().newWatch(added);
   }
 
   synchronized void remove(Subscription ended) {

@@ -24,7 +24,7 @@ sealed class WriteCall<T> implements Call<T> permits ListCall {
   private @Nullable ListItem<T> item;
   private final Quorum quorum;
   private final ResponseShape shape;
-  private final List<Operation> operations;
+  private final List<Item> operations;
   private final Lane lane;
   private final IdempotencyKeys keys;
   private final Function<DecodedResponse, T> result;
@@ -59,7 +59,7 @@ sealed class WriteCall<T> implements Call<T> permits ListCall {
   WriteCall(
       Request request,
       ResponseShape shape,
-      List<Operation> operations,
+      List<Item> operations,
       Quorum quorum,
       IdempotencyKeys keys,
       boolean idempotent,
@@ -108,7 +108,7 @@ sealed class WriteCall<T> implements Call<T> permits ListCall {
   private WriteCall(
       Lane lane,
       ResponseShape shape,
-      List<Operation> operations,
+      List<Item> operations,
       Quorum quorum,
       IdempotencyKeys keys,
       boolean idempotent,
@@ -150,7 +150,7 @@ sealed class WriteCall<T> implements Call<T> permits ListCall {
     if (shape == ResponseShape.PREFIX_DELETE) {
       return CallReport.Kind.DELETE_PREFIX;
     }
-    if (operations.size() == 1 && operations.get(0).kind() == Operation.Kind.ADD) {
+    if (operations.size() == 1 && operations.get(0).kind() == Item.Kind.ADD) {
       return CallReport.Kind.INCREMENT;
     }
     return switch (request == null ? operations.get(0).kind().name() : request.method()) {
@@ -173,7 +173,7 @@ sealed class WriteCall<T> implements Call<T> permits ListCall {
     }
     return operations.size() == 1
         ? List.of(operations.get(0).key())
-        : operations.stream().map(Operation::key).toList();
+        : operations.stream().map(Item::key).toList();
   }
 
   @Override
@@ -228,7 +228,7 @@ sealed class WriteCall<T> implements Call<T> permits ListCall {
     if (needsTransactions && !inDoubt && !attempts.mayUseTransactions()) {
       throw new RejectedException(409, DecodedResponse.TRANSACTIONS_UNSUPPORTED);
     }
-    Request plain = quorum.applyTo(newRequest(attempts));
+    Request plain = Access.get().applyQuorum(quorum, newRequest(attempts));
     if (idempotencyKey == null && kind == KeyKind.SEQUENCED) {
       idempotencyKey = attempts.clusterAcceptsSequences() ? keys.nextSequenced(slot) : null;
       kind = idempotencyKey == null ? KeyKind.RANDOM : kind;
@@ -250,8 +250,8 @@ sealed class WriteCall<T> implements Call<T> permits ListCall {
     DecodedResponse response = shape.decode(raw);
     JsonObject json = response.json();
     if (response.fromNode() && response.status() == 200) {
-      if (Quorum.ignoresZones(raw)) {
-        throw unknown(Quorum.ZONES_UNSUPPORTED);
+      if (DecodedResponse.ignoresZones(raw)) {
+        throw unknown(DecodedResponse.ZONES_UNSUPPORTED);
       }
       return result.apply(response);
     }

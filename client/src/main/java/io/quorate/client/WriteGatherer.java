@@ -147,7 +147,7 @@ final class WriteGatherer {
     private void confirm(JsonObject response) {
       long[] versions = response.getLongs("versions");
       long[] sums = response.getLongs("sums");
-      WriteResult last = WriteResult.of(response);
+      WriteResult last = Results.write(response);
       int nextSum = 0;
       for (int i = 0; i < versions.length; i++) {
         CallTask<?> member = members.get(i);
@@ -155,7 +155,7 @@ final class WriteGatherer {
           sendAlone(member);
         } else {
           var revision = new Revision(last.revision().epoch(), versions[i]);
-          long sum = member.item().operation().kind() == Operation.Kind.ADD ? sums[nextSum++] : 0;
+          long sum = member.item().operation().kind() == Item.Kind.ADD ? sums[nextSum++] : 0;
           succeed(member, new WriteResult(revision, last.acks(), last.required()), sum);
         }
       }
@@ -185,7 +185,7 @@ final class WriteGatherer {
   /** Each blocking caller fills in its own stack trace. */
   private static @Nullable Throwable copyOf(@Nullable Throwable failure) {
     if (failure instanceof UnavailableException unavailable) {
-      return unavailable.copy();
+      return new UnavailableException(String.valueOf(failure.getMessage()), unavailable.diagnosis());
     }
     return failure instanceof UnknownOutcomeException
         ? new UnknownOutcomeException(String.valueOf(failure.getMessage()))

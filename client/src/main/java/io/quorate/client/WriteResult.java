@@ -10,8 +10,4 @@ import io.quorate.client.http.JsonObject;
  * @param required the quorum that applied
  */
 public record WriteResult(Revision revision, int acks, int required) {
-  static WriteResult of(JsonObject json) {
-    return new WriteResult(
-        Revision.of(json), (int) json.getLong("acks", 0), (int) json.getLong("required", 0));
   }
-}

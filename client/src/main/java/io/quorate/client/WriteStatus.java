@@ -9,11 +9,4 @@ import io.quorate.client.http.JsonObject;
  * @param acks how many followers have it now
  */
 public record WriteStatus(String key, boolean confirmed, int acks, int required) {
-  static WriteStatus of(JsonObject json) {
-    return new WriteStatus(
-        json.getString("key", ""),
-        json.getBoolean("confirmed", false),
-        (int) json.getLong("acks", 0),
-        (int) json.getLong("required", 0));
   }
-}

@@ -34,8 +34,8 @@ final class WriteListsTest {
 
   @AfterEach
   void close() throws IOException {
+    node.close(); // first, because the client would wait for its requests in flight
     client.close();
-    node.close();
   }
 
   /** Makes the calls behind a batch of their keys, so that all of them start when that ends. */
