@@ -1,5 +1,7 @@
 package io.quorate.client;
 
+import io.quorate.client.call.Calls;
+import io.quorate.client.call.Dispatcher;
 import java.io.OutputStream;
 import java.util.Collection;
 import java.util.List;

@@ -1,10 +1,9 @@
 package io.quorate.client;
 
+import io.quorate.client.call.Item;
+import io.quorate.client.call.Results;
 import io.quorate.client.http.JsonObject;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** The results of a batch, by the index of each operation. Immutable. */
@@ -64,5 +63,4 @@ public final class BatchResult {
     }
     return results.get(index);
   }
-
-  }
+}

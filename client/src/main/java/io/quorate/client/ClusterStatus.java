@@ -1,9 +1,6 @@
 package io.quorate.client;
 
-import io.quorate.client.cluster.LeaderSearch;
-import io.quorate.client.http.JsonObject;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -90,5 +87,4 @@ public record ClusterStatus(
   public boolean hasLeader() {
     return nodes.stream().anyMatch(node -> node.state().equals("serving"));
   }
-
-  }
+}

@@ -1,5 +1,6 @@
 package io.quorate.client;
 
+import io.quorate.client.call.Results;
 import io.quorate.client.http.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

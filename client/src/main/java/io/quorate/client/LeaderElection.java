@@ -1,5 +1,8 @@
 package io.quorate.client;
 
+import io.quorate.client.call.Retries;
+import io.quorate.client.lock.LockClaim;
+import io.quorate.client.lock.Locks;
 import io.quorate.client.thread.ClientThreads;
 import io.quorate.client.thread.Completion;
 import java.lang.System.Logger.Level;
@@ -80,7 +83,9 @@ public final class LeaderElection implements AutoCloseable {
     this.thread = threads.create("election", this::run);
   }
 
-  void start() { thread.start(); }
+  void start() {
+    thread.start();
+  }
 
   /** Whether this candidate leads now, as {@link FencedLock#isHeld}. */
   public synchronized boolean isLeader() {

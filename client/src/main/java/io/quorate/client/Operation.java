@@ -1,18 +1,11 @@
 package io.quorate.client;
 
-import java.util.function.BooleanSupplier;
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import io.quorate.client.http.JsonObject;
-import io.quorate.client.http.Request;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
+import io.quorate.client.call.Item;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,10 +16,10 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 public final class Operation {
-final Item item;
+  final Item item;
 
-
-  private Operation(Item.Kind kind, String key, byte[] value, String ttl, String match, boolean absent) {
+  private Operation(
+      Item.Kind kind, String key, byte[] value, String ttl, String match, boolean absent) {
     this(kind, key, value, ttl, "", match, absent, "", null);
   }
 
@@ -40,7 +33,8 @@ final Item item;
       boolean absent,
       String lease,
       @Nullable BooleanSupplier leaseEnded) {
-    this.item = new Item(kind, key, value, ttl, grace, match, absent, lease, leaseEnded);}
+    this.item = new Item(kind, key, value, ttl, grace, match, absent, lease, leaseEnded);
+  }
 
   /** Stores a copy of the value. */
   public static Operation put(String key, byte[] value) {
@@ -71,7 +65,12 @@ final Item item;
    */
   public static Operation add(String key, long amount) {
     return new Operation(
-        Item.Kind.ADD, key, Long.toString(amount).getBytes(StandardCharsets.US_ASCII), "", "", false);
+        Item.Kind.ADD,
+        key,
+        Long.toString(amount).getBytes(StandardCharsets.US_ASCII),
+        "",
+        "",
+        false);
   }
 
   /**
@@ -89,7 +88,15 @@ final Item item;
   /** The value is deleted after this time. */
   public Operation ttl(Duration time) {
     return new Operation(
-        item.kind(), item.key(), item.value(), format("a time to live", time), item.grace(), item.match(), item.absent(), "", null);
+        item.kind(),
+        item.key(),
+        item.value(),
+        format("a time to live", time),
+        item.grace(),
+        item.match(),
+        item.absent(),
+        "",
+        null);
   }
 
   /**
@@ -103,7 +110,15 @@ final Item item;
       throw new IllegalArgumentException("a grace period extends a time to live; call ttl first");
     }
     return new Operation(
-        item.kind(), item.key(), item.value(), item.ttl(), format("a grace period", time), item.match(), item.absent(), "", null);
+        item.kind(),
+        item.key(),
+        item.value(),
+        item.ttl(),
+        format("a grace period", time),
+        item.match(),
+        item.absent(),
+        "",
+        null);
   }
 
   private static String format(String subject, Duration time) {
@@ -118,7 +133,8 @@ final Item item;
 
   /** The value has the expiry and grace period of the current one, or belongs to the same lease. */
   public Operation keepTtl() {
-    return new Operation(item.kind(), item.key(), item.value(), "keep", item.match(), item.absent());
+    return new Operation(
+        item.kind(), item.key(), item.value(), "keep", item.match(), item.absent());
   }
 
   /**
@@ -142,22 +158,58 @@ final Item item;
       throw new IllegalArgumentException(
           "only a put or an add takes a lease, whose key is not empty");
     }
-    return new Operation(item.kind(), item.key(), item.value(), "", "", item.match(), item.absent(), leaseKey, ended);
+    return new Operation(
+        item.kind(),
+        item.key(),
+        item.value(),
+        "",
+        "",
+        item.match(),
+        item.absent(),
+        leaseKey,
+        ended);
   }
 
   /**
    * Applies only if the key has this revision. Replaces any other condition, as do the next two.
    */
   public Operation ifMatch(Revision revision) {
-    return new Operation(item.kind(), item.key(), item.value(), item.ttl(), item.grace(), revision.toString(), false, item.lease(), item.leaseEnded());
+    return new Operation(
+        item.kind(),
+        item.key(),
+        item.value(),
+        item.ttl(),
+        item.grace(),
+        revision.toString(),
+        false,
+        item.lease(),
+        item.leaseEnded());
   }
 
   public Operation ifPresent() {
-    return new Operation(item.kind(), item.key(), item.value(), item.ttl(), item.grace(), Item.ANY, false, item.lease(), item.leaseEnded());
+    return new Operation(
+        item.kind(),
+        item.key(),
+        item.value(),
+        item.ttl(),
+        item.grace(),
+        Item.ANY,
+        false,
+        item.lease(),
+        item.leaseEnded());
   }
 
   public Operation ifAbsent() {
-    return new Operation(item.kind(), item.key(), item.value(), item.ttl(), item.grace(), "", true, item.lease(), item.leaseEnded());
+    return new Operation(
+        item.kind(),
+        item.key(),
+        item.value(),
+        item.ttl(),
+        item.grace(),
+        "",
+        true,
+        item.lease(),
+        item.leaseEnded());
   }
 
   /** What a read finds after this put or delete. */
@@ -182,5 +234,4 @@ final Item item;
             earlier.item.leaseEnded())
         : this;
   }
-
-  }
+}

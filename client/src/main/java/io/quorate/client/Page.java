@@ -1,6 +1,5 @@
 package io.quorate.client;
 
-import io.quorate.client.http.JsonObject;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,5 +13,4 @@ public record Page(List<KeyValue> entries, Optional<String> next, Revision revis
   public Page {
     entries = List.copyOf(entries);
   }
-
-  }
+}

@@ -1,5 +1,9 @@
 package io.quorate.client;
 
+import io.quorate.client.call.Calls;
+import io.quorate.client.call.PagingIterator;
+import io.quorate.client.watch.WatchFilter;
+import io.quorate.client.watch.Watches;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

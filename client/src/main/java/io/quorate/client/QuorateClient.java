@@ -1,11 +1,27 @@
 package io.quorate.client;
 
+import io.quorate.client.call.Access;
+import io.quorate.client.call.Caller;
+import io.quorate.client.call.Calls;
+import io.quorate.client.call.ClusterReader;
+import io.quorate.client.call.Dispatcher;
+import io.quorate.client.call.PagingIterator;
+import io.quorate.client.call.Reporter;
+import io.quorate.client.call.Retries;
+import io.quorate.client.call.Shutdown;
 import io.quorate.client.cluster.Router;
 import io.quorate.client.http.Credentials;
 import io.quorate.client.http.JsonObject;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Transport;
+import io.quorate.client.lock.HolderTracker;
+import io.quorate.client.lock.LockCalls;
+import io.quorate.client.lock.LockClaim;
+import io.quorate.client.lock.LockWait;
+import io.quorate.client.lock.Locks;
 import io.quorate.client.thread.ClientThreads;
+import io.quorate.client.watch.WatchFilter;
+import io.quorate.client.watch.Watches;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -34,9 +50,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class QuorateClient implements AutoCloseable {
 
-  static { Access.install(new PackageAccess()); }
+  static {
+    Access.install(new PackageAccess());
+  }
 
-private final Calls calls;
+  private final Calls calls;
   private final Dispatcher dispatcher;
   private final ClusterReader cluster;
   private final Caller caller;

@@ -1,7 +1,7 @@
 package io.quorate.client;
 
+import io.quorate.client.call.DecodedResponse;
 import io.quorate.client.http.Request;
-import io.quorate.client.http.Response;
 
 /**
  * How many followers must acknowledge a write, the leader not counted, and optionally in how many

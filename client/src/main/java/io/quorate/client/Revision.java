@@ -1,9 +1,6 @@
 package io.quorate.client;
 
-import io.quorate.client.http.JsonObject;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
+import io.quorate.client.call.Results;
 
 /** A write's place in the order of all writes. */
 public record Revision(long epoch, long version) implements Comparable<Revision> {

@@ -1,5 +1,8 @@
 package io.quorate.client;
 
+import io.quorate.client.call.Failures;
+import io.quorate.client.call.Item;
+import io.quorate.client.call.Retries;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

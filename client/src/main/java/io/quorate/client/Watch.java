@@ -1,5 +1,6 @@
 package io.quorate.client;
 
+import io.quorate.client.watch.Subscription;
 import java.util.concurrent.CompletableFuture;
 
 /**

@@ -1,6 +1,5 @@
 package io.quorate.client;
 
-import io.quorate.client.http.JsonObject;
 
 /**
  * A confirmed write.
@@ -9,5 +8,4 @@ import io.quorate.client.http.JsonObject;
  * @param acks how many followers had the write when it was confirmed
  * @param required the quorum that applied
  */
-public record WriteResult(Revision revision, int acks, int required) {
-  }
+public record WriteResult(Revision revision, int acks, int required) {}

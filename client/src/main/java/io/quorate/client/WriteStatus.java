@@ -1,6 +1,5 @@
 package io.quorate.client;
 
-import io.quorate.client.http.JsonObject;
 
 /**
  * How far a write has been replicated.
@@ -8,5 +7,4 @@ import io.quorate.client.http.JsonObject;
  * @param confirmed whether it has reached its quorum
  * @param acks how many followers have it now
  */
-public record WriteStatus(String key, boolean confirmed, int acks, int required) {
-  }
+public record WriteStatus(String key, boolean confirmed, int acks, int required) {}

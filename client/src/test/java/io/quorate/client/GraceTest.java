@@ -77,9 +77,9 @@ final class GraceTest {
   @Test
   void graceGoesWithItsTimeToLive() {
     assertThatThrownBy(() -> PUT.keepTtl().grace(MINUTE)).hasMessageContaining("call ttl first");
-    assertThat(PUT.lease("name").toRequest().target()).doesNotContain("grace");
-    assertThat(PUT.keepTtl().toRequest().target()).doesNotContain("grace");
-    assertThat(PUT.keepTtl().replacing(PUT).toRequest().target()).contains("grace=60s");
+    assertThat(PUT.lease("name").item.toRequest().target()).doesNotContain("grace");
+    assertThat(PUT.keepTtl().item.toRequest().target()).doesNotContain("grace");
+    assertThat(PUT.keepTtl().replacing(PUT).item.toRequest().target()).contains("grace=60s");
   }
 
   @Test

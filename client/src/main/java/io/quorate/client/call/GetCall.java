@@ -1,0 +1,87 @@
+package io.quorate.client.call;
+
+import io.quorate.client.CallReport;
+import io.quorate.client.KeyValue;
+import io.quorate.client.Revision;
+import io.quorate.client.http.Request;
+import io.quorate.client.http.Response;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** A read of one key. */
+final class GetCall implements Call<Optional<KeyValue>> {
+  private static final String JSON = "application/json";
+
+  /** Gets the bare value unless it has an expiry. Release 1.0 sends JSON in any case. */
+  private static final String JSON_IF_EXPIRING = JSON + ";if=expiring";
+
+  private final String key;
+  private final Request request;
+  private final @Nullable Revision minimum;
+  private final Consumer<Revision> observer;
+
+  /**
+   * Prepares the read.
+   *
+   * @param minimum the revision that a follower must have; null to read only the leader
+   * @param observer gets the revision of the value
+   */
+  GetCall(String key, @Nullable Revision minimum, Consumer<Revision> observer) {
+    this.key = key;
+    this.request = Request.ofKey("GET", key);
+    this.minimum = minimum;
+    this.observer = observer;
+  }
+
+  @Override
+  public CallReport.Kind kind() {
+    return CallReport.Kind.GET;
+  }
+
+  @Override
+  public Lane lane() {
+    return prefersFollower() ? Lane.FOLLOWER_READS : Lane.READS;
+  }
+
+  @Override
+  public boolean prefersFollower() {
+    return minimum != null;
+  }
+
+  @Override
+  public Request request(Attempts attempts) {
+    Request read =
+        minimum != null && attempts.isAtFollower()
+            ? request.withParameter("min_version", minimum.toString())
+            : request.withParameter("consistency", "confirmed");
+    // A proxy may alter the entity tag, and a bare value could not be told from the proxy's own
+    // page.
+    return read.withHeader("Accept", attempts.isDirect() ? JSON_IF_EXPIRING : JSON);
+  }
+
+  @Override
+  @SuppressWarnings("NullableOptional") // null means another attempt
+  public @Nullable Optional<KeyValue> onResponse(Response raw, Attempts attempts) {
+    if (raw.status() == 200
+        && raw.header("content-type").equals("application/octet-stream")
+        && attempts.isDirect()) {
+      Revision revision = Results.tryParseRevision(raw.header("etag"));
+      if (revision != null) {
+        return found(Access.get().newEntry(key, raw.body(), revision));
+      }
+    }
+    DecodedResponse response = ResponseShape.VALUE.decode(raw);
+    boolean refusedByFollower =
+        attempts.isAtFollower() && raw.status() != 200 && raw.status() != 404;
+    if (!attempts.accept(response) || refusedByFollower) {
+      return null;
+    }
+    return raw.status() == 404 ? Optional.empty() : found(Results.entry(response.result()));
+  }
+
+  private Optional<KeyValue> found(KeyValue entry) {
+    observer.accept(entry.revision());
+    return Optional.of(entry);
+  }
+}

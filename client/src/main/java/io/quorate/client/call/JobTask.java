@@ -1,0 +1,112 @@
+package io.quorate.client.call;
+
+import io.quorate.client.thread.Callbacks;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs a blocking method of the client on a pooled thread. This serves the asynchronous calls that
+ * make several requests, run the application's code or read a stream.
+ */
+final class JobTask<T> extends Task<T> {
+  /**
+   * Each level has its own lane and budget. Deeper calls are refused, so that both stay bounded.
+   */
+  static final int MAX_DEPTH = 16;
+
+  private static final ThreadLocal<Integer> DEPTH = ThreadLocal.withInitial(() -> 0);
+
+  private final Callable<T> job;
+  private final int depth;
+
+  /** Whether the job runs a function of the application. */
+  private final boolean hasFunction;
+
+  /** Null unless the job may deadlock. */
+  private @Nullable Future<?> watchdog;
+
+  /** Null unless the job is running. Guarded by this. */
+  private @Nullable Thread thread;
+
+  JobTask(Scheduler scheduler, Callable<T> job, boolean hasFunction, Origin origin) {
+    super(scheduler, Lane.ofJob(callerDepth()), origin);
+    this.job = job;
+    this.depth = callerDepth();
+    this.hasFunction = hasFunction;
+  }
+
+  /** The fallback of a task that was submitted at this {@link #callerDepth}. */
+  JobTask(Task<T> replaced, Callable<T> job, int depth) {
+    super(replaced, Lane.ofJob(depth));
+    this.job = job;
+    this.depth = depth;
+    this.hasFunction = false;
+  }
+
+  /** In how many jobs and callbacks a call from the current thread is nested. */
+  static int callerDepth() {
+    return Callbacks.isCurrentThread() ? 1 : DEPTH.get();
+  }
+
+  @Override
+  void start() {
+    if (new Retries(scheduler.timeout, startNanos).isOver()) {
+      scheduler.finish(this, null, Failures.waitedTooLong());
+      return;
+    }
+    result.whenComplete((value, failure) -> interrupt());
+    try {
+      scheduler.jobThreads.execute(this::run);
+    } catch (OutOfMemoryError noThread) {
+      scheduler.finish(this, null, noThread);
+      return;
+    }
+    if (hasFunction && origin == Origin.NESTED) {
+      long nanos = scheduler.timeout.toNanos();
+      watchdog =
+          scheduler.loop.scheduleWithFixedDelay(
+              () -> scheduler.expireWaitersOf(this), nanos, nanos, TimeUnit.NANOSECONDS);
+    }
+  }
+
+  private void finish(@Nullable T value, @Nullable Throwable failure) {
+    if (watchdog != null) {
+      watchdog.cancel(false);
+    }
+    scheduler.finish(this, value, failure);
+  }
+
+  private void run() {
+    DEPTH.set(depth + 1);
+    try {
+      T value = callUnlessCancelled();
+      scheduler.loop.execute(() -> finish(value, null));
+    } catch (Throwable failure) {
+      scheduler.loop.execute(() -> finish(null, failure));
+    }
+  }
+
+  private T callUnlessCancelled() throws Exception {
+    setThread(Thread.currentThread());
+    try {
+      if (result.isDone()) {
+        throw Failures.interrupted();
+      }
+      return job.call();
+    } finally {
+      setThread(null);
+    }
+  }
+
+  private synchronized void setThread(@Nullable Thread running) {
+    thread = running;
+  }
+
+  private synchronized void interrupt() {
+    if (thread != null) {
+      thread.interrupt();
+    }
+  }
+}

@@ -1,0 +1,280 @@
+package io.quorate.client.call;
+
+import io.quorate.client.RejectedException;
+import io.quorate.client.UnavailableException;
+import io.quorate.client.UnknownOutcomeException;
+import io.quorate.client.cluster.Router;
+import io.quorate.client.http.Pipelines;
+import io.quorate.client.http.Transport;
+import io.quorate.client.thread.Callbacks;
+import io.quorate.client.thread.ClientThreads;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Starts tasks on the event loop when their turn comes, and delivers their results. A task first
+ * waits for its {@link WriteOrder}, and then for capacity in its {@link Lane}.
+ *
+ * <p>A waiting task needs no timer: it waits only for tasks that either time out before it, or
+ * succeed and so defer its timeout. The application's functions are the exception, see {@link
+ * #expireWaitersOf}.
+ */
+final class Scheduler {
+  private static final int DRAIN_LIMIT = 256;
+
+  /** The asynchronous tasks of one lane. */
+  private static final class LaneState {
+    final Deque<Task<?>> waiting = new ArrayDeque<>();
+    int running;
+
+    /** When the cluster last served one of the tasks. */
+    long progressNanos = System.nanoTime();
+  }
+
+  final Caller caller;
+  final Duration timeout;
+  final Pipelines pipelines;
+  final ScheduledExecutorService loop;
+  final RouteSearches routes;
+  final Callbacks callbacks;
+
+  /** The capacity of the lanes bounds the number of its threads. */
+  final Executor jobThreads;
+
+  private final Router router;
+  private final WriteGatherer gatherer;
+  private final Predicate<Lane> isPipelined;
+  private final Runnable onTaskEnded;
+
+  /**
+   * This field and the next are shared with the submitting threads. The rest belongs to the loop.
+   */
+  private final Queue<Task<?>> submitted = new ConcurrentLinkedQueue<>();
+
+  private final AtomicBoolean drainScheduled = new AtomicBoolean();
+  private final Map<Lane, LaneState> lanes = new HashMap<>();
+
+  /** Tasks whose turn has come. A task can end as it starts, so recursion would be unbounded. */
+  private final Queue<Task<?>> ready = new ArrayDeque<>();
+
+  private boolean starting;
+
+  /** The results of this iteration, which wake the callback thread only once. */
+  private final List<Runnable> completions = new ArrayList<>();
+
+  private final List<Runnable> awaitedCompletions = new ArrayList<>();
+
+  Scheduler(
+      Transport transport,
+      Router router,
+      Caller caller,
+      Calls calls,
+      Duration timeout,
+      Predicate<Lane> isPipelined,
+      Runnable onTaskEnded) {
+    this.caller = caller;
+    this.timeout = timeout;
+    this.isPipelined = isPipelined;
+    this.onTaskEnded = onTaskEnded;
+    this.pipelines = new Pipelines(transport);
+    this.loop = pipelines.loop();
+    ClientThreads threads = caller.threads();
+    loop.execute(() -> threads.adopt(Thread.currentThread()));
+    this.callbacks = threads.callbacks();
+    this.jobThreads = threads.newPool("call");
+    this.routes = new RouteSearches(router, loop, threads);
+    this.router = router;
+    this.gatherer = new WriteGatherer(this, calls);
+  }
+
+  /** Any thread may call this. */
+  void submit(Task<?> task) {
+    task.startNanos = System.nanoTime();
+    submitted.add(task);
+    scheduleDrain();
+  }
+
+  private void scheduleDrain() {
+    if (!drainScheduled.get() && drainScheduled.compareAndSet(false, true)) {
+      loop.execute(this::drain);
+    }
+  }
+
+  private void drain() {
+    // The limit keeps a fast producer from starving the connections.
+    for (int i = 0; i < DRAIN_LIMIT && !submitted.isEmpty(); i++) {
+      Task<?> task = submitted.remove();
+      if (task.order == null || task.order.enter()) {
+        admit(task);
+        startReady();
+      }
+    }
+    drainScheduled.set(false);
+    if (!submitted.isEmpty()) {
+      scheduleDrain();
+    }
+  }
+
+  private void admit(Task<?> task) {
+    if (task.carrier != null) {
+      return; // it has left in the same list as its predecessor
+    }
+    if (!task.isLimited()) {
+      ready.add(task);
+      return;
+    }
+    LaneState lane = stateOf(task.lane);
+    lane.waiting.add(task);
+    fill(lane);
+  }
+
+  /** Lets a task run ahead of its turn, if its lane has capacity. */
+  boolean tryEnterLane(Task<?> task) {
+    if (!task.isLimited()) {
+      return true;
+    }
+    LaneState lane = stateOf(task.lane);
+    boolean enters = lane.running < Pipelines.PIPELINED_CAPACITY;
+    lane.running += enters ? 1 : 0;
+    return enters;
+  }
+
+  /** Undoes {@link #tryEnterLane}. */
+  void leaveLane(Task<?> task) {
+    leaveLane(task, false, 0);
+    startReady();
+  }
+
+  boolean takesLists(Lane lane) {
+    return router.acceptsLists() && isPipelined.test(lane);
+  }
+
+  private LaneState stateOf(Lane lane) {
+    return lanes.computeIfAbsent(lane, first -> new LaneState());
+  }
+
+  private void fill(LaneState lane) {
+    while (!lane.waiting.isEmpty() && hasCapacity(lane.waiting.element().lane, lane.running)) {
+      Task<?> task = lane.waiting.remove();
+      task.deferTimeout(lane.progressNanos);
+      lane.running++;
+      ready.add(task);
+    }
+  }
+
+  private boolean hasCapacity(Lane lane, int running) {
+    return running < Pipelines.EXCLUSIVE_CAPACITY
+        || (running < Pipelines.PIPELINED_CAPACITY && isPipelined.test(lane));
+  }
+
+  private void startReady() {
+    if (starting) {
+      return;
+    }
+    starting = true;
+    try {
+      while (!ready.isEmpty()) {
+        Task<?> task = ready.remove();
+        if (task.expired) {
+          finish(task, null, Failures.waitedForFunction());
+        } else if (!gatherer.offer(task)) {
+          task.start();
+        }
+      }
+    } finally {
+      starting = false;
+    }
+  }
+
+  /**
+   * Fails the tasks that have waited a whole timeout for a running job. All callbacks share one
+   * order and one lane, so the job's function may in turn be waiting for one of these tasks.
+   */
+  void expireWaitersOf(JobTask<?> job) {
+    long longAgo = System.nanoTime() - timeout.toNanos();
+    List<Task<?>> waiters = new ArrayList<>();
+    if (job.order != null) {
+      waiters.addAll(job.order.allSuccessors());
+    }
+    LaneState lane = stateOf(job.lane);
+    if (lane.progressNanos - longAgo <= 0) {
+      waiters.addAll(lane.waiting);
+    }
+    for (Task<?> waiter : waiters) {
+      if (!waiter.expired && waiter.startNanos - longAgo <= 0) {
+        waiter.expire(Failures.waitedForFunction());
+      }
+    }
+  }
+
+  /** Ends a task with a value or a failure, and starts those that have waited for it. */
+  <T> void finish(Task<T> task, @Nullable T value, @Nullable Throwable failure) {
+    if (task.origin == Task.Origin.LIST) {
+      task.complete(value, failure);
+      return;
+    }
+    task.report(failure);
+    if (task.fallback != null && failure instanceof RejectedException) {
+      leaveLane(task, true, System.nanoTime());
+      admit(task.fallback.get());
+      startReady();
+      return;
+    }
+    boolean served =
+        !(failure instanceof UnavailableException || failure instanceof UnknownOutcomeException);
+    long progressNanos = served ? System.nanoTime() : task.startNanos;
+    if (task.order != null) {
+      task.order.leave(progressNanos, this::admit);
+    }
+    leaveLane(task, served, progressNanos);
+    onTaskEnded.run();
+    switch (task.origin) {
+      case BLOCKING, LIST -> task.complete(value, failure);
+      case NESTED -> callbacks.executeFirst(() -> task.complete(value, failure));
+      case ASYNC -> {
+        if (completions.isEmpty() && awaitedCompletions.isEmpty()) {
+          loop.execute(this::deliver);
+        }
+        Runnable completion = () -> task.complete(value, failure);
+        // Futures without a waiter go first, so a thread that joins many in turn wakes up only
+        // once.
+        if (task.result.getNumberOfDependents() == 0) {
+          completions.add(completion);
+        } else {
+          awaitedCompletions.add(completion);
+        }
+      }
+    }
+    startReady();
+  }
+
+  private void leaveLane(Task<?> task, boolean served, long progressNanos) {
+    if (task.isLimited()) {
+      LaneState lane = stateOf(task.lane);
+      lane.running--;
+      if (served) {
+        lane.progressNanos = progressNanos;
+      }
+      fill(lane);
+    }
+  }
+
+  private void deliver() {
+    completions.addAll(awaitedCompletions);
+    awaitedCompletions.clear();
+    callbacks.executeAll(completions);
+    completions.clear();
+  }
+}

@@ -1,0 +1,97 @@
+package io.quorate.client.call;
+
+import io.quorate.client.ClusterStatus;
+import io.quorate.client.ClusterStatus.Downtime;
+import io.quorate.client.ClusterStatus.Node;
+import io.quorate.client.ClusterStatus.Zone;
+import io.quorate.client.cluster.LeaderSearch;
+import io.quorate.client.http.JsonObject;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+
+/** Builds a {@link ClusterStatus} from the nodes' reports. */
+final class StatusParser {
+  /** For leaders that do not report downtime: a probed follower is down after this much silence. */
+  private static final long MAX_SILENCE_MILLIS = 1_500;
+
+  private StatusParser() {}
+
+  static ClusterStatus withoutLeader(LeaderSearch.Result found, String reason) {
+    List<Node> responding =
+        found.others().stream()
+            .map(
+                node ->
+                    new Node(
+                        node.id(),
+                        node.url().toString(),
+                        node.status().getString("role", ""),
+                        "unknown",
+                        OptionalLong.empty(),
+                        "",
+                        Optional.empty(),
+                        node.status().getString("zone", "")))
+            .toList();
+    long epoch =
+        found.others().stream()
+            .mapToLong(node -> node.status().getLong("epoch", 0))
+            .max()
+            .orElse(0);
+    return new ClusterStatus(responding, epoch, OptionalInt.empty(), reason);
+  }
+
+  static ClusterStatus ofLeader(JsonObject status, String url) {
+    List<Node> nodes = new ArrayList<>();
+    nodes.add(
+        new Node(
+            status.getString("id", ""),
+            url,
+            "leader",
+            "serving",
+            OptionalLong.of(0),
+            "",
+            Optional.empty(),
+            status.getString("zone", "")));
+    status.getObjects("followers").forEach(follower -> nodes.add(follower(follower)));
+    int tolerated = (int) status.getLong("failures_tolerated", -1);
+    return new ClusterStatus(
+        nodes,
+        status.getLong("epoch", 0),
+        tolerated < 0 ? OptionalInt.empty() : OptionalInt.of(tolerated),
+        status.getString("failures_tolerated_reason", ""),
+        status.getObjects("zones").stream().map(StatusParser::zone).toList());
+  }
+
+  private static Zone zone(JsonObject json) {
+    return new Zone(
+        json.getString("name", ""),
+        (int) json.getLong("available", 0),
+        json.getBoolean("writable_without", false));
+  }
+
+  private static Node follower(JsonObject json) {
+    return new Node(
+        json.getString("id", ""),
+        json.getString("url", ""),
+        json.getBoolean("learner", false) ? "learner" : "follower",
+        json.getString("state", "unknown"),
+        json.has("lag") ? OptionalLong.of(json.getLong("lag", 0)) : OptionalLong.empty(),
+        json.getString("problem", ""),
+        downtime(json),
+        json.getString("zone", ""));
+  }
+
+  private static Optional<Downtime> downtime(JsonObject follower) {
+    boolean neverSeen = !follower.has("last_contact_ms");
+    long millis = follower.getLong("down_ms", follower.getLong("last_contact_ms", 0));
+    boolean silent =
+        follower.getString("state", "").equals("probing")
+            && (neverSeen || millis > MAX_SILENCE_MILLIS);
+    return follower.has("down_ms") || (silent && !follower.isNull("down_ms"))
+        ? Optional.of(new Downtime(Duration.ofMillis(millis), neverSeen))
+        : Optional.empty();
+  }
+}

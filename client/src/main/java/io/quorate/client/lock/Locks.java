@@ -1,0 +1,159 @@
+package io.quorate.client.lock;
+
+import io.quorate.client.FencedLock;
+import io.quorate.client.LeaderElection;
+import io.quorate.client.Lease;
+import io.quorate.client.UnavailableException;
+import io.quorate.client.call.Access;
+import io.quorate.client.call.Failures;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The locks that one client holds or waits for, its leases and its elections. Thread-safe. */
+public final class Locks {
+
+  public static final Duration FOREVER = Duration.ofDays(Integer.MAX_VALUE);
+
+  /** A waiting thread. Keeps the interrupt from {@link #close} apart from the application's. */
+  private static final class Waiter {
+    private enum State {
+      WAITING,
+      WOKEN,
+      UNINTERRUPTIBLE
+    }
+
+    final CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
+    private final Thread thread = Thread.currentThread();
+    private State state;
+
+    Waiter(State state) {
+      this.state = state;
+    }
+
+    synchronized void wake() {
+      if (state == State.WAITING && !thread.isInterrupted()) {
+        state = State.WOKEN;
+        thread.interrupt();
+      }
+    }
+
+    synchronized void onWaitEnded() {
+      if (state == State.WOKEN) {
+        Thread.interrupted();
+      }
+      state = State.UNINTERRUPTIBLE;
+    }
+  }
+
+  private final Set<Releaser> held = ConcurrentHashMap.newKeySet();
+  private final Set<LeaderElection> elections = ConcurrentHashMap.newKeySet();
+
+  /** Guarded by this, like the next field. */
+  private final Set<Waiter> waiting = new HashSet<>();
+
+  private boolean closed;
+
+  public Optional<FencedLock> acquire(String name, LockWait wait) throws InterruptedException {
+    Waiter waiter = enter(Waiter.State.WAITING);
+    try {
+      FencedLock lock = wait.acquire(waiter::onWaitEnded);
+      if (lock != null) {
+        releaseOnClose(Access.get().releaser(lock));
+      }
+      checkOpen();
+      return Optional.ofNullable(lock);
+    } catch (UnavailableException failed) {
+      if (Thread.interrupted()) {
+        throw new InterruptedException("interrupted while waiting for the lock " + name);
+      }
+      checkOpen();
+      throw failed;
+    } finally {
+      leave(waiter);
+      waiter.ended.complete(null);
+    }
+  }
+
+  /** Creates a lease. {@link #close} does not interrupt that, which could leave its key behind. */
+  public Lease open(Supplier<Lease> creation) {
+    Waiter waiter = enter(Waiter.State.UNINTERRUPTIBLE);
+    try {
+      Lease lease = creation.get();
+      releaseOnClose(Access.get().releaser(lease));
+      checkOpen();
+      return lease;
+    } finally {
+      leave(waiter);
+      waiter.ended.complete(null);
+    }
+  }
+
+  private void releaseOnClose(Releaser releaser) {
+    held.add(releaser);
+    releaser.whenDone(() -> held.remove(releaser));
+  }
+
+  private synchronized Waiter enter(Waiter.State state) {
+    checkOpen();
+    Waiter waiter = new Waiter(state);
+    waiting.add(waiter);
+    return waiter;
+  }
+
+  private synchronized void leave(Waiter waiter) {
+    waiting.remove(waiter);
+  }
+
+  private synchronized void checkOpen() {
+    if (closed) {
+      throw Failures.closed();
+    }
+  }
+
+  public synchronized LeaderElection start(LeaderElection election) {
+    checkOpen();
+    elections.add(election);
+    election.done().whenComplete((result, failure) -> elections.remove(election));
+    Access.get().start(election);
+    return election;
+  }
+
+  /** Ends the waits first, so that none gets a lock when the client can no longer release it. */
+  public void close() {
+    List<Waiter> waiters;
+    synchronized (this) {
+      closed = true;
+      elections.forEach(Access.get()::stop);
+      waiting.forEach(Waiter::wake);
+      waiters = List.copyOf(waiting);
+    }
+    for (Waiter waiter : waiters) {
+      // A token source or a listener may close the client in the middle of a wait.
+      if (!waiter.thread.equals(Thread.currentThread())) {
+        waiter.ended.join();
+      }
+    }
+    elections.forEach(LeaderElection::close);
+    releaseAll();
+  }
+
+  /** A quorum that is out of reach costs one timeout, not one for each key. */
+  private void releaseAll() {
+    Set<String> failedQuorums = new HashSet<>();
+    for (Releaser releaser : held) {
+      String quorum = releaser.quorum().toString();
+      if (failedQuorums.contains(quorum)) {
+        releaser.resign();
+      } else if (!releaser.release()) {
+        failedQuorums.add(quorum);
+      }
+    }
+  }
+}

@@ -1,0 +1,73 @@
+package io.quorate.client.lock;
+
+import io.quorate.client.Quorum;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Deletes the key of a lock or a lease, once. Every caller waits for that: the end of the validity
+ * wakes the application, which may then close the client or exit. Thread-safe.
+ */
+public final class Releaser {
+
+  private final Validity validity;
+  private final Quorum quorum;
+  private final Runnable delete;
+
+  /** Completes when nothing is left to do, with false if the delete has failed. */
+  private final CompletableFuture<Boolean> done = new CompletableFuture<>();
+
+  /** Whether the holder has ended the validity itself. Invariant: set before that end. */
+  private volatile boolean resigned;
+
+  private volatile boolean released;
+
+  public Releaser(Validity validity, Quorum quorum, Runnable delete) {
+    this.validity = validity;
+    this.quorum = quorum;
+    this.delete = delete;
+    validity.whenEnded(
+        () -> {
+          if (!resigned) {
+            done.complete(true);
+          }
+        });
+  }
+
+  Quorum quorum() {
+    return quorum;
+  }
+
+  /** Whether {@link #release} has been called. */
+  boolean isReleased() {
+    return released;
+  }
+
+  /** Runs an action when the validity ends. */
+  public void whenEnded(Runnable action) {
+    validity.whenEnded(action);
+  }
+
+  void whenDone(Runnable action) {
+    done.thenRun(action);
+  }
+
+  /** Ends the validity and the renewals. The key stays until {@link #release}, or its expiry. */
+  public void resign() {
+    if (!validity.hasEnded()) {
+      resigned = true;
+    }
+    validity.end();
+  }
+
+  /** Resigns, and deletes the key unless it was lost before. Returns false if that has failed. */
+  public boolean release() {
+    released = true;
+    resign();
+    synchronized (this) {
+      if (!done.isDone()) {
+        done.complete(!resigned || Cleanup.run(delete));
+      }
+    }
+    return done.join();
+  }
+}

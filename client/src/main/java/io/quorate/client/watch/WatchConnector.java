@@ -1,0 +1,154 @@
+package io.quorate.client.watch;
+
+import io.quorate.client.CallReport;
+import io.quorate.client.HistoryGoneException;
+import io.quorate.client.RejectedException;
+import io.quorate.client.Revision;
+import io.quorate.client.call.Caller;
+import io.quorate.client.call.DecodedResponse;
+import io.quorate.client.call.ResponseShape;
+import io.quorate.client.http.Request;
+import io.quorate.client.http.StreamedResponse;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Sends the requests of watches to a node that has their history. Blocking and thread-safe. */
+final class WatchConnector {
+  private static final String HEARTBEAT = "1s";
+
+  /** A node that misses this many seconds of heartbeats counts as failed. */
+  private static final Duration MAX_SILENCE = Duration.ofSeconds(4);
+
+  /**
+   * Where a watch starts.
+   *
+   * @param epoch the newest one known at that time
+   */
+  record Start(Revision after, long epoch) {
+    Start {
+      epoch = Math.max(epoch, after.epoch());
+    }
+  }
+
+  /**
+   * An open connection.
+   *
+   * @param widened whether it also has the events of keys that were not requested
+   */
+  record Source(
+      Caller.Attempt attempt,
+      StreamedResponse response,
+      EventReader reader,
+      Start start,
+      boolean widened) {}
+
+  private final Caller caller;
+  private final Duration timeout;
+  private volatile boolean listsRefused;
+
+  WatchConnector(Caller caller, Duration timeout) {
+    this.caller = caller;
+    this.timeout = timeout;
+  }
+
+  /** Whether the last list of filters was refused as such: by release 1.0, or by a proxy. */
+  boolean listsRefused() {
+    return listsRefused;
+  }
+
+  /** Opens a stream of at least these keys; with {@code after} null, of their new writes. */
+  Source open(Set<WatchFilter> filters, @Nullable Revision after) {
+    return call(
+        attempt ->
+            filters.size() == 1
+                ? stream(attempt, filters.iterator().next().toGet(), after, false)
+                : streamList(attempt, filters, after));
+  }
+
+  /** Fails as {@link #open} would, but leaves no stream open. */
+  Start check(WatchFilter filter, @Nullable Revision after) {
+    Request single = filter.toGet();
+    Request dryRun =
+        resuming(WatchFilter.toPost(Set.of(filter)).withParameter("dry_run", "true"), after);
+    return call(
+        attempt -> {
+          DecodedResponse response = attempt.send(dryRun, ResponseShape.WATCH_START);
+          if (response != null && response.status() == 200) {
+            listsRefused = false;
+            return new Start(
+                Revision.parse(response.json().getString("after", "")), attempt.epoch());
+          }
+          if (response != null && response.status() == 410) {
+            throw new HistoryGoneException(response.describe());
+          }
+          Source source = stream(attempt, single, after, false);
+          if (source == null) {
+            return null;
+          }
+          source.response().close();
+          listsRefused = response != null;
+          return source.start();
+        });
+  }
+
+  private <T> T call(Caller.Sender<T> sender) {
+    try {
+      return caller.call(timeout, caller.observeInBackground(CallReport.Kind.WATCH), sender);
+    } catch (HistoryGoneException gone) {
+      // A restarted leader has less history than its followers.
+      T other = caller.tryFollower(MAX_SILENCE, sender);
+      if (other == null) {
+        throw gone;
+      }
+      return other;
+    }
+  }
+
+  private @Nullable Source streamList(
+      Caller.Attempt attempt, Set<WatchFilter> filters, @Nullable Revision after)
+      throws IOException {
+    boolean refused = false;
+    Source source = null;
+    try {
+      source = stream(attempt, WatchFilter.toPost(filters), after, false);
+    } catch (RejectedException rejected) {
+      // If the keys or the token are at fault, the next request fails, too.
+      refused = true;
+    }
+    if (source == null) {
+      source = stream(attempt, WatchFilter.covering(filters).toGet(), after, true);
+    }
+    if (source != null) {
+      listsRefused = refused;
+    }
+    return source;
+  }
+
+  private static @Nullable Source stream(
+      Caller.Attempt attempt, Request request, @Nullable Revision after, boolean widened)
+      throws IOException {
+    StreamedResponse response =
+        attempt.open(
+            resuming(request.withParameter("heartbeat", HEARTBEAT), after),
+            "text/event-stream",
+            MAX_SILENCE);
+    if (response == null) {
+      return null;
+    }
+    try {
+      EventReader reader = new EventReader(response.body());
+      // The first step is a comment that says where the watch starts.
+      Start start = new Start(reader.next().position(), attempt.epoch());
+      return new Source(attempt, response, reader, start, widened);
+    } catch (IOException ended) {
+      response.close();
+      throw ended;
+    }
+  }
+
+  private static Request resuming(Request request, @Nullable Revision after) {
+    return after == null ? request : request.withHeader("Last-Event-ID", after.toString());
+  }
+}

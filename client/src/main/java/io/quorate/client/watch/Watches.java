@@ -1,0 +1,231 @@
+package io.quorate.client.watch;
+
+import io.quorate.client.Event;
+import io.quorate.client.HistoryGoneException;
+import io.quorate.client.Revision;
+import io.quorate.client.UnavailableException;
+import io.quorate.client.Watch;
+import io.quorate.client.call.Access;
+import io.quorate.client.call.Caller;
+import io.quorate.client.thread.ClientThreads;
+import io.quorate.client.thread.FailureLog;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The watches of one client, and the streams that they share. This object's lock guards them all,
+ * and is never held during a request or a listener's call.
+ *
+ * <pre>
+ *  node --- WatchReader ---&gt; WatchStream ---&gt; Subscription --- Callbacks ---&gt; listener
+ *                                 ^                |
+ *                           WatchScheduler &lt;--- pending
+ * </pre>
+ */
+public final class Watches {
+  private static final long MAX_QUEUED_BYTES =
+      Math.min(32 << 20, Runtime.getRuntime().maxMemory() / 8);
+
+  private static final int RELOAD_THREADS = 4;
+
+  /** Loads caches. Its queue has at most one task for each. */
+  final Executor reloads;
+
+  final ClientThreads threads;
+  final FailureLog lostStreams;
+  private final WatchConnector connector;
+  private final WatchScheduler scheduler;
+  private final Set<Subscription> all = new HashSet<>();
+
+  /** The active subscriptions that have no stream. */
+  private final Set<Subscription> pending = new LinkedHashSet<>();
+
+  /** Invariant: each has a member. */
+  private final Set<WatchStream> streams = new LinkedHashSet<>();
+
+  /** The calls of {@link #open} in progress. */
+  private int opening;
+
+  private long queuedBytes;
+  private boolean closed;
+
+  public Watches(Caller caller, Duration timeout) {
+    threads = caller.threads();
+    reloads = threads.newPool("cache", RELOAD_THREADS);
+    lostStreams = new FailureLog(threads.callbacks(), "a request has failed: ");
+    connector = new WatchConnector(caller, timeout);
+    scheduler = new WatchScheduler(this, connector);
+  }
+
+  static System.Logger log() {
+    return System.getLogger("io.quorate.client");
+  }
+
+  /**
+   * Fixes the watch's start on the calling thread, so that no later write is missed. The first few
+   * watches get a stream at once, and the others with the scheduler's next round.
+   */
+  public Watch open(
+      WatchFilter filter,
+      @Nullable Revision after,
+      Consumer<List<Event>> listener,
+      @Nullable Supplier<Revision> reload) {
+    Objects.requireNonNull(listener, "listener");
+    boolean ownStream;
+    synchronized (this) {
+      ownStream = all.size() + opening++ < WatchScheduler.UNMERGED_STREAMS;
+    }
+    try {
+      WatchConnector.Source source = ownStream ? connector.open(Set.of(filter), after) : null;
+      WatchConnector.Start start = source != null ? source.start() : connector.check(filter, after);
+      return register(new Subscription(this, filter, start, listener, reload), source);
+    } finally {
+      synchronized (this) {
+        opening--;
+      }
+    }
+  }
+
+  /**
+   * Watches after the revision that {@code load} returns, and loads again if it cannot go on. The
+   * listener then gets an empty list.
+   */
+  public Watch loadAndOpen(
+      WatchFilter filter, Supplier<Revision> load, Consumer<List<Event>> listener) {
+    for (int attempt = 0; attempt < 2; attempt++) {
+      try {
+        return open(filter, load.get(), listener, load);
+      } catch (HistoryGoneException overtaken) {
+        // The history has moved on during the load.
+      }
+    }
+    throw new UnavailableException(
+        "writes arrive faster than the keys can be loaded; raise BACKLOG_BYTES");
+  }
+
+  private synchronized Watch register(Subscription added, WatchConnector.@Nullable Source source) {
+    if (closed) {
+      if (source != null) {
+        source.response().close();
+      }
+      throw new UnavailableException("the client is closed");
+    }
+    all.add(added);
+    if (source == null) {
+      streams.stream()
+          .filter(stream -> stream.canServe(added))
+          .findFirst()
+          .ifPresentOrElse(added::moveTo, () -> addPending(added));
+    } else {
+      startStream(source, List.of(added));
+    }
+    return Access.get().newWatch(added);
+  }
+
+  synchronized void remove(Subscription ended) {
+    all.remove(ended);
+  }
+
+  synchronized void addPending(Subscription subscription) {
+    pending.add(subscription);
+    scheduler.wake();
+  }
+
+  synchronized void removePending(Subscription subscription) {
+    pending.remove(subscription);
+  }
+
+  synchronized List<Subscription> pending() {
+    return List.copyOf(pending);
+  }
+
+  synchronized List<WatchStream> streams() {
+    return List.copyOf(streams);
+  }
+
+  /** A revision that all streams have reached, except for those that replay history. */
+  synchronized Revision livePosition() {
+    return streams.stream()
+        .filter(stream -> !stream.isReplaying())
+        .map(WatchStream::position)
+        .min(Comparator.naturalOrder())
+        .orElse(Revision.NONE);
+  }
+
+  /** Moves the subscriptions to a new stream. Streams that this leaves empty are closed. */
+  synchronized void startStream(WatchConnector.Source source, List<Subscription> members) {
+    WatchStream stream = new WatchStream(this, source, livePosition());
+    for (Subscription member : members) {
+      member.onEpoch(source.start().epoch());
+      member.moveTo(stream);
+    }
+    if (stream.isEmpty()) {
+      closeStream(stream);
+    } else {
+      streams.add(stream);
+      threads.create("watch", new WatchReader(this, connector, stream)).start();
+    }
+  }
+
+  synchronized void closeStream(WatchStream stream) {
+    streams.remove(stream);
+    stream.source.response().close();
+  }
+
+  /** Returns false if the stream was closed on purpose. */
+  synchronized boolean onStreamLost(WatchStream stream) {
+    if (stream.isEmpty()) {
+      return false;
+    }
+    scheduler.backOff();
+    stream.members().forEach(Subscription::disconnect);
+    return true;
+  }
+
+  synchronized void dispatch(WatchStream stream, EventReader.Step step) {
+    // Before the dispatch, so that a write of any size can reach its listeners.
+    if (queuedBytes > MAX_QUEUED_BYTES) {
+      shedLongestQueues();
+    }
+    boolean wasReplaying = stream.isReplaying();
+    stream.dispatch(step);
+    if (stream.isWasteful() || wasReplaying != stream.isReplaying()) {
+      scheduler.wake();
+    }
+  }
+
+  synchronized void account(long bytes) {
+    queuedBytes += bytes;
+  }
+
+  private void shedLongestQueues() {
+    Queue<Subscription> longestFirst =
+        new PriorityQueue<>(Comparator.comparingLong(Subscription::queuedBytes).reversed());
+    longestFirst.addAll(all);
+    while (queuedBytes > MAX_QUEUED_BYTES / 4 * 3) {
+      Subscription longest = longestFirst.remove();
+      longest.shed();
+      longestFirst.add(longest);
+    }
+  }
+
+  public void close() {
+    List<Subscription> open;
+    synchronized (this) {
+      closed = true;
+      open = List.copyOf(all);
+    }
+    open.forEach(subscription -> subscription.end(null));
+  }
+}
