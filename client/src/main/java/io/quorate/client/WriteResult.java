@@ -1,6 +1,5 @@
 package io.quorate.client;
 
-
 /**
  * A confirmed write.
  *

@@ -1,6 +1,5 @@
 package io.quorate.client;
 
-
 /**
  * How far a write has been replicated.
  *

@@ -50,7 +50,7 @@ final class ClientListenerTest implements ClientListener {
         .thenProblem(412, "not_applied");
     try (QuorateClient client = QuorateClient.builder(node.url()).listener(this).build()) {
       client.delete("k");
-      node.status += ",'epoch':2";
+      node.status = "'role':'leader','id':'a','epoch':2";
       client.async().put("k", "v").join();
       client.get("k");
       assertThatThrownBy(() -> client.batch(List.of(Operation.put("k", "v").ifAbsent())))

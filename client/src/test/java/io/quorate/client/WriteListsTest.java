@@ -27,7 +27,7 @@ final class WriteListsTest {
 
   WriteListsTest() throws IOException {
     node = new ManualNode();
-    node.features += ",'transactions':true,'write_lists':true";
+    node.features = node.features.concat(",'transactions':true,'write_lists':true");
     client = QuorateClient.connect(node.url());
     async = client.async();
   }

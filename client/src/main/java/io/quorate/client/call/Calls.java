@@ -31,8 +31,7 @@ public final class Calls {
   /** The newest revision that this client has written or read. */
   private final AtomicReference<Revision> newest = new AtomicReference<>(Revision.NONE);
 
-  private final Function<DecodedResponse, WriteResult> writeResult =
-      response -> Results.write(observe(response));
+  private final Function<DecodedResponse, WriteResult> writeResult = this::toWriteResult;
 
   public Calls(boolean idempotent) {
     this.idempotent = idempotent;
@@ -188,6 +187,10 @@ public final class Calls {
 
   private static Optional<JsonObject> ifFound(DecodedResponse response) {
     return response.status() == 404 ? Optional.empty() : Optional.of(response.result());
+  }
+
+  private WriteResult toWriteResult(DecodedResponse response) {
+    return Results.write(observe(response));
   }
 
   private JsonObject observe(DecodedResponse response) {

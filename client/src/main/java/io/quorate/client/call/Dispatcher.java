@@ -53,6 +53,7 @@ public final class Dispatcher {
    * Weak, so that a container's thread does not keep the application's class loader alive. The open
    * writes refer to their order, and an empty one can be replaced.
    */
+  @SuppressWarnings("ThreadLocalUsage") // one order for each thread and client
   private final ThreadLocal<WeakReference<WriteOrder>> orders = new ThreadLocal<>();
 
   /**

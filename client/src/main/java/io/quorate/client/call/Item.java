@@ -142,7 +142,7 @@ public record Item(
     return !match.isEmpty() && !match.equals(ANY);
   }
 
-  Request toRequest() {
+  public Request toRequest() {
     if (!isWrite()) {
       throw new IllegalArgumentException("a check or get writes nothing; pass it to execute");
     }

@@ -78,7 +78,6 @@ public final class ClientThreads implements ThreadFactory {
   public Thread create(String purpose, Runnable task) {
     Thread thread = new Thread(null, task, PREFIX + purpose, 0, /* inheritThreadLocals= */ false);
     thread.setDaemon(true);
-    thread.setPriority(Thread.NORM_PRIORITY);
     adopt(thread);
     return thread;
   }
