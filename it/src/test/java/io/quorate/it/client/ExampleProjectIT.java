@@ -8,22 +8,21 @@ import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.util.Command;
 import io.quorate.it.support.util.Jars;
 import java.io.IOException;
+import java.lang.module.ModuleDescriptor;
+import java.lang.module.ModuleFinder;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * The tutorial's Maven project passes its test and runs with the client's and the test kit's jars
- * and poms, laid out as by {@code install}.
- */
+/** The client's and the test kit's jars work in an application's own project. */
 final class ExampleProjectIT {
-  private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
   private static final String TEST = "src/test/java/VisitsTest.java";
 
   @RegisterExtension private final Nodes nodes = new Nodes();
@@ -31,61 +30,55 @@ final class ExampleProjectIT {
   @Test
   @Timeout(300)
   void exampleRunsAsASeparateProject(@TempDir Path directory) throws IOException {
-    Path repository = directory.resolve("repository");
-    install(repository, "quorate", ROOT.resolve("pom.xml"), ".pom");
-    for (String module : List.of("client", "testkit")) {
-      install(repository, module, ROOT.resolve(module + "/pom.xml"), ".pom");
-      install(repository, module, jarOf(module), ".jar");
-    }
-    Path project = directory.resolve("project");
-    for (String file : List.of("pom.xml", "src/main/java/Example.java", TEST)) {
-      Files.createDirectories(project.resolve(file).getParent());
-      Files.copy(ROOT.resolve("docs/examples/java-client").resolve(file), project.resolve(file));
-    }
+    ExampleProject project = ExampleProject.copy("java-client", directory);
     Cluster cluster = nodes.processes(ClusterPlan.of(2));
-
-    // The second repository is only read, so nothing is installed in the user's.
     ProcessBuilder maven =
-        new ProcessBuilder(
-                "sh",
-                ROOT.resolve("mvnw").toString(),
-                "-B",
-                "-q",
-                "-Dmaven.repo.local=" + repository,
-                "-Dmaven.repo.local.tail=" + System.getProperty("quorate.repository"),
-                "test",
-                "exec:java",
-                "-Dexec.args=" + cluster.follower(1).url())
-            .directory(project.toFile())
-            .redirectErrorStream(true);
+        project.maven("test", "exec:java", "-Dexec.args=" + cluster.follower(1).url());
     // The test kit must not read this.
     maven.environment().put("MAX_WATCHES", "invalid");
     assertThat(Command.output(maven))
         .containsSubsequence(
             "hello", "visits: 1", "done by holder", "cached: [greeting, report, visits]");
-    assertThat(Files.readString(project.resolve("target/surefire-reports/VisitsTest.txt")))
+    assertThat(project.read("target/surefire-reports/VisitsTest.txt"))
         .contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
-    assertThat(Files.readString(ROOT.resolve("docs/testkit.md")))
-        .contains(Files.readString(project.resolve(TEST)));
+    assertThat(Files.readString(ExampleProject.ROOT.resolve("docs/testkit.md")))
+        .contains(project.read(TEST));
   }
 
-  @Test
-  void testKitAddsNoLibraryOrServiceToAnApplication() throws IOException {
-    try (ZipFile jar = new ZipFile(jarOf("testkit").toFile())) {
+  @ParameterizedTest
+  @ValueSource(strings = {"client", "testkit"})
+  void jarAddsNoLibraryOrServiceToAnApplication(String module) throws IOException {
+    try (ZipFile jar = new ZipFile(ExampleProject.jarOf(module).toFile())) {
       assertThat(jar.stream().map(ZipEntry::getName))
           .filteredOn(name -> !name.endsWith("/") && !name.startsWith("io/quorate/"))
-          .allMatch(name -> name.matches("META-INF/.*(MANIFEST|LICENSE|NOTICE).*"));
+          .allMatch(
+              name -> name.matches("module-info.class|META-INF/.*(MANIFEST|LICENSE|NOTICE).*"));
     }
   }
 
-  private static Path jarOf(String module) {
-    return ROOT.resolve(module + "/target/" + module + "-" + Jars.VERSION + ".jar");
-  }
-
-  private static void install(Path repository, String artifact, Path file, String extension)
-      throws IOException {
-    Path folder =
-        Files.createDirectories(repository.resolve("io/quorate/" + artifact + "/" + Jars.VERSION));
-    Files.copy(file, folder.resolve(artifact + "-" + Jars.VERSION + extension));
+  @Test
+  void clientRunsAloneOnTheModulePathAndExportsTwoPackages() {
+    Path jar = ExampleProject.jarOf("client");
+    ModuleDescriptor module =
+        ModuleFinder.of(jar).find("io.quorate.client").orElseThrow().descriptor();
+    assertThat(module.exports())
+        .map(ModuleDescriptor.Exports::source)
+        .containsExactlyInAnyOrder("io.quorate.client", "io.quorate.client.http");
+    Cluster cluster = nodes.processes(ClusterPlan.of(2));
+    String source =
+        ExampleProject.ROOT
+            .resolve("docs/examples/java-client/src/main/java/Example.java")
+            .toString();
+    ProcessBuilder java =
+        new ProcessBuilder(
+            Jars.java(),
+            "-XX:TieredStopAtLevel=1",
+            "-p",
+            jar.toString(),
+            "--add-modules",
+            module.name(),
+            source,
+            cluster.leader().url());
+    assertThat(Command.output(java)).contains("done by holder");
   }
 }
