@@ -16,6 +16,7 @@ COPY charts/pom.xml charts/
 COPY loadgen/pom.xml loadgen/
 COPY cli/pom.xml cli/
 COPY core/src/main/java/io/quorate/core/package-info.java core/src/main/java/io/quorate/core/
+COPY client/src/main/module client/src/main/module
 RUN echo "fetching the libraries: a minute or two" && \
     mvn -B -ntp -Dmaven.test.skip=true -DskipArchives -pl cli -am package && rm -r */target
 COPY core/src/main core/src/main
