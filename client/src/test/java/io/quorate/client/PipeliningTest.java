@@ -246,8 +246,10 @@ final class PipeliningTest {
             },
             callbacks)
         .get();
-    assertThat(node.next().body()).isEqualTo("first");
+    Pending first = node.next();
+    // The JVM's first assertion can take longer than an attempt, so it comes after both requests.
     assertNothingElseIsSent();
+    assertThat(first.body()).isEqualTo("first");
   }
 
   @Test
