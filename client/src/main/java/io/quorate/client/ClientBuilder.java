@@ -5,6 +5,8 @@ import io.quorate.client.http.NodeUrl;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** The settings of a {@link QuorateClient}. */
 public final class ClientBuilder {
@@ -17,6 +19,7 @@ public final class ClientBuilder {
   private Credentials credentials = Credentials.NONE;
   private Duration timeout = Duration.ofSeconds(10);
   private boolean idempotent = true;
+  private @Nullable ClientListener listener;
 
   ClientBuilder(String... urls) {
     nodes = Arrays.stream(String.join(",", urls).split(",", -1)).map(ClientBuilder::parse).toList();
@@ -41,8 +44,8 @@ public final class ClientBuilder {
    * cluster's {@code IDEMPOTENCY_MS}.
    */
   public ClientBuilder timeout(Duration limit) {
-    if (limit.compareTo(MAX_TIMEOUT) > 0 || limit.toMillis() <= 0) {
-      throw new IllegalArgumentException("a timeout is from 1 ms to 5 minutes");
+    if (limit.compareTo(MAX_TIMEOUT) > 0 || limit.compareTo(Duration.ofMillis(1)) < 0) {
+      throw new IllegalArgumentException("a timeout is from 1 ms to 5 minutes, not " + limit);
     }
     timeout = limit;
     return this;
@@ -57,7 +60,14 @@ public final class ClientBuilder {
     return this;
   }
 
+  /** Reports each call and each change of the leader, for metrics and traces. */
+  public ClientBuilder listener(ClientListener observer) {
+    listener = Objects.requireNonNull(observer, "listener");
+    return this;
+  }
+
+  /** The client's threads get the context class loader of the calling thread. */
   public QuorateClient build() {
-    return new QuorateClient(nodes, credentials, timeout, idempotent);
+    return new QuorateClient(nodes, credentials, timeout, idempotent, listener);
   }
 }

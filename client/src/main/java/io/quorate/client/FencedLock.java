@@ -1,5 +1,10 @@
 package io.quorate.client;
 
+import io.quorate.client.lock.LockCalls;
+import io.quorate.client.lock.LockClaim;
+import io.quorate.client.lock.Releaser;
+import io.quorate.client.lock.Renewer;
+import io.quorate.client.lock.Validity;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +48,7 @@ public final class FencedLock implements AutoCloseable {
   }
 
   FencedLock start() {
-    Renewer.start(validity, claim.ttl(), this::renewInTurn);
+    Renewer.start(calls.dispatcher().threads(), validity, claim.ttl(), this::renewInTurn);
     return this;
   }
 
@@ -115,7 +120,7 @@ public final class FencedLock implements AutoCloseable {
             new Revision(
                 result.revision().epoch(),
                 result.revision().version()
-                    - operations.stream().filter(Operation::isWrite).count());
+                    - operations.stream().filter(operation -> operation.item.isWrite()).count());
         validity.extend(sentNanos);
         return result;
       } catch (ConditionFailedException failed) {
@@ -165,7 +170,7 @@ public final class FencedLock implements AutoCloseable {
     if (own.isPresent()) {
       revision = own.get();
     } else {
-      Callbacks.SHARED.executeFirst(validity::end);
+      validity.endSoon();
     }
   }
 

@@ -1,5 +1,6 @@
 package io.quorate.client;
 
+import io.quorate.client.call.Results;
 import io.quorate.client.http.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -32,7 +33,7 @@ public final class KeyValue {
   }
 
   KeyValue(JsonObject json) {
-    this(json, Revision.of(json));
+    this(json, Results.revision(json));
   }
 
   KeyValue(JsonObject json, Revision revision) {

@@ -1,5 +1,12 @@
 package io.quorate.client;
 
+import io.quorate.client.call.Call;
+import io.quorate.client.call.Calls;
+import io.quorate.client.call.Dispatcher;
+import io.quorate.client.call.Retries;
+import io.quorate.client.lock.Releaser;
+import io.quorate.client.lock.Renewer;
+import io.quorate.client.lock.Validity;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
@@ -70,13 +77,15 @@ public final class Lease implements AutoCloseable {
       Quorum quorum,
       Duration timeout) {
     if (!isInRange(ttl)) {
-      throw new IllegalArgumentException("the time to live of a lease is from a second to a year");
+      throw new IllegalArgumentException(
+          "the time to live of a lease is from a second to a year, not " + ttl);
     }
     if (!grace.isZero() && !isInRange(grace)) {
-      throw new IllegalArgumentException("the grace period of a lease is from a second to a year");
+      throw new IllegalArgumentException(
+          "the grace period of a lease is from a second to a year, not " + grace);
     }
     Lease lease = new Lease(calls, dispatcher, key, ttl, grace, quorum, timeout);
-    Renewer.start(lease.validity, ttl, lease::renew);
+    Renewer.start(dispatcher.threads(), lease.validity, ttl, lease::renew);
     return lease;
   }
 
@@ -91,7 +100,12 @@ public final class Lease implements AutoCloseable {
   private Validity create(Retries retries) {
     Operation put = withGrace(Operation.put(key, owner).ttl(ttl)).ifAbsent();
     do {
-      Validity created = new Validity(ttl, System.nanoTime(), /* resumable= */ !grace.isZero());
+      Validity created =
+          new Validity(
+              ttl,
+              System.nanoTime(),
+              /* resumable= */ !grace.isZero(),
+              dispatcher.threads().callbacks());
       revision = dispatcher.run(guarded(put)).revision();
       if (created.remainingNanos() > ttl.toNanos() / 2) {
         return created;
@@ -146,10 +160,6 @@ public final class Lease implements AutoCloseable {
    * @throws ConditionFailedException if the lease has ended
    */
   public WriteResult put(String attachedKey, byte[] value) {
-    if (validity.hasEnded()) {
-      throw new ConditionFailedException(
-          "the lease " + key + " has ended; create a new one", 0, /* leaseMissing= */ true);
-    }
     return dispatcher.run(calls.write(Operation.put(attachedKey, value).lease(this), quorum));
   }
 
@@ -171,7 +181,7 @@ public final class Lease implements AutoCloseable {
         .thenAccept(
             current -> {
               if (!refresh(current)) {
-                Callbacks.SHARED.executeFirst(validity::end);
+                validity.endSoon();
               }
             })
         .whenComplete((ignored, failure) -> endIfDenied(failure));
@@ -183,7 +193,7 @@ public final class Lease implements AutoCloseable {
         && failure.getCause() instanceof RejectedException rejected
         && (rejected.status() == 401 || rejected.status() == 403)
         && !isAlive()) {
-      Callbacks.SHARED.executeFirst(validity::end);
+      validity.endSoon();
     }
   }
 
@@ -206,6 +216,10 @@ public final class Lease implements AutoCloseable {
   @Override
   public void close() {
     releaser.release();
+  }
+
+  boolean hasEnded() {
+    return validity.hasEnded();
   }
 
   Releaser releaser() {

@@ -1,6 +1,5 @@
 package io.quorate.client;
 
-import io.quorate.client.http.JsonObject;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,12 +12,5 @@ import java.util.Optional;
 public record Page(List<KeyValue> entries, Optional<String> next, Revision revision) {
   public Page {
     entries = List.copyOf(entries);
-  }
-
-  static Page of(JsonObject json) {
-    return new Page(
-        json.getObjects("keys").stream().map(KeyValue::new).toList(),
-        Optional.ofNullable(json.getString("next")),
-        Revision.parse(json.getString("revision", "0.0")));
   }
 }

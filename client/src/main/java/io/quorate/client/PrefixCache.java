@@ -1,5 +1,9 @@
 package io.quorate.client;
 
+import io.quorate.client.call.Calls;
+import io.quorate.client.call.PagingIterator;
+import io.quorate.client.watch.WatchFilter;
+import io.quorate.client.watch.Watches;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,7 +70,7 @@ public final class PrefixCache implements AutoCloseable {
   private final Watch watch;
 
   PrefixCache(QuorateClient client, Watches watches, String prefix) {
-    entries = new Entries(after -> client.page(prefix, after, QuorateClient.MAX_PAGE, true));
+    entries = new Entries(after -> client.page(prefix, after, Calls.MAX_PAGE, true));
     watch = watches.loadAndOpen(WatchFilter.prefix(prefix), entries::load, entries::apply);
   }
 

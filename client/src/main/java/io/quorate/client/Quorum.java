@@ -1,7 +1,7 @@
 package io.quorate.client;
 
+import io.quorate.client.call.DecodedResponse;
 import io.quorate.client.http.Request;
-import io.quorate.client.http.Response;
 
 /**
  * How many followers must acknowledge a write, the leader not counted, and optionally in how many
@@ -21,15 +21,6 @@ public final class Quorum {
   public static final Quorum MAJORITY = new Quorum("majority");
 
   public static final Quorum ALL = new Quorum("all");
-
-  /** Precedes the value of {@code w}, which nodes that would ignore zones then refuse. */
-  private static final String ZONED = "zoned:";
-
-  static final String ZONES_UNSUPPORTED =
-      "the leader is of release 1.0 or earlier, which has no zones: upgrade all nodes";
-
-  static final String AUTO_UNSUPPORTED =
-      "the leader is of release 1.1 or earlier, which has no w=auto: upgrade all nodes, or give a number";
 
   private final String parameter;
 
@@ -70,27 +61,10 @@ public final class Quorum {
     return new Quorum(parameter, count);
   }
 
-  /** Whether a release without zones has refused a write because it requested some. */
-  static boolean refusesZones(Response response) {
-    return response.status() == 400 && response.describe().startsWith("w=" + ZONED);
-  }
-
-  /** Whether a write was refused by a release that does not list {@code auto} as a quorum. */
-  static boolean refusesAuto(Response response) {
-    return response.status() == 400
-        && response.describe().startsWith("w=auto:")
-        && !response.describe().contains(", auto");
-  }
-
-  /** Whether a release without zones has confirmed a retry, whose {@code w} it does not check. */
-  static boolean ignoresZones(Response response) {
-    return response.header("ignored-parameters").contains("zones");
-  }
-
   Request applyTo(Request request) {
     if (zones > 0) {
       return request
-          .withParameter("w", ZONED + parameter)
+          .withParameter("w", DecodedResponse.ZONED + parameter)
           .withParameter("zones", Integer.toString(zones));
     }
     return parameter.isEmpty() ? request : request.withParameter("w", parameter);

@@ -1,5 +1,8 @@
 package io.quorate.client;
 
+import io.quorate.client.call.Failures;
+import io.quorate.client.call.Item;
+import io.quorate.client.call.Retries;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -79,12 +82,12 @@ public final class Transaction {
    */
   public void write(Operation operation) {
     checkOpen();
-    Operation.Kind kind = operation.kind();
-    if ((kind != Operation.Kind.PUT && kind != Operation.Kind.DELETE) || operation.hasCondition()) {
+    Item.Kind kind = operation.item.kind();
+    if ((kind != Item.Kind.PUT && kind != Item.Kind.DELETE) || operation.item.hasCondition()) {
       throw new IllegalArgumentException(
           "a transaction takes puts and deletes without conditions; read the key instead");
     }
-    writes.merge(operation.key(), operation, (earlier, later) -> later.replacing(earlier));
+    writes.merge(operation.item.key(), operation, (earlier, later) -> later.replacing(earlier));
   }
 
   private void checkOpen() {
@@ -102,7 +105,7 @@ public final class Transaction {
       } catch (ConflictException conflict) {
         if (!retries.pause()) {
           throw Thread.currentThread().isInterrupted()
-              ? UnavailableException.interrupted()
+              ? Failures.interrupted()
               : new ConditionFailedException(
                   "the transaction had conflicts until its timeout, last on the key "
                       + conflict.key,
@@ -140,7 +143,10 @@ public final class Transaction {
     if (writes.isEmpty() && readRequests <= 1) {
       return; // One request shows one moment.
     }
-    List<Operation> batch = toBatch();
+    execute(toBatch(), quorum);
+  }
+
+  private void execute(List<Operation> batch, Quorum quorum) throws ConflictException {
     try {
       if (!batch.isEmpty()) {
         client.execute(batch, quorum);
@@ -148,9 +154,12 @@ public final class Transaction {
     } catch (ConditionFailedException failed) {
       Operation operation = batch.get(failed.index());
       if (!failed.isLeaseMissing()) {
-        throw new ConflictException(operation.key());
+        throw new ConflictException(operation.item.key());
       }
-      throw failed; // A lease is missing, which no retry would change.
+      // The function may have chosen the lease from a stale read. Otherwise no retry would help.
+      writes.clear();
+      execute(toBatch(), quorum);
+      throw failed;
     }
   }
 
@@ -161,8 +170,7 @@ public final class Transaction {
     reads.forEach(
         (key, read) -> {
           Operation item = writes.get(key);
-          // A separate check distinguishes a conflict from a missing lease.
-          if (item == null || item.hasLease()) {
+          if (item == null) {
             item = Operation.check(key);
           } else {
             unconditional.remove(key);
@@ -171,7 +179,7 @@ public final class Transaction {
         });
     // A refusal names the first failed item. Only a changed revision proves that an attempt whose
     // response was lost can never be applied, so those conditions go first.
-    batch.sort(Comparator.comparing(item -> !item.failsForGood()));
+    batch.sort(Comparator.comparing(operation -> !operation.item.failsForGood()));
     batch.addAll(unconditional.values());
     return batch;
   }

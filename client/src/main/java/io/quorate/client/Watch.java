@@ -1,5 +1,6 @@
 package io.quorate.client;
 
+import io.quorate.client.watch.Subscription;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -34,7 +35,7 @@ public final class Watch implements AutoCloseable {
    * RejectedException}, or what the listener has thrown.
    */
   public CompletableFuture<Void> done() {
-    return subscription.done.copy();
+    return subscription.done.newFuture();
   }
 
   /** Ends the watch. A call of the listener that has begun may still be running. */

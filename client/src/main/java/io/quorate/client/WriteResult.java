@@ -1,7 +1,5 @@
 package io.quorate.client;
 
-import io.quorate.client.http.JsonObject;
-
 /**
  * A confirmed write.
  *
@@ -9,9 +7,4 @@ import io.quorate.client.http.JsonObject;
  * @param acks how many followers had the write when it was confirmed
  * @param required the quorum that applied
  */
-public record WriteResult(Revision revision, int acks, int required) {
-  static WriteResult of(JsonObject json) {
-    return new WriteResult(
-        Revision.of(json), (int) json.getLong("acks", 0), (int) json.getLong("required", 0));
-  }
-}
+public record WriteResult(Revision revision, int acks, int required) {}

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.client.ManualNode.Pending;
 import io.quorate.client.http.Pipelines;
 import io.quorate.client.http.Threads;
+import io.quorate.client.thread.Callbacks;
+import io.quorate.client.thread.ClientThreads;
 import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
@@ -42,8 +44,8 @@ final class PipeliningTest {
 
   @AfterEach
   void close() throws IOException {
+    node.close(); // first, because the client would wait for its requests in flight
     client.close();
-    node.close();
   }
 
   /** Makes the calls before the client has a route, so that they are sent together. */
@@ -235,16 +237,19 @@ final class PipeliningTest {
 
   @Test
   void writesOfCallbacksOnDifferentThreadsKeepTheirOrder() throws Exception {
+    Callbacks callbacks = new ClientThreads().callbacks();
     Runnable second = () -> async.put("k", "second");
     CompletableFuture.runAsync(
             () -> {
               async.put("k", "first");
-              CompletableFuture.runAsync(second, Callbacks.SHARED).join();
+              CompletableFuture.runAsync(second, callbacks).join();
             },
-            Callbacks.SHARED)
+            callbacks)
         .get();
-    assertThat(node.next().body()).isEqualTo("first");
+    Pending first = node.next();
+    // The JVM's first assertion can take longer than an attempt, so it comes after both requests.
     assertNothingElseIsSent();
+    assertThat(first.body()).isEqualTo("first");
   }
 
   @Test
@@ -296,10 +301,11 @@ final class PipeliningTest {
 
   @Test
   void blockedCallbacksDoNotHoldUpOthers() throws Exception {
+    Callbacks callbacks = new ClientThreads().callbacks();
     CountDownLatch running = new CountDownLatch(100);
     CompletableFuture<Void> released = new CompletableFuture<>();
     for (int i = 0; i < 100; i++) {
-      Callbacks.SHARED.execute(
+      callbacks.execute(
           () -> {
             running.countDown();
             released.join();
@@ -314,7 +320,11 @@ final class PipeliningTest {
     var sent = async.put("k", "v");
     var waiting = async.put("k", "v");
     Pending request = node.next();
-    client.close();
+    Thread closing = new Thread(client::close);
+    closing.start();
+    while (closing.getState() != Thread.State.TIMED_WAITING) {
+      Thread.onSpinWait();
+    }
     request.confirm();
     assertThat(sent.join().acks()).isOne();
     assertThatThrownBy(waiting::join).hasRootCauseMessage("the client is closed");

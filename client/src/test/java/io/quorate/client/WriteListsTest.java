@@ -27,15 +27,15 @@ final class WriteListsTest {
 
   WriteListsTest() throws IOException {
     node = new ManualNode();
-    node.features += ",'transactions':true,'write_lists':true";
+    node.features = node.features.concat(",'transactions':true,'write_lists':true");
     client = QuorateClient.connect(node.url());
     async = client.async();
   }
 
   @AfterEach
   void close() throws IOException {
+    node.close(); // first, because the client would wait for its requests in flight
     client.close();
-    node.close();
   }
 
   /** Makes the calls behind a batch of their keys, so that all of them start when that ends. */

@@ -4,8 +4,10 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.BlockingDeque;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -23,6 +25,11 @@ final class Endpoint {
   private final NodeUrl url;
   private final Resolver resolver;
   private final BlockingDeque<Connection> idle = new LinkedBlockingDeque<>(MAX_IDLE);
+
+  /** The blocking connections that are open, idle or not. */
+  private final Set<Connection> open = ConcurrentHashMap.newKeySet();
+
+  private volatile boolean aborted;
   private final AtomicInteger failures = new AtomicInteger();
   private volatile boolean pipelining;
 
@@ -134,6 +141,25 @@ final class Endpoint {
 
   void closeIdle() {
     for (Connection connection = idle.poll(); connection != null; connection = idle.poll()) {
+      connection.close();
+    }
+  }
+
+  void onOpened(Connection connection) {
+    open.add(connection);
+    if (aborted) {
+      connection.close();
+    }
+  }
+
+  void onClosed(Connection connection) {
+    open.remove(connection);
+  }
+
+  /** Closes all blocking connections, and any that are opened later. */
+  void abort() {
+    aborted = true;
+    for (Connection connection : open) {
       connection.close();
     }
   }
