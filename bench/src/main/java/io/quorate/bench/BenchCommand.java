@@ -1,5 +1,6 @@
 package io.quorate.bench;
 
+import io.quorate.bench.peers.RealDisk;
 import io.quorate.bench.results.Machine;
 import io.quorate.bench.results.Results;
 import io.quorate.bench.results.Row;
@@ -34,11 +35,10 @@ import picocli.CommandLine.Option;
 /** Measures the rows of the table. */
 @Command(
     description = {
-      "Measures all published figures, and those of alternatives such as Redis.",
-      "Measures Quorate side by side with bare Netty, nginx, Redis, Valkey, etcd and PostgreSQL on this"
-          + " machine, and by itself, and compares every figure with its target. Uses wrk,"
-          + " redis-server, valkey-server, nginx, etcd, postgres and strace; a row whose tool is missing is"
-          + " skipped.",
+      "Measures all published figures, and those of alternatives such as Valkey.",
+      "Measures Quorate side by side with Valkey, etcd, nginx and bare Netty on this machine, and by"
+          + " itself, and compares every figure with its target. Uses wrk, valkey-server, etcd, nginx and"
+          + " openssl; a row whose tool is missing is skipped.",
       "Sends to loopback only, and stops every process it starts. The machine should be idle.",
       "Exit status: 0 when every row was measured or skipped for a missing tool, whatever the"
           + " verdicts; 1 when a measurement failed or was stopped, 2 for bad input.",
@@ -115,16 +115,25 @@ final class BenchCommand extends LoadCommand {
   private int table(Bench bench, Set<Row> requested, Path directory, String date, String typed)
       throws CommandException {
     Map<String, String> tools = Versions.of(bench);
+    String commit = Versions.commit(bench, sources());
+    if (!Versions.isCleanCommit(commit)) {
+      bench.printProgress("the commit is " + commit + ", so these results cannot be published");
+    }
+    double fsyncMillis = RealDisk.fsyncMillis(directory);
     Results results = new Results(context().out());
     Table.measure(Table.experiments(sources()), bench, requested, results);
     Run run =
         new Run(
             typed,
             date,
+            commit,
             bench.plan().rounds(),
             bench.plan().turn().toSeconds(),
+            bench.plan().largeStoreKeys(),
+            fsyncMillis,
             Machine.here(),
             tools,
+            results.warmUps(),
             results.all());
     String markdown = MarkdownReport.of(run);
     write(directory.resolve("bench.json"), JsonReport.of(run));
@@ -165,10 +174,10 @@ final class BenchCommand extends LoadCommand {
       Row named =
           Arrays.stream(Row.values()).filter(row -> row.id().equals(name)).findFirst().orElse(null);
       if (named == null) {
-        throw CommandException.flag(
-            "--only",
-            name,
-            "one or more of "
+        throw CommandException.badUsage(
+            "--only: this release has no row '"
+                + name
+                + "'; its rows are "
                 + Arrays.stream(Row.values()).map(Row::id).collect(Collectors.joining(", ")));
       }
       rows.add(named);
@@ -182,7 +191,7 @@ final class BenchCommand extends LoadCommand {
     return jar.resolve("../../..").normalize();
   }
 
-  /** Runs first, so that no hours are spent on results that cannot be written. */
+  /** Runs first, so that no time is spent on results that cannot be written. */
   private static void createDirectory(Path directory) throws CommandException {
     try {
       AtomicFile.createDirectories(directory);

@@ -30,6 +30,6 @@ final class JsonReport {
       json.put("median", figure.median()).put("least", figure.min()).put("most", figure.max());
       json.putPOJO("samples", figure.values());
     }
-    return json.putPOJO("target", row.target());
+    return json.putPOJO("target", row.target()).putPOJO("operands", result.operands());
   }
 }

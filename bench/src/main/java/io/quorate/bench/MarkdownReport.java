@@ -13,7 +13,8 @@ final class MarkdownReport {
 
   static String of(Run run) {
     StringBuilder text = new StringBuilder();
-    text.append("`").append(run.command()).append("`, ").append(run.date()).append("\n\n");
+    text.append("`").append(run.command()).append("`, ").append(run.date());
+    text.append(", commit ").append(run.commit()).append("\n\n");
     text.append(run.machine().described()).append("; leader, followers and client share it.\n");
     text.append(tools(run)).append("\n");
     text.append(

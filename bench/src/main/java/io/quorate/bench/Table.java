@@ -3,33 +3,19 @@ package io.quorate.bench;
 import io.quorate.bench.results.Result;
 import io.quorate.bench.results.Results;
 import io.quorate.bench.results.Row;
-import io.quorate.bench.rows.AccessRows;
-import io.quorate.bench.rows.AllocationRows;
 import io.quorate.bench.rows.ApplicationRows;
-import io.quorate.bench.rows.CatchUpRows;
+import io.quorate.bench.rows.BareWriteRow;
 import io.quorate.bench.rows.ColdStartRow;
-import io.quorate.bench.rows.CrowdRows;
-import io.quorate.bench.rows.DelayRows;
-import io.quorate.bench.rows.DelayedPutRow;
-import io.quorate.bench.rows.EtcdRows;
 import io.quorate.bench.rows.Experiment;
 import io.quorate.bench.rows.FailoverRatioRows;
 import io.quorate.bench.rows.FailoverRows;
-import io.quorate.bench.rows.FreshRows;
-import io.quorate.bench.rows.FsyncRows;
 import io.quorate.bench.rows.HeapRow;
 import io.quorate.bench.rows.IdleRows;
 import io.quorate.bench.rows.LargeStoreRows;
-import io.quorate.bench.rows.LoopsRow;
-import io.quorate.bench.rows.OpenLoopRow;
-import io.quorate.bench.rows.PostgresRow;
-import io.quorate.bench.rows.ReadLeaseRow;
 import io.quorate.bench.rows.ReadRows;
 import io.quorate.bench.rows.RestartRows;
 import io.quorate.bench.rows.RoundTripRows;
-import io.quorate.bench.rows.SystemCallRow;
-import io.quorate.bench.rows.ValkeyRows;
-import io.quorate.bench.rows.WriteRows;
+import io.quorate.bench.rows.TlsRows;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Tool;
 import io.quorate.bench.tools.ToolOutput;
@@ -53,30 +39,16 @@ public final class Table {
   public static List<Experiment> experiments(Path root) {
     return List.of(
         new ReadRows(),
-        new AccessRows(root.resolve("docker/certificates")),
-        new LoopsRow(),
-        new WriteRows(),
-        new FreshRows(root.resolve("cli/src/main/archive/lib/train")),
-        new DelayedPutRow(),
-        new OpenLoopRow(),
-        new CrowdRows(),
-        new DelayRows(),
-        new AllocationRows(root.resolve("jmh/target/benchmarks.jar")),
-        new SystemCallRow(),
+        new TlsRows(root.resolve("docker/certificates")),
+        new BareWriteRow(),
         new IdleRows(),
         new ColdStartRow(),
         new HeapRow(),
-        new ReadLeaseRow(),
         new FailoverRows(),
         new FailoverRatioRows(),
         new RoundTripRows(),
         new ApplicationRows(),
-        new ValkeyRows(),
-        new FsyncRows(),
-        new EtcdRows(),
-        new PostgresRow(),
         new RestartRows(),
-        new CatchUpRows(),
         new LargeStoreRows());
   }
 

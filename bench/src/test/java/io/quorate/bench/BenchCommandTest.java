@@ -49,7 +49,7 @@ final class BenchCommandTest {
         "--rounds 0",
         "--rounds many",
         "--only nothing",
-        "--only get,,put-1",
+        "--only get,,put-bare",
         "--only get --scaling",
         "--scaling --rounds 3",
         "--no-such-flag",
@@ -64,9 +64,10 @@ final class BenchCommandTest {
   }
 
   @Test
-  void errorForAnUnknownRowListsAllRows() {
-    assertThat(run("--only", "gets")).isEqualTo(ExitStatus.BAD_USAGE);
+  void errorForADroppedRowListsAllRowsInOneLine() {
+    assertThat(run("--only", "get,put-1")).isEqualTo(ExitStatus.BAD_USAGE);
     String error = err.toString(StandardCharsets.UTF_8);
+    assertThat(error).hasLineCount(1).contains("no row 'put-1'");
     for (Row row : Row.values()) {
       assertThat(error).contains(row.id());
     }
@@ -82,7 +83,7 @@ final class BenchCommandTest {
   @Test
   void helpNamesTheTools() {
     assertThat(run("--help")).isZero();
-    assertThat(out.toString(StandardCharsets.UTF_8)).contains("wrk", "redis-server", "--scaling");
+    assertThat(out.toString(StandardCharsets.UTF_8)).contains("wrk", "valkey-server", "--scaling");
   }
 
   @Test

@@ -1,12 +1,9 @@
 package io.quorate.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.bench.rows.DelayRows;
 import io.quorate.bench.tools.WrkReport;
 import io.quorate.command.CommandException;
-import io.quorate.loadgen.client.NodeStatus.DelayError;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -15,8 +12,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** An incomplete measurement gives no figure. */
 final class IncompleteMeasurementTest {
   private static final WrkReport REPORT = new WrkReport(100, 200, 300);
-  private static final DelayError MEASURED = new DelayError(1, 10, 20, 30);
-  private static final DelayError EMPTY = new DelayError(0, 0, 0, 0);
 
   @Test
   void failedCurveKeepsItsPointsAndReportsWhereItFailed() {
@@ -43,14 +38,5 @@ final class IncompleteMeasurementTest {
     assertThat(directory.resolve("scaling-keys.svg")).isNotEmptyFile();
     assertThat(ScalingReport.markdown(curves)).contains("| 10 | - | - | - | - |", "it broke");
     assertThat(ScalingReport.json(curves)).contains("it broke");
-  }
-
-  @Test
-  void delayErrorsMustCoverAllFollowers() throws Exception {
-    DelayRows.requireAll(List.of(MEASURED, MEASURED), 2);
-    assertThatThrownBy(() -> DelayRows.requireAll(List.of(MEASURED), 2))
-        .hasMessageContaining("only 1 of 2");
-    assertThatThrownBy(() -> DelayRows.requireAll(List.of(MEASURED, EMPTY), 2))
-        .hasMessageContaining("only 1 of 2");
   }
 }

@@ -19,14 +19,18 @@ final class ReportTest {
       new Run(
           "./quorate bench --rounds 3",
           "2026-11-22T20:00:00Z",
+          "0123456789ab",
           3,
           5,
+          3_000_000,
+          0.2,
           new Machine(2, "Linux 6.1", "a processor", "a virtual machine 17"),
           Map.of("wrk", "4.1.0"),
+          List.of(),
           List.of(
               Result.measured(Row.GET, Samples.of(0.9, 0.99, 1.2), "99,000 / 100,000 requests/s"),
-              Result.measured(Row.PUT_P99, Samples.of(7.5), "at 15,000 writes/s"),
-              Result.measured(Row.PUT_GET, Samples.of(0.4), "40,000 / 100,000 requests/s"),
+              Result.measured(Row.COLD_START, Samples.of(7.5), "one start"),
+              Result.measured(Row.LARGE_RATE, Samples.of(0.4), "40,000 / 100,000 keys/s"),
               Result.skipped(Row.GET_NGINX, "nginx is not installed")));
 
   @Test
@@ -35,10 +39,10 @@ final class ReportTest {
         .contains(
             "| GET / bare Netty | 0.990 (0.900 to 1.20) | ≥ 0.930 | ≥ 1.00 | met"
                 + " | 99,000 / 100,000 requests/s |",
-            "| p99 of PUT `w=1` at half of capacity, open loop | 7.50 ms | ≤ 3.00 ms | ≤ 2.00 ms"
-                + " | not met | at 15,000 writes/s |",
-            "| PUT `w=1` / GET of the same node | 0.400 | - | - | reported"
-                + " | 40,000 / 100,000 requests/s |",
+            "| cold start to ready, one node alone | 7.50 s | ≤ 1.50 s | ≤ 0.500 s"
+                + " | not met | one start |",
+            "| large store: write rate / Valkey | 0.400 | - | - | reported"
+                + " | 40,000 / 100,000 keys/s |",
             "| GET / nginx `return 200` | - | ≥ 1.00 | ≥ 1.15 | skipped"
                 + " | nginx is not installed |");
   }
@@ -47,7 +51,7 @@ final class ReportTest {
   void markdownStatesCommandMachineAndDate() {
     assertThat(MarkdownReport.of(RUN))
         .contains(
-            "`./quorate bench --rounds 3`, 2026-11-22T20:00:00Z",
+            "`./quorate bench --rounds 3`, 2026-11-22T20:00:00Z, commit 0123456789ab",
             "2 cores (a processor), Linux 6.1, a virtual machine 17",
             "wrk 4.1.0.",
             "Medians of 3 rounds, in turns of 5 s");
@@ -73,8 +77,8 @@ final class ReportTest {
   void progressLineShowsTheWholeResult() {
     assertThat(TableText.line(RUN.results().get(1)))
         .isEqualTo(
-            "p99 of PUT w=1 at half of capacity, open loop: 7.50 ms (-), least ≤ 3.00 ms,"
-                + " aim ≤ 2.00 ms: not met; at 15,000 writes/s");
+            "cold start to ready, one node alone: 7.50 s (-), least ≤ 1.50 s,"
+                + " aim ≤ 0.500 s: not met; one start");
     assertThat(TableText.line(RUN.results().get(3)))
         .isEqualTo("GET / nginx return 200: skipped: nginx is not installed");
   }

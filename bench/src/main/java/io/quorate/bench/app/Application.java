@@ -10,6 +10,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.IntStream;
 import site.ycsb.WorkloadException;
@@ -23,26 +25,53 @@ public final class Application implements AutoCloseable {
   private static final int THREADS = 32;
   private static final List<String> ASYNC_KEYS =
       IntStream.range(0, 512).mapToObj(key -> "async/" + key).toList();
-  private static final byte[] ASYNC_VALUE = new byte[64];
+  private static final List<String> SAME_KEY = Collections.nCopies(ASYNC_KEYS.size(), "one-key");
+  private static final byte[] VALUE = new byte[64];
+  private static final Duration LOCK_HOLD = Duration.ofMillis(1);
+  private static final int SCAN_THREADS = 8;
+  private static final int SCAN_RECORDS = 50;
 
-  /** The systems that are compared. */
+  /** The clients that are compared. */
   public enum Store {
-    QUORATE,
-    VALKEY,
-    ETCD
+    QUORATE("Quorate"),
+    JEDIS("Valkey (Jedis)"),
+    LETTUCE("Valkey (Lettuce)"),
+    JETCD("etcd (jetcd)");
+
+    private final String label;
+
+    Store(String label) {
+      this.label = label;
+    }
+
+    /** The system and its client, as reports name them. */
+    public String label() {
+      return label;
+    }
   }
 
-  /** What the application does. */
+  /**
+   * What the application does. Loads up to {@code ALONE} need a {@link DataClient}, the others a
+   * {@link CoordinationClient}.
+   */
   public enum Load {
     YCSB_A,
     YCSB_B,
-    ASYNC_PUTS
+    ASYNC_PUTS,
+    ONE_KEY,
+    COUNTER,
+    ALONE,
+    LOCK,
+    TRANSFER,
+    SCAN,
+    WATCH
   }
 
   private final ExecutorService pool = Executors.newFixedThreadPool(THREADS);
   private final StoreClient store;
   private final Ycsb halfReads;
   private final Ycsb mostlyReads;
+  private final AtomicInteger lockHolders = new AtomicInteger();
 
   Application(StoreClient store) throws WorkloadException {
     this.store = store;
@@ -71,8 +100,9 @@ public final class Application implements AutoCloseable {
   private static StoreClient connect(Store store, int port) {
     return switch (store) {
       case QUORATE -> new QuorateStore(port);
-      case VALKEY -> new ValkeyStore(port);
-      case ETCD -> new EtcdStore(port);
+      case JEDIS -> new JedisStore(port);
+      case LETTUCE -> new LettuceStore(port);
+      case JETCD -> new EtcdStore(port);
     };
   }
 
@@ -85,10 +115,64 @@ public final class Application implements AutoCloseable {
     return switch (load) {
       case YCSB_A -> repeat(THREADS, length, halfReads::runOperation);
       case YCSB_B -> repeat(THREADS, length, mostlyReads::runOperation);
-      case ASYNC_PUTS ->
-          ASYNC_KEYS.size()
-              * repeat(1, length, () -> store.putConcurrently(ASYNC_KEYS, ASYNC_VALUE));
+      case ASYNC_PUTS -> asynchronousPuts(ASYNC_KEYS, length);
+      case ONE_KEY -> asynchronousPuts(SAME_KEY, length);
+      case COUNTER -> repeat(THREADS, length, () -> data().increment("counter"));
+      case ALONE -> repeat(1, length, () -> store.put("alone", VALUE));
+      case LOCK -> repeat(THREADS, length, () -> coordination().withLock("lock", this::holdLock));
+      case TRANSFER -> transfers(length);
+      case SCAN -> repeat(SCAN_THREADS, length, this::scan);
+      case WATCH -> watchedPuts(length);
     };
+  }
+
+  private DataClient data() {
+    return (DataClient) store;
+  }
+
+  private CoordinationClient coordination() {
+    return (CoordinationClient) store;
+  }
+
+  private double asynchronousPuts(List<String> keys, Duration length)
+      throws ExecutionException, InterruptedException {
+    return keys.size() * repeat(1, length, () -> data().putConcurrently(keys, VALUE));
+  }
+
+  private void holdLock() {
+    if (lockHolders.incrementAndGet() > 1) {
+      throw new IllegalStateException("the lock has two holders");
+    }
+    try {
+      Thread.sleep(LOCK_HOLD.toMillis());
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    }
+    lockHolders.decrementAndGet();
+  }
+
+  private double transfers(Duration length) throws ExecutionException, InterruptedException {
+    Accounts accounts = new Accounts(coordination());
+    double perSecond = repeat(THREADS, length, accounts::transfer);
+    accounts.requireSameTotal();
+    return perSecond;
+  }
+
+  /**
+   * YCSB's keys are {@code user} and a hash below 9.3e18, so hundreds follow each of these starts.
+   */
+  private void scan() {
+    String from = "user" + ThreadLocalRandom.current().nextInt(100, 850);
+    int records = coordination().scan("user", from, SCAN_RECORDS);
+    if (records != SCAN_RECORDS) {
+      throw new IllegalStateException("a scan returned " + records + " records");
+    }
+  }
+
+  private double watchedPuts(Duration length) throws ExecutionException, InterruptedException {
+    try (WatchedKey key = WatchedKey.open(coordination())) {
+      return repeat(1, length, key::put);
+    }
   }
 
   private double repeat(int threads, Duration length, Runnable step)

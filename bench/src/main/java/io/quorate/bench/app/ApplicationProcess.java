@@ -1,7 +1,6 @@
 package io.quorate.bench.app;
 
 import io.quorate.bench.tools.Bench;
-import io.quorate.charts.EnumNames;
 import io.quorate.command.CommandException;
 import io.quorate.loadgen.cluster.NodeProcess;
 import io.quorate.loadgen.process.Launcher;
@@ -31,13 +30,15 @@ public final class ApplicationProcess implements AutoCloseable {
   public ApplicationProcess(Bench bench, Application.Store store, int port)
       throws CommandException {
     this.bench = bench;
-    name = "the client of " + EnumNames.of(store);
+    name = "the client of " + store.label();
     List<String> command =
         List.of(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-Xmx1g",
             "-Xlog:disable",
             "-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider",
+            // Lettuce cannot connect if it finds both epoll and io_uring.
+            "-Dio.lettuce.core.iouring=false",
             "-cp",
             System.getProperty("java.class.path"),
             Application.class.getName(),

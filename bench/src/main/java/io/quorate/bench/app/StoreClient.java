@@ -1,7 +1,5 @@
 package io.quorate.bench.app;
 
-import java.util.List;
-
 /** A store through its own Java client. Thread-safe; a failure is an unchecked exception. */
 interface StoreClient {
   /** Returns once the leader and a follower have the write. */
@@ -9,7 +7,4 @@ interface StoreClient {
 
   /** Reads a key that must exist. */
   byte[] get(String key);
-
-  /** Sends a separate write for each key without waiting, then waits for them all. */
-  void putConcurrently(List<String> keys, byte[] value);
 }

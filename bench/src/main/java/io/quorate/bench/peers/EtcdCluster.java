@@ -3,7 +3,6 @@ package io.quorate.bench.peers;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Tool;
-import io.quorate.bench.tools.Wrk;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Request;
 import io.quorate.command.CommandException;
@@ -167,41 +166,6 @@ public final class EtcdCluster implements KillableCluster {
   @Override
   public void restart(int server) throws CommandException {
     servers.set(server, run(server));
-  }
-
-  /** How a client talks to a member. */
-  public enum Api {
-    /** The native protocol. */
-    GRPC,
-    /** HTTP with JSON, which each member translates. */
-    GATEWAY
-  }
-
-  /** The port of the member that confirms the most writes: the leader saves one hop. */
-  public int fastest(Bench bench) throws CommandException {
-    int fastest = 0;
-    double max = 0;
-    for (NodeUrl member : members) {
-      double perSecond = puts(bench, member.port(), Api.GRPC, Duration.ofSeconds(1));
-      if (perSecond > max) {
-        max = perSecond;
-        fastest = member.port();
-      }
-    }
-    return fastest;
-  }
-
-  /** Writes 64 bytes to the default keys, and returns the writes confirmed per second. */
-  public static double puts(Bench bench, int port, Api api, Duration length)
-      throws CommandException {
-    ClosedLoopClient.Load load =
-        switch (api) {
-          case GRPC -> EtcdGrpcClient.run(bench, port, Wrk.CONNECTIONS, length);
-          case GATEWAY ->
-              ClosedLoopClient.run(
-                  bench, "etcd", port, HttpWrites.toGateway(port), Wrk.CONNECTIONS, length);
-        };
-    return load.perSecond();
   }
 
   @Override

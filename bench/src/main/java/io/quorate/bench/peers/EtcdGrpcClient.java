@@ -50,7 +50,7 @@ final class EtcdGrpcClient {
   private final CompletableFuture<Optional<String>> done = new CompletableFuture<>();
 
   private long startNanos;
-  private double seconds;
+
   private int inFlight;
 
   private EtcdGrpcClient(int port, Duration maxPause, Duration length) {
@@ -84,24 +84,12 @@ final class EtcdGrpcClient {
   }
 
   /**
-   * Loads a member for {@code length}, and lets the last calls end.
+   * Loads a member for {@code length}, with a random pause before each call, and returns the
+   * latencies in nanoseconds.
    *
    * @throws CommandException when a call failed or did not end, or the user requested a stop
    */
-  static ClosedLoopClient.Load run(Bench bench, int port, int connections, Duration length)
-      throws CommandException {
-    EtcdGrpcClient calls = complete(bench, port, connections, Duration.ZERO, length);
-    return new ClosedLoopClient.Load(calls.latencies.getTotalCount(), calls.seconds);
-  }
-
-  /** As {@link #run}, with a random pause before each call. Returns latencies in nanoseconds. */
   static Histogram time(Bench bench, int port, int connections, Duration maxPause, Duration length)
-      throws CommandException {
-    return complete(bench, port, connections, maxPause, length).latencies;
-  }
-
-  private static EtcdGrpcClient complete(
-      Bench bench, int port, int connections, Duration maxPause, Duration length)
       throws CommandException {
     EventLoopGroup group = SingleEventLoop.start("etcd-calls");
     try {
@@ -117,7 +105,7 @@ final class EtcdGrpcClient {
       String late = "etcd left calls without a response for " + RESPONSE_TIMEOUT.toSeconds() + " s";
       bench.await(calls.done::isDone, length.plus(RESPONSE_TIMEOUT), POLL, late);
       calls.requireSuccess();
-      return calls;
+      return calls.latencies;
     } finally {
       group
           .shutdownGracefully(0, RESPONSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
@@ -148,7 +136,7 @@ final class EtcdGrpcClient {
     }
     inFlight--;
     if (inFlight == 0) {
-      seconds = (nowNanos - startNanos) / 1e9;
+
       done.complete(Optional.empty());
     }
   }

@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
@@ -40,10 +41,16 @@ public final class HttpWrites implements Protocol {
   public static LargeLoad.Dialect dialect(int port) {
     return new LargeLoad.Dialect() {
       @Override
-      public String batch(List<String> keys, String value, int quorum) {
+      public String batch(Map<String, String> values, int quorum) {
         String items =
-            keys.stream()
-                .map(key -> "{\"op\":\"put\",\"key\":\"" + key + "\",\"value\":\"" + value + "\"}")
+            values.entrySet().stream()
+                .map(
+                    put ->
+                        "{\"op\":\"put\",\"key\":\""
+                            + put.getKey()
+                            + "\",\"value\":\""
+                            + put.getValue()
+                            + "\"}")
                 .collect(Collectors.joining(",", "[", "]"));
         return request(
             "POST /v1/batch?w=" + quorum, port, "Content-Type: application/json\r\n", items);
@@ -56,13 +63,7 @@ public final class HttpWrites implements Protocol {
     };
   }
 
-  /** Writes of 64 bytes to the gateway of etcd, which accepts them as JSON with Base64. */
-  static HttpWrites toGateway(int port) {
-    return new HttpWrites(
-        Requests.forKeys(key -> request("POST /v3/kv/put", port, gatewayPut(key))));
-  }
-
-  /** A write of 64 bytes, in the gateway's format. */
+  /** A write of 64 bytes, in the format of etcd's HTTP gateway. */
   static String gatewayPut(String key) {
     return "{\"key\":\"" + base64(key) + "\",\"value\":\"" + base64("x".repeat(64)) + "\"}";
   }

@@ -36,17 +36,13 @@ public final class KillableNodes implements KillableCluster {
    * Starts the nodes.
    *
    * @param data where each node creates its own directory
-   * @param variables additional environment variables of every node
    */
-  public static KillableNodes start(
-      Bench bench, int followers, Path data, Map<String, String> variables)
-      throws CommandException {
-    return start(bench, followers, data, variables, Network.LOOPBACK);
+  public static KillableNodes start(Bench bench, int followers, Path data) throws CommandException {
+    return start(bench, followers, data, Network.LOOPBACK);
   }
 
   /** Starts nodes that reach each other through this network. */
-  public static KillableNodes start(
-      Bench bench, int followers, Path data, Map<String, String> variables, Network network)
+  public static KillableNodes start(Bench bench, int followers, Path data, Network network)
       throws CommandException {
     List<Network.Endpoint> endpoints = network.endpoints(followers + 1);
     String urls =
@@ -56,7 +52,7 @@ public final class KillableNodes implements KillableCluster {
     KillableNodes started = new KillableNodes(bench);
     try {
       for (int at = 0; at <= followers; at++) {
-        Map<String, String> all = new HashMap<>(variables);
+        Map<String, String> all = new HashMap<>();
         NodeUrl bound = endpoints.get(at).bound();
         all.put("CLUSTER_URLS", urls);
         all.put("NODE_URL", endpoints.get(at).advertised().toString());

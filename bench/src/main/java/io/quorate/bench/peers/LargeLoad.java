@@ -6,22 +6,28 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.PrimitiveIterator;
+import java.util.SplittableRandom;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One client writes many keys several times over, in batches and in a scattered order. Meanwhile a
- * second one writes single keys, and a third reads them.
+ * One client writes many keys several times over, in batches and in a scattered order. Each write
+ * has a new random length, which is the same for every store. Meanwhile a second one writes single
+ * keys, and a third reads them.
  */
 public final class LargeLoad {
   public static final int BATCH_KEYS = 500;
   public static final int PASSES = 3;
-  public static final int VALUE_BYTES = 100;
 
+  private static final int MIN_VALUE_BYTES = 50;
+  private static final int MAX_VALUE_BYTES = 150;
+  private static final int PROBE_BYTES = 100;
   private static final int QUORUM = 1;
   private static final Duration PROBE_PAUSE = Duration.ofMillis(2);
 
@@ -32,15 +38,15 @@ public final class LargeLoad {
 
   /** The requests of a store. */
   public interface Dialect {
-    /** Writes the value to all these keys at once. */
-    String batch(List<String> keys, String value, int quorum);
+    /** Writes all these keys at once. */
+    String batch(Map<String, String> values, int quorum);
 
     /** Reads a key; null if reads are not checked. */
     @Nullable String read(String key);
   }
 
   /** The result of a load. */
-  public record Outcome(double keysPerSecond, double longestWriteSeconds, long reads) {}
+  public record Outcome(double keysPerSecond, double longestWriteSeconds) {}
 
   /**
    * Loads the store.
@@ -50,7 +56,7 @@ public final class LargeLoad {
    */
   public static Outcome run(Bench bench, ReplicatedStore store, Dialect dialect, long keys)
       throws CommandException {
-    Supplier<Protocol> protocols = () -> store.writes().of(QUORUM, VALUE_BYTES);
+    Supplier<Protocol> protocols = () -> store.writes().of(QUORUM, PROBE_BYTES);
     ByteBuffer write = protocols.get().requests().get(0);
     String read = dialect.read(Requests.keys().findFirst().orElseThrow());
     try (ThreadedClient batches = new ThreadedClient(bench, store.name(), store.port());
@@ -71,10 +77,9 @@ public final class LargeLoad {
           () -> numbers.hasNext() ? batch(dialect, numbers.nextLong(), keys) : null);
       batches.await();
       double seconds = (System.nanoTime() - startNanos) / 1e9;
-      return new Outcome(
-          PASSES * keys / seconds,
-          writer.stop().getMaxValue() / 1e9,
-          reader.stop().getTotalCount());
+      Outcome outcome = new Outcome(PASSES * keys / seconds, writer.stop().getMaxValue() / 1e9);
+      reader.stop(); // throws if a read has failed
+      return outcome;
     }
   }
 
@@ -86,11 +91,19 @@ public final class LargeLoad {
   }
 
   private static ByteBuffer batch(Dialect dialect, long number, long keys) {
-    long first = number * BATCH_KEYS;
-    String value = Character.toString('a' + (int) (first / keys)).repeat(VALUE_BYTES);
-    List<String> names =
-        LongStream.range(first, first + BATCH_KEYS).mapToObj(each -> key(each, keys)).toList();
-    return encode(dialect.batch(names, value, QUORUM));
+    Map<String, String> values = new LinkedHashMap<>();
+    for (long write = number * BATCH_KEYS; write < (number + 1) * BATCH_KEYS; write++) {
+      values.put(key(write, keys), value(write, keys));
+    }
+    return encode(dialect.batch(values, QUORUM));
+  }
+
+  /**
+   * The value of the write with this number: its pass's letter, repeated a random number of times.
+   */
+  static String value(long number, long keys) {
+    int bytes = new SplittableRandom(number).nextInt(MIN_VALUE_BYTES, MAX_VALUE_BYTES + 1);
+    return Character.toString('a' + (int) (number / keys)).repeat(bytes);
   }
 
   /** The key of the write with this number: twelve bytes, for up to a hundred million keys. */

@@ -6,14 +6,12 @@ import io.quorate.bench.results.Row;
 import io.quorate.bench.results.Series;
 import io.quorate.command.CommandException;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Facts about the disk that is measured. */
@@ -77,14 +75,5 @@ public final class RealDisk {
       throw CommandException.failed("cannot fsync " + file + ": " + failed);
     }
     return millis.samples().median();
-  }
-
-  /** The sizes of all files of a directory and below it. */
-  public static long bytes(Path directory) throws CommandException {
-    try (Stream<Path> within = Files.walk(directory)) {
-      return within.filter(Files::isRegularFile).mapToLong(file -> file.toFile().length()).sum();
-    } catch (IOException | UncheckedIOException failed) {
-      throw CommandException.failed("cannot measure " + directory + ": " + failed);
-    }
   }
 }

@@ -2,9 +2,7 @@ package io.quorate.bench.peers;
 
 import io.quorate.bench.tools.Bench;
 import io.quorate.client.http.NodeUrl;
-import io.quorate.client.http.Request;
 import io.quorate.command.CommandException;
-import io.quorate.loadgen.client.Response;
 import io.quorate.loadgen.cluster.LocalCluster;
 import io.quorate.loadgen.cluster.NodeProcess;
 import java.nio.file.Path;
@@ -62,16 +60,6 @@ public final class RestartableNode implements AutoCloseable {
     return bench.awaitReady(start(extraVariables), url, startNanos, READY_TIMEOUT);
   }
 
-  /** Starts the node and waits until it has recovered its data. */
-  public void startAndAwaitRecovery() throws CommandException {
-    start(Map.of());
-    Request status = Request.get("/v1/status");
-    Bench.Condition responds =
-        () -> bench.client().execute(url, status, EXIT_TIMEOUT).status() == Response.OK;
-    String late = name + " has not read its data after " + READY_TIMEOUT.toSeconds() + " s";
-    bench.await(responds, this::exitMessage, READY_TIMEOUT, POLL, late);
-  }
-
   /** Kills the node with SIGKILL, as the OOM killer would, and waits for it to exit. */
   public void kill() throws CommandException {
     NodeProcess killed = running;
@@ -89,18 +77,8 @@ public final class RestartableNode implements AutoCloseable {
     return running == null ? Optional.empty() : ProcessHandle.of(running.pid());
   }
 
-  /** A one-line description of an unexpected exit; null if there was none. */
-  public @Nullable String exitMessage() {
-    return running == null ? null : running.exitMessage();
-  }
-
   public NodeUrl url() {
     return url;
-  }
-
-  /** The node's data directory. */
-  public Path data() {
-    return data;
   }
 
   @Override

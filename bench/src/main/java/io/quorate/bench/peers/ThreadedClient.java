@@ -43,15 +43,8 @@ public final class ThreadedClient implements AutoCloseable {
 
   /**
    * Loads a server with random requests, on one connection for each protocol, and returns their
-   * latencies in nanoseconds.
+   * latencies in nanoseconds. Each request follows a random pause of up to {@code maxPause}.
    */
-  static Histogram run(
-      Bench bench, String server, int port, List<Protocol> protocols, Duration length)
-      throws CommandException {
-    return run(bench, server, port, protocols, Duration.ZERO, length);
-  }
-
-  /** The same, with a random pause of up to {@code maxPause} before each request. */
   static Histogram run(
       Bench bench,
       String server,

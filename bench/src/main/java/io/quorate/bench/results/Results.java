@@ -1,6 +1,7 @@
 package io.quorate.bench.results;
 
 import java.io.PrintStream;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -11,6 +12,7 @@ import java.util.Set;
 /** The outcome of each row so far. Prints each one when it is added. */
 public final class Results {
   private final Map<Row, Result> byRow = new EnumMap<>(Row.class);
+  private final List<WarmUpTime> warmUps = new ArrayList<>();
   private final PrintStream out;
 
   public Results(PrintStream out) {
@@ -20,6 +22,15 @@ public final class Results {
   public void add(Result result) {
     byRow.put(result.row(), result);
     out.println("  " + TableText.line(result));
+  }
+
+  /** Records how long a system was loaded before an experiment's first round. */
+  public void addWarmUp(String experiment, String system, Duration time) {
+    warmUps.add(new WarmUpTime(experiment, system, time.toSeconds()));
+  }
+
+  public List<WarmUpTime> warmUps() {
+    return List.copyOf(warmUps);
   }
 
   public boolean has(Row row) {

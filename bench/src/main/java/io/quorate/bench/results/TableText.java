@@ -69,7 +69,7 @@ public final class TableText {
   }
 
   /** With at least three digits, which a ratio near its bound needs. */
-  static String number(double value) {
+  public static String number(double value) {
     double size = Math.abs(value);
     String format =
         size >= FEW_DIGITS_FROM

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The versions that the tools report. */
+/** The versions that the tools report, and that of the measured sources. */
 public final class Versions {
   private static final Duration LIMIT = Duration.ofSeconds(10);
   private static final Pattern VERSION = Pattern.compile("\\d+(?:\\.\\d+)+");
@@ -30,6 +30,30 @@ public final class Versions {
       versions.put(tool.command(), found == null ? "not installed" : version(tool, found, bench));
     }
     return versions;
+  }
+
+  /** The commit of a source tree, followed by {@code -dirty} if a tracked file differs from it. */
+  public static String commit(Bench bench, Path sources) {
+    List<String> command =
+        List.of(
+            "git",
+            "-C",
+            sources.toString(),
+            "describe",
+            "--always",
+            "--dirty",
+            "--abbrev=12",
+            "--exclude=*");
+    try {
+      return bench.run("git", command, LIMIT).strip();
+    } catch (CommandException noCheckout) {
+      return "unknown";
+    }
+  }
+
+  /** Whether a result of {@link #commit} identifies the sources. */
+  public static boolean isCleanCommit(String commit) {
+    return commit.matches("[0-9a-f]{12,}");
   }
 
   private static String version(Tool tool, Path found, Bench bench) {

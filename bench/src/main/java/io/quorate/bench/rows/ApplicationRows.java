@@ -6,7 +6,8 @@ import io.quorate.bench.app.ApplicationProcess;
 import io.quorate.bench.peers.EtcdCluster;
 import io.quorate.bench.peers.KillableNodes;
 import io.quorate.bench.peers.RealDisk;
-import io.quorate.bench.peers.RedisReplicas;
+import io.quorate.bench.peers.ValkeyReplicas;
+import io.quorate.bench.results.Operands;
 import io.quorate.bench.results.Result;
 import io.quorate.bench.results.Results;
 import io.quorate.bench.results.Row;
@@ -14,18 +15,20 @@ import io.quorate.bench.results.Series;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Scratch;
 import io.quorate.bench.tools.Tool;
-import io.quorate.charts.EnumNames;
 import io.quorate.command.CommandException;
+import java.time.Duration;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Throughput through each system's own Java client, in alternating turns: three servers with fsync
- * and otherwise default settings.
+ * and otherwise default settings. A system with several clients counts with its fastest.
  */
 public final class ApplicationRows implements Experiment {
   private static final int FOLLOWERS = 2;
@@ -33,16 +36,25 @@ public final class ApplicationRows implements Experiment {
   /** Quorate has four JVMs that compile their code, and the other systems have one. */
   private static final int OWN_WARM_UPS = 3;
 
+  private static final List<Store> VALKEY = List.of(Store.JEDIS, Store.LETTUCE);
+  private static final List<Store> ETCD = List.of(Store.JETCD);
+
   private static final List<Compared> COMPARED =
       List.of(
-          new Compared(Row.YCSB_A, Load.YCSB_A, Store.VALKEY),
-          new Compared(Row.YCSB_B, Load.YCSB_B, Store.VALKEY),
-          new Compared(Row.ASYNC, Load.ASYNC_PUTS, Store.VALKEY),
-          new Compared(Row.YCSB_A_ETCD, Load.YCSB_A, Store.ETCD),
-          new Compared(Row.YCSB_B_ETCD, Load.YCSB_B, Store.ETCD),
-          new Compared(Row.ASYNC_ETCD, Load.ASYNC_PUTS, Store.ETCD));
+          new Compared(Row.YCSB_A, Load.YCSB_A, VALKEY),
+              new Compared(Row.YCSB_B, Load.YCSB_B, VALKEY),
+          new Compared(Row.ASYNC, Load.ASYNC_PUTS, VALKEY),
+              new Compared(Row.ONE_KEY, Load.ONE_KEY, VALKEY),
+          new Compared(Row.COUNTER, Load.COUNTER, VALKEY),
+              new Compared(Row.ALONE, Load.ALONE, VALKEY),
+          new Compared(Row.LOCK, Load.LOCK, ETCD), new Compared(Row.TRANSFER, Load.TRANSFER, ETCD),
+          new Compared(Row.SCAN, Load.SCAN, ETCD), new Compared(Row.WATCH, Load.WATCH, ETCD));
 
-  private record Compared(Row row, Load load, Store other) {}
+  private record Compared(Row row, Load load, List<Store> others) {
+    List<Store> stores() {
+      return Stream.concat(Stream.of(Store.QUORATE), others.stream()).toList();
+    }
+  }
 
   @Override
   public Set<Row> rows() {
@@ -56,14 +68,14 @@ public final class ApplicationRows implements Experiment {
     }
     Map<Store, ApplicationProcess> clients = new EnumMap<>(Store.class);
     try (Scratch data = Scratch.below(bench.disk());
-        KillableNodes nodes = KillableNodes.start(bench, FOLLOWERS, data.directory(), Map.of());
-        RedisReplicas valkey =
+        KillableNodes nodes = KillableNodes.start(bench, FOLLOWERS, data.directory());
+        ValkeyReplicas valkey =
             Peer.start(
                 Tool.VALKEY,
                 wanted,
                 bench,
                 results,
-                () -> RedisReplicas.startValkey(bench, FOLLOWERS, data.directory()));
+                () -> ValkeyReplicas.start(bench, FOLLOWERS, data.directory()));
         EtcdCluster etcd =
             Peer.start(
                 Tool.ETCD,
@@ -75,64 +87,83 @@ public final class ApplicationRows implements Experiment {
           Store.QUORATE,
           new ApplicationProcess(bench, Store.QUORATE, nodes.awaitLeader(bench).port()));
       if (valkey != null) {
-        clients.put(
-            Store.VALKEY, new ApplicationProcess(bench, Store.VALKEY, valkey.store().port()));
+        for (Store store : VALKEY) {
+          clients.put(store, new ApplicationProcess(bench, store, valkey.store().port()));
+        }
       }
       if (etcd != null) {
         clients.put(
-            Store.ETCD, new ApplicationProcess(bench, Store.ETCD, etcd.awaitLeader(bench).port()));
+            Store.JETCD,
+            new ApplicationProcess(bench, Store.JETCD, etcd.awaitLeader(bench).port()));
       }
       Set<Row> remaining = results.remaining(wanted);
-      compare(
-          bench,
-          clients,
-          COMPARED.stream().filter(each -> remaining.contains(each.row())).toList(),
-          results);
+      List<Compared> rows =
+          COMPARED.stream().filter(each -> remaining.contains(each.row())).toList();
+      for (var client : clients.entrySet()) {
+        results.addWarmUp(
+            "Java applications",
+            client.getKey().label(),
+            warmUp(bench, client.getKey(), client.getValue(), rows));
+      }
+      for (Compared compared : rows) {
+        results.add(againstFastest(compared.row(), turns(bench, clients, compared)));
+      }
     } finally {
       clients.values().forEach(ApplicationProcess::close);
     }
   }
 
-  private static void compare(
-      Bench bench, Map<Store, ApplicationProcess> clients, List<Compared> rows, Results results)
+  /** Runs each load that the client will get, and returns the time of them all. */
+  private static Duration warmUp(
+      Bench bench, Store store, ApplicationProcess client, List<Compared> rows)
       throws CommandException {
-    List<Load> loads = rows.stream().map(Compared::load).distinct().toList();
-    for (var client : clients.entrySet()) {
-      bench.printProgress("warming up " + EnumNames.of(client.getKey()) + " and its Java client");
-      for (int pass = 0; pass < (client.getKey() == Store.QUORATE ? OWN_WARM_UPS : 1); pass++) {
-        for (Load load : loads) {
-          client
-              .getValue()
-              .perSecond(load, bench.plan().warmup().multipliedBy(2).dividedBy(loads.size()));
-        }
+    bench.printProgress("warming up " + store.label());
+    List<Load> loads =
+        rows.stream().filter(row -> row.stores().contains(store)).map(Compared::load).toList();
+    int passes = store == Store.QUORATE ? OWN_WARM_UPS : 1;
+    Duration passLength = bench.plan().warmup().multipliedBy(2);
+    for (int pass = 0; pass < passes; pass++) {
+      for (Load load : loads) {
+        client.perSecond(load, passLength.dividedBy(loads.size()));
       }
     }
-    for (Load load : loads) {
-      Map<Store, Series> rates = turns(bench, clients, load);
-      Series ours = Objects.requireNonNull(rates.get(Store.QUORATE));
-      for (Compared compared : rows) {
-        if (compared.load() == load) {
-          results.add(
-              Result.ratio(
-                  compared.row(),
-                  ours,
-                  Objects.requireNonNull(rates.get(compared.other())),
-                  "operations/s"));
-        }
-      }
-    }
+    return passLength.multipliedBy(passes);
+  }
+
+  /**
+   * Compares Quorate with the client against which its median ratio is lowest, and describes all
+   * clients.
+   */
+  static Result againstFastest(Row row, Map<Store, Series> rates) {
+    Series ours = Objects.requireNonNull(rates.get(Store.QUORATE));
+    List<Operands> fastestFirst =
+        rates.entrySet().stream()
+            .filter(other -> other.getKey() != Store.QUORATE)
+            .map(
+                other ->
+                    Operands.rates(other.getKey().label(), "operations/s", ours, other.getValue()))
+            .sorted(Comparator.comparingDouble(operands -> operands.ratios().median()))
+            .toList();
+    String measured =
+        fastestFirst.stream()
+            .map(operands -> operands.peer() + ": " + operands.describe())
+            .collect(Collectors.joining("; "));
+    return Result.compared(row, fastestFirst.get(0), measured);
   }
 
   /** Round 0 is discarded: the JVMs may recompile code after a change of the load. */
   private static Map<Store, Series> turns(
-      Bench bench, Map<Store, ApplicationProcess> clients, Load load) throws CommandException {
+      Bench bench, Map<Store, ApplicationProcess> clients, Compared compared)
+      throws CommandException {
     Map<Store, Series> rates = new EnumMap<>(Store.class);
     for (int round = 0; round <= bench.plan().rounds(); round++) {
-      bench.printRound(EnumNames.of(load), round);
-      for (var client : clients.entrySet()) {
-        double rate = client.getValue().perSecond(load, bench.plan().turn());
+      bench.printRound(compared.row().id(), round);
+      for (Store store : compared.stores()) {
+        double rate =
+            Objects.requireNonNull(clients.get(store))
+                .perSecond(compared.load(), bench.plan().turn());
         if (round > 0) {
-          rates.computeIfAbsent(client.getKey(), first -> new Series()).add(rate);
+          rates.computeIfAbsent(store, first -> new Series()).add(rate);
         }
       }
     }

@@ -30,21 +30,19 @@ public final class ColdStartRow implements Experiment {
         "median of "
             + bench.plan().rounds()
             + " starts, from starting the process to 200 of /readyz";
-    results.add(Result.measured(Row.COLD_START, seconds(bench, Map.of(), LIMIT), measured));
+    results.add(Result.measured(Row.COLD_START, seconds(bench), measured));
   }
 
-  /** Times one start per round, with TLS unless its variables are empty. */
-  static Samples seconds(Bench bench, Map<String, String> tlsVariables, Duration limit)
-      throws CommandException {
-    boolean tls = !tlsVariables.isEmpty();
+  /** Times one start per round. */
+  private static Samples seconds(Bench bench) throws CommandException {
     Series seconds = new Series();
     for (int round = 1; round <= bench.plan().rounds(); round++) {
-      bench.printRound(tls ? "cold start with TLS" : "cold start", round);
+      bench.printRound("cold start", round);
       int port = Ports.free(1).get(0);
-      NodeUrl url = new NodeUrl(LocalCluster.HOST, port, tls);
+      NodeUrl url = new NodeUrl(LocalCluster.HOST, port);
       long startNanos = System.nanoTime();
-      try (NodeProcess leader = bench.loneLeader(tls ? "tls" : "leader", port, tlsVariables)) {
-        seconds.add(bench.awaitReady(leader, url, startNanos, limit));
+      try (NodeProcess leader = bench.loneLeader("leader", port, Map.of())) {
+        seconds.add(bench.awaitReady(leader, url, startNanos, LIMIT));
       }
     }
     return seconds.samples();

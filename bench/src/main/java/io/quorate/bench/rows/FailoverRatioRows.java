@@ -1,10 +1,9 @@
 package io.quorate.bench.rows;
 
-import io.quorate.bench.peers.DelayRelay;
 import io.quorate.bench.peers.EtcdCluster;
 import io.quorate.bench.peers.Fault;
 import io.quorate.bench.peers.KillableNodes;
-import io.quorate.bench.peers.Network;
+import io.quorate.bench.results.Operands;
 import io.quorate.bench.results.Result;
 import io.quorate.bench.results.Results;
 import io.quorate.bench.results.Row;
@@ -13,9 +12,6 @@ import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Plan;
 import io.quorate.bench.tools.Scratch;
 import io.quorate.command.CommandException;
-import java.time.Duration;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 
 /**
@@ -25,35 +21,27 @@ import java.util.Set;
 public final class FailoverRatioRows implements Experiment {
   @Override
   public Set<Row> rows() {
-    return Set.of(Row.FAILOVER_THREE, Row.FAILOVER_FIVE, Row.FAILOVER_FROZEN, Row.RTT_FAILOVER);
+    return Set.of(Row.FAILOVER_THREE, Row.FAILOVER_FIVE, Row.FAILOVER_FROZEN);
   }
 
   @Override
   public void measure(Bench bench, Set<Row> wanted, Results results) throws CommandException {
     if (wanted.contains(Row.FAILOVER_THREE)) {
-      results.add(compare(Row.FAILOVER_THREE, bench, 3, Fault.KILL_LEADER, Network.LOOPBACK));
+      results.add(compare(Row.FAILOVER_THREE, bench, 3, Fault.KILL_LEADER));
     }
     if (wanted.contains(Row.FAILOVER_FIVE)) {
-      results.add(
-          compare(Row.FAILOVER_FIVE, bench, 5, Fault.KILL_LEADER_AND_FOLLOWER, Network.LOOPBACK));
+      results.add(compare(Row.FAILOVER_FIVE, bench, 5, Fault.KILL_LEADER_AND_FOLLOWER));
     }
     if (wanted.contains(Row.FAILOVER_FROZEN)) {
-      results.add(compare(Row.FAILOVER_FROZEN, bench, 3, Fault.FREEZE_LEADER, Network.LOOPBACK));
-    }
-    if (wanted.contains(Row.RTT_FAILOVER)) {
-      try (DelayRelay relay = new DelayRelay()) {
-        relay.setRoundTrip(Duration.ofMillis(200));
-        results.add(compare(Row.RTT_FAILOVER, bench, 3, Fault.KILL_LEADER, relay));
-      }
+      results.add(compare(Row.FAILOVER_FROZEN, bench, 3, Fault.FREEZE_LEADER));
     }
   }
 
-  private static Result compare(Row row, Bench bench, int size, Fault fault, Network network)
+  private static Result compare(Row row, Bench bench, int size, Fault fault)
       throws CommandException {
     try (Scratch files = Scratch.below(bench.disk());
-        KillableNodes nodes =
-            KillableNodes.start(bench, size - 1, files.directory(), Map.of(), network);
-        EtcdCluster members = EtcdCluster.start(bench, size, files.directory(), network)) {
+        KillableNodes nodes = KillableNodes.start(bench, size - 1, files.directory());
+        EtcdCluster members = EtcdCluster.start(bench, size, files.directory())) {
       FailoverTrials ours = new FailoverTrials(bench, nodes, fault);
       FailoverTrials etcd = new FailoverTrials(bench, members, fault);
       int rounds = rounds(bench.plan());
@@ -72,13 +60,13 @@ public final class FailoverRatioRows implements Experiment {
   }
 
   static Result result(Row row, Series ours, Series etcd) {
-    String measured =
-        String.format(
-            Locale.ROOT,
-            "%.2f / %.2f s until the next confirmed write, in the median of %d rounds; disks, default settings",
-            ours.get(ours.medianRound(etcd)),
-            etcd.get(ours.medianRound(etcd)),
-            ours.samples().values().size());
-    return Result.measured(row, ours.dividedBy(etcd), measured);
+    Operands operands = Operands.costs(row.divisor(), "s", ours, etcd);
+    return Result.compared(
+        row,
+        operands,
+        operands.describe()
+            + " until the next confirmed write, in the median of "
+            + operands.quorate().size()
+            + " rounds; disks, default settings");
   }
 }

@@ -12,7 +12,6 @@ import io.quorate.bench.tools.Samples;
 import io.quorate.bench.tools.Scratch;
 import io.quorate.command.CommandException;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 
 /** Write downtime after the leader is killed, with automatic failover only. */
@@ -23,31 +22,23 @@ public final class FailoverRows implements Experiment {
 
   @Override
   public Set<Row> rows() {
-    return Set.of(Row.FAILOVER, Row.FAILOVER_SHORT_LEASE, Row.FAILOVER_ETCD);
+    return Set.of(Row.FAILOVER, Row.FAILOVER_ETCD);
   }
 
   @Override
   public void measure(Bench bench, Set<Row> wanted, Results results) throws CommandException {
     if (wanted.contains(Row.FAILOVER)) {
-      results.add(ours(Row.FAILOVER, bench, Map.of()));
+      try (Scratch files = Scratch.below(bench.disk());
+          KillableNodes nodes = KillableNodes.start(bench, Bench.FOLLOWERS, files.directory())) {
+        results.add(measureKills(Row.FAILOVER, bench, nodes));
+      }
     }
-    if (wanted.contains(Row.FAILOVER_SHORT_LEASE)) {
-      results.add(ours(Row.FAILOVER_SHORT_LEASE, bench, Map.of("LEASE_MS", "400")));
-    }
+
     if (wanted.contains(Row.FAILOVER_ETCD)) {
       try (Scratch files = Scratch.below(bench.disk());
           EtcdCluster members = EtcdCluster.start(bench, ETCD_MEMBERS, files.directory())) {
         results.add(measureKills(Row.FAILOVER_ETCD, bench, members));
       }
-    }
-  }
-
-  private static Result ours(Row row, Bench bench, Map<String, String> variables)
-      throws CommandException {
-    try (Scratch files = Scratch.below(bench.disk());
-        KillableNodes nodes =
-            KillableNodes.start(bench, Bench.FOLLOWERS, files.directory(), variables)) {
-      return measureKills(row, bench, nodes);
     }
   }
 

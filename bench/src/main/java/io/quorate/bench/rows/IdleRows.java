@@ -6,16 +6,14 @@ import io.quorate.bench.results.Row;
 import io.quorate.bench.results.Series;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.ProcFile;
-import io.quorate.bench.tools.Samples;
 import io.quorate.command.CommandException;
 import io.quorate.loadgen.cluster.LocalCluster;
 import io.quorate.loadgen.cluster.NodeProcess;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 
-/** What a leader and five followers cost without any requests. */
+/** What a leader and five followers cost without any requests, in one window per round. */
 public final class IdleRows implements Experiment {
   /** Time for the work after a start: compiling, the first heartbeats. */
   private static final Duration SETTLE = Duration.ofSeconds(10);
@@ -31,21 +29,33 @@ public final class IdleRows implements Experiment {
   public void measure(Bench bench, Set<Row> wanted, Results results) throws CommandException {
     try (LocalCluster cluster = bench.cluster(Bench.FOLLOWERS)) {
       List<NodeProcess> nodes = cluster.nodes();
-      bench.printProgress("an idle cluster, for " + bench.plan().idle().toSeconds() + " s");
       bench.pause(SETTLE);
-      double before = cpuSeconds(nodes);
-      long startNanos = System.nanoTime();
-      bench.pause(bench.plan().idle());
-      double seconds = (System.nanoTime() - startNanos) / 1e9;
-      double share = PERCENT * (cpuSeconds(nodes) - before) / seconds;
+      Series percent = new Series();
+      Series megabytes = new Series();
+      for (int round = 1; round <= bench.plan().rounds(); round++) {
+        bench.printRound("an idle cluster", round);
+        double before = cpuSeconds(nodes);
+        long startNanos = System.nanoTime();
+        bench.pause(bench.plan().idle());
+        double seconds = (System.nanoTime() - startNanos) / 1e9;
+        percent.add(PERCENT * (cpuSeconds(nodes) - before) / seconds);
+        megabytes.add(largestMegabytes(nodes));
+      }
+      String windows =
+          bench.plan().rounds() + " windows of " + bench.plan().idle().toSeconds() + " s";
       if (wanted.contains(Row.IDLE_PROCESSOR)) {
-        String measured =
-            String.format(
-                Locale.ROOT, "one window of %.0f s, user and system time of six nodes", seconds);
-        results.add(Result.measured(Row.IDLE_PROCESSOR, Samples.of(share), measured));
+        results.add(
+            Result.measured(
+                Row.IDLE_PROCESSOR,
+                percent.samples(),
+                "user and system time of six nodes in " + windows));
       }
       if (wanted.contains(Row.IDLE_MEMORY)) {
-        results.add(memory(nodes));
+        results.add(
+            Result.measured(
+                Row.IDLE_MEMORY,
+                megabytes.samples(),
+                "the largest VmRSS of six nodes after each of " + windows));
       }
     }
   }
@@ -58,18 +68,12 @@ public final class IdleRows implements Experiment {
     return sum;
   }
 
-  /** The figure is the maximum over all nodes: the target holds for each of them. */
-  private static Result memory(List<NodeProcess> nodes) throws CommandException {
-    Series megabytes = new Series();
+  /** The target holds for each node, so the largest counts. */
+  private static double largestMegabytes(List<NodeProcess> nodes) throws CommandException {
+    double largest = 0;
     for (NodeProcess node : nodes) {
-      megabytes.add(ProcFile.residentMegabytes(node.pid()));
+      largest = Math.max(largest, ProcFile.residentMegabytes(node.pid()));
     }
-    Samples all = megabytes.samples();
-    String measured =
-        String.format(
-            Locale.ROOT,
-            "one sample, VmRSS, the maximum of six; the minimum is %.0f MB",
-            all.min());
-    return Result.measured(Row.IDLE_MEMORY, Samples.of(all.max()), measured);
+    return largest;
   }
 }

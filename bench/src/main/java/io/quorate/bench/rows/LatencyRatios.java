@@ -1,14 +1,12 @@
 package io.quorate.bench.rows;
 
+import io.quorate.bench.results.Operands;
 import io.quorate.bench.results.Result;
 import io.quorate.bench.results.Row;
 import io.quorate.bench.results.Series;
-import io.quorate.bench.tools.Samples;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.Locale;
 import java.util.Map;
-import java.util.function.DoubleUnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -16,15 +14,8 @@ import java.util.stream.Collectors;
  */
 final class LatencyRatios {
   private record Load(String name, Series ours, Series other) {
-    Samples figures(DoubleUnaryOperator ofRatio) {
-      return new Samples(
-          ours.dividedBy(other).values().stream().map(ofRatio::applyAsDouble).toList());
-    }
-
-    String describe() {
-      int round = ours.medianRound(other);
-      return String.format(
-          Locale.ROOT, "%s: %.1f / %.1f ms", name, ours.get(round), other.get(round));
+    Operands operands(Row row) {
+      return Operands.costs(row.divisor(), "ms", ours, other);
     }
   }
 
@@ -38,21 +29,15 @@ final class LatencyRatios {
   }
 
   Result highest(Row row) {
-    return worst(row, ratio -> ratio);
-  }
-
-  /** In percent, in either direction. */
-  Result largestDifference(Row row) {
-    return worst(row, ratio -> 100 * Math.abs(ratio - 1));
-  }
-
-  private Result worst(Row row, DoubleUnaryOperator ofRatio) {
-    Samples worst =
+    Operands worst =
         loads.values().stream()
-            .map(load -> load.figures(ofRatio))
-            .max(Comparator.comparingDouble(Samples::median))
+            .map(load -> load.operands(row))
+            .max(Comparator.comparingDouble(operands -> operands.ratios().median()))
             .orElseThrow();
-    return Result.measured(
-        row, worst, loads.values().stream().map(Load::describe).collect(Collectors.joining("; ")));
+    String all =
+        loads.values().stream()
+            .map(load -> load.name() + ": " + load.operands(row).describe())
+            .collect(Collectors.joining("; "));
+    return Result.compared(row, worst, all);
   }
 }

@@ -61,6 +61,8 @@ public final class ReadRows implements Experiment {
         wrk.gets(url, 1, bench.plan().warmup().dividedBy(2));
         wrk.gets(url, PIPELINE_DEPTH, bench.plan().warmup().dividedBy(2));
       }
+      results.addWarmUp("GET", "Quorate", bench.plan().warmup());
+      results.addWarmUp("GET", "bare Netty", bench.plan().warmup());
       for (int round = 1; round <= bench.plan().rounds(); round++) {
         bench.printRound("GET", round);
         if (wanted.contains(Row.GET) || peer != null) {

@@ -1,7 +1,6 @@
 package io.quorate.bench.rows;
 
 import io.quorate.bench.peers.KeyLoader;
-import io.quorate.bench.peers.RealDisk;
 import io.quorate.bench.peers.RestartableNode;
 import io.quorate.bench.results.Result;
 import io.quorate.bench.results.Results;
@@ -19,12 +18,12 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * How long a leader without followers takes to restart after it was killed, and how much it has on
- * disk: first with all entries in its log, then with all in a snapshot.
+ * How long a leader without followers takes to restart after it was killed: first with all entries
+ * in its log, then with all in a snapshot.
  */
 public final class RestartRows implements Experiment {
   private static final double MILLION = 1e6;
-  private static final double BYTES_PER_MEGABYTE = 1e6;
+
   private static final Duration SNAPSHOT_TIMEOUT = Duration.ofSeconds(60);
   private static final Duration OLD_LOG_TIMEOUT = Duration.ofSeconds(3);
   private static final Duration POLL = Duration.ofMillis(50);
@@ -37,13 +36,12 @@ public final class RestartRows implements Experiment {
 
   private static final Map<String, String> SNAPSHOT = Map.of("SNAPSHOT_BYTES", "4096");
 
-  /** The node's size and restart times at one stage. */
-  private record Measurement(
-      long keys, long versions, Samples restartSeconds, long bytes, long logBytes) {}
+  /** The node's entries and restart times at one stage. */
+  private record Measurement(long keys, long versions, Samples restartSeconds) {}
 
   @Override
   public Set<Row> rows() {
-    return Set.of(Row.RESTART_LOG, Row.RESTART_SNAPSHOT, Row.DISK_LOG, Row.DISK_SNAPSHOT);
+    return Set.of(Row.RESTART_LOG, Row.RESTART_SNAPSHOT);
   }
 
   @Override
@@ -55,18 +53,11 @@ public final class RestartRows implements Experiment {
       bench.printProgress("filling a leader's log with " + bench.plan().keys() + " keys");
       KeyLoader.fill(bench, leader.url(), 0, bench.plan().keys());
       Measurement log = measureRestarts(bench, leader);
-      report(Row.RESTART_LOG, Row.DISK_LOG, log, log.versions(), empty, wanted, results);
-      if (wanted.contains(Row.RESTART_SNAPSHOT) || wanted.contains(Row.DISK_SNAPSHOT)) {
+      report(Row.RESTART_LOG, log, log.versions(), empty, wanted, results);
+      if (wanted.contains(Row.RESTART_SNAPSHOT)) {
         awaitSnapshot(bench, leader);
         Measurement snapshot = measureRestarts(bench, leader);
-        report(
-            Row.RESTART_SNAPSHOT,
-            Row.DISK_SNAPSHOT,
-            snapshot,
-            snapshot.keys(),
-            empty,
-            wanted,
-            results);
+        report(Row.RESTART_SNAPSHOT, snapshot, snapshot.keys(), empty, wanted, results);
       }
     }
   }
@@ -93,11 +84,7 @@ public final class RestartRows implements Experiment {
       requireKeys(bench.keys(leader.url()), keys);
     }
     return new Measurement(
-        keys,
-        bench.statusNumber(leader.url(), "last_version"),
-        seconds.samples(),
-        RealDisk.bytes(leader.data()),
-        bench.statusNumber(leader.url(), "log_bytes"));
+        keys, bench.statusNumber(leader.url(), "last_version"), seconds.samples());
   }
 
   /** Fails if a restart lost keys. */
@@ -125,14 +112,13 @@ public final class RestartRows implements Experiment {
   }
 
   /**
-   * Adds the results: what a node with entries needs beyond one without any.
+   * Adds the result: what a node with entries needs beyond one without any.
    *
    * @param entries how many entries the node reads when it starts: from a log all that were
    *     written, from a snapshot one for each key
    */
   private static void report(
       Row restart,
-      Row disk,
       Measurement full,
       long entries,
       Measurement empty,
@@ -143,7 +129,7 @@ public final class RestartRows implements Experiment {
       Samples perMillion =
           new Samples(
               full.restartSeconds().values().stream()
-                  .map(seconds -> perMillion(seconds - emptySeconds, entries))
+                  .map(seconds -> (seconds - emptySeconds) / entries * MILLION)
                   .toList());
       String measured =
           String.format(
@@ -155,24 +141,5 @@ public final class RestartRows implements Experiment {
               emptySeconds);
       results.add(Result.measured(restart, perMillion, measured));
     }
-    if (wanted.contains(disk)) {
-      double megabytes = full.bytes() / BYTES_PER_MEGABYTE;
-      double emptyMegabytes = empty.bytes() / BYTES_PER_MEGABYTE;
-      String measured =
-          String.format(
-              Locale.ROOT,
-              "one sample, %.1f MB of files with %,d entries, %.1f MB of them log; less %.1f MB with"
-                  + " none",
-              megabytes,
-              entries,
-              full.logBytes() / BYTES_PER_MEGABYTE,
-              emptyMegabytes);
-      double perMillion = perMillion(megabytes - emptyMegabytes, entries);
-      results.add(Result.measured(disk, Samples.of(perMillion), measured));
-    }
-  }
-
-  private static double perMillion(double all, long entries) {
-    return all / entries * MILLION;
   }
 }

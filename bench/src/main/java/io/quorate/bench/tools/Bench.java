@@ -2,7 +2,6 @@ package io.quorate.bench.tools;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorate.charts.json.Json;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Request;
 import io.quorate.command.CommandException;
@@ -34,7 +33,6 @@ import org.jspecify.annotations.Nullable;
 public record Bench(Plan plan, HttpClient client, CommandContext context, Path scratch, Path disk) {
   public static final int FOLLOWERS = 5;
   public static final DelayRange NO_DELAY = new DelayRange(0, 0);
-  public static final DelayRange DELAY = new DelayRange(0.1, 1);
 
   /** Large enough that {@code quorate node} would keep its default collector, as nodes here do. */
   public static final List<String> HEAP = List.of("-Xmx1g");
@@ -200,16 +198,6 @@ public record Bench(Plan plan, HttpClient client, CommandContext context, Path s
   public void pause(Duration time) throws CommandException {
     if (context.stop().await(time)) {
       throw CommandException.failed(StopSignal.STOPPED);
-    }
-  }
-
-  /** Makes a leader inject this delay, and discard its measurements of earlier delays. */
-  public void setDelay(NodeUrl leader, DelayRange delay) throws CommandException {
-    String json = Json.compact(delay);
-    Response response =
-        client.execute(leader, Request.patchJson("/v1/config", json), RESPONSE_TIMEOUT);
-    if (response.status() != Response.OK) {
-      throw CommandException.failed("PATCH /v1/config " + json + ": " + response.describe());
     }
   }
 

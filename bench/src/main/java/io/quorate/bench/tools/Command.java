@@ -32,7 +32,7 @@ public final class Command implements AutoCloseable {
    * @param name the command's name in messages
    * @param scratch where its output is kept until {@link #close}
    */
-  public static Command start(String name, List<String> command, Path scratch)
+  private static Command start(String name, List<String> command, Path scratch)
       throws CommandException {
     try {
       Path output = Files.createTempFile(scratch, name + "-", ".out");
@@ -88,18 +88,7 @@ public final class Command implements AutoCloseable {
     }
   }
 
-  public boolean isRunning() {
-    return child.isAlive();
-  }
-
-  /** Sends SIGTERM, and returns the command's output. */
-  public String end() throws CommandException {
-    child.destroy();
-    Launcher.awaitExitOrKill(child, EXIT_TIMEOUT);
-    return printed();
-  }
-
-  public String printed() throws CommandException {
+  private String printed() throws CommandException {
     try {
       return Files.readString(output, StandardCharsets.UTF_8);
     } catch (IOException failed) {

@@ -9,41 +9,26 @@ import java.time.Duration;
  * @param turn how long each turn takes
  * @param warmup how long a cluster is loaded before the first round: six nodes compile their hot
  *     code
- * @param open how long an open loop is measured each time
- * @param quorum how long each quorum is measured with injected delay, and as long without
- * @param idle how long an idle cluster is watched
+ * @param idle how long each window of an idle cluster takes
  * @param keys how many keys a node is filled with
  */
-public record Plan(
-    int rounds,
-    Duration turn,
-    Duration warmup,
-    Duration open,
-    Duration quorum,
-    Duration idle,
-    long keys) {
+public record Plan(int rounds, Duration turn, Duration warmup, Duration idle, long keys) {
+
   public static final int DEFAULT_ROUNDS = 5;
   public static final int QUICK_ROUNDS = 3;
 
+  /** How many keys the large store has. */
+  public long largeStoreKeys() {
+    return 3 * keys;
+  }
+
   public static Plan full(int rounds) {
     return new Plan(
-        rounds,
-        Duration.ofSeconds(5),
-        Duration.ofSeconds(20),
-        Duration.ofSeconds(8),
-        Duration.ofSeconds(20),
-        Duration.ofSeconds(30),
-        1_000_000);
+        rounds, Duration.ofSeconds(5), Duration.ofSeconds(20), Duration.ofSeconds(30), 1_000_000);
   }
 
   public static Plan quick(int rounds) {
     return new Plan(
-        rounds,
-        Duration.ofSeconds(2),
-        Duration.ofSeconds(12),
-        Duration.ofSeconds(3),
-        Duration.ofSeconds(5),
-        Duration.ofSeconds(10),
-        300_000);
+        rounds, Duration.ofSeconds(2), Duration.ofSeconds(12), Duration.ofSeconds(10), 300_000);
   }
 }

@@ -4,7 +4,6 @@ import io.quorate.command.CommandException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -27,24 +26,6 @@ public final class ProcFile {
   /** CPU time that the process and its ended children have used, user and system, seconds. */
   public static double cpuSeconds(long pid) throws CommandException {
     return cpuSeconds(read(pid, "stat"));
-  }
-
-  /** CPU time of the process and its descendants, such as a server under a {@link ProcessGuard}. */
-  public static double cpuSecondsOfTree(long pid) throws CommandException {
-    double sum = cpuSeconds(pid);
-    List<ProcessHandle> descendants =
-        ProcessHandle.of(pid).stream().flatMap(ProcessHandle::descendants).toList();
-    for (ProcessHandle each : descendants) {
-      try {
-        sum += cpuSeconds(each.pid());
-      } catch (CommandException unreadable) {
-        // Valkey forks a short-lived process to rewrite its log.
-        if (each.isAlive()) {
-          throw unreadable;
-        }
-      }
-    }
-    return sum;
   }
 
   /** Whether {@code /proc} is available. */

@@ -1,10 +1,8 @@
 package io.quorate.bench.tools;
 
 import java.io.File;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -14,23 +12,17 @@ import org.jspecify.annotations.Nullable;
 /** The external tools that measurements need. */
 public enum Tool {
   WRK("wrk", "apt-get install wrk, or brew install wrk", "-v"),
-  REDIS("redis-server", "apt-get install redis-server, or brew install redis", "--version"),
   VALKEY(
       "valkey-server",
       "micromamba install -c conda-forge valkey-server, or brew install valkey",
       "--version"),
   NGINX("nginx", "apt-get install nginx, or brew install nginx", "-v"),
   ETCD("etcd", "apt-get install etcd-server, or brew install etcd", "--version"),
-  POSTGRES("postgres", "apt-get install postgresql, or brew install postgresql", "--version"),
   OPENSSL("openssl", "apt-get install openssl, or brew install openssl", "version"),
-  STRACE("strace", "apt-get install strace; Linux only", "--version"),
   JCMD("jcmd", "apt-get install openjdk-17-jdk-headless, or brew install openjdk", "-h");
 
   private static final List<Path> SYSTEM_DIRECTORIES =
       List.of(Path.of("/usr/sbin"), Path.of("/sbin"));
-
-  /** Debian has a directory for each version of PostgreSQL, and none of them on PATH. */
-  private static final Path POSTGRES_VERSIONS = Path.of("/usr/lib/postgresql");
 
   private final String command;
   private final String install;
@@ -75,7 +67,7 @@ public enum Tool {
             .filter(each -> !each.isEmpty())
             .map(Path::of)
             .toList();
-    return Stream.concat(directories.stream(), fallbackDirectories())
+    return Stream.concat(directories.stream(), SYSTEM_DIRECTORIES.stream())
         .map(each -> each.resolve(command))
         .filter(Files::isExecutable)
         .findFirst()
@@ -85,23 +77,6 @@ public enum Tool {
   /** The path of a tool that is known to be installed. */
   public String path() {
     return Objects.requireNonNull(find()).toString();
-  }
-
-  private Stream<Path> fallbackDirectories() {
-    return this == POSTGRES ? newestFirst(POSTGRES_VERSIONS).stream() : SYSTEM_DIRECTORIES.stream();
-  }
-
-  /** The {@code bin} directory of each version, without those whose name is not a number. */
-  public static List<Path> newestFirst(Path versions) {
-    try (Stream<Path> each = Files.list(versions)) {
-      return each.filter(version -> version.getFileName().toString().matches("\\d{1,4}"))
-          .sorted(
-              Comparator.comparing(version -> -Integer.parseInt(version.getFileName().toString())))
-          .map(version -> version.resolve("bin"))
-          .toList();
-    } catch (IOException none) {
-      return List.of();
-    }
   }
 
   /** Why a row that needs this tool is skipped. */

@@ -22,12 +22,16 @@ public final class WarmUp {
 
   private WarmUp() {}
 
-  /** Runs until three windows gain less than 3 % over the previous three, or for a minute. */
-  public static void run(Load load) throws CommandException {
+  /**
+   * Runs until three windows gain less than 3 % over the previous three, or for a minute. Returns
+   * how long it ran.
+   */
+  public static Duration run(Load load) throws CommandException {
     List<Double> rates = new ArrayList<>();
     while (rates.size() < MAX_WINDOWS && isGrowing(rates)) {
       rates.add(load.perSecond(WINDOW));
     }
+    return WINDOW.multipliedBy(rates.size());
   }
 
   private static boolean isGrowing(List<Double> rates) {

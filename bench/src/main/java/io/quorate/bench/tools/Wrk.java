@@ -30,14 +30,9 @@ public final class Wrk {
   }
 
   private final Bench bench;
-  private final List<String> fields;
 
-  /**
-   * @param fields header fields of each request, such as {@code Connection: close}
-   */
-  public Wrk(Bench bench, String... fields) {
+  public Wrk(Bench bench) {
     this.bench = bench;
-    this.fields = List.of(fields);
   }
 
   /**
@@ -72,7 +67,7 @@ public final class Wrk {
                 "--latency",
                 "-s",
                 file(script).toString()));
-    fields.forEach(field -> command.addAll(List.of("-H", field)));
+
     command.addAll(List.of(node.toString(), "--"));
     LongStream.of(arguments).mapToObj(Long::toString).forEach(command::add);
     return command;

@@ -72,9 +72,8 @@ final class ClosedLoopClientTest {
   void bareReplicationConfirmsWrites() throws Exception {
     try (TestBench bench = new TestBench(directory);
         BareReplicas bare = BareReplicas.start(bench.bench(), 2)) {
-      ReplicatedStore.Turn turn = bare.store().puts(bench.bench(), 1, 64, SHORT);
-      assertThat(turn.perSecond()).isPositive();
-      assertThat(turn.micros()).hasSize(3);
+      double perSecond = bare.store().puts(bench.bench(), 1, 64, SHORT);
+      assertThat(perSecond).isPositive();
     }
   }
 
@@ -86,12 +85,12 @@ final class ClosedLoopClientTest {
 
   private static ClosedLoopClient.Load load(TestBench bench, int port) throws CommandException {
     return ClosedLoopClient.run(
-        bench.bench(), "the server", port, new RedisSets(1, 100_000), 1, SHORT);
+        bench.bench(), "the server", port, new ValkeySets(1, 100_000), 1, SHORT);
   }
 
   /** Responds to this many requests of 100,000 bytes and their WAIT, then closes the connection. */
   static ServerSocket stubServer(String response, int requests) throws IOException {
-    int requestBytes = new RedisSets(1, 100_000).requests().get(0).remaining();
+    int requestBytes = new ValkeySets(1, 100_000).requests().get(0).remaining();
     ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
     Thread thread =
         new Thread(

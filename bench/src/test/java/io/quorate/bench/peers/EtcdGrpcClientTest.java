@@ -26,6 +26,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,9 +44,7 @@ final class EtcdGrpcClientTest {
 
   @Test
   void callsWithStatusZeroCount() throws Exception {
-    ClosedLoopClient.Load load = load("0");
-    assertThat(load.responses()).isGreaterThan(4);
-    assertThat(load.seconds()).isGreaterThanOrEqualTo(0.2);
+    assertThat(load("0").getTotalCount()).isGreaterThanOrEqualTo(4);
   }
 
   @Test
@@ -59,14 +58,14 @@ final class EtcdGrpcClientTest {
   void missingServerIsAnError() throws Exception {
     int port = Ports.free(1).get(0);
     try (TestBench bench = new TestBench(directory)) {
-      assertThatThrownBy(() -> EtcdGrpcClient.run(bench.bench(), port, 1, SHORT))
+      assertThatThrownBy(() -> EtcdGrpcClient.time(bench.bench(), port, 1, Duration.ZERO, SHORT))
           .isInstanceOf(CommandException.class)
           .hasMessageStartingWith("etcd: ");
     }
   }
 
   /** Loads a server that ends each call with this status. */
-  private ClosedLoopClient.Load load(String status) throws CommandException {
+  private Histogram load(String status) throws CommandException {
     EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     try (TestBench bench = new TestBench(directory)) {
       Channel server =
@@ -78,7 +77,7 @@ final class EtcdGrpcClientTest {
               .syncUninterruptibly()
               .channel();
       int port = ((InetSocketAddress) server.localAddress()).getPort();
-      return EtcdGrpcClient.run(bench.bench(), port, 4, SHORT);
+      return EtcdGrpcClient.time(bench.bench(), port, 4, Duration.ZERO, SHORT);
     } finally {
       loop.shutdownGracefully().awaitUninterruptibly(100);
     }

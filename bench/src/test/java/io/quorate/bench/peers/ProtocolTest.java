@@ -14,7 +14,7 @@ final class ProtocolTest {
       "HTTP/1.1 200 OK\r\ncontent-type: text/plain\r\nContent-Length: 12\r\n\r\n{\"acks\": 10}";
 
   private final HttpWrites http = HttpWrites.puts(8_080, 1, 64);
-  private final RedisSets redis = new RedisSets(3, 64);
+  private final ValkeySets valkey = new ValkeySets(3, 64);
 
   @Test
   void requestsContainKeyQuorumAndValue() {
@@ -22,16 +22,9 @@ final class ProtocolTest {
         .startsWith("PUT /v1/kv/key-0007?w=1 HTTP/1.1\r\n")
         .contains("\r\nContent-Length: 64\r\n")
         .endsWith("\r\n\r\n" + "x".repeat(64));
-    assertThat(text(redis.requests().get(7)))
+    assertThat(text(valkey.requests().get(7)))
         .startsWith("*3\r\n$3\r\nSET\r\n$8\r\nkey-0007\r\n$64\r\nxxx")
         .endsWith("xxx\r\n*3\r\n$4\r\nWAIT\r\n$1\r\n3\r\n$4\r\n5000\r\n");
-  }
-
-  @Test
-  void gatewayOfEtcdGetsBase64() {
-    assertThat(text(HttpWrites.toGateway(8_080).requests().get(7)))
-        .startsWith("POST /v3/kv/put HTTP/1.1\r\n")
-        .contains("\r\n\r\n{\"key\":\"a2V5LTAwMDc=\",\"value\":\"eHh4");
   }
 
   @Test
@@ -42,10 +35,10 @@ final class ProtocolTest {
     }
     assertThat(http.read(received(HTTP_RESPONSE))).isEqualTo(Received.SUCCESS);
     for (String part : new String[] {"", "+", "+OK\r\n", "+OK\r\n:", "+OK\r\n:3", "+OK\r\n:3\r"}) {
-      assertThat(redis.read(received(part))).isEqualTo(Received.INCOMPLETE);
+      assertThat(valkey.read(received(part))).isEqualTo(Received.INCOMPLETE);
     }
-    assertThat(redis.read(received("+OK\r\n:3\r\n"))).isEqualTo(Received.SUCCESS);
-    assertThat(redis.read(received("+OK\r\n:5\r\n"))).isEqualTo(Received.SUCCESS);
+    assertThat(valkey.read(received("+OK\r\n:3\r\n"))).isEqualTo(Received.SUCCESS);
+    assertThat(valkey.read(received("+OK\r\n:5\r\n"))).isEqualTo(Received.SUCCESS);
   }
 
   @Test
@@ -77,7 +70,7 @@ final class ProtocolTest {
         "+OK\r\n-ERR\r\n"
       })
   void errorOrTooFewReplicasIsWrong(String response) {
-    assertThat(redis.read(received(response))).isEqualTo(Received.UNEXPECTED);
+    assertThat(valkey.read(received(response))).isEqualTo(Received.UNEXPECTED);
   }
 
   private static String text(ByteBuffer request) {

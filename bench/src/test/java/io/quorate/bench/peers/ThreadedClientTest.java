@@ -46,7 +46,7 @@ final class ThreadedClientTest {
   }
 
   private Histogram send(ServerSocket server, int requests) throws CommandException {
-    Protocol protocol = new RedisSets(1, 100_000);
+    Protocol protocol = new ValkeySets(1, 100_000);
     Iterator<ByteBuffer> each =
         Stream.generate(protocol.requests().get(0)::duplicate).limit(requests).iterator();
     try (TestBench bench = new TestBench(directory);

@@ -17,14 +17,10 @@ final class LatencyRatiosTest {
       ratios.add("many", 250, 200);
     }
 
-    assertThat(ratios.highest(Row.RTT_PUT_200))
-        .isEqualTo(
-            new Result(
-                Row.RTT_PUT_200,
-                Samples.of(1.25, 1.25, 1.25),
-                Verdict.NOT_MET,
-                "few: 100.0 / 200.0 ms; many: 250.0 / 200.0 ms"));
-    assertThat(ratios.largestDifference(Row.RTT_SWEEP_200).figure())
-        .isEqualTo(Samples.of(50, 350, 50));
+    Result result = ratios.highest(Row.RTT_PUT_200);
+
+    assertThat(result.figure()).isEqualTo(Samples.of(1.25, 1.25, 1.25));
+    assertThat(result.verdict()).isEqualTo(Verdict.NOT_MET);
+    assertThat(result.measured()).isEqualTo("few: 100 / 200 ms; many: 250 / 200 ms");
   }
 }

@@ -3,7 +3,6 @@ package io.quorate.bench.tools;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.bench.rows.SystemCallRow;
 import io.quorate.command.CommandException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -39,60 +38,6 @@ final class ToolOutputTest {
   }
 
   @Test
-  void errorReportsThatStraceMayNotAttach() {
-    String printed = "strace: attach: ptrace(PTRACE_SEIZE, 17): Operation not permitted\n";
-    assertThat(SystemCallRow.notAttached(printed).line())
-        .startsWith("strace may not attach to the leader: ");
-    assertThat(SystemCallRow.notAttached("").line())
-        .isEqualTo("strace: no 'attached' in its output: nothing");
-  }
-
-  @Test
-  void straceTotalIsTheNumberOfCalls() throws Exception {
-    assertThat(StraceReport.calls(sample("strace.txt"))).isEqualTo(17_241);
-  }
-
-  @Test
-  void straceTotalIsReadWhenNoCallFailed() throws Exception {
-    String table =
-        """
-        % time     seconds  usecs/call     calls    errors syscall
-        ------ ----------- ----------- --------- --------- ----------------
-        100.00    0.000012           3         4           write
-        ------ ----------- ----------- --------- --------- ----------------
-        100.00    0.000012           3         4           total
-        """;
-    assertThat(StraceReport.calls(table)).isEqualTo(4);
-  }
-
-  @Test
-  void straceTotalIsReadWhenItsMicrosecondsAreMissing() throws Exception {
-    String table =
-        """
-        % time     seconds  usecs/call     calls    errors syscall
-        ------ ----------- ----------- --------- --------- ----------------
-        100.00    0.000012           3         4         2 write
-        ------ ----------- ----------- --------- --------- ----------------
-        100.00    0.000012                     4         2 total
-        """;
-    assertThat(StraceReport.calls(table)).isEqualTo(4);
-  }
-
-  @Test
-  void pgbenchOutputContainsTransactionsPerSecond() throws Exception {
-    assertThat(PgbenchReport.perSecond(sample("pgbench.txt"))).isEqualTo(2676.866787);
-  }
-
-  @Test
-  void pgbenchRunWithFailedTransactionsIsNoMeasurement() throws Exception {
-    String printed = sample("pgbench.txt");
-    String failed = printed.replaceAll("failed transactions: 0", "failed transactions: 12");
-    assertOneLine(() -> PgbenchReport.perSecond(failed), "12 transactions failed");
-    String none = printed.replaceAll("tps = [0-9.]+", "tps = 0.000000");
-    assertOneLine(() -> PgbenchReport.perSecond(none), "not one transaction");
-  }
-
-  @Test
   void jcmdOutputContainsTheLiveBytes() throws Exception {
     assertThat(ClassHistogram.liveBytes(sample("jcmd.txt"))).isEqualTo(4_037_776);
   }
@@ -110,35 +55,12 @@ final class ToolOutputTest {
   }
 
   @Test
-  void jmhBytesAreThoseOfTheRequestedBenchmark() throws Exception {
-    String json = sample("jmh.json");
-    assertThat(JmhReport.bytesPerOperation(json, "io.quorate.http.RequestBenchmark.get").values())
-        .containsExactly(1352.0126077405203);
-    assertOneLine(() -> JmhReport.bytesPerOperation(json, "another.Benchmark.get"), "another");
-  }
-
-  @Test
-  void jmhBytesIncludeEveryIterationOfEveryFork() throws Exception {
-    String json =
-        """
-        [{"benchmark": "a.B.get", "secondaryMetrics":
-          {"gc.alloc.rate.norm": {"score": 9.0, "rawData": [[1.5, 2], [4.0]]}}}]
-        """;
-    assertThat(JmhReport.bytesPerOperation(json, "a.B.get").values())
-        .containsExactly(1.5, 2.0, 4.0);
-  }
-
-  @Test
   void errorForUnreadableOutputNamesTheToolInOneLine() {
     assertOneLine(() -> WrkReport.read(GARBAGE), "wrk: no Requests/sec");
-    assertOneLine(() -> StraceReport.calls(GARBAGE), "strace: no table");
-    assertOneLine(() -> PgbenchReport.perSecond(GARBAGE), "pgbench: no tps");
     assertOneLine(() -> ClassHistogram.liveBytes(GARBAGE), "jcmd: no total");
     assertOneLine(() -> ProcFile.cpuSeconds(GARBAGE), "/proc/pid/stat: no times");
     assertOneLine(() -> ProcFile.cpuSeconds("1 (sh) S 1"), "/proc/pid/stat: no times");
     assertOneLine(() -> ProcFile.residentMegabytes(GARBAGE), "/proc/pid/status: no VmRSS");
-    assertOneLine(() -> JmhReport.bytesPerOperation(GARBAGE, "any"), "JMH: no array");
-    assertOneLine(() -> JmhReport.bytesPerOperation("[]", "any"), "JMH: no gc.alloc.rate.norm");
     assertOneLine(() -> WrkReport.read(""), "nothing");
     assertOneLine(() -> WrkReport.read("x".repeat(10_000)), "xxx...");
   }

@@ -4,6 +4,7 @@ import io.quorate.loadgen.cluster.LocalCluster;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiFunction;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Pipeline;
 import redis.clients.jedis.Response;
@@ -12,13 +13,13 @@ import redis.clients.jedis.Response;
  * Jedis with a connection for each thread, because {@code WAIT} blocks its connection. Writes and
  * one {@code WAIT 1} share a pipeline. That does not wait for the replica's fsync.
  */
-final class ValkeyStore implements StoreClient {
+final class JedisStore implements DataClient {
   private static final int WAIT_MILLIS = 5_000;
 
   @SuppressWarnings("ThreadLocalUsage") // The process has one store.
   private final ThreadLocal<Jedis> connections;
 
-  ValkeyStore(int port) {
+  JedisStore(int port) {
     connections =
         ThreadLocal.withInitial(() -> new Jedis(LocalCluster.HOST, port, 2 * WAIT_MILLIS));
   }
@@ -35,8 +36,18 @@ final class ValkeyStore implements StoreClient {
 
   @Override
   public void putConcurrently(List<String> keys, byte[] value) {
+    write(keys, (pipeline, key) -> pipeline.set(key, value));
+  }
+
+  @Override
+  public void increment(String key) {
+    write(List.of(key), Pipeline::incr);
+  }
+
+  private void write(List<String> keys, BiFunction<Pipeline, byte[], Response<?>> command) {
     try (Pipeline pipeline = connections.get().pipelined()) {
-      var writes = keys.stream().map(key -> pipeline.set(encode(key), value)).toList();
+      List<Response<?>> writes =
+          keys.stream().<Response<?>>map(key -> command.apply(pipeline, encode(key))).toList();
       Response<Long> replicas = pipeline.waitReplicas(1, WAIT_MILLIS);
       pipeline.sync();
       writes.forEach(Response::get); // throws if the reply is an error

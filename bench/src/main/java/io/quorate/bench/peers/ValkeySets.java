@@ -3,6 +3,7 @@ package io.quorate.bench.peers;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * {@code SET} and {@code WAIT} in one write; success is {@code +OK} and the number of replicas that
  * have the value, which must be enough.
  */
-public final class RedisSets implements Protocol {
+public final class ValkeySets implements Protocol {
   private static final int WAIT_LIMIT_MILLIS = 5_000;
   private static final byte[] OK = "+OK\r\n:".getBytes(StandardCharsets.US_ASCII);
 
@@ -18,8 +19,9 @@ public final class RedisSets implements Protocol {
   public static final LargeLoad.Dialect DIALECT =
       new LargeLoad.Dialect() {
         @Override
-        public String batch(List<String> keys, String value, int quorum) {
-          Stream<String> pairs = keys.stream().flatMap(key -> Stream.of(key, value));
+        public String batch(Map<String, String> values, int quorum) {
+          Stream<String> pairs =
+              values.entrySet().stream().flatMap(put -> Stream.of(put.getKey(), put.getValue()));
           return command(Stream.concat(Stream.of("MSET"), pairs).toArray(String[]::new))
               + waitFor(quorum);
         }
@@ -36,7 +38,7 @@ public final class RedisSets implements Protocol {
   /**
    * @param replicas how many must have each write; at most 9
    */
-  public RedisSets(int replicas, int valueBytes) {
+  public ValkeySets(int replicas, int valueBytes) {
     this.replicas = replicas;
     String value = "x".repeat(valueBytes);
     requests = Requests.forKeys(key -> command("SET", key, value) + waitFor(replicas));

@@ -19,48 +19,31 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** A primary and its replicas: of Redis in memory, or of Valkey with disks. */
-public final class RedisReplicas implements AutoCloseable {
+/** A primary of Valkey and its replicas, each of which fsyncs every write. */
+public final class ValkeyReplicas implements AutoCloseable {
   private static final Duration LINK_TIMEOUT = Duration.ofSeconds(30);
   private static final int RESPONSE_TIMEOUT_MILLIS = 2_000;
 
-  private final Tool tool;
   private final List<NodeProcess> servers = new ArrayList<>();
   private final int port;
 
-  private RedisReplicas(Tool tool, int port) {
-    this.tool = tool;
+  private ValkeyReplicas(int port) {
+
     this.port = port;
   }
 
-  /** Starts Redis, and waits until every replica is connected. */
-  public static RedisReplicas start(Bench bench, int replicas) throws CommandException {
-    return start(bench, Tool.REDIS, replicas, bench.scratch(), List.of("--appendonly", "no"));
-  }
-
   /**
-   * Starts Valkey likewise. Each server fsyncs every write to its own directory below {@code data}.
+   * Starts the servers, each with a directory below {@code data}, and waits until every replica is
+   * connected.
    */
-  public static RedisReplicas startValkey(Bench bench, int replicas, Path data)
-      throws CommandException {
-    return start(
-        bench,
-        Tool.VALKEY,
-        replicas,
-        data,
-        List.of("--appendonly", "yes", "--appendfsync", "always"));
-  }
-
-  private static RedisReplicas start(
-      Bench bench, Tool tool, int replicas, Path data, List<String> durability)
-      throws CommandException {
+  public static ValkeyReplicas start(Bench bench, int replicas, Path data) throws CommandException {
     List<Integer> ports = Ports.free(replicas + 1);
-    RedisReplicas started = new RedisReplicas(tool, ports.get(0));
+    ValkeyReplicas started = new ValkeyReplicas(ports.get(0));
     try {
       for (int at = 0; at <= replicas; at++) {
-        List<String> command = command(tool, Scratch.below(data).directory(), ports, at);
-        command.addAll(durability);
-        NodeProcess server = bench.server(tool.command() + "-" + at, command);
+        List<String> command = command(Scratch.below(data).directory(), ports, at);
+
+        NodeProcess server = bench.server(Tool.VALKEY.command() + "-" + at, command);
         started.servers.add(server);
         bench.awaitAccepting(server, ports.get(at));
       }
@@ -72,17 +55,21 @@ public final class RedisReplicas implements AutoCloseable {
     }
   }
 
-  private static List<String> command(Tool tool, Path directory, List<Integer> ports, int at) {
+  private static List<String> command(Path directory, List<Integer> ports, int at) {
     List<String> command =
         new ArrayList<>(
             List.of(
-                tool.path(),
+                Tool.VALKEY.path(),
                 "--port",
                 ports.get(at).toString(),
                 "--bind",
                 LocalCluster.HOST,
                 "--save",
                 "",
+                "--appendonly",
+                "yes",
+                "--appendfsync",
+                "always",
                 "--repl-diskless-sync-delay",
                 "0",
                 "--dir",
@@ -99,7 +86,10 @@ public final class RedisReplicas implements AutoCloseable {
         () -> (":" + replicas).equals(secondReply("SET key-0000 x", "WAIT " + replicas + " 500")),
         LINK_TIMEOUT,
         Duration.ofMillis(100),
-        tool.command() + ": not all replicas linked within " + LINK_TIMEOUT.toSeconds() + " s");
+        Tool.VALKEY.command()
+            + ": not all replicas linked within "
+            + LINK_TIMEOUT.toSeconds()
+            + " s");
   }
 
   private String secondReply(String first, String second) throws CommandException {
@@ -113,7 +103,7 @@ public final class RedisReplicas implements AutoCloseable {
       replies.readLine();
       return String.valueOf(replies.readLine());
     } catch (IOException failed) {
-      throw CommandException.failed(tool.command() + ": " + failed.getMessage());
+      throw CommandException.failed(Tool.VALKEY.command() + ": " + failed.getMessage());
     }
   }
 
@@ -121,7 +111,7 @@ public final class RedisReplicas implements AutoCloseable {
   public ReplicatedStore store() {
     List<NodeProcess> primaryLast = new ArrayList<>(servers);
     Collections.rotate(primaryLast, -1);
-    return new ReplicatedStore(tool.command(), port, primaryLast, RedisSets::new);
+    return new ReplicatedStore(Tool.VALKEY.command(), port, primaryLast, ValkeySets::new);
   }
 
   @Override

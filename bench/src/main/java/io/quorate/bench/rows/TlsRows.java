@@ -5,7 +5,6 @@ import io.quorate.bench.results.Results;
 import io.quorate.bench.results.Row;
 import io.quorate.bench.results.Series;
 import io.quorate.bench.tools.Bench;
-import io.quorate.bench.tools.Samples;
 import io.quorate.bench.tools.WarmUp;
 import io.quorate.bench.tools.Wrk;
 import io.quorate.charts.Sweep;
@@ -15,7 +14,6 @@ import io.quorate.command.credentials.CommandCredentials;
 import io.quorate.command.credentials.UnusableFileException;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.cluster.LocalCluster;
-import io.quorate.loadgen.cluster.NodeProcess;
 import io.quorate.loadgen.load.KeyChooser;
 import io.quorate.loadgen.load.Mix;
 import io.quorate.loadgen.load.PassRecording;
@@ -24,8 +22,6 @@ import io.quorate.loadgen.load.RunResult;
 import io.quorate.loadgen.load.Traffic;
 import io.quorate.loadgen.load.Workload;
 import io.quorate.loadgen.load.WriteLog;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -33,17 +29,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The cost of TLS and tokens: nodes with and without them, in alternating turns. */
-public final class AccessRows implements Experiment {
+/** The cost of TLS: nodes with and without it, in alternating turns. */
+public final class TlsRows implements Experiment {
   private static final int QUORUM = 3;
   private static final String UNIT = "requests/s";
   private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
-
-  /** A token, and the line of {@code AUTH_FILE} with its SHA-256. */
-  private static final String TOKEN = "quorate_bench";
-
-  private static final String CLIENT =
-      "bench sha256:093579dccd8224a12ab778724698cdc653db6b36363d177db16fde9d64fae3fa write\n";
 
   private static final Mix READS = new Mix(1, Sweep.ReadFrom.LEADER);
 
@@ -54,23 +44,17 @@ public final class AccessRows implements Experiment {
   /**
    * @param certificates the script that generates the certificates
    */
-  public AccessRows(Path certificates) {
+  public TlsRows(Path certificates) {
     this.certificates = certificates;
   }
 
   @Override
   public Set<Row> rows() {
-    return EnumSet.of(Row.GET_TLS, Row.PUT_TLS, Row.GET_TOKEN, Row.HANDSHAKES, Row.COLD_START_TLS);
+    return EnumSet.of(Row.GET_TLS, Row.PUT_TLS);
   }
 
   @Override
   public void measure(Bench bench, Set<Row> wanted, Results results) throws CommandException {
-    if (wanted.contains(Row.GET_TOKEN)) {
-      results.add(token(bench));
-    }
-    if (results.remaining(wanted).isEmpty()) {
-      return;
-    }
     Path files = bench.scratch().resolve("certificates");
     List<String> command = List.of("bash", certificates.toString(), files.toString(), "node");
     bench.run("bash", command, START_TIMEOUT);
@@ -88,14 +72,7 @@ public final class AccessRows implements Experiment {
     try (HttpClient client = new HttpClient(trusting)) {
       Bench secured =
           new Bench(bench.plan(), client, bench.context(), bench.scratch(), bench.disk());
-      if (wanted.contains(Row.COLD_START_TLS)) {
-        Samples seconds = ColdStartRow.seconds(secured, variables, START_TIMEOUT);
-        String measured = "median of " + bench.plan().rounds() + " starts";
-        results.add(Result.measured(Row.COLD_START_TLS, seconds, measured));
-      }
-      if (!results.remaining(wanted).isEmpty()) {
-        clusters(bench, secured, variables, results.remaining(wanted), results);
-      }
+      clusters(bench, secured, variables, wanted, results);
     }
   }
 
@@ -106,15 +83,15 @@ public final class AccessRows implements Experiment {
     Series plainGets = new Series();
     Series puts = new Series();
     Series plainPuts = new Series();
-    Series handshakes = new Series();
-    Wrk connectionPerRequest = new Wrk(bench, "Connection: close");
     try (LocalCluster plain = bench.cluster(Bench.FOLLOWERS);
         LocalCluster encrypted = secured.cluster(Bench.FOLLOWERS, variables, secured.context())) {
       for (Bench client : List.of(bench, secured)) {
         NodeUrl leader = (client.equals(secured) ? encrypted : plain).leader();
         bench.printProgress("TLS: warming up " + leader);
-        WarmUp.run(length -> perSecond(client, leader, Mix.WRITES, length));
-        WarmUp.run(length -> perSecond(client, leader, READS, length));
+        Duration writes = WarmUp.run(length -> perSecond(client, leader, Mix.WRITES, length));
+        Duration reads = WarmUp.run(length -> perSecond(client, leader, READS, length));
+        results.addWarmUp(
+            "TLS", client.equals(secured) ? "with TLS" : "without TLS", writes.plus(reads));
       }
       for (int round = 1; round <= bench.plan().rounds(); round++) {
         bench.printRound("TLS", round);
@@ -123,9 +100,6 @@ public final class AccessRows implements Experiment {
         plainGets.add(perSecond(bench, plain.leader(), READS, turn));
         puts.add(perSecond(secured, encrypted.leader(), Mix.WRITES, turn));
         plainPuts.add(perSecond(bench, plain.leader(), Mix.WRITES, turn));
-        if (wanted.contains(Row.HANDSHAKES)) {
-          handshakes.add(connectionPerRequest.gets(encrypted.leader(), 1, turn));
-        }
       }
     }
     if (wanted.contains(Row.GET_TLS)) {
@@ -133,10 +107,6 @@ public final class AccessRows implements Experiment {
     }
     if (wanted.contains(Row.PUT_TLS)) {
       results.add(Result.ratio(Row.PUT_TLS, puts, plainPuts, UNIT));
-    }
-    if (wanted.contains(Row.HANDSHAKES)) {
-      String measured = "a GET on each connection, wrk on the same machine";
-      results.add(Result.measured(Row.HANDSHAKES, handshakes.samples(), measured));
     }
   }
 
@@ -157,38 +127,5 @@ public final class AccessRows implements Experiment {
       }
       return recording.count() / end.seconds();
     }
-  }
-
-  /** Measures GET with a bearer token on a secured node against an unauthenticated node. */
-  private static Result token(Bench bench) throws CommandException {
-    Series withToken = new Series();
-    Series withoutToken = new Series();
-    Path clients = bench.scratch().resolve("clients");
-    try {
-      Files.writeString(clients, CLIENT);
-    } catch (IOException failed) {
-      throw CommandException.failed("cannot write " + clients + ": " + failed.getMessage());
-    }
-    Map<String, String> variables =
-        Map.of("AUTH_FILE", clients.toString(), "CLUSTER_TOKEN", "token-of-the-bench");
-    Wrk anonymous = new Wrk(bench);
-    Wrk client = new Wrk(bench, "Authorization: Bearer " + TOKEN);
-    try (NodeProcess securedNode = bench.loneLeader("closed", LocalCluster.ANY_PORT, variables);
-        NodeProcess unauthenticatedNode =
-            bench.loneLeader("open", LocalCluster.ANY_PORT, Map.of())) {
-      NodeUrl securedUrl = securedNode.awaitListening(START_TIMEOUT, bench.context().stop());
-      NodeUrl unauthenticatedUrl =
-          unauthenticatedNode.awaitListening(START_TIMEOUT, bench.context().stop());
-      client.puts(securedUrl, 0, Duration.ofSeconds(1));
-      anonymous.puts(unauthenticatedUrl, 0, Duration.ofSeconds(1));
-      WarmUp.run(length -> client.gets(securedUrl, 1, length));
-      WarmUp.run(length -> anonymous.gets(unauthenticatedUrl, 1, length));
-      for (int round = 1; round <= bench.plan().rounds(); round++) {
-        bench.printRound("tokens", round);
-        withToken.add(client.gets(securedUrl, 1, bench.plan().turn()));
-        withoutToken.add(anonymous.gets(unauthenticatedUrl, 1, bench.plan().turn()));
-      }
-    }
-    return Result.ratio(Row.GET_TOKEN, withToken, withoutToken, UNIT);
   }
 }
