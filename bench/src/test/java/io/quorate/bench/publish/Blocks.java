@@ -1,0 +1,136 @@
+package io.quorate.bench.publish;
+
+import io.quorate.bench.results.Operands;
+import io.quorate.bench.results.Row;
+import io.quorate.bench.results.TableText;
+import io.quorate.bench.results.WarmUpTime;
+import io.quorate.bench.tools.Samples;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The generated Markdown of the performance page and the README, by the name of each block. */
+final class Blocks {
+  private Blocks() {}
+
+  static Map<String, String> ofPage(PublishedRun run) {
+    Map<String, String> blocks = new LinkedHashMap<>();
+    blocks.put(
+        "chart",
+        "![The ratio of each comparison in the tables below, with its spread](../bench/published/ratios.svg)\n");
+    for (Section section : Section.values()) {
+      String keys =
+          section == Section.LARGE ? "The store has " + largeStoreKeys(run) + " keys.\n\n" : "";
+      blocks.put(section.name().toLowerCase(Locale.ROOT), keys + table(run, section.rows()));
+    }
+    blocks.put("run", conditions(run));
+    blocks.put("warm-up", warmUps(run));
+    return blocks;
+  }
+
+  static Map<String, String> ofReadme(PublishedRun run) {
+    List<Row> rows =
+        Stream.of(Section.APPLICATIONS.rows(), Section.LARGE.rows(), List.of(Row.FAILOVER_THREE))
+            .flatMap(List::stream)
+            .toList();
+    return Map.of(
+        "headline",
+        table(run, rows)
+            + "\nAll servers and clients shared "
+            + run.machine().cores()
+            + " cores. The large store has "
+            + largeStoreKeys(run)
+            + " keys.\n");
+  }
+
+  private static String largeStoreKeys(PublishedRun run) {
+    return TableText.number(run.field("large_store_keys").doubleValue());
+  }
+
+  private static String table(PublishedRun run, List<Row> rows) {
+    boolean compared = run.isComparison(rows.get(0));
+    StringBuilder table =
+        new StringBuilder(
+            compared
+                ? header("figure", "Quorate", "other", "compared with", "ratio")
+                : header("figure", "measured"));
+    rows.forEach(
+        row -> table.append(compared ? line(run.comparison(row)) : line(row, run.samples(row))));
+    return table.toString();
+  }
+
+  private static String line(Comparison comparison) {
+    Operands operands = comparison.operands();
+    int round = operands.medianRound();
+    String unit = operands.unit().endsWith("/s") ? "/s" : " " + operands.unit();
+    return cells(
+        comparison.subject(),
+        TableText.number(operands.quorate().get(round)) + unit,
+        TableText.number(operands.other().get(round)) + unit,
+        operands.peer(),
+        TableText.number(comparison.ratio()) + spread(comparison.ratios()));
+  }
+
+  private static String line(Row row, Samples samples) {
+    return cells(
+        row.subject(), TableText.number(samples.median()) + " " + row.unit() + spread(samples));
+  }
+
+  private static String spread(Samples samples) {
+    return samples.values().size() == 1
+        ? ", one sample"
+        : " (" + TableText.number(samples.min()) + " to " + TableText.number(samples.max()) + ")";
+  }
+
+  private static String conditions(PublishedRun run) {
+    String tools =
+        run.field("tools")
+            .propertyStream()
+            .map(tool -> tool.getKey() + " " + tool.getValue().asText())
+            .collect(Collectors.joining(", "));
+    return String.join(
+        "\n",
+        "- Run: `"
+            + run.text("command")
+            + "` at commit `"
+            + run.text("commit")
+            + "`, "
+            + run.text("date")
+            + ".",
+        "- Machine: "
+            + run.machine().described()
+            + ". An fsync takes "
+            + TableText.number(run.field("fsync_millis").doubleValue())
+            + " ms.",
+        "- Tools: " + tools + ".",
+        "- Rounds: "
+            + run.text("rounds")
+            + ", in turns of "
+            + run.text("turn_seconds")
+            + " s. [bench.json](../bench/published/bench.json) has every round.\n");
+  }
+
+  private static String warmUps(PublishedRun run) {
+    Map<String, String> byExperiment = new LinkedHashMap<>();
+    for (WarmUpTime time : run.warmUps()) {
+      byExperiment.merge(
+          time.experiment(),
+          time.system() + ": " + time.seconds() + " s",
+          (earlier, next) -> earlier + "; " + next);
+    }
+    StringBuilder table = new StringBuilder(header("experiment", "warm-up"));
+    byExperiment.forEach((experiment, times) -> table.append(cells(experiment, times)));
+    return table.toString();
+  }
+
+  private static String header(String... names) {
+    return cells(names) + "|---".repeat(names.length) + "|\n";
+  }
+
+  private static String cells(String... cells) {
+    return "| " + String.join(" | ", cells) + " |\n";
+  }
+}

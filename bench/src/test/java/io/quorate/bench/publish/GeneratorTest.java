@@ -1,0 +1,102 @@
+package io.quorate.bench.publish;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.bench.SyntheticRun;
+import io.quorate.bench.results.Row;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.Arrays;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+final class GeneratorTest {
+  private final ObjectNode json = SyntheticRun.json();
+
+  @Test
+  void everyRowIsInOneTable() {
+    assertThat(Arrays.stream(Section.values()).flatMap(section -> section.rows().stream()))
+        .containsExactlyInAnyOrder(Row.values());
+  }
+
+  @Test
+  void pageShowsTheMedianRoundAndOrientsEachRatio() throws IOException {
+    String page =
+        new MarkedText(Files.readString(PublishedFiguresTest.PAGE))
+            .with(Blocks.ofPage(new PublishedRun(json)));
+
+    assertThat(page)
+        .contains(
+            "| 512 asynchronous puts | 400/s | 200/s | Valkey | 2.00 (1.00 to 4.00) |",
+            "| large store: longest wait of a write | 400 s | 200 s | Valkey | 0.500 (0.250 to 1.00) |",
+            "| resident memory of an idle node | 2.00 MB (1.00 to 3.00) |",
+            "| PUT | Quorate: 44 s; bare Netty: 12 s |",
+            "3,000,000 keys",
+            "commit `0123456789ab`");
+  }
+
+  @Test
+  void readmeShowsLossesToo() throws IOException {
+    String readme =
+        new MarkedText(Files.readString(PublishedFiguresTest.README))
+            .with(Blocks.ofReadme(new PublishedRun(json)));
+
+    assertThat(readme).contains("| 2.00 (1.00 to 4.00) |", "| 0.500 (0.250 to 1.00) |");
+  }
+
+  @Test
+  void chartPutsLossesLeftOfOneAndWinsAsFarRight() {
+    assertThat(RatioChart.of(new PublishedRun(json)))
+        .contains(
+            "class='even' d='M580.0 ",
+            "class='worse' cx='495.0'",
+            "class='better' cx='665.0'",
+            "class='worse' d='M410.0 ");
+  }
+
+  @Test
+  void editedBlockIsRestoredAndProseIsKept() {
+    String text = "a\n<!-- figures: x -->\n\n$1\n\n<!-- end -->\nb";
+
+    assertThat(new MarkedText(text.replace("$1", "2")).with(Map.of("x", "$1\n"))).isEqualTo(text);
+    assertThatThrownBy(() -> new MarkedText(text).with(Map.of("x", "", "y", "")))
+        .hasMessageContaining("found [x]");
+  }
+
+  @Test
+  void failedRowIsRefused() {
+    json.withObject("/rows/0").put("verdict", "failed").putNull("median");
+    assertRefused("ycsb-a is failed");
+  }
+
+  @Test
+  void missingRowIsRefused() {
+    json.withArray("/rows").remove(1);
+    assertRefused("ycsb-b is missing");
+  }
+
+  @Test
+  void runOfTwoRoundsIsRefused() {
+    json.put("rounds", 2);
+    assertRefused("it has too few rounds");
+  }
+
+  @Test
+  void comparisonOfTwoRoundsIsRefused() {
+    json.withArray("/rows/0/operands/quorate").remove(0);
+    json.withArray("/rows/0/operands/other").remove(0);
+    assertRefused("ycsb-a has too few rounds");
+  }
+
+  @Test
+  void uncommittedSourcesAreRefused() {
+    json.put("commit", "0123456789ab-dirty");
+    assertRefused("its commit is '0123456789ab-dirty'");
+  }
+
+  private void assertRefused(String reason) {
+    assertThatThrownBy(() -> new PublishedRun(json)).hasMessageEndingWith(reason);
+  }
+}

@@ -1,0 +1,42 @@
+package io.quorate.bench.publish;
+
+import io.quorate.bench.results.Row;
+import java.util.List;
+
+/** A table of the page. Its name in lower case is that of its block. */
+@SuppressWarnings("ImmutableEnumChecker") // A List.of.
+enum Section {
+  APPLICATIONS(
+      Row.YCSB_A,
+      Row.YCSB_B,
+      Row.ASYNC,
+      Row.ONE_KEY,
+      Row.COUNTER,
+      Row.ALONE,
+      Row.LOCK,
+      Row.TRANSFER,
+      Row.SCAN,
+      Row.WATCH),
+  LARGE(Row.LARGE_WAIT, Row.LARGE_MEMORY, Row.LARGE_RATE),
+  FAILOVER(Row.FAILOVER_THREE, Row.FAILOVER_FIVE, Row.FAILOVER_FROZEN),
+  KILLS(Row.FAILOVER, Row.FAILOVER_ETCD),
+  DISTANT(Row.RTT_PUT_20, Row.RTT_ETCD_20, Row.RTT_PUT_200, Row.RTT_ETCD_200),
+  HTTP(Row.GET_NGINX, Row.GET, Row.GET_PIPELINED, Row.PUT_BARE, Row.GET_TLS, Row.PUT_TLS),
+  RESOURCES(
+      Row.IDLE_PROCESSOR,
+      Row.IDLE_MEMORY,
+      Row.FOLLOWER_HEAP,
+      Row.COLD_START,
+      Row.RESTART_LOG,
+      Row.RESTART_SNAPSHOT);
+
+  private final List<Row> rows;
+
+  Section(Row... rows) {
+    this.rows = List.of(rows);
+  }
+
+  List<Row> rows() {
+    return rows;
+  }
+}
