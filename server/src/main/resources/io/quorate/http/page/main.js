@@ -54,13 +54,28 @@ function nameFollowers({ id, leader_url: url, followers = [] }) {
   }
 }
 
+/** Under load, every follower lacks the newest writes. One is behind if it lacks any that are this old. */
+const BEHIND_MS = 400;
+let versions = [];
+function markBehind({ epoch, last_version: version, followers = [] }) {
+  const now = performance.now();
+  versions = [...versions.filter(seen => seen.epoch === epoch), { epoch, version, at: now }];
+  while (versions.length > 1 && now - versions[1].at >= BEHIND_MS) versions.shift();
+  for (const follower of followers) follower.behind = follower.lag > 0 && follower.acknowledged_version < versions[0].version;
+}
+
 function headline({ id, serving, followers = [] }) {
   if (serving === false) return `${id} is about to lead`;
   if (followers.length === 0) return `${id} runs alone`;
   const streaming = followers.filter(follower => follower.state === 'streaming').length;
+  const behind = followers.filter(follower => follower.state === 'streaming' && follower.behind).length;
+  if (behind > 0 && streaming === followers.length) {
+    return `${id} leads, and ${followers.length === 1 ? 'its follower' : `${behind} of ${followers.length} followers`} ${behind > 1 ? 'are' : 'is'} behind`;
+  }
+  const current = streaming - behind;
   const all = { 1: 'its follower', 2: 'both followers' }[streaming] ?? `all ${streaming} followers`;
-  const some = streaming === 0 ? 'no follower' : `${streaming} of ${counted(followers.length, 'follower')}`;
-  return `${id} leads, and ${streaming === followers.length ? all : some} ${streaming > 1 ? 'have' : 'has'} its writes`;
+  const some = current === 0 ? 'no follower' : `${current} of ${counted(followers.length, 'follower')}`;
+  return `${id} leads, and ${streaming === followers.length ? all : some} ${current > 1 ? 'have' : 'has'} its writes`;
 }
 
 /** Explains why no figures arrive: there is no leader, or this node cannot reach it. */
@@ -84,6 +99,7 @@ async function explain(silence) {
 follow(
   figures => {
     nameFollowers(figures.status);
+    markBehind(figures.status);
     setSummary(headline(figures.status), writeShortfall(figures.status, remedy()));
     parts.forEach(part => part.show(figures));
   },
