@@ -43,6 +43,11 @@
       <artifactId>HdrHistogram</artifactId>
     </dependency>
     <dependency>
+      <!-- Reads Compose files. -->
+      <groupId>org.yaml</groupId>
+      <artifactId>snakeyaml</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>command</artifactId>
     </dependency>

@@ -1,21 +1,81 @@
 package io.quorate.charts;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.quorate.charts.json.MayBeAbsent;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.LinkedHashMap;
+import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The verdicts on a store other than Quorate.
+ * The verdicts on a store other than Quorate. A verdict is null if its question was not examined.
  *
  * @param store its name
  * @param notes what limited the checks
  */
+@JsonInclude(JsonInclude.Include.NON_NULL)
 public record Audit(
-    String store, Verdict latency, Verdict quorum, Verdict agreement, List<String> notes) {
+    String store,
+    Verdict latency,
+    Verdict quorum,
+    Verdict agreement,
+    @MayBeAbsent @Nullable Verdict retention,
+    @MayBeAbsent @Nullable Verdict concurrency,
+    @MayBeAbsent @Nullable Verdict stability,
+    @MayBeAbsent @Nullable Verdict followerWrites,
+    @MayBeAbsent @Nullable Verdict outage,
+    @MayBeAbsent @Nullable Verdict catchUp,
+    List<String> notes) {
   public Audit {
     notes = List.copyOf(notes);
+  }
+
+  /** The verdicts must include the first three questions. */
+  public static Audit of(String store, Map<Question, Verdict> verdicts, List<String> notes) {
+    return new Audit(
+        store,
+        Objects.requireNonNull(verdicts.get(Question.LATENCY)),
+        Objects.requireNonNull(verdicts.get(Question.QUORUM)),
+        Objects.requireNonNull(verdicts.get(Question.AGREEMENT)),
+        verdicts.get(Question.RETENTION),
+        verdicts.get(Question.CONCURRENCY),
+        verdicts.get(Question.STABILITY),
+        verdicts.get(Question.FOLLOWER_WRITES),
+        verdicts.get(Question.OUTAGE),
+        verdicts.get(Question.CATCH_UP),
+        notes);
+  }
+
+  /** In the order in which they are shown. The names are the fields in a sweep's file. */
+  public enum Question {
+    LATENCY("Does latency follow the w-th fastest follower?"),
+    QUORUM("When a write returns, do at least w followers have it?"),
+    AGREEMENT("After writes stop, do the replicas agree?"),
+    RETENTION("Does the leader keep the last confirmed write of each key?"),
+    CONCURRENCY("Does it serve clients concurrently?"),
+    STABILITY("Does it stay up and confirm writes?"),
+    FOLLOWER_WRITES("Do followers refuse clients' writes?"),
+    OUTAGE(
+        "With one follower stopped, does it confirm exactly the writes that reach their quorum?"),
+    CATCH_UP("Does a restarted follower catch up? (Advice only)");
+
+    private final String text;
+
+    Question(String text) {
+      this.text = text;
+    }
+
+    public String text() {
+      return text;
+    }
+
+    /** Whether the assignment leaves this open, so that the verdict does not count. */
+    public boolean isAdvice() {
+      return this == CATCH_UP;
+    }
   }
 
   /** From the best to the worst. */
@@ -40,10 +100,31 @@ public record Audit(
    *
    * @param finding a stable name for scripts, such as {@code waits_for_all}
    * @param summary the finding for people
+   * @param remedy the usual causes, and what to change
+   * @param timeline one key that shows the fault
    */
-  public record Verdict(Outcome outcome, String finding, String summary, List<String> evidence) {
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record Verdict(
+      Outcome outcome,
+      String finding,
+      String summary,
+      List<String> evidence,
+      @MayBeAbsent @Nullable String remedy,
+      @MayBeAbsent @Nullable Timeline timeline) {
     public Verdict {
       evidence = List.copyOf(evidence);
+    }
+
+    public Verdict(Outcome outcome, String finding, String summary, List<String> evidence) {
+      this(outcome, finding, summary, evidence, null, null);
+    }
+
+    public Verdict withRemedy(@Nullable String text) {
+      return new Verdict(outcome, finding, summary, evidence, text, timeline);
+    }
+
+    public Verdict withTimeline(Timeline key) {
+      return new Verdict(outcome, finding, summary, evidence, remedy, key);
     }
 
     public String sentence() {
@@ -51,18 +132,36 @@ public record Audit(
     }
   }
 
-  /** Each question with its verdict, in the order in which they are shown. */
-  public Map<String, Verdict> byQuestion() {
-    Map<String, Verdict> verdicts = new LinkedHashMap<>();
-    verdicts.put("Does latency follow the w-th fastest follower?", latency);
-    verdicts.put("When a write returns, do at least w followers have it?", quorum);
-    verdicts.put("After writes stop, do the replicas agree?", agreement);
+  /** Each question that was examined, with its verdict. */
+  public Map<Question, Verdict> byQuestion() {
+    Map<Question, Verdict> verdicts = new EnumMap<>(Question.class);
+    for (Question question : Question.values()) {
+      Verdict verdict =
+          switch (question) {
+            case LATENCY -> latency;
+            case QUORUM -> quorum;
+            case AGREEMENT -> agreement;
+            case RETENTION -> retention;
+            case CONCURRENCY -> concurrency;
+            case STABILITY -> stability;
+            case FOLLOWER_WRITES -> followerWrites;
+            case OUTAGE -> outage;
+            case CATCH_UP -> catchUp;
+          };
+      if (verdict != null) {
+        verdicts.put(question, verdict);
+      }
+    }
     return verdicts;
   }
 
-  /** The worst of the three. */
+  /** The worst of the verdicts that count. */
   public Outcome outcome() {
-    return Collections.max(List.of(latency.outcome(), quorum.outcome(), agreement.outcome()));
+    return byQuestion().entrySet().stream()
+        .filter(each -> !each.getKey().isAdvice())
+        .map(each -> each.getValue().outcome())
+        .max(Comparator.naturalOrder())
+        .orElseThrow();
   }
 
   /** The verdicts for a terminal. Unless verbose, only failures come with their evidence. */
@@ -71,8 +170,11 @@ public record Audit(
     byQuestion()
         .forEach(
             (question, verdict) -> {
-              lines.add(question);
+              lines.add(question.text());
               lines.add("  " + verdict.sentence());
+              if (verdict.remedy() != null) {
+                lines.add("  " + verdict.remedy());
+              }
               if (verbose || verdict.outcome() == Outcome.FAIL) {
                 verdict.evidence().forEach(line -> lines.add("  - " + line));
               }

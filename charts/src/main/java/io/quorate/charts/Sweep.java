@@ -430,6 +430,11 @@ public record Sweep(
     return audit == null ? "Quorate" : audit.store();
   }
 
+  /** Whether another store was examined, but no load was measured. */
+  public boolean hasOnlyVerdicts() {
+    return audit != null && results.isEmpty();
+  }
+
   /** The results, then the zone results. */
   public List<Result> allResults() {
     return Stream.concat(results.stream(), zoneResults.stream()).toList();

@@ -1,10 +1,12 @@
 package io.quorate.loadgen;
 
+import io.quorate.charts.Audit;
 import io.quorate.charts.Sweep;
 import io.quorate.charts.compare.Comparison;
 import io.quorate.charts.file.SweepFile;
 import io.quorate.charts.file.UnusableSweepException;
 import io.quorate.charts.json.Json;
+import io.quorate.charts.report.VerdictTable;
 import io.quorate.command.CommandException;
 import io.quorate.command.JsonOption;
 import io.quorate.command.Terminal;
@@ -13,6 +15,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -22,10 +25,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Compares the results of one sweep with those of an earlier one. */
+/** Compares two sweeps, and tabulates the verdicts of any number. */
 @Command(
     description = {
-      "Compares two sweeps side by side. Prints the ratio of B to A, and draws them over each other.",
+      "Compares two sweeps side by side, or the verdicts on any number of stores.",
+      "With two sweeps, A and B, prints the ratio of B to A, and draws them over each other."
+          + " The verdicts of sweeps with --target go into one table, as HTML and CSV, in which each is named by its folder.",
       "Exit status: 0; 3 if B is worse than --fail-over allows; 2 for files that"
           + " cannot be read or have no result in common.",
       ""
@@ -37,14 +42,14 @@ final class CompareCommand extends LoadCommand {
   private static final double MIN_FACTOR = 0.01;
   private static final double MAX_FACTOR = 1_000;
 
-  private static final String SWEEP_PATH_HELP =
-      "the directory that a sweep prints at the end, or the " + SweepFile.NAME + " in it";
-
-  @Parameters(index = "0", paramLabel = "A", description = "the earlier sweep: " + SWEEP_PATH_HELP)
-  private Path before = Path.of("");
-
-  @Parameters(index = "1", paramLabel = "B", description = "the later sweep, in the same form")
-  private Path after = Path.of("");
+  @Parameters(
+      arity = "1..*",
+      paramLabel = "SWEEP",
+      description =
+          "the directory that a sweep prints at the end, or the "
+              + SweepFile.NAME
+              + " in it; of two, the earlier comes first")
+  private List<Path> sweeps = new ArrayList<>();
 
   @Option(
       names = "--fail-over",
@@ -57,7 +62,7 @@ final class CompareCommand extends LoadCommand {
   @Option(
       names = "--out",
       paramLabel = "DIR",
-      description = "where the charts go (default out/compare-<timestamp>)")
+      description = "where the charts and the table go (default out/compare-<timestamp>)")
   private @Nullable Path out;
 
   @Mixin private final JsonOption json = new JsonOption();
@@ -70,15 +75,37 @@ final class CompareCommand extends LoadCommand {
       List<String> differences,
       List<String> regressions) {}
 
+  /** One store in the output of {@code --json}, if no figures are compared. */
+  record Store(String name, String outcome, @Nullable Audit audit, String note) {}
+
   @Override
   protected int call(Terminal terminal) throws CommandException {
     Double factor =
         failOver == null
             ? null
             : (Double) Flags.number("--fail-over", failOver, MIN_FACTOR, MAX_FACTOR);
+    Path directory = out == null ? Flags.defaultOut("compare") : out;
+    if (sweeps.size() != 2) {
+      if (factor != null) {
+        throw CommandException.badUsage(
+            "--fail-over: compares two sweeps, but got "
+                + sweeps.size()
+                + "; name two, or leave it out");
+      }
+      return printVerdicts(directory, terminal);
+    }
+    Path before = sweeps.get(0);
+    Path after = sweeps.get(1);
     Sweep a = read(before);
     Sweep b = read(after);
+    boolean hasVerdicts = a.audit() != null || b.audit() != null;
     if (Collections.disjoint(a.resultNames(), b.resultNames())) {
+      if (factor == null
+          && (a.hasOnlyVerdicts()
+              || b.hasOnlyVerdicts()
+              || (a.audit() != null && b.audit() != null))) {
+        return printVerdicts(directory, terminal);
+      }
       throw CommandException.badUsage(
           after
               + ": has no result in common with "
@@ -95,7 +122,10 @@ final class CompareCommand extends LoadCommand {
     comparison.differences().forEach(stdout::println);
     comparison.table().forEach(stdout::println);
     comparison.verdicts().forEach(stdout::println);
-    draw(comparison, out == null ? Flags.defaultOut("compare") : out);
+    draw(comparison, directory);
+    if (hasVerdicts) {
+      write(ResultFolders.table(sweeps), directory);
+    }
     List<String> regressions = factor == null ? List.of() : comparison.regressions(factor);
     regressions.forEach(line -> stdout.println("REGRESSION: " + line));
     if (json.isSet()) {
@@ -111,6 +141,32 @@ final class CompareCommand extends LoadCommand {
                       regressions)));
     }
     return regressions.isEmpty() ? 0 : REGRESSED;
+  }
+
+  private int printVerdicts(Path directory, Terminal terminal) throws CommandException {
+    VerdictTable table = ResultFolders.table(sweeps);
+    table.lines().forEach(context().out()::println);
+    write(table, directory);
+    if (json.isSet()) {
+      List<Store> stores =
+          table.rows().stream()
+              .map(row -> new Store(row.name(), row.outcome(), row.audit(), row.note()))
+              .toList();
+      terminal.printer().println(Json.compact(Map.of("stores", stores)));
+    }
+    return 0;
+  }
+
+  private void write(VerdictTable table, Path directory) throws CommandException {
+    try {
+      table.write(directory);
+    } catch (IOException failed) {
+      throw CommandException.failed("cannot write " + directory + ": " + failed);
+    }
+    context()
+        .out()
+        .println(
+            "verdicts in " + directory.resolve(VerdictTable.PAGE) + " and " + VerdictTable.CSV);
   }
 
   static Sweep read(Path given) throws CommandException {

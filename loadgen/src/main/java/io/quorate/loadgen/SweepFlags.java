@@ -50,6 +50,11 @@ final class SweepFlags {
           "measure and check another store that speaks HTTP, which this file describes (see docs/target.md); by default with fewer writes, and a timeout of 1m")
   private @Nullable Path target;
 
+  @Option(
+      names = "--verdicts-only",
+      description = "with --target: check the store, but measure no load and draw no charts")
+  private boolean verdictsOnly;
+
   @Option(names = LEADER, paramLabel = "URL", description = "the same as --url")
   private @Nullable String leader;
 
@@ -163,6 +168,7 @@ final class SweepFlags {
         Flags.integer("--rounds", rounds, 1, MAX_ROUNDS),
         /* baseline= */ false,
         isQuick(),
+        verdictsOnly,
         /* extendsLoaded= */ false,
         /* staleness= */ false,
         /* zones= */ false,
@@ -202,6 +208,7 @@ final class SweepFlags {
         Flags.integer("--rounds", rounds, 1, MAX_ROUNDS),
         (baseline || noBaseline) ? (Boolean) baseline : null,
         isQuick(),
+        /* verdictsOnly= */ false,
         !isQuick() && !load.hasLength(),
         staleness,
         !noZones,
@@ -212,6 +219,10 @@ final class SweepFlags {
   /** Null without --target. */
   @Nullable TargetFile targetFile() throws CommandException {
     if (target == null) {
+      if (verdictsOnly) {
+        throw CommandException.badUsage(
+            "--verdicts-only: checks another store; add --target FILE, or leave it out");
+      }
       return null;
     }
     links.rejectAll("--target, whose file has the followers and their delay");

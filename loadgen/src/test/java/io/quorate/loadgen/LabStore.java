@@ -9,17 +9,21 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -33,6 +37,9 @@ import org.jspecify.annotations.Nullable;
 final class LabStore implements AutoCloseable {
   static final int FOLLOWERS = 5;
 
+  /** More writes at once than this occur only under the load, not in the experiments. */
+  private static final int OVERLOAD = 6;
+
   enum Switch {
     CORRECT,
     /** Correct, but replication queues for one thread per follower. */
@@ -44,7 +51,22 @@ final class LabStore implements AutoCloseable {
     SEQUENTIAL,
     COUNTS_LEADER,
     NO_VERSIONS,
-    CANCELS_AFTER_QUORUM
+    CANCELS_AFTER_QUORUM,
+    /** Correct: followers forward writes, and fetch the leader's data when they restart. */
+    FORWARDS_AND_CATCHES_UP,
+    /** Correct, but the quorum is always 5. */
+    CONSTANT_QUORUM,
+    /** Correct, but the target file has a fifth of the real delay. */
+    WRONG_DELAY,
+    LOSES_OVERWRITES,
+    ONE_AT_A_TIME,
+    FOLLOWERS_ACCEPT_WRITES,
+    NEEDS_ALL_FOLLOWERS,
+    CONFIRMS_WITHOUT_QUORUM,
+    CRASHES_UNDER_LOAD,
+    FAILS_UNDER_LOAD,
+    /** Responds with 500 to each write, after it has been replicated. */
+    THROWS_AFTER_WRITE
   }
 
   private record Entry(String value, long version) {}
@@ -56,7 +78,14 @@ final class LabStore implements AutoCloseable {
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final ExecutorService replication;
   private final AtomicLong versions = new AtomicLong();
+  private final AtomicInteger writing = new AtomicInteger();
+  private final Object turn = new Object();
   private volatile int quorum;
+
+  /** Where the target file's commands leave their files; null without commands. */
+  private volatile @Nullable Path control;
+
+  private boolean wasStopped;
 
   /** The write of this version empties all nodes, as a restart would. */
   volatile long restartsAt;
@@ -76,16 +105,16 @@ final class LabStore implements AutoCloseable {
     replication = behavior == Switch.SMALL_POOL ? Executors.newFixedThreadPool(FOLLOWERS) : threads;
     for (int port : ports) {
       ServerSocket listener = new ServerSocket(port, 10, InetAddress.getLoopbackAddress());
-      Map<String, Entry> entries = new ConcurrentHashMap<>();
+      int node = data.size();
       listeners.add(listener);
-      data.add(entries);
+      data.add(new ConcurrentHashMap<>());
       threads.submit(
           () -> {
             while (true) {
               Socket socket = listener.accept();
               threads.submit(
                   () -> {
-                    serve(socket, entries);
+                    serve(socket, node);
                     return null;
                   });
             }
@@ -127,14 +156,60 @@ final class LabStore implements AutoCloseable {
         "");
   }
 
-  private void serve(Socket socket, Map<String, Entry> entries)
-      throws IOException, InterruptedException {
+  /** As {@link #targetFile()}, with commands that stop the last follower and start it again. */
+  String targetFile(Path directory) throws IOException {
+    Path files = Files.createTempDirectory(directory, "control");
+    control = files;
+    String text = targetFile();
+    if (behavior == Switch.CONSTANT_QUORUM || behavior == Switch.WAITS_FOR_ALL) {
+      text =
+          text.replace("quorum.request", "#")
+              + "quorum.command = "
+              + Json.compact(List.of("sh", "-c", "echo {w} >\"$0\"", files + "/quorum"))
+              + "\n";
+    }
+    if (behavior == Switch.WRONG_DELAY) {
+      text = text.replace("0-" + maxDelayMs + " ms", "0-" + maxDelayMs / 5 + " ms");
+    }
+    return text
+        + "follower.stop = "
+        + Json.compact(List.of("touch", files + "/stopped"))
+        + "\nfollower.start = "
+        + Json.compact(List.of("rm", files + "/stopped"))
+        + "\n";
+  }
+
+  /** Whether the last follower is stopped. It restarts empty. */
+  synchronized boolean isStopped() {
+    Path files = control;
+    boolean stopped = files != null && Files.exists(files.resolve("stopped"));
+    if (wasStopped && !stopped) {
+      data.get(FOLLOWERS).clear();
+      if (behavior == Switch.FORWARDS_AND_CATCHES_UP) {
+        data.get(FOLLOWERS).putAll(data.get(0));
+      }
+    }
+    wasStopped = stopped;
+    return stopped;
+  }
+
+  private int quorum() throws IOException {
+    Path files = control;
+    if (behavior == Switch.CONSTANT_QUORUM) {
+      return FOLLOWERS;
+    }
+    return files != null && Files.exists(files.resolve("quorum"))
+        ? Integer.parseInt(Files.readString(files.resolve("quorum")).strip())
+        : quorum;
+  }
+
+  private void serve(Socket socket, int node) throws IOException, InterruptedException {
     try (socket) {
       var in =
           new BufferedReader(
               new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
       List<String> head = in.lines().takeWhile(line -> !line.isEmpty()).toList();
-      if (head.isEmpty()) {
+      if (head.isEmpty() || (node == FOLLOWERS && isStopped())) {
         return;
       }
       byte[] body =
@@ -146,20 +221,23 @@ final class LabStore implements AutoCloseable {
       for (int at = 0; at < body.length; at++) {
         body[at] = (byte) in.read();
       }
-      Object result = handle(head.get(0).split(" ", 3)[1], Json.parse(body), entries);
+      Object result = handle(head.get(0).split(" ", 3)[1], Json.parse(body), node);
       String response =
           result == null
               ? "404 Not Found\r\n\r\nnothing here"
-              : "200 OK\r\n\r\n" + Json.compact(result);
+              : (result instanceof Integer status ? status + " Error" : "200 OK")
+                  + "\r\n\r\n"
+                  + Json.compact(result);
       socket.getOutputStream().write(("HTTP/1.0 " + response).getBytes(StandardCharsets.UTF_8));
     }
   }
 
-  private @Nullable Object handle(String path, JsonNode body, Map<String, Entry> entries)
-      throws InterruptedException {
+  /** The body of the response; a number is an error's status, and null is 404. */
+  private @Nullable Object handle(String path, JsonNode body, int node)
+      throws IOException, InterruptedException {
+    Map<String, Entry> entries = data.get(node);
     return switch (path) {
-      case "/set" ->
-          Map.of("success", write(body.path("key").asText(), body.path("value").asText()));
+      case "/set" -> set(node, body.path("key").asText(), body.path("value").asText());
       case "/dump" -> Map.of("data", entries);
       case "/quorum" -> {
         quorum = body.path("w").asInt();
@@ -169,56 +247,108 @@ final class LabStore implements AutoCloseable {
     };
   }
 
-  private boolean write(String key, String value) throws InterruptedException {
+  private Object set(int node, String key, String value) throws IOException, InterruptedException {
+    if (node > 0 && behavior == Switch.FOLLOWERS_ACCEPT_WRITES) {
+      data.get(node).put(key, new Entry(value, 0));
+      return Map.of("success", true);
+    }
+    if (node > 0 && behavior != Switch.FORWARDS_AND_CATCHES_UP) {
+      return 403;
+    }
+    try {
+      boolean overloaded = writing.incrementAndGet() > OVERLOAD;
+      if (overloaded && behavior == Switch.CRASHES_UNDER_LOAD) {
+        close();
+      }
+      if (overloaded && behavior == Switch.FAILS_UNDER_LOAD) {
+        return 500;
+      }
+      boolean confirmed;
+      if (behavior == Switch.ONE_AT_A_TIME) {
+        synchronized (turn) {
+          confirmed = write(key, value);
+        }
+      } else {
+        confirmed = write(key, value);
+      }
+      return behavior == Switch.THROWS_AFTER_WRITE ? 500 : Map.of("success", confirmed);
+    } finally {
+      writing.decrementAndGet();
+    }
+  }
+
+  private boolean write(String key, String value) throws IOException, InterruptedException {
     Entry entry = new Entry(value, versions.incrementAndGet());
     if (entry.version() == restartsAt) {
       data.forEach(Map::clear);
     }
-    data.get(0).merge(key, entry, LabStore::newer);
+    data.get(0).merge(key, entry, this::winner);
     if (behavior == Switch.ERRORS_IN_BODY && entry.version() % 25 == 0) {
       return false;
     }
-    if (quorum < replicatesFrom) {
+    int required = quorum();
+    if (required < replicatesFrom) {
       return true;
     }
-    CountDownLatch acknowledgements =
-        new CountDownLatch(
-            switch (behavior) {
-              case WAITS_FOR_ALL -> FOLLOWERS;
-              case WAITS_FOR_NONE -> 0;
-              case COUNTS_LEADER -> quorum - 1;
-              default -> quorum;
-            });
+    BlockingQueue<Boolean> results = new LinkedBlockingQueue<>();
     List<Future<?>> calls = new ArrayList<>();
-    List<Map<String, Entry>> followers = data.subList(1, data.size());
-    for (var inTurn :
+    List<Integer> followers = IntStream.rangeClosed(1, FOLLOWERS).boxed().toList();
+    for (List<Integer> inTurn :
         behavior == Switch.SEQUENTIAL
             ? List.of(followers)
             : followers.stream().map(List::of).toList()) {
       calls.add(
           replication.submit(
               () -> {
-                for (Map<String, Entry> follower : inTurn) {
-                  Thread.sleep(ThreadLocalRandom.current().nextInt(maxDelayMs + 1));
-                  follower.merge(
-                      key,
-                      entry,
-                      (old, arrived) ->
-                          behavior == Switch.NO_VERSIONS ? arrived : newer(old, arrived));
-                  acknowledgements.countDown();
+                for (int follower : inTurn) {
+                  results.add(replicate(follower, key, entry));
                 }
                 return null;
               }));
     }
-    acknowledgements.await();
+    boolean confirmed = awaitQuorum(required, results);
     if (behavior == Switch.CANCELS_AFTER_QUORUM) {
       calls.forEach(call -> call.cancel(true));
     }
+    return confirmed;
+  }
+
+  private boolean replicate(int follower, String key, Entry entry) throws InterruptedException {
+    if (follower == FOLLOWERS && isStopped()) {
+      return false;
+    }
+    Thread.sleep(ThreadLocalRandom.current().nextInt(maxDelayMs + 1));
+    data.get(follower)
+        .merge(
+            key,
+            entry,
+            (old, arrived) -> behavior == Switch.NO_VERSIONS ? arrived : winner(old, arrived));
     return true;
   }
 
-  private static Entry newer(Entry one, Entry other) {
-    return one.version() > other.version() ? one : other;
+  private boolean awaitQuorum(int required, BlockingQueue<Boolean> results)
+      throws InterruptedException {
+    int needed =
+        switch (behavior) {
+          case WAITS_FOR_NONE -> 0;
+          case COUNTS_LEADER -> required - 1;
+          default -> required;
+        };
+    int acknowledged = 0;
+    for (int ended = 0;
+        ended < FOLLOWERS && (acknowledged < needed || behavior == Switch.WAITS_FOR_ALL);
+        ended++) {
+      if (results.take()) {
+        acknowledged++;
+      } else if (behavior == Switch.NEEDS_ALL_FOLLOWERS) {
+        return false;
+      }
+    }
+    return acknowledged >= needed || behavior == Switch.CONFIRMS_WITHOUT_QUORUM;
+  }
+
+  private Entry winner(Entry one, Entry other) {
+    return (one.version() > other.version()) != (behavior == Switch.LOSES_OVERWRITES) ? one : other;
   }
 
   @Override

@@ -2,13 +2,20 @@ package io.quorate.loadgen;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.charts.Audit;
 import io.quorate.charts.compare.Comparison;
+import io.quorate.charts.file.SweepFile;
 import io.quorate.charts.report.Report;
+import io.quorate.charts.report.VerdictTable;
 import io.quorate.command.ExitStatus;
+import io.quorate.loadgen.client.StopSignal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -56,6 +63,77 @@ final class TargetCommandTest {
   }
 
   @Test
+  void errorOfTheStoreIsNotBlamedOnTheFile() throws IOException {
+    try (LabStore faulty = new LabStore(LabStore.Switch.THROWS_AFTER_WRITE, 1)) {
+      assertThat(refusal(faulty.targetFile()))
+          .contains("the target file is right", "store's log", "status 500")
+          .doesNotContain("store.target");
+    }
+  }
+
+  @Test
+  void followerCommandsComeInPairs() throws IOException {
+    assertThat(refusal(store.targetFile() + "follower.stop = true"))
+        .contains("follower.start is missing")
+        .hasLineCount(1);
+  }
+
+  @Tag("slow")
+  @Test
+  void stoppedFollowerIsStartedAgainAfterCtrlC() throws Exception {
+    StopSignal stop = new StopSignal();
+    String file = store.targetFile(directory);
+    CompletableFuture<Void> user =
+        CompletableFuture.runAsync(
+            () -> {
+              while (!stop.await(Duration.ofMillis(1))) {
+                if (store.isStopped()) {
+                  stop.request();
+                }
+              }
+            });
+    TargetSweep sweep;
+    try {
+      sweep = TargetSweep.run(directory, file, stop, "--verdicts-only", "-w=4");
+    } finally {
+      stop.request();
+      user.join();
+    }
+    assertThat(sweep.printed())
+        .containsSubsequence("running: touch", "running: rm", StopSignal.STOPPED);
+    assertThat(store.isStopped()).isFalse();
+    assertThat(sweep.status()).isEqualTo(ExitStatus.UNKNOWN_OUTCOME);
+  }
+
+  @Tag("slow")
+  @Test
+  void commandThatStopsNoFollowerAccusesNobody() throws Exception {
+    TargetSweep sweep =
+        TargetSweep.run(
+            directory,
+            store.targetFile() + "follower.stop = true\nfollower.start = echo started",
+            "--verdicts-only",
+            "-w=5");
+    assertThat(sweep.printed()).contains("every follower still responds", "running: echo started");
+    assertThat(sweep.status()).isEqualTo(ExitStatus.UNKNOWN_OUTCOME);
+    assertThat(sweep.sweep().results()).isEmpty();
+    assertThat(sweep.sweep().complete()).isTrue();
+  }
+
+  @Tag("slow")
+  @Test
+  void storeThatWaitsForAllIsFailedIfItRefusesAnImpossibleQuorum() throws Exception {
+    try (LabStore faulty = new LabStore(LabStore.Switch.WAITS_FOR_ALL, 100)) {
+      String file = faulty.targetFile(directory).replaceAll("follower.st.*", "");
+      TargetSweep sweep = TargetSweep.run(directory, file, "--verdicts-only", "-w=1");
+      assertThat(sweep.findings()).as(sweep.printed()).doesNotContain("quorum_not_set");
+      if (sweep.audit().latency().outcome() == Audit.Outcome.FAIL) {
+        assertThat(sweep.printed()).containsSubsequence("echo 6", "echo 1", "waits for all");
+      }
+    }
+  }
+
+  @Test
   void commandIsPrintedAndItsFailureExplained() throws IOException {
     assertThat(
             refusal(withQuorum("quorum.command = W={w+1} sh -c 'echo got $W in *.target; exit 3'")))
@@ -99,6 +177,28 @@ final class TargetCommandTest {
 
   @Tag("slow")
   @Test
+  void classIsComparedByFolderAndAFailedTrialKeepsItsRow() throws Exception {
+    Path results =
+        TargetSweep.run(directory, store.targetFile(), "--verdicts-only", "-w=5").results();
+    List<String> arguments = new ArrayList<>(List.of("compare", "--out=" + directory));
+    for (String student : List.of("ann", "bob", "eve")) {
+      Path folder = Files.createDirectories(directory.resolve(student).resolve("out"));
+      if (!student.equals("eve")) {
+        Files.copy(results.resolve(SweepFile.NAME), folder.resolve(SweepFile.NAME));
+      }
+      arguments.add(folder.toString());
+    }
+    try (Commands commands = new Commands()) {
+      assertThat(commands.run(arguments.subList(0, 4))).as(commands.errors()).isZero();
+      assertThat(commands.run(arguments)).isZero();
+    }
+    assertThat(Files.readAllLines(directory.resolve(VerdictTable.CSV)))
+        .map(line -> line.replaceFirst("(,[^,]*),.*", "$1"))
+        .containsExactly("store,outcome", "ann,inconclusive", "bob,inconclusive", "eve,none");
+  }
+
+  @Tag("slow")
+  @Test
   void quorumWithoutReplicationIsJudgedAndNotBlamedOnTheFile() throws Exception {
     store.replicatesFrom = 2;
     TargetSweep sweep =
@@ -107,13 +207,14 @@ final class TargetCommandTest {
   }
 
   @Test
-  void faultyStoreFailsWithItsKeysNamed() throws Exception {
+  void faultyStoreFailsWithATimelineAndARemedy() throws Exception {
     try (LabStore faulty = new LabStore(LabStore.Switch.CANCELS_AFTER_QUORUM, 10)) {
       TargetSweep sweep =
           TargetSweep.run(directory, faulty.targetFile().replace("2s", "100ms"), "-w=1");
       assertThat(sweep.findings()).startsWith("1 ").endsWith("writes_missing");
       assertThat(Files.readString(sweep.results().resolve(Report.PAGE)))
-          .contains("Keys that differ: q", "missing on follower");
+          .contains(
+              "class=\"timeline\"", "missing on follower", "What to change", "hold different data");
     }
   }
 

@@ -14,10 +14,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A finished {@code sweep --lab --target}, with all that it printed. */
 record TargetSweep(int status, String printed, Path results) {
   static TargetSweep run(Path parent, String targetFile, String... flags) throws IOException {
+    return run(parent, targetFile, new StopSignal(), flags);
+  }
+
+  static TargetSweep run(Path parent, String targetFile, StopSignal stop, String... flags)
+      throws IOException {
     Path directory = Files.createTempDirectory(parent, "sweep");
     Path file = Files.writeString(directory.resolve("store.target"), targetFile);
     Path results = directory.resolve("results");
@@ -25,7 +31,7 @@ record TargetSweep(int status, String printed, Path results) {
         new ArrayList<>(List.of("--lab", "--writes=20", "--target=" + file, "--out=" + results));
     arguments.addAll(List.of(flags));
     var out = new ByteArrayOutputStream();
-    int status = Commands.run(arguments, Map.of(), out, out, new StopSignal(), List.of());
+    int status = Commands.run(arguments, Map.of(), out, out, stop, List.of());
     return new TargetSweep(status, out.toString(StandardCharsets.UTF_8), results);
   }
 
@@ -33,14 +39,15 @@ record TargetSweep(int status, String printed, Path results) {
     return CompareCommand.read(results);
   }
 
-  /** The exit status and the three findings. */
+  /** The exit status and the findings on latency, quorum and agreement. */
   String findings() throws CommandException {
-    return status + " " + findings(Objects.requireNonNull(sweep().audit()));
+    Audit audit = audit();
+    return Stream.of(audit.latency(), audit.quorum(), audit.agreement())
+        .map(Audit.Verdict::finding)
+        .collect(Collectors.joining(" ", status + " ", ""));
   }
 
-  static String findings(Audit audit) {
-    return audit.byQuestion().values().stream()
-        .map(Audit.Verdict::finding)
-        .collect(Collectors.joining(" "));
+  Audit audit() throws CommandException {
+    return Objects.requireNonNull(sweep().audit());
   }
 }

@@ -3,7 +3,7 @@ package io.quorate.loadgen;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.charts.Audit;
-import io.quorate.charts.EnumNames;
+import io.quorate.charts.Audit.Question;
 import io.quorate.charts.Sweep;
 import io.quorate.command.ExitStatus;
 import io.quorate.loadgen.LabStore.Switch;
@@ -25,6 +25,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,6 +35,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,27 +51,63 @@ import picocli.CommandLine;
 @Tag("slow")
 final class TargetVerdictsTest {
   private static final boolean IDLE_MACHINE = Integer.getInteger("quorate.targetRuns") != null;
-  private static final String PASSED = "pass follows_quorum quorum_reached converged";
-  private static final Map<Switch, String> EXPECTED =
+
+  /** The findings of a correct store. A busy machine makes a queue of its own. */
+  private static final Map<Question, String> CORRECT =
       Map.of(
-          Switch.CORRECT,
-          PASSED,
-          Switch.SMALL_POOL,
-          PASSED,
-          Switch.ERRORS_IN_BODY,
-          PASSED,
-          Switch.WAITS_FOR_ALL,
-          "fail waits_for_all quorum_reached converged",
-          Switch.WAITS_FOR_NONE,
-          "fail waits_for_none too_few_followers converged",
-          Switch.SEQUENTIAL,
-          "fail sequential quorum_reached converged",
-          Switch.COUNTS_LEADER,
-          "fail counts_leader too_few_followers converged",
-          Switch.NO_VERSIONS,
-          "fail follows_quorum quorum_reached older_overwrites_newer",
-          Switch.CANCELS_AFTER_QUORUM,
-          "fail follows_quorum quorum_reached writes_missing");
+          Question.LATENCY, "follows_quorum",
+          Question.QUORUM, "quorum_reached",
+          Question.AGREEMENT, "converged",
+          Question.RETENTION, "writes_kept",
+          Question.CONCURRENCY, "concurrent|queued",
+          Question.STABILITY, "stayed_up",
+          Question.FOLLOWER_WRITES, "refuses_writes",
+          Question.OUTAGE, "quorum_enforced",
+          Question.CATCH_UP, "stays_behind");
+
+  /** The questions whose verdicts rely on timing. */
+  private static final Set<Question> TIMED =
+      Set.of(Question.LATENCY, Question.QUORUM, Question.CONCURRENCY);
+
+  /** The findings that differ from those of a correct store, as regular expressions. */
+  private static Map<Question, String> expected(Switch behavior) {
+    return switch (behavior) {
+      case CORRECT, ERRORS_IN_BODY, THROWS_AFTER_WRITE -> Map.of();
+      case SMALL_POOL -> Map.of(Question.CONCURRENCY, "queued");
+      case FORWARDS_AND_CATCHES_UP ->
+          Map.of(Question.FOLLOWER_WRITES, "forwards_writes", Question.CATCH_UP, "caught_up");
+      case WAITS_FOR_ALL -> Map.of(Question.LATENCY, "waits_for_all");
+      case WAITS_FOR_NONE ->
+          Map.of(
+              Question.LATENCY, "waits_for_none",
+              Question.QUORUM, "too_few_followers",
+              Question.CONCURRENCY, "concurrent|queued|delay_too_short",
+              Question.OUTAGE, "confirms_without_quorum");
+      case SEQUENTIAL -> Map.of(Question.LATENCY, "sequential");
+      case COUNTS_LEADER ->
+          Map.of(
+              Question.LATENCY, "counts_leader",
+              Question.QUORUM, "too_few_followers",
+              Question.OUTAGE, "confirms_without_quorum");
+      case NO_VERSIONS -> Map.of(Question.AGREEMENT, "older_overwrites_newer");
+      case CANCELS_AFTER_QUORUM -> Map.of(Question.AGREEMENT, "writes_missing");
+      case CONSTANT_QUORUM ->
+          Map.of(
+              Question.LATENCY, "quorum_not_set",
+              Question.QUORUM, "quorum_not_set",
+              Question.OUTAGE, "quorum_not_set",
+              Question.CATCH_UP, "too_few_writes");
+      case WRONG_DELAY -> Map.of(Question.LATENCY, "delay_mismatch");
+      case LOSES_OVERWRITES -> Map.of(Question.RETENTION, "overwrites_lost");
+      case ONE_AT_A_TIME -> Map.of(Question.CONCURRENCY, "one_at_a_time");
+      case FOLLOWERS_ACCEPT_WRITES -> Map.of(Question.FOLLOWER_WRITES, "accepts_writes");
+      case NEEDS_ALL_FOLLOWERS ->
+          Map.of(Question.OUTAGE, "needs_all_followers", Question.CATCH_UP, "too_few_writes");
+      case CONFIRMS_WITHOUT_QUORUM -> Map.of(Question.OUTAGE, "confirms_without_quorum");
+      case CRASHES_UNDER_LOAD -> Map.of(Question.STABILITY, "crashed");
+      case FAILS_UNDER_LOAD -> Map.of(Question.STABILITY, "writes_fail");
+    };
+  }
 
   static IntStream runs() {
     return IntStream.rangeClosed(1, Integer.getInteger("quorate.targetRuns", 1));
@@ -81,7 +119,8 @@ final class TargetVerdictsTest {
       throws Exception {
     ExecutorService threads = Executors.newCachedThreadPool();
     Map<Switch, Future<Audit>> sweeps = new EnumMap<>(Switch.class);
-    for (Switch behavior : Switch.values()) {
+    // The store that is left out fails the trial, which TargetCommandTest checks.
+    for (Switch behavior : EnumSet.complementOf(EnumSet.of(Switch.THROWS_AFTER_WRITE))) {
       sweeps.put(
           behavior,
           threads.submit(
@@ -91,38 +130,47 @@ final class TargetVerdictsTest {
                       ? sweep(store, directory)
                       : audit(
                           Files.writeString(
-                              directory.resolve(behavior.name()), store.targetFile()));
+                              directory.resolve(behavior.name()), store.targetFile(directory)));
                 }
               }));
     }
     threads.shutdown();
     assertThat(threads.awaitTermination(5, TimeUnit.MINUTES)).isTrue();
+    SoftAssertions softly = new SoftAssertions();
     for (var each : sweeps.entrySet()) {
-      Audit audit = each.getValue().get();
-      if (IDLE_MACHINE || !(isOpen(audit.latency()) || isOpen(audit.quorum()))) {
-        assertThat(EnumNames.of(audit.outcome()) + " " + TargetSweep.findings(audit))
-            .as("run %s, %s: %s", run, each.getKey(), audit)
-            .isEqualTo(EXPECTED.get(each.getKey()));
-      } else {
-        assertThat(audit.agreement().outcome())
-            .as("%s", audit)
-            .isNotEqualTo(Audit.Outcome.INCONCLUSIVE);
-        assertThat(audit.byQuestion().values())
-            .as("%s", each.getKey())
-            .filteredOn(verdict -> !isOpen(verdict))
-            .extracting(Audit.Verdict::finding)
-            .isSubsetOf(Objects.requireNonNull(EXPECTED.get(each.getKey())).split(" ", -1));
+      check(softly, "run " + run, each.getKey(), each.getValue().get());
+    }
+    softly.assertAll();
+  }
+
+  private static void check(SoftAssertions softly, String run, Switch behavior, Audit audit) {
+    Map<Question, String> special = expected(behavior);
+    boolean cutShort = special.containsKey(Question.STABILITY);
+    for (Question question : Question.values()) {
+      Audit.Verdict verdict = audit.byQuestion().get(question);
+      String expected = special.getOrDefault(question, CORRECT.get(question));
+      boolean mayBeOpen =
+          cutShort ? question != Question.STABILITY : !IDLE_MACHINE && TIMED.contains(question);
+      if (verdict == null) {
+        softly.assertThat(cutShort).as("%s, %s has no %s", run, behavior, question).isTrue();
+      } else if (!mayBeOpen || verdict.outcome() != Audit.Outcome.INCONCLUSIVE) {
+        softly
+            .assertThat(verdict.finding())
+            .as("%s, %s: %s", run, behavior, verdict)
+            .matches(expected);
+        if (verdict.outcome() == Audit.Outcome.FAIL) {
+          softly
+              .assertThat(verdict.remedy())
+              .as(verdict.finding())
+              .matches("Usually [^.]+\\. [^.]+(\\.success[^.]+)?\\.");
+        }
       }
     }
   }
 
-  private static boolean isOpen(Audit.Verdict verdict) {
-    return verdict.outcome() == Audit.Outcome.INCONCLUSIVE;
-  }
-
   private static Audit sweep(LabStore store, Path directory) throws Exception {
-    TargetSweep sweep = TargetSweep.run(directory, store.targetFile());
-    Audit audit = Objects.requireNonNull(sweep.sweep().audit());
+    TargetSweep sweep = TargetSweep.run(directory, store.targetFile(directory));
+    Audit audit = sweep.audit();
     assertThat(sweep.status())
         .as(sweep.printed())
         .isEqualTo(
@@ -147,11 +195,13 @@ final class TargetVerdictsTest {
             new ExternalTarget(file, client, plan, path.resolveSibling("log"), output);
         Traffic traffic = target.connect(10, Mix.WRITES)) {
       for (Pass pass : Pass.of(Sweep.Load.LOADED, plan.quorums(), 1, false, false)) {
-        assertThat(target.prepare(pass)).isNull();
-        traffic.closedLoop(Quota.ofWrites(20), new PassRecording()).join();
-        target.endBlock(pass);
+        if (target.prepare(pass) == null) {
+          traffic.closedLoop(Quota.ofWrites(20), new PassRecording()).join();
+          target.endBlock(pass);
+        }
       }
-      return Objects.requireNonNull(target.findings(true).audit());
+      target.finish(target.failure() == null);
+      return Objects.requireNonNull(target.findings(target.failure() == null).audit());
     }
   }
 }

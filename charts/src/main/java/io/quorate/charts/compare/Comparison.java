@@ -136,7 +136,7 @@ public final class Comparison {
         : Stream.concat(
             Stream.of(letter + " is " + audit.store() + ":"),
             audit.byQuestion().entrySet().stream()
-                .map(each -> "  " + each.getKey() + " " + each.getValue().sentence()));
+                .map(each -> "  " + each.getKey().text() + " " + each.getValue().sentence()));
   }
 
   /** The figures of both and their ratios, as lines of at most 100 columns. */

@@ -211,7 +211,11 @@ public final class Caption {
     }
     Sweep.Proof proof = sweep.proof();
     if (proof != null && !proof.converged()) {
-      lines.add("NOT CONVERGED: the replicas were not shown to hold the same data.");
+      // Quorate's own proof also fails when a node cannot be read; an audit's only on a difference.
+      lines.add(
+          sweep.audit() == null
+              ? "NOT CONVERGED: the replicas differ, or could not all be compared."
+              : "NOT CONVERGED: the replicas hold different data.");
     }
     return lines;
   }

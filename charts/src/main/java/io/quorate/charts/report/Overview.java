@@ -14,7 +14,9 @@ import io.quorate.charts.summary.Headline;
 import io.quorate.charts.summary.Overlaps;
 import io.quorate.charts.summary.StalenessTable;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.DoubleFunction;
@@ -26,6 +28,7 @@ final class Overview {
 
   private final Html html;
   private final Sweep sweep;
+  private final Map<String, Optional<String>> overlaps = new LinkedHashMap<>();
 
   Overview(Html html, Sweep sweep) {
     this.html = html;
@@ -69,28 +72,36 @@ final class Overview {
         "Half of the writes take less. The prediction knows only "
             + sweep.settings().topology().predictionBasis()
             + ".",
-        Overlaps.sentence(writes, Statistic.P50));
+        overlap("median", Overlaps.sentence(writes, Statistic.P50)));
     figure(
         headline.get(1),
         "The average, which a few slow writes raise.",
-        Overlaps.sentence(writes, Statistic.MEAN));
+        overlap("mean", Overlaps.sentence(writes, Statistic.MEAN)));
     figure(
         chart("95th percentile, ms", latency(sweep, Statistic.P95), Numbers::brief),
         "One write in twenty takes longer." + caveat(writes, Statistic.P95),
-        Overlaps.sentence(writes, Statistic.P95));
+        overlap("95th percentile", Overlaps.sentence(writes, Statistic.P95)));
     figure(
         chart("99th percentile, ms", latency(sweep, Statistic.P99), Numbers::brief),
         "One write in a hundred takes longer." + caveat(writes, Statistic.P99),
-        Overlaps.sentence(writes, Statistic.P99));
+        overlap("99th percentile", Overlaps.sentence(writes, Statistic.P99)));
     figure(
         chart("Throughput", throughput(loaded), Numbers::grouped),
         "Confirmed writes a second under load.",
-        Overlaps.ofThroughput(loaded));
+        overlap("throughput", Overlaps.ofThroughput(loaded)));
     figure(
         chart("Staleness", staleness(), Numbers::percent),
         "How many reads at a random follower miss a write that has just been acknowledged.",
         StalenessTable.caveat(sweep));
     html.close("div");
+    Overlaps.ofAllPairs(overlaps)
+        .ifPresent(sentence -> html.open("p").element("strong", sentence).close("p"));
+  }
+
+  /** What to say under a figure's chart. That no quorums differ is said once, after all charts. */
+  private Optional<String> overlap(String figure, Optional<String> sentence) {
+    overlaps.put(figure, sentence);
+    return Overlaps.ofSomePairs(sentence);
   }
 
   private static String caveat(List<Sweep.Result> writes, Statistic statistic) {
@@ -115,13 +126,13 @@ final class Overview {
     return new OverviewChart(title, columns, formatter, OverviewChart.top(columns));
   }
 
-  private void figure(OverviewChart chart, String caption, Optional<String> overlaps) {
+  private void figure(OverviewChart chart, String caption, Optional<String> caveat) {
     if (chart.columns().isEmpty()) {
       return;
     }
     html.open("figure", "class", "question").element("h2", chart.title()).raw(chart.svg());
     html.open("figcaption").text(caption);
-    overlaps.ifPresent(sentence -> html.text(" ").element("strong", sentence));
+    caveat.ifPresent(sentence -> html.text(" ").element("strong", sentence));
     html.close("figcaption").close("figure");
   }
 

@@ -24,43 +24,68 @@ import java.util.Locale;
 final class ReportPage {
   private static final String STYLE = style();
 
-  private final Html html = new Html();
+  private final Html html;
   private final Sweep sweep;
 
-  private ReportPage(Sweep sweep) {
+  private ReportPage(Html html, Sweep sweep) {
+    this.html = html;
     this.sweep = sweep;
   }
 
   static String of(Sweep sweep, List<Picture> pictures) {
-    return new ReportPage(sweep).page(pictures);
+    String mode = sweep.settings().mode() == Sweep.Mode.OPEN ? "open loop" : "closed loop";
+    String title =
+        "Quorate sweep, "
+            + (sweep.hasOnlyVerdicts() ? "verdicts only" : mode)
+            + ", "
+            + sweep.startedAt();
+    Html html =
+        begin(
+            sweep.complete() ? title : "PARTIAL: " + title,
+            pictures.isEmpty()
+                ? ""
+                : "@media (prefers-color-scheme: dark){" + Style.DARK_RULES + "}\n");
+    return new ReportPage(html, sweep).page(title, pictures);
   }
 
-  private String page(List<Picture> pictures) {
-    String mode = sweep.settings().mode() == Sweep.Mode.OPEN ? "open loop" : "closed loop";
-    String title = "Quorate sweep, " + mode + ", " + sweep.startedAt();
+  /** A page in the reports' style, up to the start of its body. */
+  static Html begin(String title, String furtherStyle) {
+    Html html = new Html();
     html.raw("<!DOCTYPE html>\n").open("html", "lang", "en").open("head");
     html.raw("<meta charset=\"utf-8\">\n");
     html.raw("<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n");
     html.raw("<meta name=\"color-scheme\" content=\"light dark\">\n");
-    html.element("title", sweep.complete() ? title : "PARTIAL: " + title);
-    html.open("style").raw(STYLE);
-    if (!pictures.isEmpty()) {
-      html.raw("@media (prefers-color-scheme: dark){" + Style.DARK_RULES + "}\n");
-    }
-    html.close("style").close("head").open("body");
+    html.element("title", title);
+    return html.open("style").raw(STYLE + furtherStyle).close("style").close("head").open("body");
+  }
+
+  private String page(String title, List<Picture> pictures) {
     Audit audit = sweep.audit();
     html.element(
-        "h1", (audit == null ? "What" : audit.store() + ": what") + " each write quorum costs");
+        "h1",
+        audit == null
+            ? "What each write quorum costs"
+            : audit.store()
+                + (sweep.hasOnlyVerdicts() ? ": verdicts" : ": what each write quorum costs"));
     html.element("p", title, "class", "lead");
     for (String warning : Caption.warnings(sweep)) {
       html.element("p", warning, "class", "warning", "role", "alert");
     }
     if (audit != null) {
-      VerdictSection.write(html, audit);
+      VerdictSection.write(html, audit, sweep.settings().topology().maxMs());
     }
+    if (!sweep.hasOnlyVerdicts()) {
+      measurements(pictures);
+    }
+    settings();
+    html.close("body").close("html");
+    return html.toString();
+  }
+
+  private void measurements(List<Picture> pictures) {
     new Overview(html, sweep).write();
     zones(pictures);
-    if (audit == null) {
+    if (sweep.audit() == null) {
       proof();
     } else if (!sweep.mismatches().isEmpty()) {
       html.element("h2", "Replicas");
@@ -78,9 +103,6 @@ final class ReportPage {
     if (!sweep.completions().isEmpty() || !sweep.links().isEmpty()) {
       collapsed("Followers and links", this::counts);
     }
-    settings();
-    html.close("body").close("html");
-    return html.toString();
   }
 
   /** A collapsed section that the reader can expand. */
@@ -154,7 +176,9 @@ final class ReportPage {
     Sweep.Settings settings = sweep.settings();
     Sweep.Machine machine = sweep.machine();
     html.element("h2", "Settings").open("dl");
-    pair("Mode", Caption.mode(settings));
+    if (!sweep.hasOnlyVerdicts()) {
+      pair("Mode", Caption.mode(settings));
+    }
     pair("Leader", settings.leader());
     pair("Followers", Numbers.grouped(settings.followers()));
     pair(
@@ -168,11 +192,13 @@ final class ReportPage {
       pair("Zones", settings.topology().describeZones());
     }
     pair("Storage", Caption.storage(settings));
-    pair("Mix", Caption.mix(settings));
-    pair("Keys", Caption.keys(settings));
-    pair("Values", Caption.values(settings));
-    pair("Length", Caption.length(sweep));
-    pair("Warm-up", settings.warmup());
+    if (!sweep.hasOnlyVerdicts()) {
+      pair("Mix", Caption.mix(settings));
+      pair("Keys", Caption.keys(settings));
+      pair("Values", Caption.values(settings));
+      pair("Length", Caption.length(sweep));
+      pair("Warm-up", settings.warmup());
+    }
     pair("Timeout", Numbers.grouped((double) settings.timeoutMs()) + " ms");
     pair("Seed", String.valueOf(settings.seed()));
     pair("Machine", machine.os() + ", processors: " + machine.processors());

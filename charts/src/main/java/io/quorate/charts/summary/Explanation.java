@@ -1,5 +1,6 @@
 package io.quorate.charts.summary;
 
+import io.quorate.charts.Audit;
 import io.quorate.charts.Numbers;
 import io.quorate.charts.Statistic;
 import io.quorate.charts.Sweep;
@@ -12,12 +13,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Two sentences on why latency rises with the quorum: the model, and how well the run fits it. */
 public final class Explanation {
 
   /** By which share the measured rise may differ from the predicted one, and still fit. */
   private static final double TOLERANCE = 0.5;
+
+  /** The findings on concurrency that show a queue. */
+  private static final Set<String> QUEUES = Set.of("queued", "one_at_a_time");
 
   private record Mean(int quorum, double measuredUs, double predictedUs) {}
 
@@ -52,7 +58,7 @@ public final class Explanation {
             last.quorum(),
             ms(first.measuredUs()),
             ms(last.measuredUs()),
-            fit(first, last)));
+            fit(first, last, sweep.audit())));
   }
 
   private static String cause(Topology links) {
@@ -71,15 +77,22 @@ public final class Explanation {
         Numbers.brief(rangeMs / (links.followers() + 1)));
   }
 
-  private static String fit(Mean first, Mean last) {
+  private static String fit(Mean first, Mean last, @Nullable Audit audit) {
+    Audit.Verdict concurrency = audit == null ? null : audit.concurrency();
+    if (concurrency != null && QUEUES.contains(concurrency.finding())) {
+      return ". A lone write is faster than one under load, so writes wait in a queue, such as a thread pool's or a lock's";
+    }
     double predictedRise = last.predictedUs() - first.predictedUs();
     double measuredRise = last.measuredUs() - first.measuredUs();
     if (Math.abs(measuredRise - predictedRise) > TOLERANCE * predictedRise) {
       return ", which the delays alone do not explain";
     }
-    return first.measuredUs() > first.predictedUs() && last.measuredUs() > last.predictedUs()
+    if (first.measuredUs() <= first.predictedUs() || last.measuredUs() <= last.predictedUs()) {
+      return "";
+    }
+    return audit == null
         ? ", including the time to send and process the requests"
-        : "";
+        : ". The rest is the store's own work, or time in its queues, such as a thread pool's";
   }
 
   private static String ms(double us) {

@@ -18,6 +18,13 @@ final class OverlapsTest {
   }
 
   @Test
+  void thatNoQuorumsDifferIsSaidOnce() {
+    assertThat(Overlaps.lines(Sweeps.withIntervals(LINKS, 0.9)))
+        .containsExactly(
+            "This run cannot tell any two neighbouring quorums apart by: median, p99, throughput.");
+  }
+
+  @Test
   void nothingIsSaidAboutSeparateIntervalsOrWithoutAny() {
     assertThat(Overlaps.lines(Sweeps.withIntervals(LINKS, 0.001))).isEmpty();
     assertThat(Overlaps.lines(Sweeps.complete())).isEmpty();

@@ -1,21 +1,18 @@
 package io.quorate.loadgen.external;
 
-import io.quorate.charts.Audit;
-import io.quorate.charts.Sweep;
 import io.quorate.loadgen.client.Response;
 import io.quorate.loadgen.verdict.AgreementCheck;
-import io.quorate.loadgen.verdict.LatencyCheck;
+import io.quorate.loadgen.verdict.ConcurrencyCheck;
+import io.quorate.loadgen.verdict.Evidence;
+import io.quorate.loadgen.verdict.KeyLog;
 import io.quorate.loadgen.verdict.Probe;
-import io.quorate.loadgen.verdict.QuorumCheck;
 import io.quorate.loadgen.verdict.Snapshot;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 final class Auditor {
   private static final int PROBES_IN_ALL = 75;
   private static final int MIN_PROBES = 15;
+
+  /** One probe in this many overwrites the key before it. */
+  private static final int OVERWRITE_EVERY = 5;
 
   /**
    * With short delays, faults are rare and writes cheap. Each experiment then lasts this long, up
@@ -41,19 +41,31 @@ final class Auditor {
 
   private static final int MIN_RACES = 2;
 
+  /** For a race's timeline, the nodes are read this often within the longest delay. */
+  private static final int READS_PER_DELAY = 8;
+
+  private static final Duration MIN_READ_GAP = Duration.ofMillis(10);
+
+  /** After this many lone writes in a row without a response, the leader is taken to hang. */
+  private static final int MAX_UNANSWERED = 3;
+
+  /** A node has crashed if reads get no response for this long. */
+  private static final Duration DOWN = Duration.ofSeconds(2);
+
+  private final RunningStore store;
   private final TargetFile file;
   private final StoreClient client;
   private final Settler settler;
-  private final AgreementCheck agreement;
-  private final int quorums;
-  private final List<Probe> probes = new ArrayList<>();
+  private final Evidence evidence;
+  private int unansweredInARow;
+  private volatile boolean anyUnanswered;
 
-  Auditor(TargetFile file, StoreClient client, int quorums) {
-    this.file = file;
-    this.client = client;
-    this.quorums = quorums;
+  Auditor(RunningStore store, Evidence evidence) {
+    this.store = store;
+    this.evidence = evidence;
+    file = store.file;
+    client = store.client;
     settler = new Settler(file, client);
-    agreement = new AgreementCheck(file.topology().followers());
   }
 
   private static int probesEach(int quorums) {
@@ -64,21 +76,34 @@ final class Auditor {
   static double seconds(TargetFile file, int quorums) {
     return Math.max(
         2.0 * MIN_TIME.toSeconds(),
-        (probesEach(quorums) + 2 * MIN_RACES) * file.topology().maxMs() / 1e3);
+        (probesEach(quorums) + 2 * MIN_RACES + 1) * file.topology().maxMs() / 1e3);
   }
 
-  /** Runs the experiments on an idle store that has this quorum. */
-  void examine(Trial trial, int quorum) throws TargetException {
+  /** Runs the experiments on the idle store, at its current quorum. */
+  void examine() throws TargetException {
+    KeyLog log = new KeyLog();
     List<Probe> found = new ArrayList<>();
+    List<Probe> overwrites = new ArrayList<>();
     Deadline enough = Deadline.after(MIN_TIME);
-    for (int done = 0; repeats(done, probesEach(quorums), enough); done++) {
-      probe(trial.nodes(), quorum).ifPresent(found::add);
+    String overwritable = null;
+    for (int done = 1; repeats(done - 1, probesEach(evidence.quorums().size()), enough); done++) {
+      String old = done % OVERWRITE_EVERY == 0 ? everywhere(overwritable, log) : null;
+      String key = old == null ? client.newKey() : old;
+      // The new value sorts after the first, and before it, in turn.
+      Optional<Probe> probe = probe(key, TextValues.label(old == null ? 1 : 2 + done % 2), log);
+      probe.ifPresent((old == null ? found : overwrites)::add);
+      overwritable = probe.isPresent() ? key : null;
     }
-    compare(trial, quorum, AgreementCheck.Writes.LONE, found.stream().map(Probe::key).toList());
-    probes.addAll(found);
+    // An overwrite that even the leader has lost says nothing about what the leader waits for.
+    List<String> lost = compare(AgreementCheck.Writes.LONE, log);
+    overwrites.stream().filter(probe -> !lost.contains(probe.key())).forEach(found::add);
+    evidence.probes().addAll(found);
     enough = Deadline.after(MIN_TIME);
-    for (int done = 0; trial.nodes().size() > 1 && repeats(done, MIN_RACES, enough); done++) {
-      race(trial, quorum);
+    for (int done = 0; store.nodes().size() > 1 && repeats(done, MIN_RACES, enough); done++) {
+      race(done < MIN_RACES);
+    }
+    for (int done = 0; evidence.needsConcurrentRound(store.quorum(), done); done++) {
+      concurrentRound();
     }
   }
 
@@ -86,35 +111,51 @@ final class Auditor {
     return done < min || (done < MAX_REPEATS && !enough.hasPassed());
   }
 
-  private Optional<Probe> probe(List<StoreNode> nodes, int quorum) throws TargetException {
-    String key = client.newKey();
+  /** The key, if all nodes have it, so that no earlier write is still under way; or null. */
+  private @Nullable String everywhere(@Nullable String key, KeyLog log) throws TargetException {
+    return key != null && settler.read(store.nodes(), List.of(key), log).differing().isEmpty()
+        ? key
+        : null;
+  }
+
+  private Optional<Probe> probe(String key, String value, KeyLog log) throws TargetException {
     Deadline delivered = Deadline.after(file.longestDelay());
-    Response write = client.await(client.write(key, TextValues.label(1)));
+    Response write = client.await(client.write(key, value));
     // Without followers, a read of the leader still shows the overhead.
-    List<StoreNode> followers = nodes.subList(1, nodes.size());
+    List<StoreNode> followers = store.followers();
     List<CompletableFuture<Response>> sent =
-        (followers.isEmpty() ? nodes : followers).stream().map(node -> node.send(key)).toList();
+        (followers.isEmpty() ? store.nodes() : followers)
+            .stream().map(node -> node.send(key)).toList();
     List<Response> reads = sent.stream().map(client::await).toList();
     int having = 0;
     List<String> lacking = new ArrayList<>();
     for (int at = 0; at < followers.size(); at++) {
-      Optional<Map<String, String>> values = followers.get(at).values(reads.get(at), List.of(key));
-      if (values.isPresent() && values.get().isEmpty()) {
-        lacking.add(followers.get(at).name());
-      } else if (values.isPresent()) {
-        having++;
+      StoreNode follower = followers.get(at);
+      Optional<Map<String, String>> values = follower.values(reads.get(at), List.of(key));
+      if (values.isPresent()) {
+        log.read(key, follower.name(), values.get().get(key), reads.get(at).arrivedNanos());
+        if (value.equals(values.get().get(key))) {
+          having++;
+        } else {
+          lacking.add(follower.name());
+        }
       }
     }
     client.pause(having == file.topology().followers() ? Duration.ZERO : delivered.remaining());
+    boolean confirmed = record(key, value, write, log, false);
+    unansweredInARow = write.arrived() ? 0 : unansweredInARow + 1;
+    if (unansweredInARow == MAX_UNANSWERED) {
+      throw crash("The leader stopped responding to writes at w=" + store.quorum() + ".");
+    }
     long readNanos =
         reads.stream()
             .mapToLong(read -> read.arrivedNanos() - write.arrivedNanos())
             .max()
             .orElseThrow();
-    return client.isConfirmed(write)
+    return confirmed
         ? Optional.of(
             new Probe(
-                quorum,
+                store.quorum(),
                 key,
                 (write.arrivedNanos() - write.sentNanos()) / 1e6,
                 readNanos / 1e6,
@@ -124,77 +165,129 @@ final class Auditor {
         : Optional.empty();
   }
 
-  private void race(Trial trial, int quorum) throws TargetException {
+  /** Records a write's outcome, and returns whether it was confirmed. */
+  boolean record(String key, String value, Response write, KeyLog log, boolean ofLoad) {
+    boolean confirmed = client.isConfirmed(write);
+    if (confirmed) {
+      log.confirmed(key, value, write.sentNanos(), write.arrivedNanos());
+    } else {
+      log.failed(key);
+    }
+    if (!client.isStopped()) {
+      evidence
+          .stability()
+          .add(ofLoad, confirmed ? null : TargetException.printable(write.describe()));
+      if (!write.arrived()) {
+        anyUnanswered = true;
+      }
+    }
+    return confirmed;
+  }
+
+  /**
+   * @param watched whether the nodes are read meanwhile, for the timeline
+   */
+  private void race(boolean watched) throws TargetException {
+    KeyLog log = new KeyLog();
     String key = client.newKey();
     List<CompletableFuture<Response>> writes =
         IntStream.rangeClosed(1, RACERS)
             .mapToObj(racer -> client.write(key, TextValues.label(racer)))
             .toList();
-    long confirmed = writes.stream().map(client::await).filter(client::isConfirmed).count();
-    compare(
-        trial,
-        quorum,
-        AgreementCheck.Writes.RACING,
-        confirmed == RACERS ? List.of(key) : List.of());
+    Duration gap = file.longestDelay().dividedBy(READS_PER_DELAY);
+    Deadline delivered = Deadline.after(file.longestDelay());
+    while (watched && gap.compareTo(MIN_READ_GAP) >= 0 && !delivered.hasPassed()) {
+      client.pause(gap);
+      settler.read(store.nodes(), List.of(key), log);
+    }
+    for (int racer = 1; racer <= RACERS; racer++) {
+      record(key, TextValues.label(racer), client.await(writes.get(racer - 1)), log, false);
+    }
+    compare(AgreementCheck.Writes.RACING, log);
+  }
+
+  /** Several clients each overwrite a key of their own, without a pause between the writes. */
+  private void concurrentRound() throws TargetException {
+    List<String> keys = new ArrayList<>();
+    List<CompletableFuture<Response>> writes = new ArrayList<>();
+    long startNanos = System.nanoTime();
+    for (int each = 0; each < ConcurrencyCheck.CLIENTS; each++) {
+      String key = client.newKey();
+      CompletableFuture<?> previous = CompletableFuture.completedFuture(key);
+      for (int write = 0; write < ConcurrencyCheck.WRITES_EACH; write++) {
+        String value = TextValues.label(writes.size());
+        CompletableFuture<Response> next = previous.thenCompose(done -> client.write(key, value));
+        keys.add(key);
+        writes.add(next);
+        previous = next;
+      }
+    }
+    KeyLog log = new KeyLog();
+    int failed = 0;
+    long nanos = 0;
+    for (int at = 0; at < writes.size(); at++) {
+      Response write = client.await(writes.get(at));
+      failed += record(keys.get(at), TextValues.label(at), write, log, false) ? 0 : 1;
+      nanos = Math.max(nanos, write.arrivedNanos() - startNanos);
+    }
+    if (failed <= 1) {
+      evidence.concurrency().addRound(nanos / 1e6);
+    }
+    compare(AgreementCheck.Writes.LOAD, log);
   }
 
   /**
-   * Waits for the nodes to settle, and compares them.
+   * Waits for the nodes to settle, and compares them with each other and with the log.
    *
-   * @param keys only those without a failed write, about which a store promises nothing
+   * @return the keys whose last write the leader has lost
    */
-  void compare(Trial trial, int quorum, AgreementCheck.Writes writes, List<String> keys)
-      throws TargetException {
+  List<String> compare(AgreementCheck.Writes writes, KeyLog log) throws TargetException {
     Snapshot settled =
         settler.await(
-            trial.nodes(),
-            keys,
+            store.nodes(),
+            log,
             Deadline.after(
                 writes == AgreementCheck.Writes.LONE ? Duration.ZERO : file.longestDelay()));
-    trial.checkNotRestarted();
+    if (settled == null || settled.nodes().size() < store.nodes().size() || anyUnanswered) {
+      checkAlive();
+    }
+    store.trial().checkNotRestarted();
     if (settled == null) {
-      agreement.addUnsettled();
-    } else {
-      agreement.add(quorum, writes, settled);
+      evidence.agreement().addUnsettled();
+      return List.of();
+    }
+    evidence.agreement().add(store.quorum(), writes, settled, log);
+    evidence.retention().add(store.quorum(), settled, log);
+    return settled.lost(log);
+  }
+
+  /** Fails, and records a crash, if a node is down, or has dropped requests and come back empty. */
+  void checkAlive() throws TargetException {
+    List<StoreNode> down = new ArrayList<>();
+    Deadline deadline = Deadline.after(DOWN);
+    for (StoreNode node : store.nodes()) {
+      if (!node.awaitResponse(deadline)) {
+        down.add(node);
+      }
+    }
+    if (!down.isEmpty()) {
+      throw crash(
+          "The store crashed or hangs at w="
+              + store.quorum()
+              + ": no response from "
+              + StoreNode.names(down)
+              + ".");
+    }
+    if (anyUnanswered && store.trial().emptiedNode().isPresent()) {
+      throw crash(
+          "The store crashed at w="
+              + store.quorum()
+              + ": it dropped writes, and a node came back without its data.");
     }
   }
 
-  Sweep.@Nullable Proof proof() {
-    return agreement.proof();
-  }
-
-  /**
-   * @param gap why the sweep is not enough to pass a store, or null
-   */
-  Audit audit(@Nullable String gap, List<String> notes) {
-    Audit.Verdict latency = LatencyCheck.judge(file.topology(), probes);
-    Audit.Verdict quorum = QuorumCheck.judge(file.topology(), probes);
-    if (file.restarts() && LatencyCheck.ignoresQuorum(latency)) {
-      // Most likely the store never got the setting, because a Compose file has a constant.
-      latency = inconclusive(latency, "quorum_not_set", latency.summary());
-      quorum =
-          inconclusive(quorum, "quorum_not_set", "The command does not seem to change the quorum.");
-    }
-    boolean covered = gap == null && Probe.byQuorum(probes).size() == quorums;
-    UnaryOperator<Audit.Verdict> limited =
-        verdict ->
-            covered || verdict.outcome() != Audit.Outcome.PASS
-                ? verdict
-                : inconclusive(
-                    verdict,
-                    "incomplete",
-                    "No mistake was found, but "
-                        + Objects.requireNonNullElse(gap, "at some quorum no write was confirmed")
-                        + ".");
-    return new Audit(
-        file.name,
-        limited.apply(latency),
-        limited.apply(quorum),
-        limited.apply(agreement.judge()),
-        notes);
-  }
-
-  private static Audit.Verdict inconclusive(Audit.Verdict verdict, String finding, String summary) {
-    return new Audit.Verdict(Audit.Outcome.INCONCLUSIVE, finding, summary, verdict.evidence());
+  private TargetException crash(String sentence) {
+    evidence.stability().crashed(sentence);
+    return new TargetException(sentence);
   }
 }

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
  * A command with placeholders: a JSON list of arguments, or words that quotes may group. Leading
  * {@code NAME=value} arguments are environment variables. No shell is involved.
  */
-record CommandTemplate(Setting setting, List<String> words) {
+public record CommandTemplate(Setting setting, List<String> words) {
   private static final Pattern WORD = Pattern.compile("(?:[^ \"']++|\"[^\"]*\"|'[^']*')++");
   private static final Pattern VARIABLE = Pattern.compile("[A-Za-z_]\\w*=.*");
   private static final Pattern QUOTED = Pattern.compile("\"([^\"]*)\"|'([^']*)'");
@@ -68,8 +68,17 @@ record CommandTemplate(Setting setting, List<String> words) {
     return builder.directory(setting.file().toAbsolutePath().toFile().getParentFile());
   }
 
+  TargetException failure(String problem) {
+    return new TargetException(problem + "\n  check " + setting);
+  }
+
   String describe(int quorum) {
-    return fill(quorum).stream()
+    return forShell(fill(quorum));
+  }
+
+  /** The words as a shell accepts them. */
+  public static String forShell(List<String> words) {
+    return words.stream()
         .map(word -> word.matches("[\\w=./:,@+-]+") ? word : "'" + word.replace("'", "'\\''") + "'")
         .collect(Collectors.joining(" "));
   }

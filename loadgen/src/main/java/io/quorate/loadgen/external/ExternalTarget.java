@@ -1,5 +1,6 @@
 package io.quorate.loadgen.external;
 
+import io.quorate.charts.Audit;
 import io.quorate.charts.Numbers;
 import io.quorate.charts.Sweep;
 import io.quorate.client.http.NodeUrl;
@@ -18,6 +19,7 @@ import io.quorate.loadgen.sweep.SweepPlan;
 import io.quorate.loadgen.sweep.SweepSettings;
 import io.quorate.loadgen.sweep.SweepTarget;
 import io.quorate.loadgen.verdict.AgreementCheck;
+import io.quorate.loadgen.verdict.Evidence;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -39,17 +41,12 @@ public final class ExternalTarget implements SweepTarget, AutoCloseable {
   private final HttpClient http;
   private final SweepPlan plan;
   private final SweepOutput output;
-  private final StoreClient client;
   private final WriteLog log;
   private final TemplateProtocol protocol;
-  private final QuorumSwitch quorumSwitch;
+  private final RunningStore store;
+  private final Evidence evidence;
   private final Auditor auditor;
   private final Set<Integer> examined = new HashSet<>();
-
-  /** The trial since the last restart. */
-  private Trial trial;
-
-  private int quorum;
   private @Nullable String failure;
 
   /** A store that restarts for each quorum is not interleaved: a pass is one block. */
@@ -83,22 +80,23 @@ public final class ExternalTarget implements SweepTarget, AutoCloseable {
     this.plan = plan;
     this.output = output;
     StopSignal stop = output.context().stop();
-    client = new StoreClient(http, file, plan.settings().timeout(), stop);
-    log = new WriteLog(plan.settings().workload());
-    protocol = new TemplateProtocol(file, client, log);
-    quorumSwitch = new QuorumSwitch(file, client, commandLog, output::print);
-    auditor = new Auditor(file, client, plan.quorums().size());
-    quorum = Collections.max(plan.quorums());
+    StoreClient client = new StoreClient(http, file, plan.settings().timeout(), stop);
+    StoreCommands commands = new StoreCommands(commandLog, file.startup, stop, output::print);
+    QuorumSwitch quorumSwitch = new QuorumSwitch(file, client, commands);
     try {
-      quorumSwitch.set(quorum);
-      trial = new Trial(file, client, quorumSwitch, null);
+      store =
+          new RunningStore(file, client, commands, quorumSwitch, Collections.max(plan.quorums()));
     } catch (TargetException failed) {
       quorumSwitch.close();
-      String message = failed.getMessage() + quorumSwitch.outputTail();
+      String message = failed.getMessage() + commands.outputTail();
       // The corrected file can then be run with the same --out.
       commandLog.toFile().delete();
       throw new TargetException(stop.isRequested() ? StopSignal.STOPPED : message);
     }
+    evidence = new Evidence(file.topology(), plan.quorums(), file.restarts());
+    auditor = new Auditor(store, evidence);
+    log = new WriteLog(plan.settings().workload());
+    protocol = new TemplateProtocol(file, client, log, auditor);
   }
 
   @Override
@@ -122,35 +120,84 @@ public final class ExternalTarget implements SweepTarget, AutoCloseable {
 
   @Override
   public @Nullable String prepare(Pass pass) {
-    attempt(
-        () -> {
-          if (pass.quorum() != quorum) {
-            quorum = pass.quorum();
-            quorumSwitch.set(quorum);
-            // Some stores also clear their data on a request.
-            trial = new Trial(file, client, quorumSwitch, trial);
-          }
-          if (examined.add(quorum)) {
-            output.details().print("checking w=" + quorum);
-            output.step("checking w=" + quorum, Auditor.seconds(file, plan.quorums().size()));
-            auditor.examine(trial, quorum);
-          }
-          protocol.beginBlock();
-        });
+    attempt(() -> store.switchTo(pass.quorum()));
+    if (failure == null && examined.add(pass.quorum())) {
+      announce("checking w=" + pass.quorum(), Auditor.seconds(file, plan.quorums().size()));
+      attemptOnRunningStore(auditor::examine);
+    }
+    protocol.beginBlock();
     return failure;
+  }
+
+  private void announce(String step, double seconds) {
+    output.details().print(step);
+    output.step(step, seconds);
   }
 
   @Override
   public void endBlock(Pass pass) {
-    attempt(
+    if (pass.load() != Sweep.Load.LIGHT) {
+      evidence.concurrency().addLoad(pass.quorum(), protocol.latenciesMs());
+    }
+    attemptOnRunningStore(
         () -> {
-          quorumSwitch.checkRunning();
-          auditor.compare(trial, quorum, AgreementCheck.Writes.LOAD, writtenKeys());
+          store.quorumSwitch.checkRunning();
+          auditor.compare(AgreementCheck.Writes.LOAD, protocol.block());
         });
+  }
+
+  /** These experiments may damage the store, so they come after all measurements. */
+  @Override
+  public void finish(boolean complete) {
+    attempt(auditor::checkAlive);
+    if (!complete) {
+      return;
+    }
+    TargetFile.FollowerCommands followerCommands = file.followerCommands;
+    if (followerCommands != null) {
+      attempt(() -> stopFollower(new OutageExperiment(store, followerCommands)));
+    }
+    attempt(() -> evidence.add(Audit.Question.FOLLOWER_WRITES, FollowerWriteExperiment.run(store)));
+    attempt(this::checkSetting);
+  }
+
+  private void stopFollower(OutageExperiment outage) throws TargetException {
+    announce("stopping a follower", file.settle.toMillis() / 1e3);
+    outage.run();
+    evidence.add(Audit.Question.OUTAGE, outage.verdict());
+    evidence.add(Audit.Question.CATCH_UP, outage.catchUp());
+    if (outage.confirmedAny()) {
+      evidence.ruleOutLargestConstant();
+    }
+  }
+
+  private void checkSetting() throws TargetException {
+    if (file.quorum instanceof TargetFile.ByCommand by && evidence.mayHaveLargestConstant()) {
+      announce("checking that the quorum setting reaches the store", file.settle.toMillis() / 1e3);
+      if (SettingExperiment.isEchoed(evidence.probes())
+          || SettingExperiment.refusesImpossibleQuorum(store, by)) {
+        evidence.ruleOutLargestConstant();
+      }
+    }
   }
 
   private interface Step {
     void run() throws TargetException;
+  }
+
+  /** As {@link #attempt}, and if the step fails, a crash is looked for as the cause. */
+  private void attemptOnRunningStore(Step step) {
+    attempt(
+        () -> {
+          try {
+            step.run();
+          } catch (TargetException failed) {
+            if (!evidence.stability().hasCrashed()) {
+              auditor.checkAlive();
+            }
+            throw failed;
+          }
+        });
   }
 
   /** Runs a step unless an earlier one has failed. */
@@ -163,7 +210,7 @@ public final class ExternalTarget implements SweepTarget, AutoCloseable {
       failure =
           output.context().stop().isRequested()
               ? StopSignal.STOPPED
-              : failed.getMessage() + quorumSwitch.outputTail();
+              : failed.getMessage() + store.commands.outputTail();
     }
   }
 
@@ -174,12 +221,12 @@ public final class ExternalTarget implements SweepTarget, AutoCloseable {
 
   @Override
   public List<? extends MismatchCounter.Replica> replicas() {
-    return trial.nodes();
+    return store.nodes();
   }
 
   @Override
   public List<String> writtenKeys() {
-    return protocol.confirmedKeys();
+    return protocol.block().keys();
   }
 
   /** The store's quorum before the sweep is unknown. */
@@ -187,14 +234,14 @@ public final class ExternalTarget implements SweepTarget, AutoCloseable {
   public boolean restore() {
     if (file.quorum instanceof TargetFile.ByRequest
         || (file.quorum instanceof TargetFile.ByCommand by && !by.foreground())) {
-      output.print("the store keeps the sweep's keys, and w=" + quorum);
+      output.print("the store keeps the sweep's keys, and w=" + store.quorum());
     }
     return true;
   }
 
   @Override
   public Sweep.@Nullable Proof prove() {
-    return auditor.proof();
+    return evidence.agreement().proof();
   }
 
   @Override
@@ -210,12 +257,12 @@ public final class ExternalTarget implements SweepTarget, AutoCloseable {
     } else if (log.unconfirmedWrites() > protocol.writes() / 10) {
       gap = "more than a tenth of the writes failed";
     }
-    return new Findings(List.of(), List.of(), null, auditor.audit(gap, notes()));
+    return new Findings(List.of(), List.of(), null, evidence.audit(file.name, gap, notes()));
   }
 
   private List<String> notes() {
     List<String> notes = new ArrayList<>();
-    List<NodeUrl> reachable = trial.nodes().stream().skip(1).map(StoreNode::url).toList();
+    List<NodeUrl> reachable = store.followers().stream().map(StoreNode::url).toList();
     int followers = file.topology().followers();
     if (reachable.size() < followers) {
       String urls =
@@ -242,6 +289,6 @@ public final class ExternalTarget implements SweepTarget, AutoCloseable {
 
   @Override
   public void close() {
-    quorumSwitch.close();
+    store.quorumSwitch.close();
   }
 }

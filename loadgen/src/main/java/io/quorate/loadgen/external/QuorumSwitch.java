@@ -2,11 +2,6 @@ package io.quorate.loadgen.external;
 
 import io.quorate.command.Durations;
 import io.quorate.loadgen.client.Response;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
@@ -14,8 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Sets another store's quorum, and owns the process that this may take. */
@@ -24,14 +17,12 @@ final class QuorumSwitch implements AutoCloseable {
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(12);
 
   private static final Duration SLOW_COMMAND = Duration.ofSeconds(20);
-  private static final int TAIL_BYTES = 600;
   private static final String IF_FOREGROUND =
       "if it runs the store in the foreground, write quorum.server instead of quorum.command";
 
   private final TargetFile file;
   private final StoreClient client;
-  private final Path log;
-  private final Consumer<String> print;
+  private final StoreCommands commands;
 
   /** The command that is expected to be running. */
   private @Nullable Process process;
@@ -39,18 +30,30 @@ final class QuorumSwitch implements AutoCloseable {
   /** Its descendants, which cannot be found any more once it has exited. */
   private final Set<ProcessHandle> descendants = new HashSet<>();
 
-  /**
-   * @param log receives the commands' output
-   */
-  QuorumSwitch(TargetFile file, StoreClient client, Path log, Consumer<String> print) {
+  private int current;
+
+  QuorumSwitch(TargetFile file, StoreClient client, StoreCommands commands) {
     this.file = file;
     this.client = client;
-    this.log = log;
-    this.print = print;
+    this.commands = commands;
+  }
+
+  /** The quorum that was set last. */
+  int current() {
+    return current;
+  }
+
+  /** Sets a quorum with a command that exits, even after Ctrl-C. */
+  void restore(CommandTemplate command, int quorum) {
+    close();
+    if (commands.restore(command, quorum)) {
+      current = quorum;
+    }
   }
 
   /** After a command, the store may still be starting. */
   void set(int quorum) throws TargetException {
+    current = quorum;
     if (file.quorum instanceof TargetFile.ByRequest by) {
       request(by.request(), Placeholders.ofQuorum(quorum));
     } else if (file.quorum instanceof TargetFile.ByCommand by) {
@@ -88,41 +91,28 @@ final class QuorumSwitch implements AutoCloseable {
     }
   }
 
-  /** Leaves standard input open, because a store may run until it ends. */
   private Process start(CommandTemplate command, int quorum) throws TargetException {
-    print.accept("running: " + command.describe(quorum));
-    try {
-      Process started =
-          command
-              .builder(quorum)
-              .redirectErrorStream(true)
-              .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
-              .start();
-      process = started;
-
-      return started;
-    } catch (IOException failed) {
-      throw new TargetException(failed.getMessage() + "\n  check " + command.setting());
-    }
+    Process started = commands.start(command, quorum);
+    process = started;
+    return started;
   }
 
   private void awaitExit(Process started, CommandTemplate command) throws TargetException {
     Deadline deadline = Deadline.after(file.startup);
     if (!exits(started, Deadline.after(Collections.min(List.of(SLOW_COMMAND, file.startup))))
         && !deadline.hasPassed()) {
-      print.accept("waiting for the command to exit; " + IF_FOREGROUND);
+      commands.print().accept("waiting for the command to exit; " + IF_FOREGROUND);
     }
     if (!exits(started, deadline)) {
-      throw failure(
+      throw command.failure(
           "the command did not exit within "
               + Durations.format(file.startup)
               + "; raise startup, or, "
-              + IF_FOREGROUND,
-          command);
+              + IF_FOREGROUND);
     }
     process = null;
     if (started.exitValue() != 0) {
-      throw failure("the command exited with status " + started.exitValue(), command);
+      throw command.failure("the command exited with status " + started.exitValue());
     }
   }
 
@@ -137,32 +127,15 @@ final class QuorumSwitch implements AutoCloseable {
   void checkRunning() throws TargetException {
     if (process != null && file.quorum instanceof TargetFile.ByCommand by) {
       if (!process.isAlive()) {
-        throw failure(
-            "the store exited with status "
-                + process.exitValue()
-                + (process.exitValue() == 0
-                    ? "; if the command starts it in the background, write quorum.command instead of quorum.server"
-                    : ""),
-            by.command());
+        throw by.command()
+            .failure(
+                "the store exited with status "
+                    + process.exitValue()
+                    + (process.exitValue() == 0
+                        ? "; if the command starts it in the background, write quorum.command instead of quorum.server"
+                        : ""));
       }
       process.descendants().forEach(descendants::add);
-    }
-  }
-
-  private TargetException failure(String problem, CommandTemplate command) {
-    return new TargetException(problem + "\n  check " + command.setting());
-  }
-
-  /** The end of the commands' output, as lines to append to a message. */
-  String outputTail() {
-    try (InputStream in = Files.newInputStream(log)) {
-      in.skipNBytes(Math.max(0, Files.size(log) - TAIL_BYTES));
-      return new String(in.readNBytes(TAIL_BYTES), StandardCharsets.UTF_8)
-          .lines()
-          .map(line -> "\n  output: " + TargetException.printable(line))
-          .collect(Collectors.joining());
-    } catch (IOException unreadable) {
-      return "";
     }
   }
 

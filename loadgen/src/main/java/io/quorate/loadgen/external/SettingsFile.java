@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * after {@code #}. Accepts what editors and word processors make of that: byte order marks, UTF-16,
  * any line ending, curly quotes and non-breaking spaces.
  */
-final class SettingsFile {
+public final class SettingsFile {
   private static final int MAX_BYTES = 64 << 10;
   private static final Pattern LINE = Pattern.compile("([\\w.-]+)\\s*[=:]\\s*(.*)");
   private static final Pattern QUOTED_OR_COMMENT =
@@ -34,7 +34,7 @@ final class SettingsFile {
   SettingsFile(Path file, List<String> names) throws CommandException {
     this.file = file;
     int number = 0;
-    for (String raw : normalize(read(file)).lines().toList()) {
+    for (String raw : normalize(text("--target", file, "target file")).lines().toList()) {
       number++;
       String text = QUOTED_OR_COMMENT.matcher(raw).replaceAll("$1").strip();
       if (text.isEmpty()) {
@@ -65,16 +65,22 @@ final class SettingsFile {
     }
   }
 
-  private static String read(Path file) throws CommandException {
+  /**
+   * Reads a small file in any encoding that editors use.
+   *
+   * @param origin the flag or the file that names it, for messages
+   * @param kind what it is, for messages
+   */
+  public static String text(String origin, Path file, String kind) throws CommandException {
     try (InputStream in = Files.newInputStream(file)) {
       byte[] bytes = in.readNBytes(MAX_BYTES + 1);
       if (bytes.length > MAX_BYTES) {
-        throw CommandException.flag("--target", file.toString(), "a target file of at most 64 KiB");
+        throw CommandException.flag(origin, file.toString(), "a " + kind + " of at most 64 KiB");
       }
-      return decode(bytes);
+      return decode(bytes).replaceFirst("^\\uFEFF", "");
     } catch (IOException unreadable) {
       throw CommandException.flag(
-          "--target", file.toString(), "a file that exists and can be read (see docs/target.md)");
+          origin, file.toString(), "a file that exists and can be read (see docs/target.md)");
     }
   }
 

@@ -1,5 +1,6 @@
 package io.quorate.loadgen.external;
 
+import io.quorate.loadgen.verdict.KeyLog;
 import io.quorate.loadgen.verdict.Snapshot;
 import java.time.Duration;
 import java.util.Collections;
@@ -37,28 +38,29 @@ final class Settler {
   }
 
   /**
-   * Returns the final state, or null if the nodes differ but may still catch up.
+   * Returns the final state, or null if it is wrong but the nodes may still catch up.
    *
    * @param delivered until then an older write may be under way, which can undo an agreement
    */
-  @Nullable Snapshot await(List<StoreNode> nodes, List<String> keys, Deadline delivered)
+  @Nullable Snapshot await(List<StoreNode> nodes, KeyLog log, Deadline delivered)
       throws TargetException {
     client.pause(delivered.remaining());
-    Snapshot state = read(nodes, keys);
+    List<String> keys = log.keys();
+    Snapshot state = read(nodes, keys, log);
     Deadline limit = Deadline.after(quiet.multipliedBy(MAX_PERIODS));
     Deadline unchanged = Deadline.after(quiet);
-    while (!state.differing().isEmpty() || state.nodes().size() < nodes.size()) {
+    while (isWrong(state, log) || state.nodes().size() < nodes.size()) {
       client.pause(Collections.max(List.of(StoreClient.POLL, file.longestDelay().dividedBy(2))));
       // The deciding read begins after the period, even if the machine has stalled.
       boolean last = unchanged.hasPassed();
-      Snapshot next = read(nodes, keys);
+      Snapshot next = read(nodes, keys, log);
       if (last && next.equals(state)) {
         if (state.nodes().size() < nodes.size() && !state.nodes().containsKey(Snapshot.LEADER)) {
           throw new TargetException("the leader cannot be read any more");
         }
-        diverged |= quiet.equals(file.settle) && !state.differing().isEmpty();
+        diverged |= quiet.equals(file.settle) && isWrong(state, log);
         shorten();
-        return diverged || state.differing().isEmpty() ? state : null;
+        return diverged || !isWrong(state, log) ? state : null;
       }
       if (!next.equals(state)) {
         if (limit.hasPassed()) {
@@ -72,14 +74,25 @@ final class Settler {
     return state;
   }
 
+  private static boolean isWrong(Snapshot state, KeyLog log) {
+    return !state.differing().isEmpty() || !state.lost(log).isEmpty();
+  }
+
   private void shorten() {
     quiet = Collections.min(List.of(file.settle, file.longestDelay().plus(SHORT_SLACK)));
   }
 
-  private Snapshot read(List<StoreNode> nodes, List<String> keys) throws TargetException {
+  /** Reads each node once, and adds what it holds to the log. */
+  Snapshot read(List<StoreNode> nodes, List<String> keys, KeyLog log) throws TargetException {
     Map<String, Map<String, String>> values = new LinkedHashMap<>();
     for (StoreNode node : nodes) {
-      node.read(keys).ifPresent(found -> values.put(node.name(), found));
+      node.read(keys)
+          .ifPresent(
+              found -> {
+                long nanos = System.nanoTime();
+                keys.forEach(key -> log.read(key, node.name(), found.get(key), nanos));
+                values.put(node.name(), found);
+              });
       client.pause(Duration.ZERO);
     }
     return new Snapshot(keys, values);

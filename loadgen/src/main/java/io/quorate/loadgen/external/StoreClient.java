@@ -2,6 +2,7 @@ package io.quorate.loadgen.external;
 
 import io.netty.buffer.Unpooled;
 import io.quorate.client.http.NodeUrl;
+import io.quorate.command.Durations;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.HttpConnection;
 import io.quorate.loadgen.client.Response;
@@ -105,6 +106,19 @@ final class StoreClient {
       }
     }
     return Response.none(StopSignal.STOPPED);
+  }
+
+  /** As {@link #await(CompletableFuture)}, but for less than the requests' timeout. */
+  Response await(CompletableFuture<Response> response, Duration limit) {
+    return await(
+        response.completeOnTimeout(
+            Response.none("no response within " + Durations.format(limit)),
+            limit.toMillis(),
+            TimeUnit.MILLISECONDS));
+  }
+
+  boolean isStopped() {
+    return stop.isRequested();
   }
 
   void pause(Duration time) throws TargetException {

@@ -4,11 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.loadgen.client.Response;
 import io.quorate.loadgen.sweep.MismatchCounter;
+import java.net.HttpURLConnection;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 
 /**
  * A node of another store, as the trial has learned to read it.
@@ -23,6 +26,7 @@ record StoreNode(
     ValuePath path,
     int missingStatus)
     implements MismatchCounter.Replica {
+  private static final String ANY_KEY = "quorate_ping";
 
   /** Sends one request at a time, because the server's backlog may be small. */
   @Override
@@ -38,6 +42,35 @@ record StoreNode(
       values.putAll(found.get());
     }
     return Optional.of(values);
+  }
+
+  /** Whether the node has the key; empty if it cannot be read. */
+  Optional<Boolean> has(String key) {
+    return read(List.of(key)).map(values -> !values.isEmpty());
+  }
+
+  boolean responds(Duration limit) {
+    return isUp(client.await(send(ANY_KEY), limit));
+  }
+
+  /** Polls the node until it responds, and at least twice. */
+  boolean awaitResponse(Deadline deadline) throws TargetException {
+    for (int attempt = 1; !isUp(client.await(send(ANY_KEY))); attempt++) {
+      client.pause(StoreClient.POLL);
+      if (attempt > 1 && deadline.hasPassed()) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** 500 is how an unhandled KeyError looks. Higher statuses say that the node is not ready. */
+  static boolean isUp(Response read) {
+    return read.arrived() && read.status() < HttpURLConnection.HTTP_BAD_GATEWAY;
+  }
+
+  static String names(List<StoreNode> nodes) {
+    return nodes.stream().map(StoreNode::name).collect(Collectors.joining(", "));
   }
 
   CompletableFuture<Response> send(String key) {

@@ -1,6 +1,7 @@
 package io.quorate.loadgen.external;
 
 import io.quorate.loadgen.client.Response;
+import org.jspecify.annotations.Nullable;
 
 /** The store does not do what its target file says, or the user has stopped the sweep. */
 public final class TargetException extends Exception {
@@ -10,16 +11,15 @@ public final class TargetException extends Exception {
     super(message);
   }
 
-  /** Shows an exchange, and the line of the target file that is most likely wrong. */
-  TargetException(String problem, String request, Response response, Setting line) {
+  /** Shows an exchange, and the line of the target file that is most likely wrong, if any. */
+  TargetException(String problem, String request, Response response, @Nullable Setting line) {
     this(
         problem
             + "\n  request:  "
             + request
             + "\n  response: "
             + printable(response.describe())
-            + "\n  check "
-            + line);
+            + (line == null ? "" : "\n  check " + line));
   }
 
   /** A store's text without the characters that would control a terminal. */

@@ -36,6 +36,8 @@ public final class TargetFile {
           "quorum.request",
           "quorum.command",
           "quorum.server",
+          "follower.stop",
+          "follower.start",
           "header",
           "startup",
           "settle");
@@ -68,6 +70,9 @@ public final class TargetFile {
 
   record Fixed() implements Quorum {}
 
+  /** Stop one follower, and start it again. Both commands exit. */
+  record FollowerCommands(CommandTemplate stop, CommandTemplate start) {}
+
   final String name;
   final Setting leaderLine;
   final NodeUrl leader;
@@ -80,6 +85,7 @@ public final class TargetFile {
   final Read leaderRead;
   final Read followerRead;
   final Quorum quorum;
+  final @Nullable FollowerCommands followerCommands;
   final Duration startup;
   final Duration settle;
   private final Topology topology;
@@ -116,6 +122,14 @@ public final class TargetFile {
             ? new Read(leaderRead.request(), ownValue == null ? leaderRead.value() : ownValue)
             : new Read(parseRead(ownRead), ownValue);
     quorum = parseQuorum(file.optional("quorum.request", "quorum.command", "quorum.server"));
+    followerCommands =
+        file.all("follower.stop", "follower.start").isEmpty()
+            ? null
+            : new FollowerCommands(
+                CommandTemplate.parse(
+                    file.required("follower.stop", "docker compose kill follower1")),
+                CommandTemplate.parse(
+                    file.required("follower.start", "docker compose start follower1")));
     startup = duration(file.optional("startup"), STARTUP);
     settle = duration(file.optional("settle"), SETTLE.plus(longestDelay().multipliedBy(count)));
   }

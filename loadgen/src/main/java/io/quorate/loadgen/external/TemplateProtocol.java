@@ -7,8 +7,8 @@ import io.quorate.loadgen.client.Response;
 import io.quorate.loadgen.load.Protocol;
 import io.quorate.loadgen.load.Workload;
 import io.quorate.loadgen.load.WriteLog;
-import java.util.BitSet;
-import java.util.List;
+import io.quorate.loadgen.verdict.KeyLog;
+import java.util.DoubleSummaryStatistics;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -20,31 +20,35 @@ final class TemplateProtocol implements Protocol {
   private final TargetFile file;
   private final StoreClient client;
   private final WriteLog log;
-  private final BitSet confirmed = new BitSet();
-  private final BitSet failed = new BitSet();
+  private final Auditor auditor;
+  private KeyLog block = new KeyLog();
+  private DoubleSummaryStatistics latenciesMs = new DoubleSummaryStatistics();
   private String prefix = "";
   private long writes;
   private volatile @Nullable String firstFailure;
 
-  TemplateProtocol(TargetFile file, StoreClient client, WriteLog log) {
+  TemplateProtocol(TargetFile file, StoreClient client, WriteLog log, Auditor auditor) {
     this.file = file;
     this.client = client;
     this.log = log;
+    this.auditor = auditor;
   }
 
   /** Moves to new keys, so that a block neither inherits nor repairs the differences of another. */
   void beginBlock() {
     prefix = client.newKey() + "_";
-    confirmed.clear();
-    failed.clear();
+    block = new KeyLog();
+    latenciesMs = new DoubleSummaryStatistics();
   }
 
-  /** The keys of the current block whose writes were all confirmed. */
-  List<String> confirmedKeys() {
-    return confirmed.stream()
-        .filter(key -> !failed.get(key))
-        .mapToObj(key -> prefix + key)
-        .toList();
+  /** The writes of the current block. */
+  KeyLog block() {
+    return block;
+  }
+
+  /** Of the current block's confirmed writes. */
+  DoubleSummaryStatistics latenciesMs() {
+    return latenciesMs;
   }
 
   /** Of all blocks. */
@@ -86,12 +90,11 @@ final class TemplateProtocol implements Protocol {
   @Override
   public @Nullable String endWrite(long number, Response response) {
     writes++;
-    int key = log.workload().key(number);
-    if (client.isConfirmed(response)) {
-      confirmed.set(key);
+    String key = prefix + log.workload().key(number);
+    if (auditor.record(key, TextValues.label(number), response, block, true)) {
+      latenciesMs.accept((response.arrivedNanos() - response.sentNanos()) / 1e6);
       return null;
     }
-    failed.set(key);
     if (firstFailure == null) {
       firstFailure = TargetException.printable(response.describe());
     }

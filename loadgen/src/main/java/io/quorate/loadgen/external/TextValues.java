@@ -1,16 +1,28 @@
 package io.quorate.loadgen.external;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The values that another store gets: a label such as {@code v17z}, padded with {@code x}. */
+/**
+ * The values that another store gets: a label such as {@code kiwi} or {@code plumfig}, padded with
+ * {@code x}. Labels have no digits, which a reader would take for versions.
+ */
 final class TextValues {
-  private static final Pattern VALUE = Pattern.compile("\\b(v\\d+z)x*\\b");
+  /** The digits of a label. None begins with another, so each number has a label of its own. */
+  private static final List<String> WORDS =
+      List.of(
+          "mango", "kiwi", "plum", "fig", "lemon", "peach", "melon", "cherry", "grape", "olive",
+          "lime", "pear", "guava", "papaya", "banana", "quince");
+
+  private static final Pattern VALUE =
+      Pattern.compile("\\b((?:" + String.join("|", WORDS) + ")++)x*+\\b");
 
   private TextValues() {}
 
   static String label(long number) {
-    return "v" + number + "z";
+    String last = WORDS.get((int) (number % WORDS.size()));
+    return number < WORDS.size() ? last : label(number / WORDS.size()) + last;
   }
 
   static String padded(long number, int length) {

@@ -110,8 +110,7 @@ final class Trial {
       for (NodeUrl url : urls) {
         if (!statuses.containsKey(url) && client.isListening(url)) {
           Response response = read(url, read, missingKey);
-          // 500 is how an unhandled KeyError looks. Higher ones say that the node is not ready.
-          if (response.arrived() && (response.status() < HttpURLConnection.HTTP_BAD_GATEWAY)) {
+          if (StoreNode.isUp(response)) {
             statuses.put(url, response.status());
           }
         }
@@ -131,19 +130,44 @@ final class Trial {
         return;
       }
       if (response.status() / 100 == 4 || (attempt >= WRITE_ATTEMPTS && deadline.hasPassed())) {
-        boolean inBody = Acknowledgements.hasSuccessStatus(response);
-        throw new TargetException(
-            "the trial write failed"
-                + (inBody
-                    ? ", judging by the response's body; write.success says what a success contains"
-                    : ""),
-            file.write.describe(file.leader, Map.of("key", newKey, "value", VALUE)),
-            response,
-            inBody && file.success != null ? file.success : file.write.setting());
+        throw writeFailure(newKey, response);
       }
       quorum.checkRunning();
       client.pause(StoreClient.POLL);
     }
+  }
+
+  /** Blames the target file only where it can be the cause. */
+  private TargetException writeFailure(String newKey, Response response) {
+    String request = file.write.describe(file.leader, Map.of("key", newKey, "value", VALUE));
+    if (Acknowledgements.hasSuccessStatus(response)) {
+      return new TargetException(
+          "the trial write failed, judging by the response's body; look for the error in the store's log, or let write.success say what a success contains",
+          request,
+          response,
+          file.success == null ? file.write.setting() : file.success);
+    }
+    boolean ofStore =
+        !response.arrived()
+            || (response.status() >= HttpURLConnection.HTTP_INTERNAL_ERROR
+                && response.status() != HttpURLConnection.HTTP_NOT_IMPLEMENTED);
+    if (!ofStore) {
+      return new TargetException("the trial write failed", request, response, file.write.setting());
+    }
+    boolean stored =
+        ValuePath.find(
+                ValuePath.document(read(file.leader, file.leaderRead, newKey)), newKey, VALUE)
+            .filter(path -> path.hasKey() || file.leaderRead.request().hasKey())
+            .isPresent();
+    return new TargetException(
+        "the store failed the trial write at w="
+            + quorum.current()
+            + (stored
+                ? " after its leader had stored the value, so the target file is right; look for an exception or an unreachable follower in the store's log"
+                : "; look for the error in the store's log, which also shows if the handler expects other fields than the write line has"),
+        request,
+        response,
+        null);
   }
 
   /** Adds nodes of one role, once any of them shows where its responses have the value. */
@@ -206,7 +230,7 @@ final class Trial {
   }
 
   private boolean isOn(StoreNode node) {
-    return node.read(List.of(key)).filter(values -> !values.isEmpty()).isPresent();
+    return node.has(key).orElse(false);
   }
 
   private Response read(NodeUrl url, TargetFile.Read read, String wanted) {
@@ -228,17 +252,26 @@ final class Trial {
    * replication.
    */
   void checkNotRestarted() throws TargetException {
+    Optional<StoreNode> emptied = emptiedNode();
+    if (emptied.isPresent()) {
+      throw new TargetException(
+          emptied.get().url()
+              + " has lost the trial's key; it has restarted, or runs several worker processes that do not share their data");
+    }
+  }
+
+  /** A node that had the trial's key, and now responds without it. */
+  Optional<StoreNode> emptiedNode() {
     for (StoreNode node : nodes) {
-      Optional<Boolean> has = node.read(List.of(key)).map(values -> !values.isEmpty());
+      Optional<Boolean> has = node.has(key);
       if (!witnesses.contains(node)) {
         if (has.orElse(false)) {
           witnesses.add(node);
         }
       } else if (!has.orElse(true)) {
-        throw new TargetException(
-            node.url()
-                + " has lost the trial's key; it has restarted, or runs several worker processes that do not share their data");
+        return Optional.of(node);
       }
     }
+    return Optional.empty();
   }
 }

@@ -73,6 +73,10 @@ final class SweepReport {
     if (!settings.topology().zones().isEmpty()) {
       out.println("zones: " + settings.topology().describeZones());
     }
+    if (plan.settings().verdictsOnly()) {
+      out.println("write quorums " + plan.quorums() + ", verdicts only");
+      return;
+    }
     SettingsText.load(settings, plan.settings().quick()).forEach(out::println);
     out.printf(
         Locale.ROOT,
@@ -125,7 +129,7 @@ final class SweepReport {
     out.println();
     for (List<String> table :
         List.of(
-            ResultTable.lines(sweep),
+            sweep.hasOnlyVerdicts() ? List.<String>of() : ResultTable.lines(sweep),
             predictionBasis(sweep.settings().topology()),
             ResidualTable.lines(sweep),
             ZoneTable.lines(sweep),

@@ -12,6 +12,7 @@ import io.quorate.loadgen.load.PassRecording;
 import io.quorate.loadgen.load.StalenessLoad;
 import io.quorate.loadgen.load.Traffic;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import org.HdrHistogram.Histogram;
@@ -60,7 +61,8 @@ public final class SweepRun {
     String cutShort;
     boolean restored;
     try {
-      cutShort = measure();
+      cutShort = settings.verdictsOnly() ? examine() : measure();
+      target.finish(cutShort == null);
     } finally {
       restored = target.restore();
     }
@@ -83,6 +85,17 @@ public final class SweepRun {
             && incomplete == null
             && restored;
     return succeeded ? ExitStatus.OK : ExitStatus.FAILED;
+  }
+
+  /** Prepares each quorum, which runs the target's experiments, but sends no load. */
+  private @Nullable String examine() {
+    String cutShort = null;
+    // The store has the largest quorum already.
+    for (int quorum : plan.quorums().stream().sorted(Comparator.reverseOrder()).toList()) {
+      Pass pass = new Pass(Sweep.Load.LIGHT, Sweep.Delay.INJECTED, quorum, 1, 1);
+      cutShort = cutShort == null ? target.prepare(pass) : cutShort;
+    }
+    return cutShort;
   }
 
   /** Returns why the sweep stopped early, or null if it did not. */

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param connections of the loaded passes, or of the open ones
  * @param baseline whether there are passes without injected delay; null: only on our own cluster
  * @param quick whether to leave out the light passes
+ * @param verdictsOnly whether to leave out all passes
  * @param extendsLoaded whether the loaded passes may exceed the quota; see {@link Extension}
  * @param staleness whether to measure how stale followers are
  * @param zones whether to measure the cost of a second zone, if there is one
@@ -47,6 +48,7 @@ public record SweepSettings(
     int rounds,
     @Nullable Boolean baseline,
     boolean quick,
+    boolean verdictsOnly,
     boolean extendsLoaded,
     boolean staleness,
     boolean zones,
@@ -69,6 +71,9 @@ public record SweepSettings(
 
   /** The loads in the order in which they are measured. */
   List<Sweep.Load> loads() {
+    if (verdictsOnly) {
+      return List.of();
+    }
     if (rate != null) {
       return List.of(Sweep.Load.OPEN);
     }

@@ -68,6 +68,9 @@ public interface SweepTarget {
   /** Waits until the followers have caught up with the block. */
   void endBlock(Pass pass);
 
+  /** Called after the last block, given whether all were measured. */
+  default void finish(boolean complete) {}
+
   /** Why the sweep cannot continue, or null. */
   @Nullable String failure();
 

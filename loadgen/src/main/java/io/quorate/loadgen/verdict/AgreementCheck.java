@@ -4,23 +4,21 @@ import io.quorate.charts.Audit;
 import io.quorate.charts.EnumNames;
 import io.quorate.charts.Numbers;
 import io.quorate.charts.Sweep;
-import java.util.ArrayList;
+import io.quorate.charts.Timeline;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Collects what the nodes held once they had settled, and decides whether they agree. */
 public final class AgreementCheck {
-  private static final int MAX_EXAMPLES = 3;
-  private static final int MAX_NAMED = 20;
-
   /** The writes before a snapshot, which tell the causes of a difference apart. */
   public enum Writes {
-    /** One at a time, each to a key of its own. Nothing can be reordered. */
+    /** One at a time, each after the last has reached the followers. Nothing can be reordered. */
     LONE,
     /** Concurrent, and all to one key. */
     RACING,
@@ -30,9 +28,8 @@ public final class AgreementCheck {
   /** The names are the findings in a sweep's file. The first that applies is reported. */
   private enum Cause {
     OLDER_OVERWRITES_NEWER(
-        "An older write has overwritten a newer one: lone writes reach every follower, but after concurrent writes to one key, the nodes keep different values. Every node, the leader too, must keep the write with the highest version."),
-    WRITES_MISSING(
-        "Some confirmed writes never reached a node, as when replication is cancelled after the quorum, or a follower drops a late write."),
+        "An older write has overwritten a newer one: lone writes reach every follower, but after concurrent writes to one key, the nodes keep different values."),
+    WRITES_MISSING("Some confirmed writes never reached a node."),
     DIVERGED(
         "The nodes keep different values of a key. The newer write was either lost or overwritten.");
 
@@ -43,10 +40,12 @@ public final class AgreementCheck {
     }
   }
 
+  /** One key that differs. */
+  private record Example(Writes writes, String line, Timeline timeline) {}
+
   private final int followers;
   private final Set<Integer> quorumsThatDeliver = new HashSet<>();
-  private final Map<Cause, List<String>> examples = new EnumMap<>(Cause.class);
-  private final List<String> named = new ArrayList<>();
+  private final Map<Cause, Example> examples = new EnumMap<>(Cause.class);
   private int compared;
   private int differing;
   private int races;
@@ -59,7 +58,7 @@ public final class AgreementCheck {
   }
 
   /** Adds a final state. A quorum's lone writes must come before its others. */
-  public void add(int quorum, Writes writes, Snapshot settled) {
+  public void add(int quorum, Writes writes, Snapshot settled, KeyLog log) {
     if (settled.keys().isEmpty()) {
       return;
     }
@@ -76,14 +75,16 @@ public final class AgreementCheck {
             ? Cause.OLDER_OVERWRITES_NEWER
             : Cause.DIVERGED;
     for (String key : keys) {
-      List<String> lines =
-          examples.computeIfAbsent(
-              settled.allHave(key) ? ifStale : Cause.WRITES_MISSING, cause -> new ArrayList<>());
-      if (lines.size() < MAX_EXAMPLES) {
-        lines.add("w=" + quorum + ": " + settled.describe(key));
-      }
-      if (named.size() < MAX_NAMED) {
-        named.add(key);
+      Cause cause = settled.allHave(key) ? ifStale : Cause.WRITES_MISSING;
+      Example known = examples.get(cause);
+      // The nodes are read throughout a race, so its timeline shows the most.
+      if (known == null || (writes == Writes.RACING && known.writes() != Writes.RACING)) {
+        examples.put(
+            cause,
+            new Example(
+                writes,
+                "w=" + quorum + ": " + settled.describe(key),
+                log.timeline(key, quorum, settled)));
       }
     }
   }
@@ -132,22 +133,19 @@ public final class AgreementCheck {
         examples.keySet().stream()
             .filter(cause -> cause != Cause.DIVERGED || examples.size() == 1)
             .toList();
-    List<String> evidence = new ArrayList<>();
-    causes.forEach(cause -> evidence.addAll(examples.getOrDefault(cause, List.of())));
-    evidence.add(
-        "Keys that differ: "
-            + String.join(", ", named)
-            + (differing > named.size() ? " and " + (differing - named.size()) + " more" : ""));
+    List<Example> shown =
+        causes.stream().map(cause -> Objects.requireNonNull(examples.get(cause))).toList();
     return new Audit.Verdict(
-        Audit.Outcome.FAIL,
-        EnumNames.of(causes.get(0)),
-        "They differ on "
-            + differing
-            + " of "
-            + Numbers.count(compared, "key")
-            + ". "
-            + causes.stream().map(cause -> cause.summary).collect(Collectors.joining(" ")),
-        evidence);
+            Audit.Outcome.FAIL,
+            EnumNames.of(causes.get(0)),
+            "They differ on "
+                + differing
+                + " of "
+                + Numbers.count(compared, "key")
+                + ". "
+                + causes.stream().map(cause -> cause.summary).collect(Collectors.joining(" ")),
+            shown.stream().map(Example::line).toList())
+        .withTimeline(shown.get(0).timeline());
   }
 
   private static Audit.Verdict inconclusive(String finding, String summary) {

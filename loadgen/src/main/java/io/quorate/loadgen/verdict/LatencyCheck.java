@@ -22,7 +22,7 @@ public final class LatencyCheck {
   static final String LONGER_DELAYS = "Run the store with longer delays, such as 0 to 1000 ms.";
 
   /** With shorter delays, an interpreter's own work on a write can pass for any mistake. */
-  private static final double MIN_DELAY_TO_FAIL_MS = 40;
+  static final double MIN_DELAY_TO_FAIL_MS = 40;
 
   /** An overhead up to this share of the longest delay is small. */
   static final double SMALL_OVERHEAD = 0.25;
@@ -61,7 +61,8 @@ public final class LatencyCheck {
     return timed.outcome() != Audit.Outcome.INCONCLUSIVE
         ? timed
         : WaitModel.shownByReads(delays, probes)
-            .map(model -> verdict(Audit.Outcome.FAIL, model))
+            .map(model -> verdict(Audit.Outcome.FAIL, model, ""))
+            .or(() -> DelayCheck.otherRange(delays, probes).map(this::wrongDelay))
             .orElse(timed);
   }
 
@@ -83,7 +84,14 @@ public final class LatencyCheck {
                 model ->
                     correct.logLikelihood() - Fit.of(model, probes, anyMs).logLikelihood()
                         >= MARGIN_TO_PASS)) {
-      return verdict(Audit.Outcome.PASS, correct.model());
+      return verdict(
+          Audit.Outcome.PASS,
+          correct.model(),
+          correct.overheadMs() < smallMs + readMs
+              ? ""
+              : " Each takes about "
+                  + Numbers.brief(correct.overheadMs())
+                  + " ms more than predicted: the store is slow, or its delays are longer than the target file says.");
     }
     if (delays.maxMs() < MIN_DELAY_TO_FAIL_MS) {
       return hidden();
@@ -96,7 +104,7 @@ public final class LatencyCheck {
         .max(Comparator.comparingDouble(fit -> fit.logLikelihood() - fit.overheadMs() / usualMs))
         .filter(fit -> fit.isAdequate(probes) && fit.logLikelihood() - ifCorrect >= MARGIN_TO_FAIL)
         .filter(fit -> !resemblesBlockingCalls(fit.model()))
-        .map(fit -> verdict(Audit.Outcome.FAIL, fit.model()))
+        .map(fit -> accusation(fit.model()))
         .orElseGet(
             () ->
                 inconclusive(
@@ -153,6 +161,11 @@ public final class LatencyCheck {
     return verdict.finding().equals(EnumNames.of(WaitModel.Kind.IGNORES_QUORUM));
   }
 
+  /** Whether a store with the largest quorum as a constant would get the same verdict. */
+  public static boolean waitsForAll(Audit.Verdict verdict) {
+    return verdict.finding().equals(EnumNames.of(WaitModel.Kind.WAITS_FOR_ALL));
+  }
+
   static Audit.Verdict tooFew(List<Probe> probes) {
     return new Audit.Verdict(
         Audit.Outcome.INCONCLUSIVE,
@@ -170,7 +183,8 @@ public final class LatencyCheck {
         "The store's overhead hides delays of "
             + delays.links().get(0).range()
             + ". "
-            + LONGER_DELAYS);
+            + LONGER_DELAYS
+            + " If it already has them, correct the delay in the target file.");
   }
 
   private Audit.Verdict inconclusive(String finding, String summary) {
@@ -178,8 +192,34 @@ public final class LatencyCheck {
         Audit.Outcome.INCONCLUSIVE, finding, summary, evidence(WaitModel.correct(delays)));
   }
 
-  private Audit.Verdict verdict(Audit.Outcome outcome, WaitModel model) {
-    return new Audit.Verdict(outcome, EnumNames.of(model.kind()), model.summary(), evidence(model));
+  private Audit.Verdict accusation(WaitModel mistake) {
+    if (DelayCheck.variesTooLittle(mistake, probes)) {
+      return wrongDelay(
+          "Nearly every write takes about "
+              + Numbers.brief(Probe.median(probes, Probe::latencyMs))
+              + " ms, as with a constant delay");
+    }
+    boolean blind = probes.stream().noneMatch(probe -> probe.readAll(delays.followers()));
+    return verdict(
+        Audit.Outcome.FAIL,
+        mistake,
+        blind
+            ? " Not all followers could be read, so this holds only if the target file's delay is right."
+            : "");
+  }
+
+  private Audit.Verdict wrongDelay(String observation) {
+    return inconclusive(
+        "delay_mismatch",
+        observation
+            + ", but the target file says "
+            + delays.links().get(0).range()
+            + ". Correct its delay, or the store's settings and their unit.");
+  }
+
+  private Audit.Verdict verdict(Audit.Outcome outcome, WaitModel model, String doubt) {
+    return new Audit.Verdict(
+        outcome, EnumNames.of(model.kind()), model.summary() + doubt, evidence(model));
   }
 
   private List<String> evidence(WaitModel model) {
@@ -193,8 +233,7 @@ public final class LatencyCheck {
                         Locale.ROOT,
                         "w=%d: mean %s ms; predicted %s ms%s",
                         quorum,
-                        Numbers.brief(
-                            same.stream().mapToDouble(Probe::latencyMs).average().orElseThrow()),
+                        Numbers.brief(Probe.meanMs(same)),
                         Numbers.brief(correct.at(quorum).meanMs()),
                         model.equals(correct)
                             ? ""

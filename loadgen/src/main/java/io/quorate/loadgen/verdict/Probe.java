@@ -7,7 +7,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
 /**
- * A confirmed write of a new key to an idle store, and a read of every node right after it.
+ * A confirmed write to an idle store, and a read of every node right after it.
  *
  * @param readMs how long those reads took together, which shows the store's overhead
  * @param having how many followers had the value
@@ -44,6 +44,10 @@ public record Probe(
   public static Map<Integer, List<Probe>> byQuorum(List<Probe> probes) {
     return probes.stream()
         .collect(Collectors.groupingBy(Probe::quorum, TreeMap::new, Collectors.toList()));
+  }
+
+  static double meanMs(List<Probe> probes) {
+    return probes.stream().mapToDouble(Probe::latencyMs).average().orElseThrow();
   }
 
   static double median(List<Probe> probes, ToDoubleFunction<Probe> figure) {

@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 
 /**
- * What the nodes held of some keys, each of which has a confirmed write.
+ * What the nodes held of some keys, whose writes were all confirmed.
  *
  * @param nodes by the name of each node that could be read, its keys and values
  */
@@ -27,6 +27,14 @@ public record Snapshot(List<String> keys, Map<String, Map<String, String>> nodes
                         || nodes.values().stream()
                             .anyMatch(node -> !Objects.equals(node.get(key), leader.get(key))))
             .toList();
+  }
+
+  /** The keys of which the leader has no value, or one that a later write should have replaced. */
+  public List<String> lost(KeyLog log) {
+    Map<String, String> leader = nodes.get(LEADER);
+    return leader == null
+        ? List.of()
+        : keys.stream().filter(key -> !log.mayBeLast(key, leader.get(key))).toList();
   }
 
   boolean allHave(String key) {

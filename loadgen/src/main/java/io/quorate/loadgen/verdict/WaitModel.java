@@ -141,8 +141,7 @@ record WaitModel(Kind kind, Topology delays, int fixedQuorum) {
 
   String summary() {
     return switch (kind) {
-      case FOLLOWS_QUORUM ->
-          "A lone write takes as long as the w-th fastest follower. Under load, queues in the store can add to that.";
+      case FOLLOWS_QUORUM -> "A lone write takes as long as the w-th fastest follower.";
       case WAITS_FOR_ALL -> "The store waits for all followers, whatever the quorum.";
       case WAITS_FOR_NONE -> "The store waits for no follower.";
       case SEQUENTIAL -> "The store calls its followers one after another, so w delays add up.";
@@ -150,14 +149,11 @@ record WaitModel(Kind kind, Topology delays, int fixedQuorum) {
           "The store calls all followers one after another, whatever the quorum.";
       case FIXED_ORDER ->
           "The store waits for the same w followers each time, not for the fastest.";
-      case COUNTS_LEADER ->
-          "The store waits for w - 1 followers. If its quorum is meant to count the leader, set it with {w+1} in the target file.";
+      case COUNTS_LEADER -> "The store waits for w - 1 followers.";
       case SHARED_DELAY ->
           "The store draws one delay for all followers, so none is faster than another.";
       case IGNORES_QUORUM ->
-          "The store behaves as with w="
-              + fixedQuorum
-              + ", whichever quorum is set. Check that the setting in the target file reaches it.";
+          "The store behaves as with w=" + fixedQuorum + ", whichever quorum is set.";
     };
   }
 }

@@ -194,6 +194,21 @@ final class ProbeChecksTest {
   }
 
   @Test
+  void delayThatIsFarOffIsNamed() {
+    List<Probe> probes = probes(WaitModel.Kind.FOLLOWS_QUORUM, Machine.IDLE, 1);
+    for (double declaredMs : new double[] {1, 100, 10_000}) {
+      assertThat(LatencyCheck.judge(Topology.uniform(5, 0, declaredMs), probes).finding())
+          .as("%s ms", declaredMs)
+          .isEqualTo("delay_mismatch");
+    }
+    List<Probe> constant =
+        IntStream.range(0, 75)
+            .mapToObj(at -> new Probe(1 + at % 5, "key", 900 + at % 7, 3, 5, List.of(), ""))
+            .toList();
+    assertThat(LatencyCheck.judge(DELAYS, constant).finding()).isEqualTo("delay_mismatch");
+  }
+
+  @Test
   void overheadThatHidesAMistakeDoesNotPassTheStore() {
     List<Probe> probes =
         probes(WaitModel.Kind.WAITS_FOR_NONE, new Machine(3_000, 0, 2_000, true), 1);

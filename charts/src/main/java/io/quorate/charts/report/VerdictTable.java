@@ -1,0 +1,189 @@
+package io.quorate.charts.report;
+
+import io.quorate.charts.AtomicFile;
+import io.quorate.charts.Audit;
+import io.quorate.charts.EnumNames;
+import io.quorate.charts.Numbers;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The verdicts on many stores, one row for each. */
+public record VerdictTable(List<Row> rows) {
+  public static final String PAGE = "verdicts.html";
+  public static final String CSV = "verdicts.csv";
+
+  /** What a spreadsheet would evaluate: at the start, or after a separator of another locale. */
+  private static final Pattern FORMULA = Pattern.compile("(^|;)(?=[\\s\\h\"]*[=+@\\-＝＋＠－])");
+
+  public VerdictTable {
+    rows = List.copyOf(rows);
+  }
+
+  /**
+   * One store.
+   *
+   * @param directory of the store's results
+   * @param audit null if the directory has no verdicts
+   * @param note why it has none, or what limited the checks
+   */
+  public record Row(String name, Path directory, @Nullable Audit audit, String note) {
+    public Row {
+      name = printable(name);
+      note = printable(note);
+    }
+
+    /** The overall outcome, or {@code none}. */
+    public String outcome() {
+      return audit == null ? "none" : EnumNames.of(audit.outcome());
+    }
+
+    public Map<Audit.Question, Audit.Verdict> verdicts() {
+      return audit == null ? Map.of() : audit.byQuestion();
+    }
+  }
+
+  private static String printable(String text) {
+    return text.replaceAll("[\\p{Cc}\\p{Cf}]", "?");
+  }
+
+  /** For a terminal: each store's outcome, and the findings that are not a pass. */
+  public List<String> lines() {
+    int width = rows.stream().mapToInt(row -> row.name().length()).max().orElse(0);
+    List<String> lines = new ArrayList<>();
+    for (Row row : rows) {
+      String findings =
+          row.verdicts().entrySet().stream()
+              .filter(each -> !each.getKey().isAdvice())
+              .map(Map.Entry::getValue)
+              .filter(verdict -> verdict.outcome() != Audit.Outcome.PASS)
+              .map(verdict -> printable(verdict.finding()))
+              .distinct()
+              .collect(Collectors.joining(", "));
+      String details = row.audit() == null ? row.note() : findings;
+      lines.add(
+          row.name()
+              + " ".repeat(width + 2 - row.name().length())
+              + row.outcome()
+              + (details.isEmpty() ? "" : ": " + details));
+    }
+    return lines;
+  }
+
+  /** Writes {@link #PAGE} and {@link #CSV}. */
+  public void write(Path directory) throws IOException {
+    AtomicFile.write(directory.resolve(CSV), csv().getBytes(StandardCharsets.UTF_8));
+    AtomicFile.write(directory.resolve(PAGE), page(directory).getBytes(StandardCharsets.UTF_8));
+  }
+
+  private String csv() {
+    List<String> header = new ArrayList<>(List.of("store", "outcome"));
+    for (Audit.Question question : Audit.Question.values()) {
+      header.addAll(List.of(EnumNames.of(question), EnumNames.of(question) + "_finding"));
+    }
+    header.add("note");
+    StringBuilder csv = new StringBuilder(line(header));
+    for (Row row : rows) {
+      List<String> cells = new ArrayList<>(List.of(row.name(), row.outcome()));
+      for (Audit.Question question : Audit.Question.values()) {
+        Audit.Verdict verdict = row.verdicts().get(question);
+        cells.add(verdict == null ? "" : EnumNames.of(verdict.outcome()));
+        cells.add(verdict == null ? "" : verdict.finding());
+      }
+      cells.add(row.note());
+      csv.append(line(cells));
+    }
+    return csv.toString();
+  }
+
+  private static String line(List<String> cells) {
+    return cells.stream()
+        .map(cell -> FORMULA.matcher(printable(cell)).replaceAll("$1'"))
+        .map(cell -> cell.matches("\\w*") ? cell : '"' + cell.replace("\"", "\"\"") + '"')
+        .collect(Collectors.joining(",", "", "\r\n"));
+  }
+
+  private String page(Path directory) {
+    List<Audit.Question> questions =
+        Stream.of(Audit.Question.values())
+            .filter(question -> rows.stream().anyMatch(row -> row.verdicts().containsKey(question)))
+            .toList();
+    String title = "Verdicts on " + Numbers.count(rows.size(), "store");
+    Html html = ReportPage.begin(title, "");
+    html.element("h1", title).element("p", totals(), "class", "lead");
+    html.open("div", "class", "wide").open("table", "class", "stores");
+    html.row(
+        "th",
+        Stream.concat(Stream.of("store", "outcome"), questions.stream().map(VerdictTable::heading))
+            .toList());
+    rows.forEach(row -> row(html, row, questions, directory));
+    html.close("table").close("div").element("h2", "Questions").open("dl");
+    questions.forEach(
+        question -> html.element("dt", heading(question)).element("dd", question.text()));
+    return html.close("dl").close("body").close("html").toString();
+  }
+
+  private static String heading(Audit.Question question) {
+    return EnumNames.of(question).replace('_', ' ');
+  }
+
+  private String totals() {
+    return Stream.of("pass", "fail", "inconclusive", "none")
+        .map(
+            outcome ->
+                (outcome.equals("none") ? "without verdicts" : outcome)
+                    + ": "
+                    + rows.stream().filter(row -> row.outcome().equals(outcome)).count())
+        .collect(Collectors.joining(", "));
+  }
+
+  private static void row(Html html, Row row, List<Audit.Question> questions, Path directory) {
+    html.open("tr").open("td");
+    Path report = row.directory().resolve(Report.PAGE);
+    if (Files.exists(report)) {
+      html.element("a", row.name(), "href", link(directory, report));
+    } else {
+      html.text(row.name());
+    }
+    html.close("td")
+        .open("td", "class", row.outcome())
+        .element("strong", row.outcome())
+        .close("td");
+    if (row.audit() == null) {
+      html.element("td", row.note(), "colspan", Integer.toString(Math.max(1, questions.size())));
+    } else {
+      questions.forEach(question -> cell(html, question, row.verdicts().get(question)));
+    }
+    html.close("tr");
+  }
+
+  private static void cell(Html html, Audit.Question question, Audit.@Nullable Verdict verdict) {
+    if (verdict == null) {
+      html.element("td", "–", "title", "not examined");
+      return;
+    }
+    html.open("td", "class", VerdictSection.style(question, verdict), "title", verdict.summary())
+        .text(
+            verdict.outcome() == Audit.Outcome.INCONCLUSIVE ? "Unknown" : verdict.outcome().label())
+        .element("small", verdict.finding().replace('_', ' '))
+        .close("td");
+  }
+
+  private static String link(Path from, Path to) {
+    List<String> steps = new ArrayList<>();
+    for (Path step :
+        from.toAbsolutePath().normalize().relativize(to.toAbsolutePath().normalize())) {
+      steps.add(URLEncoder.encode(step.toString(), StandardCharsets.UTF_8).replace("+", "%20"));
+    }
+    return String.join("/", steps);
+  }
+}

@@ -1,0 +1,53 @@
+package io.quorate.charts.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.charts.Audit;
+import io.quorate.charts.Audit.Question;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class VerdictTableTest {
+  private static final Audit.Verdict YES =
+      new Audit.Verdict(Audit.Outcome.PASS, "fine", "", List.of());
+  private static final Audit.Verdict NO =
+      new Audit.Verdict(Audit.Outcome.FAIL, "@bad", "\"><script>", List.of());
+
+  private static Audit failing(Question question) {
+    return Audit.of(
+        "store",
+        Map.of(Question.LATENCY, YES, Question.QUORUM, YES, Question.AGREEMENT, YES, question, NO),
+        List.of());
+  }
+
+  @Test
+  void studentsTextStaysTextAndAdviceDoesNotCount(@TempDir Path directory) throws IOException {
+    Path results = Files.createDirectory(directory.resolve("javascript:a #1"));
+    Files.writeString(results.resolve(Report.PAGE), "");
+    VerdictTable table =
+        new VerdictTable(
+            List.of(
+                new VerdictTable.Row("=SUM(1,\"2\");+3", results, failing(Question.OUTAGE), ""),
+                new VerdictTable.Row("<b>\nbob", directory, failing(Question.CATCH_UP), ""),
+                new VerdictTable.Row("eve", directory, null, "-no results")));
+    table.write(directory);
+    assertThat(Files.readAllLines(directory.resolve(VerdictTable.CSV)))
+        .satisfiesExactly(
+            header -> assertThat(header).startsWith("store,outcome,latency,latency_finding,"),
+            row ->
+                assertThat(row)
+                    .startsWith("\"'=SUM(1,\"\"2\"\");'+3\",fail,pass,fine,")
+                    .contains(",fail,\"'@bad\","),
+            row -> assertThat(row).startsWith("\"<b>?bob\",pass,"),
+            row -> assertThat(row).isEqualTo("eve,none" + ",".repeat(19) + "\"'-no results\""));
+    assertThat(Files.readString(directory.resolve(VerdictTable.PAGE)))
+        .contains("&lt;b&gt;", "href=\"javascript%3Aa%20%231/report.html\"", "class=\"advice\"")
+        .doesNotContain("<b>", "<script>");
+    assertThat(table.lines().get(0)).endsWith("fail: @bad");
+  }
+}

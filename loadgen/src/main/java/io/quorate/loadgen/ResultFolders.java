@@ -1,0 +1,76 @@
+package io.quorate.loadgen;
+
+import io.quorate.charts.Audit;
+import io.quorate.charts.report.VerdictTable;
+import io.quorate.command.CommandException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.ToIntFunction;
+import java.util.stream.StreamSupport;
+
+/** Reads the results of a class, and names each by its folder. */
+final class ResultFolders {
+  private ResultFolders() {}
+
+  /** A folder without results gets a row too: a store that fails its trial leaves one. */
+  static VerdictTable table(List<Path> given) throws CommandException {
+    List<Path> folders = given.stream().map(ResultFolders::folder).toList();
+    List<String> names = names(folders);
+    List<VerdictTable.Row> rows = new ArrayList<>();
+    for (int at = 0; at < given.size(); at++) {
+      Audit audit = null;
+      String note;
+      try {
+        audit = CompareCommand.read(given.get(at)).audit();
+        note = audit == null ? "a sweep without --target" : String.join(" ", audit.notes());
+      } catch (CommandException unusable) {
+        if (!Files.exists(given.get(at)) || given.size() == 1) {
+          throw unusable;
+        }
+        note = unusable.line();
+      }
+      rows.add(new VerdictTable.Row(names.get(at), folders.get(at), audit, note));
+    }
+    if (rows.stream().allMatch(row -> row.audit() == null)) {
+      throw CommandException.badUsage(
+          given.get(0)
+              + ": no verdicts here"
+              + (given.size() > 1 ? ", or in the other folders" : "")
+              + "; name results of sweep --target, or exactly two sweeps to compare their figures");
+    }
+    return new VerdictTable(rows);
+  }
+
+  private static Path folder(Path given) {
+    Path path = given.toAbsolutePath().normalize();
+    return Files.isDirectory(path) ? path : Objects.requireNonNullElse(path.getParent(), path);
+  }
+
+  /**
+   * Drops the steps that all paths share at either end: a/ann/out and a/bob/out are ann and bob.
+   */
+  static List<String> names(List<Path> folders) {
+    List<List<String>> paths =
+        folders.stream()
+            .<List<String>>map(
+                folder ->
+                    new ArrayList<>(
+                        StreamSupport.stream(folder.spliterator(), false)
+                            .map(Path::toString)
+                            .toList()))
+            .toList();
+    dropShared(paths, steps -> 0);
+    dropShared(paths, steps -> steps.size() - 1);
+    return paths.stream().map(steps -> String.join("/", steps)).toList();
+  }
+
+  private static void dropShared(List<List<String>> paths, ToIntFunction<List<String>> end) {
+    while (paths.stream().allMatch(steps -> steps.size() > 1)
+        && paths.stream().map(steps -> steps.get(end.applyAsInt(steps))).distinct().count() == 1) {
+      paths.forEach(steps -> steps.remove(end.applyAsInt(steps)));
+    }
+  }
+}
