@@ -18,9 +18,10 @@ record IdleTime(
     ClusterClock clock,
     RoleManager roles,
     PendingResponses responses,
-    WriteQueue queue) {
+    WriteQueue queue,
+    long linkTimeoutNanos) {
 
-  /** Well below the gap between two ticks that a leader takes for an outage. */
+  /** Half of the gap between two ticks that a leader takes for an outage. */
   private static final long MAX_LEADER_MILLIS = 250;
 
   private static final long MAX_FOLLOWER_MILLIS = 1_000;
@@ -47,9 +48,8 @@ record IdleTime(
             && leader.confirmedVersion() == leader.lastVersion()
             && !state.store().expiries().anyDue(soonMillis)
             && !leader.writes().expirer().isSearching();
-    return idle
-        ? Math.min(
-            leader.followers().nanosUntilHeartbeat(nowNanos), MAX_LEADER_MILLIS * NANOS_PER_MILLI)
-        : 0;
+    // A shorter link timeout also shortens the gap that counts as an outage.
+    long maxNanos = Math.min(MAX_LEADER_MILLIS * NANOS_PER_MILLI, linkTimeoutNanos / 2);
+    return idle ? Math.min(leader.followers().nanosUntilHeartbeat(nowNanos), maxNanos) : 0;
   }
 }

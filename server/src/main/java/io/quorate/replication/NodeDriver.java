@@ -294,7 +294,7 @@ public final class NodeDriver {
       }
       export.poll(now);
       ticking = false;
-      ticker.scheduleNext(idleNanos(now));
+      ticker.scheduleNext(now, idleNanos(now));
       tickedVersion = core.state().lastVersion();
     } catch (Throwable bug) {
       core.failStop().fail(bug);

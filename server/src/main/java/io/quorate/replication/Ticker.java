@@ -32,7 +32,7 @@ final class Ticker {
   }
 
   void start() {
-    schedule(0);
+    schedule(System.nanoTime(), 0);
   }
 
   /** For how long the loop was paused before this tick; 0 if the tick is about on time. */
@@ -45,28 +45,34 @@ final class Ticker {
     return idle;
   }
 
-  /** Ends a tick, after which the node has nothing to do for this long. */
-  void scheduleNext(long idleNanos) {
+  /**
+   * Ends a tick, after whose start the node has nothing to do for this long. A pause within the
+   * tick makes the next one late.
+   */
+  void scheduleNext(long tickNanos, long idleNanos) {
     idle = idleNanos > INTERVAL_NANOS;
-    reschedule(Math.max(idleNanos, INTERVAL_NANOS));
+    reschedule(tickNanos, Math.max(idleNanos, INTERVAL_NANOS));
   }
 
   /** Something has happened, so the next tick comes no later than on a busy node. */
   void wake() {
-    if (idle && dueNanos - System.nanoTime() > INTERVAL_NANOS) {
-      reschedule(INTERVAL_NANOS);
+    if (idle) {
+      long nowNanos = System.nanoTime();
+      if (dueNanos - nowNanos > INTERVAL_NANOS) {
+        reschedule(nowNanos, INTERVAL_NANOS);
+      }
     }
   }
 
-  private void reschedule(long delayNanos) {
+  private void reschedule(long fromNanos, long delayNanos) {
     if (task != null) {
       task.cancel(false);
-      schedule(delayNanos);
+      schedule(fromNanos, delayNanos);
     }
   }
 
-  private void schedule(long delayNanos) {
-    dueNanos = System.nanoTime() + delayNanos;
+  private void schedule(long fromNanos, long delayNanos) {
+    dueNanos = fromNanos + delayNanos;
     task = loop.schedule(tick, delayNanos, TimeUnit.NANOSECONDS);
   }
 

@@ -21,9 +21,6 @@ final class WriteGatherer {
 
   private static final int MAX_ITEMS = 1_000;
 
-  /** Larger lists save nothing more, and delay their first items. */
-  private static final int MAX_BYTES = 128 << 10;
-
   /** A list has one deadline, so it takes no write that has used this share of its timeout. */
   private static final int STALE_DIVISOR = 16;
 
@@ -32,8 +29,7 @@ final class WriteGatherer {
   private final long staleNanos;
   private Map<Lane, List<CallTask<?>>> gathered = new LinkedHashMap<>();
 
-  /** Shrinks if a node's limit for bodies is lower. */
-  private int maxBytes = MAX_BYTES;
+  private final ListSize size = new ListSize();
 
   WriteGatherer(Scheduler scheduler, Calls calls) {
     this.scheduler = scheduler;
@@ -94,7 +90,7 @@ final class WriteGatherer {
     }
 
     boolean fits(CallTask<?> task) {
-      return members.size() < MAX_ITEMS && bytes + task.item().operation().itemBytes() <= maxBytes;
+      return members.size() < MAX_ITEMS && bytes + task.item().operation().itemBytes() <= size.maxBytes();
     }
 
     /** A list keeps its order in every election, so the key's next writes need not wait. */
@@ -127,7 +123,12 @@ final class WriteGatherer {
       var carrier = new CallTask<>(scheduler, calls.list(members), Task.Origin.LIST);
       carrier.startNanos = startNanos;
       members.forEach(member -> member.carrier = carrier);
-      carrier.result.whenComplete((response, failure) -> distribute(carrier, response, failure));
+      long sentNanos = System.nanoTime();
+      carrier.result.whenComplete(
+          (response, failure) -> {
+            size.onEnded(bytes, System.nanoTime() - sentNanos);
+            distribute(carrier, response, failure);
+          });
       carrier.start();
     }
 
@@ -141,7 +142,7 @@ final class WriteGatherer {
         confirm(response);
       } else if (failure instanceof RejectedException rejected) {
         if (rejected.status() == 413) {
-          maxBytes = Math.min(maxBytes, bytes / 2);
+          size.onTooLarge(bytes);
         }
         members.forEach(this::sendAlone);
       } else {

@@ -72,9 +72,13 @@ final class Slot implements Comparable<Slot> {
     return bytes == seen && version == seenVersion;
   }
 
-  /** The entry, which is a copy if its value is packed. */
+  /**
+   * The entry, which is a copy if its value is packed. Each write changes the version or the
+   * array. Both are loaded before the state and checked after it, so no write goes unnoticed.
+   */
   Entry read() {
     while (true) {
+      long packedVersion = version;
       byte[] packed = bytes;
       Object current = state;
       if (current instanceof Entry entry) {
@@ -83,7 +87,6 @@ final class Slot implements Comparable<Slot> {
       if (!(current instanceof Entry.Epoch epoch)) {
         throw new IllegalStateException("the slot has no entry");
       }
-      long packedVersion = version;
       Entry copy = unpack(packed, epoch, packedVersion);
       VarHandle.acquireFence();
       if (copy != null && state == current && version == packedVersion && bytes == packed) {
@@ -148,7 +151,11 @@ final class Slot implements Comparable<Slot> {
         || value.length > MAX_PACKED_BYTES
         || entry instanceof Entry.Leased
         || entry instanceof Entry.WithGrace) {
-      moveTo(key().bytes(), spares);
+      if (bytes.length > keyLength) {
+        moveTo(key().bytes(), spares);
+        // The array may come back before another version is packed, and readers must notice.
+        version++;
+      }
       return;
     }
     VarHandle.storeStoreFence();

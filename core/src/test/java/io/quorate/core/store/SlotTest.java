@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.data.Attributes;
 import io.quorate.core.data.Key;
 import java.util.Arrays;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -97,6 +98,27 @@ final class SlotTest {
           wanted.equals(slot)
               && slot.key().equals(KEY)
               && Arrays.equals(read.value(), filled(2 - (int) read.version() % 2, read.version()));
+    } while (intact && !owner.isDone());
+    owner.join();
+    assertThat(intact).isTrue();
+  }
+
+    @Test
+  void readerNeverSeesTheKeyOfASlotThatHadItsArrayDuringADelete() {
+    var other = new Slot(Key.of("KEY"));
+    CompletableFuture<Void> owner =
+        CompletableFuture.runAsync(
+            () -> {
+              for (int version = 1; version < 1_000_000; version += 2) {
+                for (Slot next : List.of(slot, other)) {
+                  next.store(entry(1, version, Attributes.NONE), spares);
+                  next.store(Entry.of(null, EPOCH, version + 1, Attributes.NONE), spares);
+                }
+              }
+            });
+    boolean intact;
+    do {
+      intact = slot.key().equals(KEY);
     } while (intact && !owner.isDone());
     owner.join();
     assertThat(intact).isTrue();

@@ -51,6 +51,8 @@ record ListResponses(Exchange request, int items) implements WriteResponder.Resp
 
   @Override
   public Problem refused(Refusal refusal, Exchange exchange) {
+    // Clients send the items of a refused list again, and each is then counted.
+    request.countAs(1);
     return WriteResponses.refused(refusal, exchange, false);
   }
 }

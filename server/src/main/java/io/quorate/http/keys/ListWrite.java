@@ -1,13 +1,14 @@
 package io.quorate.http.keys;
 
 import io.quorate.core.kv.Change;
-import io.quorate.http.access.AccessControl;
+import io.quorate.core.kv.WriteLists;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.exchange.Response;
 import io.quorate.http.text.ValidationErrors;
 import io.quorate.replication.api.LeaderReplica;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -38,18 +39,19 @@ public final class ListWrite implements Action {
       exchange.refuse(errors);
       return;
     }
-    for (Change item : items) {
-      if (!item.key().isInternal() && !exchange.login().covers(item.key())) {
-        exchange.respond(AccessControl.outsidePrefix(exchange));
-        return;
-      }
-    }
     exchange.countAs(items.size());
     long now = exchange.startNanos(System.nanoTime());
     WriteResponder.ResponseFormat format =
         options.responses(new ListResponses(exchange, items.size()));
     var responder = new WriteResponder(exchange, leader.store(), format, counts, now, redispatch);
-    leader.write(options.list(items, now, responder));
+    leader.write(options.list(permitted(items, exchange), now, responder));
+  }
+
+  /** An item outside the token's prefix is skipped, so that it does not make the others fail. */
+  private static List<Change> permitted(List<Change> items, Exchange exchange) {
+    List<Change> permitted = new ArrayList<>(items);
+    permitted.replaceAll(item -> exchange.login().covers(item.key()) ? item : WriteLists.NOTHING);
+    return permitted;
   }
 
   @Override

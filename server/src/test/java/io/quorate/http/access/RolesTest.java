@@ -230,6 +230,16 @@ final class RolesTest {
   }
 
   @Test
+  void listOfWritesSkipsKeysOutsideThePrefix() {
+    String list = "[{\"op\":\"delete\",\"key\":\"a\"},{\"op\":\"delete\",\"key\":\"some/a\"}]";
+
+    ReceivedResponse response = call(secured(), "writes-some", "POST", "/v1/writes?w=0", list);
+
+    assertThat(response.text()).contains("\"versions\":[null,1]");
+    assertThat(leader.lastVersion()).isEqualTo(1);
+  }
+
+  @Test
   void prefixBoundsKeysListsWatchesAndBatchesAlike() {
     Wire wire = secured();
     String item = "{\"op\":\"put\",\"value\":\"v\",\"key\":";
