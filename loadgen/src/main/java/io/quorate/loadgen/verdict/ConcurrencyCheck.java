@@ -31,6 +31,8 @@ public final class ConcurrencyCheck {
 
   private static final double MAX_SERIAL = 1.25;
 
+  private static final double NEARLY_SERIAL = 1.1;
+
   /** Latency under load shows a queue from this multiple of the lone one. */
   private static final double QUEUE_FACTOR = 1.5;
 
@@ -153,7 +155,7 @@ public final class ConcurrencyCheck {
               + " But a write does not spend its time in the delay, so the CPU may be the limit.",
           evidence);
     }
-    return speedup >= MIN_SERIAL && speedup <= MAX_SERIAL && roundsMs.size() > 1
+    return speedup >= MIN_SERIAL && speedup <= maxSerial() && roundsMs.size() > 1
         ? new Audit.Verdict(
             Audit.Outcome.FAIL,
             "one_at_a_time",
@@ -165,6 +167,16 @@ public final class ConcurrencyCheck {
             measured
                 + " Writes wait in a queue, which may be a lock's or a small pool's. Measure all quorums on an idle machine.",
             evidence);
+  }
+
+  /**
+   * With a narrow range of delays, a pool with a thread for each follower comes close to a lock.
+   */
+  private double maxSerial() {
+    double ofPool =
+        WaitModel.correct(delays).at(delays.followers()).meanMs()
+            / ((delays.minMs() + delays.maxMs()) / 2);
+    return Math.min(MAX_SERIAL, Math.max(NEARLY_SERIAL, (1 + ofPool) / 2));
   }
 
   /** Whether a lone write waits for followers. Work on a busy CPU cannot overlap in any store. */
