@@ -32,6 +32,9 @@ final class QuorumSwitch implements AutoCloseable {
 
   private int current;
 
+  /** Whether the command has been seen to exit, so that it does not run the store itself. */
+  private boolean commandExits;
+
   QuorumSwitch(TargetFile file, StoreClient client, StoreCommands commands) {
     this.file = file;
     this.client = client;
@@ -53,6 +56,7 @@ final class QuorumSwitch implements AutoCloseable {
 
   /** After a command, the store may still be starting. */
   void set(int quorum) throws TargetException {
+    int before = current;
     current = quorum;
     if (file.quorum instanceof TargetFile.ByRequest by) {
       request(by.request(), Placeholders.ofQuorum(quorum));
@@ -61,8 +65,21 @@ final class QuorumSwitch implements AutoCloseable {
         vacatePorts();
         start(by.command(), quorum);
       } else {
-        awaitExit(start(by.command(), quorum), by.command());
+        restart(by.command(), quorum, before);
       }
+    }
+  }
+
+  /** Ctrl-C also ends the command, which may have stopped the nodes and not yet started them. */
+  private void restart(CommandTemplate command, int quorum, int before) throws TargetException {
+    try {
+      awaitExit(start(command, quorum), command);
+      commandExits = true;
+    } catch (TargetException failed) {
+      if (commandExits && commands.stop().await(StoreClient.POLL)) {
+        restore(command, before);
+      }
+      throw failed;
     }
   }
 

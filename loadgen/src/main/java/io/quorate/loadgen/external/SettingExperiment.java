@@ -66,7 +66,7 @@ final class SettingExperiment {
       client.pause(StoreClient.POLL);
       return true;
     } finally {
-      if (!by.foreground()) {
+      if (!by.foreground() && store.quorum() != before) {
         store.quorumSwitch.restore(by.command(), before);
       }
     }

@@ -9,6 +9,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -41,15 +43,28 @@ record StoreCommands(Path log, Duration limit, StopSignal stop, Consumer<String>
   /** Runs a command that must not be left half done, even if the user stops the sweep. */
   void runToEnd(CommandTemplate command, int quorum) throws TargetException {
     Process process = start(command, quorum);
+    await(process);
+    end(process, command);
+  }
+
+  private void await(Process process) {
     Deadline deadline = Deadline.after(limit);
     while (process.isAlive() && !deadline.hasPassed() && !stop.isRequested()) {
       Launcher.awaitExit(process, StoreClient.POLL);
     }
-    if (!Launcher.awaitExit(process, stop.isRequested() ? STOP_GRACE : Duration.ZERO)) {
+    Launcher.awaitExit(process, stop.isRequested() ? grace() : Duration.ZERO);
+  }
+
+  private Duration grace() {
+    return Collections.min(List.of(STOP_GRACE, limit));
+  }
+
+  private void end(Process process, CommandTemplate command) throws TargetException {
+    if (process.isAlive()) {
       Launcher.killTree(process);
       throw command.failure(
           "the command did not exit within "
-              + Durations.format(stop.isRequested() ? STOP_GRACE : limit));
+              + Durations.format(stop.isRequested() ? grace() : limit));
     }
     if (process.exitValue() != 0) {
       throw command.failure("the command exited with status " + process.exitValue());
@@ -58,12 +73,18 @@ record StoreCommands(Path log, Duration limit, StopSignal stop, Consumer<String>
 
   /**
    * Runs a command that undoes a fault, and tells the user if that fails. Ctrl-C also ends a
-   * running command, so a second attempt follows.
+   * running command, so a second attempt follows, which may outlive the sweep.
    */
   boolean restore(CommandTemplate command, int quorum) {
     for (int attempt = 1; ; attempt++) {
       try {
-        runToEnd(command, quorum);
+        Process process = start(command, quorum);
+        await(process);
+        if (process.isAlive() && stop.isRequested()) {
+          print.accept("the command continues in the background, to restore the store");
+        } else {
+          end(process, command);
+        }
         return true;
       } catch (TargetException failed) {
         if (attempt > 1 || !stop.await(StoreClient.POLL)) {
