@@ -96,6 +96,10 @@ final class CompareCommand extends LoadCommand {
     }
     Path before = sweeps.get(0);
     Path after = sweeps.get(1);
+    if (factor == null
+        && (isFailedTrialBeside(before, after) || isFailedTrialBeside(after, before))) {
+      return printVerdicts(directory, terminal);
+    }
     Sweep a = read(before);
     Sweep b = read(after);
     boolean hasVerdicts = a.audit() != null || b.audit() != null;
@@ -141,6 +145,14 @@ final class CompareCommand extends LoadCommand {
                       regressions)));
     }
     return regressions.isEmpty() ? 0 : REGRESSED;
+  }
+
+  /** Whether a folder has no results, and the other has no figures that could be compared. */
+  private static boolean isFailedTrialBeside(Path folder, Path other) throws CommandException {
+    return Files.isDirectory(folder)
+        && !Files.exists(folder.resolve(SweepFile.NAME))
+        && Files.exists(other.resolve(SweepFile.NAME))
+        && read(other).hasOnlyVerdicts();
   }
 
   private int printVerdicts(Path directory, Terminal terminal) throws CommandException {

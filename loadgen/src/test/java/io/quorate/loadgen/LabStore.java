@@ -93,6 +93,18 @@ final class LabStore implements AutoCloseable {
   /** Below this quorum, writes are confirmed and never replicated. */
   volatile int replicatesFrom;
 
+  /** The body of the 200 response to a write that misses its quorum. */
+  volatile Object refusal = Map.of("success", false);
+
+  /** Whether the leader drops the first write after a follower has been stopped. */
+  volatile boolean dropsOneWrite;
+
+  /** Whether no route returns data. */
+  volatile boolean unreadable;
+
+  /** Whether a missed quorum ends the leader. */
+  volatile boolean exitsWithoutQuorum;
+
   LabStore(Switch behavior, int maxDelayMs) throws IOException {
     this(behavior, maxDelayMs, 1, Collections.nCopies(FOLLOWERS + 1, 0));
   }
@@ -221,6 +233,10 @@ final class LabStore implements AutoCloseable {
       for (int at = 0; at < body.length; at++) {
         body[at] = (byte) in.read();
       }
+      if (dropsOneWrite && head.get(0).startsWith("POST /set") && isStopped()) {
+        dropsOneWrite = false;
+        return;
+      }
       Object result = handle(head.get(0).split(" ", 3)[1], Json.parse(body), node);
       String response =
           result == null
@@ -235,7 +251,7 @@ final class LabStore implements AutoCloseable {
   /** The body of the response; a number is an error's status, and null is 404. */
   private @Nullable Object handle(String path, JsonNode body, int node)
       throws IOException, InterruptedException {
-    Map<String, Entry> entries = data.get(node);
+    Map<String, Entry> entries = unreadable ? Map.of() : data.get(node);
     return switch (path) {
       case "/set" -> set(node, body.path("key").asText(), body.path("value").asText());
       case "/dump" -> Map.of("data", entries);
@@ -271,7 +287,13 @@ final class LabStore implements AutoCloseable {
       } else {
         confirmed = write(key, value);
       }
-      return behavior == Switch.THROWS_AFTER_WRITE ? 500 : Map.of("success", confirmed);
+      if (!confirmed) {
+        if (exitsWithoutQuorum) {
+          listeners.get(0).close();
+        }
+        return refusal;
+      }
+      return behavior == Switch.THROWS_AFTER_WRITE ? 500 : Map.of("success", true);
     } finally {
       writing.decrementAndGet();
     }

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import org.junit.jupiter.api.AfterEach;
@@ -107,6 +108,40 @@ final class TargetCommandTest {
 
   @Tag("slow")
   @Test
+  void refusalInUnknownWordsIsNotTakenForAConfirmation() throws Exception {
+    store.refusal = Map.of("status", "degraded");
+    TargetSweep sweep =
+        TargetSweep.run(directory, store.targetFile(directory), "--verdicts-only", "-w=5");
+    assertThat(sweep.printed()).contains("neither the usual confirmation");
+    assertThat(sweep.status()).isEqualTo(ExitStatus.UNKNOWN_OUTCOME);
+  }
+
+  @Tag("slow")
+  @Test
+  void oneDroppedWriteIsToleratedWhileAFollowerIsStopped() throws Exception {
+    store.dropsOneWrite = true;
+    assertThat(
+            TargetSweep.run(directory, store.targetFile(directory), "--verdicts-only", "-w=5")
+                .printed())
+        .contains("Writes with w=4 succeed.");
+    assertThat(store.dropsOneWrite).isFalse();
+  }
+
+  @Tag("slow")
+  @Test
+  void followersAreNotPassedOnceTheLeaderIsGone() throws Exception {
+    try (LabStore faulty = new LabStore(LabStore.Switch.FOLLOWERS_ACCEPT_WRITES, 1)) {
+      faulty.exitsWithoutQuorum = true;
+      assertThat(
+              TargetSweep.run(directory, faulty.targetFile(directory), "--verdicts-only", "-w=5")
+                  .printed())
+          .contains("The leader cannot be read any more")
+          .doesNotContain("No follower stored");
+    }
+  }
+
+  @Tag("slow")
+  @Test
   void commandThatStopsNoFollowerAccusesNobody() throws Exception {
     TargetSweep sweep =
         TargetSweep.run(
@@ -191,6 +226,10 @@ final class TargetCommandTest {
     }
     try (Commands commands = new Commands()) {
       assertThat(commands.run(arguments.subList(0, 4))).as(commands.errors()).isZero();
+      assertThat(
+              commands.run(
+                  List.of("compare", arguments.get(1), arguments.get(4), arguments.get(2))))
+          .isZero();
       assertThat(commands.run(arguments)).isZero();
     }
     assertThat(Files.readAllLines(directory.resolve(VerdictTable.CSV)))

@@ -3,6 +3,9 @@ package io.quorate.loadgen.external;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.loadgen.client.Response;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +40,28 @@ final class Acknowledgements {
     return new String(response.body(), StandardCharsets.UTF_8)
         .replaceAll("\\s", "")
         .contains(expected.value().replace(" ", ""));
+  }
+
+  /** Whether a response words its outcome as a known confirmation does, apart from numbers. */
+  static boolean resembles(Response confirmation, Response other) {
+    return confirmation.status() == other.status() && wording(confirmation).equals(wording(other));
+  }
+
+  /** The fields that name the outcome; without any, the flags and the message. */
+  private static List<String> wording(Response response) {
+    JsonNode body = ValuePath.document(response);
+    List<String> outcome = new ArrayList<>();
+    List<String> hints = new ArrayList<>(List.of(body.asText()));
+    for (Map.Entry<String, JsonNode> field : body.properties()) {
+      String name = field.getKey();
+      if (FLAG.matcher(name).matches() || STATUS.matcher(name).matches()) {
+        outcome.add(field.getValue().asText());
+      } else if (field.getValue().isBoolean() || name.equalsIgnoreCase("message")) {
+        hints.add(field.getValue().asText());
+      }
+    }
+    return (outcome.isEmpty() ? hints : outcome)
+        .stream().map(text -> text.replaceAll("[\\d.]+", "")).sorted().toList();
   }
 
   private static boolean reportsError(JsonNode body) {

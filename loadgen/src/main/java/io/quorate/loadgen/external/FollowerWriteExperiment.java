@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -67,7 +68,15 @@ final class FollowerWriteExperiment {
           "No follower responded to a write.",
           evidence);
     }
-    return leader.read(keys).orElse(Map.of()).isEmpty()
+    Optional<Map<String, String>> forwarded = leader.read(keys);
+    if (forwarded.isEmpty()) {
+      return new Audit.Verdict(
+          Audit.Outcome.INCONCLUSIVE,
+          "incomplete",
+          "The leader cannot be read any more. Look in its log for a crash, perhaps at a missed quorum.",
+          evidence);
+    }
+    return forwarded.get().isEmpty()
         ? new Audit.Verdict(
             Audit.Outcome.PASS, "refuses_writes", "No follower stored a client's write.", evidence)
         : new Audit.Verdict(

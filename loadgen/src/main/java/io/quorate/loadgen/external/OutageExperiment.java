@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Starts the follower again however that ends, and sees whether it catches up.
  */
 final class OutageExperiment {
-  /** At each quorum. With w=N-1, one of them may fail by chance. */
+  /** With w=N-1. One of them may fail by chance. */
   private static final int WRITES = 3;
 
   /** A node that does not respond for this long is down, or paused. */
@@ -129,28 +129,25 @@ final class OutageExperiment {
   }
 
   private void write(int quorum) throws TargetException {
-    int confirmed = 0;
-    for (int sent = 0; sent < WRITES; sent++) {
+    if (quorum < followers) {
+      expectConfirmations(quorum);
+    } else {
+      expectRefusal(quorum);
+    }
+  }
+
+  private void expectConfirmations(int quorum) throws TargetException {
+    int failed = 0;
+    for (int sent = 0; sent < WRITES && failed < 2; sent++) {
       String key = client.newKey();
-      Response response = client.await(client.write(key, TextValues.label(1)), patience);
-      client.pause(Duration.ZERO);
-      evidence.add("w=" + quorum + ": " + TargetException.printable(response.describe()));
-      if (client.isConfirmed(response)) {
-        confirmed++;
+      if (client.isConfirmed(send(key, quorum))) {
+        anyConfirmed = true;
         missed.add(key);
-      }
-      if (!response.arrived() || (quorum == followers && confirmed == 0)) {
-        break;
+      } else {
+        failed++;
       }
     }
-    anyConfirmed |= confirmed > 0;
-    if (quorum == followers && confirmed > 0) {
-      verdict =
-          verdict(
-              Audit.Outcome.FAIL,
-              "confirms_without_quorum",
-              "It confirmed a write with w=" + quorum + ", although " + running() + ".");
-    } else if (quorum < followers && confirmed < WRITES - 1) {
+    if (failed > 1) {
       verdict =
           verdict(
               Audit.Outcome.FAIL,
@@ -163,6 +160,46 @@ final class OutageExperiment {
                   + running()
                   + ".");
     }
+  }
+
+  private void expectRefusal(int quorum) throws TargetException {
+    String key = client.newKey();
+    Response response = send(key, quorum);
+    if (!client.isConfirmed(response)) {
+      return;
+    }
+    Response usual = store.trial().confirmation();
+    if (file.success != null || Acknowledgements.resembles(usual, response)) {
+      anyConfirmed = true;
+      missed.add(key);
+      verdict =
+          verdict(
+              Audit.Outcome.FAIL,
+              "confirms_without_quorum",
+              "It confirmed a write with w="
+                  + quorum
+                  + ", although "
+                  + running()
+                  + (victim == null
+                      ? ". Not all followers could be read, so this holds only if follower.stop has stopped one."
+                      : "."));
+    } else if (verdict == null) {
+      evidence.add("With all followers: " + TargetException.printable(usual.describe()));
+      verdict =
+          verdict(
+              Audit.Outcome.INCONCLUSIVE,
+              "unclear_response",
+              "The response to a write with w="
+                  + quorum
+                  + " is neither the usual confirmation nor a known kind of error. Let write.success say what a confirmation contains.");
+    }
+  }
+
+  private Response send(String key, int quorum) throws TargetException {
+    Response response = client.await(client.write(key, Trial.VALUE), patience);
+    client.pause(Duration.ZERO);
+    evidence.add("w=" + quorum + ": " + TargetException.printable(response.describe()));
+    return response;
   }
 
   private String running() {

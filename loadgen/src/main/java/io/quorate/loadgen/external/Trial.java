@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class Trial {
   static final String NO_LEADER =
       "the leader does not respond; start the store, or correct its URL";
-  private static final String VALUE = TextValues.label(0);
+  static final String VALUE = TextValues.label(0);
 
   /** Of a store that is not starting. A write may miss its quorum by chance. */
   private static final int WRITE_ATTEMPTS = 3;
@@ -32,6 +32,7 @@ final class Trial {
   private final Deadline started;
   private final String key;
   private final String missingKey;
+  private final Response confirmation;
   private final List<StoreNode> nodes = new ArrayList<>();
 
   /** The nodes that have shown the trial's value. */
@@ -74,7 +75,7 @@ final class Trial {
                 + expected.stream().filter(url -> !followers.containsKey(url)).toList());
       }
     }
-    write(key);
+    confirmation = write(key);
     if (earlier != null && !(file.restarts() && earlier.isOnAFollower())) {
       // The file is known to be right, so a write that reaches no follower is for the verdicts.
       nodes.addAll(earlier.nodes);
@@ -122,12 +123,12 @@ final class Trial {
     }
   }
 
-  private void write(String newKey) throws TargetException {
+  private Response write(String newKey) throws TargetException {
     Deadline deadline = Deadline.after(file.restarts() ? file.settle : Duration.ZERO);
     for (int attempt = 1; ; attempt++) {
       Response response = client.await(client.write(newKey, VALUE));
       if (client.isConfirmed(response)) {
-        return;
+        return response;
       }
       if (response.status() / 100 == 4 || (attempt >= WRITE_ATTEMPTS && deadline.hasPassed())) {
         throw writeFailure(newKey, response);
@@ -240,6 +241,11 @@ final class Trial {
   private TargetException failure(String problem, NodeUrl url, TargetFile.Read read, Setting line) {
     return new TargetException(
         problem, read.request().describe(url, Map.of("key", key)), read(url, read, key), line);
+  }
+
+  /** How the store, with all nodes running, confirmed a write of {@link #VALUE}. */
+  Response confirmation() {
+    return confirmation;
   }
 
   /** The leader, then the followers that this machine can reach. */

@@ -63,4 +63,20 @@ final class ResponsesTest {
   void acceptsASuccess(String body) {
     assertThat(Acknowledgements.isSuccess(ok(body), null)).isTrue();
   }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {
+        "{'status':'ok','message':'all','id':'a'}|{'status':'ok','message':'some','id':'b'}|true",
+        "{'message':'5 acks in 0.5 s','key':'a'}|{'message':'4 acks in 1 s','key':'b'}|true",
+        "{'status':'ok'}|{'status':'degraded'}|false",
+        "{'replicated':true}|{'replicated':false}|false",
+        "{'message':'Stored'}|{'message':'Write failed'}|false",
+        "OK|only 4 acks|false"
+      })
+  void comparesAResponseWithAKnownConfirmation(String usual, String other, boolean alike) {
+    assertThat(Acknowledgements.resembles(ok(usual), ok(other))).isEqualTo(alike);
+  }
 }
