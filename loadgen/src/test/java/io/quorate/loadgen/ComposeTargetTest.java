@@ -124,6 +124,44 @@ final class ComposeTargetTest {
     assertThat(draft.overrideText()).contains("- ${QUORATE_W:-2}", "- $$HOME x");
   }
 
+  @Test
+  void serviceThatRunsSeveralFollowersGivesEachAUrlAndIsNotStopped() throws Exception {
+    TargetDraft draft =
+        draft(
+            """
+            services:
+              leader: {ports: ['80:80'], environment: {PEERS: 'followers:1,followers:2,followers:3'}}
+              followers: {ports: ['81:1']}
+            """);
+    assertThat(draft.targetText())
+        .containsPattern("followers = http://127.0.0.1:81(, http://127.0.0.1:18\\d+){2}\n")
+        .doesNotContain("follower.stop");
+    assertThat(draft.overrideText()).containsPattern("18\\d+:2\\s+- 127.0.0.1:18\\d+:3");
+  }
+
+  @Test
+  void readsWhatComposeV2Prints() throws Exception {
+    TargetDraft draft =
+        draft(
+            """
+            name: lab
+            services:
+              follower:
+                build: {context: /lab, dockerfile: Dockerfile}
+                command: null
+                networks: {default: null}
+                ports: [{mode: ingress, target: 5000, protocol: tcp}]
+              leader:
+                build: {context: /lab, dockerfile: Dockerfile}
+                environment: {MAX_DELAY_MS: "900", MIN_DELAY_MS: "5", WRITE_QUORUM: "3", UNSET: null}
+                ports: [{mode: ingress, host_ip: 127.0.0.1, target: 5000, published: "80", protocol: tcp}]
+            networks: {default: {name: lab_default}}
+            """);
+    assertThat(draft.targetText())
+        .contains("leader = http://127.0.0.1:80\n", "followers = http://127.0.0.1:18", "5-900 ms")
+        .doesNotContain(TargetDraft.CHECK);
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -131,6 +169,7 @@ final class ComposeTargetTest {
         "MIN_DELAY: 0.0001, MAX_DELAY: 0.001|0.1-1 ms|true",
         "MIN_DELAY: 0, MAX_DELAY: 1000|0-1000 ms|true",
         "DELAY_MIN_SECONDS: 0.5, DELAY_MAX_SECONDS: 2|500-2000 ms|false",
+        "FOLLOWER_DELAY_MAX_MS: 900, FOLLOWER_DELAY_MIN_MS: 5|5-900 ms|false",
         "MAX_RETRY_DELAY: 9, DELAY_RANGE_MS: '10,200'|10-200 ms|false",
         "MAX_DELAY_MS: soon|0-1000 ms|true"
       })
@@ -184,6 +223,9 @@ final class ComposeTargetTest {
               "write = POST /set {\"key\": \"{key}\", \"value\": \"{value}\"}\n",
               "read = GET /kv/{key}\n")
           .doesNotContain(TargetDraft.CHECK);
+      store.unreadable = true;
+      assertThat(run("--force")).isZero();
+      assertThat(target).content().contains("CHECK: the store accepted POST /set");
     }
     assertThat(run()).isEqualTo(ExitStatus.BAD_USAGE);
     assertThat(printed).contains("add --force");

@@ -23,7 +23,7 @@ record DelayGuess(BigDecimal minMs, BigDecimal maxMs, String source, boolean has
   private static final BigDecimal SECONDS_BELOW = BigDecimal.TEN;
 
   static Optional<DelayGuess> of(Service node) {
-    Optional<Service.Parameter> min = node.find(DELAY + ".*(MIN|LOW).*", NUMBER);
+    Optional<Service.Parameter> min = node.find(DELAY + ".*(MIN|(?<![A-Z])LOW).*", NUMBER);
     return node.find(DELAY + ".*(MAX|HIGH|UPPER).*", NUMBER)
         .map(max -> of(min.map(low -> List.of(low, max)).orElse(List.of(max)), min.isEmpty()))
         .or(

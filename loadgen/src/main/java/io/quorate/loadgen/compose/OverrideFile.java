@@ -27,6 +27,7 @@ final class OverrideFile {
   private final Roles roles;
   private final String previous;
   private final Set<Integer> taken = new HashSet<>();
+  private final Map<String, List<String>> mappings = new LinkedHashMap<>();
   private final Map<String, Map<String, Object>> services = new LinkedHashMap<>();
 
   /**
@@ -65,13 +66,26 @@ final class OverrideFile {
         .map(Service.Port::published);
   }
 
+  /** The port at which one of a service's several nodes is reached. Publishes it if need be. */
+  int reach(Service node, int innerPort) {
+    return node.usesHostNetwork()
+        ? innerPort
+        : node.ports().stream()
+            .filter(port -> port.target() == innerPort && port.published() > 0)
+            .map(Service.Port::published)
+            .findFirst()
+            .orElseGet(() -> publish(node, innerPort));
+  }
+
   /** Publishes a node's port at a free one, which it returns. */
   int publish(Service node, int innerPort) {
     int port = FIRST_PORT;
     while (!taken.add(port) || !(previous.contains(HOST + ":" + port + ":") || isFree(port))) {
       port++;
     }
-    of(node).put("ports", List.of(HOST + ":" + port + ":" + innerPort));
+    List<String> ports = mappings.computeIfAbsent(node.name(), first -> new ArrayList<>());
+    ports.add(HOST + ":" + port + ":" + innerPort);
+    of(node).put("ports", ports);
     return port;
   }
 

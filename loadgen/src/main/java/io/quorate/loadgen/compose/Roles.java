@@ -87,16 +87,34 @@ record Roles(Service leader, List<Service> followers) {
 
   /** The port, or an empty text, with which one service's parameters name another. */
   static Optional<String> address(Service from, Service to) {
+    return from.parameters().stream()
+        .flatMap(each -> addresses(each, to))
+        .max(Comparator.comparingInt(String::length));
+  }
+
+  private static Stream<String> addresses(Service.Parameter parameter, Service to) {
     return to.hosts().stream()
         .map(
             host ->
                 Pattern.compile(
                     "(?<![\\w.-])" + Pattern.quote(host) + "(?::(\\d{1,5}))?(?![\\w.-])"))
-        .flatMap(
-            host ->
-                from.parameters().stream().flatMap(each -> host.matcher(each.value()).results()))
-        .map(match -> match.group(1) == null ? "" : match.group(1))
-        .max(Comparator.comparingInt(String::length));
+        .flatMap(host -> host.matcher(parameter.value()).results())
+        .map(match -> match.group(1) == null ? "" : match.group(1));
+  }
+
+  /** The ports of a service that runs several of the leader's followers; otherwise none. */
+  List<Integer> sharedBy(Service node) {
+    return leader.parameters().stream()
+        .map(
+            each ->
+                addresses(each, node)
+                    .filter(port -> !port.isEmpty())
+                    .map(Integer::valueOf)
+                    .distinct()
+                    .toList())
+        .filter(ports -> ports.size() > 1 && followers.contains(node))
+        .findFirst()
+        .orElse(List.of());
   }
 
   /** The leader, then the followers. */

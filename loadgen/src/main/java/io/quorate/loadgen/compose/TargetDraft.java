@@ -113,6 +113,12 @@ public final class TargetDraft {
     List<String> published = new ArrayList<>();
     List<String> guessed = new ArrayList<>();
     for (Service node : roles.nodes()) {
+      List<Integer> several = roles.sharedBy(node);
+      if (!several.isEmpty()) {
+        several.forEach(
+            inner -> urls.add(new NodeUrl(OverrideFile.HOST, override.reach(node, inner))));
+        continue;
+      }
       Optional<Integer> port = override.publishedPort(node);
       int inner = override.innerPort(node).or(() -> anyPort).orElse(USUAL_PORT);
       if (override.innerPort(node).isEmpty()) {
@@ -217,8 +223,13 @@ public final class TargetDraft {
         "quorum.command",
         command(Stream.concat(Stream.of(OverrideFile.QUORUM + "={w}"), up().stream()).toList()));
     set("startup", "5m");
-    String last = roles.followers().get(roles.followers().size() - 1).name();
+    Service victim = roles.followers().get(roles.followers().size() - 1);
+    String last = victim.name();
     text.append('\n');
+    if (!roles.sharedBy(victim).isEmpty()) {
+      comment("The sweep stops no follower, because " + last + " runs several.");
+      return;
+    }
     comment("The sweep stops " + last + " for a while, and starts it again.");
     set("follower.stop", command(compose(List.of("kill", last))));
     set("follower.start", command(compose(List.of("start", last))));
@@ -274,6 +285,8 @@ public final class TargetDraft {
         routes.running() ? "found none on the running store" : "the store is not running";
     if (routes.write() == null) {
       comment(CHECK + "enter the write route; " + unknown + ".");
+    } else if (routes.read() == null) {
+      comment(CHECK + "the store accepted " + routes.write() + ", but no read found the value.");
     } else {
       comment("The running store confirmed " + routes.write() + ".");
     }

@@ -27,6 +27,8 @@ final class RouteCandidates {
   static List<String> writes(JsonNode api) {
     List<String> routes = described(api, List.of("post", "put"));
     routes.removeIf(route -> !route.contains("{key}") || !route.contains("{value}"));
+    // A store with this route would take most of the others for writes of another key.
+    routes.add("POST /{key}/{value}");
     for (String path : paths("/set", "/write", "/put", "/api/set", "/api/write")) {
       for (String method : List.of("POST ", "PUT ")) {
         routes.add(method + (path.isEmpty() ? "/" : path) + " " + JSON);
@@ -52,7 +54,15 @@ final class RouteCandidates {
       routes.add("GET " + (path.isEmpty() ? "/" : path) + "?key={key}");
     }
     for (String path :
-        paths("/dump", "/all", "/get_all", "/getall", "/get-all", "/state", "/snapshot")) {
+        paths(
+            "/dump",
+            "/all",
+            "/read_all",
+            "/get_all",
+            "/getall",
+            "/get-all",
+            "/state",
+            "/snapshot")) {
       routes.add("GET " + (path.isEmpty() ? "/" : path));
     }
     return routes.stream()

@@ -26,7 +26,8 @@ final class RouteCandidatesTest {
     assertThat(RouteCandidates.writes(api))
         .startsWith(
             "POST /items {\"k\": \"{key}\", \"new_value\": \"{value}\"}",
-            "PUT /items/{key}?val={value}")
+            "PUT /items/{key}?val={value}",
+            "POST /{key}/{value}")
         .noneMatch(route -> route.contains("replicate"));
     assertThat(RouteCandidates.reads(api)).startsWith("GET /items/{key}").contains("GET /items");
   }
