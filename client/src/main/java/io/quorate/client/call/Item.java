@@ -6,6 +6,7 @@ import io.quorate.client.Lease;
 import io.quorate.client.Operation;
 import io.quorate.client.http.JsonObject;
 import io.quorate.client.http.Request;
+import io.quorate.client.thread.WeakBuffersFactory;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -35,7 +36,7 @@ public record Item(
     boolean absent,
     String lease,
     @Nullable BooleanSupplier leaseEnded) {
-  private static final JsonFactory JSON = new JsonFactory();
+  private static final JsonFactory JSON = new WeakBuffersFactory();
   public static final String ANY = "*";
 
   /**

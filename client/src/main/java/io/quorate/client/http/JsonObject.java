@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import io.quorate.client.thread.WeakBuffersFactory;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,7 +23,7 @@ public final class JsonObject {
   private JsonObject() {}
 
   private static JsonFactory newFactory() {
-    JsonFactory factory = new JsonFactory();
+    JsonFactory factory = new WeakBuffersFactory();
     // An application may bring an older Jackson, which has neither this limit nor its setting.
     if (factory.version().getMinorVersion() >= 15) {
       factory.setStreamReadConstraints(

@@ -4,6 +4,7 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.SingleThreadIoEventLoop;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.internal.PlatformDependent;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,21 @@ public final class Pipelines {
 
   /** A node stops reading a connection that has this many pending requests. */
   private static final int MAX_DEPTH = 128;
+
+  /** Relocated with Netty, so the published jar affects only its own copy. */
+  private static final String JFR_PROPERTY = "io.netty.jfr.enabled";
+
+  static {
+    // Netty's listener for Flight Recorder would keep the application's class loader forever.
+    if (System.getProperty(JFR_PROPERTY) == null) {
+      System.setProperty(JFR_PROPERTY, "false");
+      try {
+        PlatformDependent.isJfrEnabled(); // reads the property once
+      } finally {
+        System.clearProperty(JFR_PROPERTY);
+      }
+    }
+  }
 
   private record PoolKey(NodeUrl node, String lane, boolean pipelined) {}
 
