@@ -142,6 +142,30 @@ final class FencedLockTest {
   }
 
   @Test
+  @Tag("slow")
+  void closeReleasesALockWhileTheTokenSourceBlocksAnotherThread() throws Exception {
+    node.then(200, FakeNode.WRITTEN);
+    CompletableFuture<Boolean> reading = new CompletableFuture<>();
+    CompletableFuture<String> lateToken = new CompletableFuture<>();
+    AtomicBoolean blocked = new AtomicBoolean();
+    Credentials credentials =
+        Credentials.NONE.withTokenSource(
+            () -> blocked.get() && reading.complete(true) ? lateToken.get() : "token");
+    QuorateClient secured = QuorateClient.builder(node.url()).credentials(credentials).build();
+    secured.lock("name", HOUR);
+    blocked.set(true);
+    Thread.sleep(1_100); // the token is old now
+    new Thread(credentials::token).start();
+    reading.get();
+    try {
+      assertThat(CompletableFuture.runAsync(secured::close)).succeedsWithin(Duration.ofSeconds(30));
+      assertThat(node.requests()).anyMatch(request -> !request.header("If-Match").isEmpty());
+    } finally {
+      lateToken.complete("token");
+    }
+  }
+
+  @Test
   void interruptedHolderReleasesItsLock() throws InterruptedException {
     node.then(200, FakeNode.WRITTEN);
     FencedLock lock = client.lock("name", HOUR);

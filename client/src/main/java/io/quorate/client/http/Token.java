@@ -3,6 +3,7 @@ package io.quorate.client.http;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /** A bearer token, and where its replacement comes from. Thread-safe. */
@@ -15,7 +16,12 @@ final class Token {
   private volatile String value;
   private volatile long expiryNanos = System.nanoTime() + MAX_AGE_NANOS;
 
-  /** Whether the last read has failed. Guarded by this. */
+  /** Whether the value is of no use: a node has refused it, or the source has yet to be read. */
+  private volatile boolean unusable;
+
+  private final ReentrantLock reading = new ReentrantLock();
+
+  /** Whether the last read has failed. Guarded by {@link #reading}. */
   private boolean failing;
 
   Token(String value, @Nullable Callable<String> source) {
@@ -35,16 +41,30 @@ final class Token {
     return value;
   }
 
-  /** The token, which is first read again if it is old. */
+  /**
+   * The token, which is first read again if it is old. While one thread does that, the others go on
+   * with a usable token, so that a source that blocks does not stop them all.
+   */
   String current() {
-    if (source != null && isExpired()) {
+    if (source == null || !isExpired()) {
+      return value;
+    }
+    if (unusable) {
+      reading.lock();
+    } else if (!reading.tryLock()) {
+      return value;
+    }
+    try {
       reload(source);
+    } finally {
+      reading.unlock();
     }
     return value;
   }
 
   /** Makes {@link #current} read the source. Returns false if there is none. */
   boolean expire() {
+    unusable = true;
     expiryNanos = System.nanoTime();
     return source != null;
   }
@@ -53,7 +73,7 @@ final class Token {
     return System.nanoTime() - expiryNanos >= 0;
   }
 
-  private synchronized void reload(Callable<String> from) {
+  private void reload(Callable<String> from) {
     if (!isExpired()) {
       return;
     }
@@ -75,6 +95,7 @@ final class Token {
       }
       failing = true;
     }
+    unusable = false;
     expiryNanos = System.nanoTime() + MAX_AGE_NANOS;
   }
 }
