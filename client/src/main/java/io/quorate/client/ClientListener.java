@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 public interface ClientListener {
   /**
    * Returns what {@link CallReport#context} will be, such as the current span. Unlike the other
-   * methods, this runs on the thread that starts a call, and should return quickly. It is not
-   * called for watches, nor for the renewals of locks and leases.
+   * methods, this runs on the thread that starts a call, and should return quickly. The reports of
+   * watches, and of the renewals of locks and leases, have no context.
    */
   default @Nullable Object captureContext() {
     return null;

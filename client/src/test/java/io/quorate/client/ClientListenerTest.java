@@ -4,9 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.quorate.client.call.Reporter;
+import io.quorate.client.cluster.Router;
+import io.quorate.client.http.NodeUrl;
+import io.quorate.client.thread.ClientThreads;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -73,5 +79,59 @@ final class ClientListenerTest implements ClientListener {
               assertThat(report.duration()).isPositive();
             });
     assertThat(epochs).containsExactly(2L);
+  }
+
+  @Test
+  void requestsOfAnAsynchronousJobHaveItsCallersContext() {
+    resume.complete(true);
+    node.then(200, FakeNode.WRITTEN);
+    node.when(
+        request -> request.target().startsWith("/v1/kv/k") && request.body().isEmpty(),
+        404,
+        "{'detail':'no such key'}");
+    try (QuorateClient client = QuorateClient.builder(node.url()).listener(this).build()) {
+      client.async().update("k", absent -> new byte[1], Quorum.DEFAULT).join();
+      // This node has no transactions, so the increment falls back to an update.
+      client.async().increment("k", 1, Quorum.DEFAULT).join();
+    }
+    assertThat(reports)
+        .hasSize(5)
+        .allSatisfy(report -> assertThat(report.context()).contains(Thread.currentThread()));
+  }
+
+  @Test
+  void closedClientReportsNothing() {
+    resume.complete(true);
+    QuorateClient client = QuorateClient.builder(node.url()).listener(this).build();
+    client.close();
+    assertThatThrownBy(() -> client.get("k")).isInstanceOf(UnavailableException.class);
+    client.close(); // waits for any thread that the call has started
+    assertThat(reports).isEmpty();
+  }
+
+  @Test
+  void reportsBeyondTheQueueAreDropped() {
+    CompletableFuture<Boolean> blocked = new CompletableFuture<>();
+    AtomicInteger delivered = new AtomicInteger();
+    ClientListener slow =
+        new ClientListener() {
+          @Override
+          public void onLeaderChange(String url, long epoch) {
+            blocked.complete(true);
+            resume.join();
+            delivered.incrementAndGet();
+          }
+        };
+    ClientThreads threads = new ClientThreads();
+    Reporter reporter = new Reporter(slow, threads);
+    var leader = new Router.Route(new NodeUrl("127.0.0.1", 1), true, 1, 0);
+    reporter.onLeaderChange(leader);
+    blocked.join();
+    for (int i = 0; i < 66_000; i++) {
+      reporter.onLeaderChange(leader);
+    }
+    resume.complete(true);
+    threads.close(System.nanoTime() + TimeUnit.MINUTES.toNanos(1));
+    assertThat(delivered).hasValue(1 + 65_536);
   }
 }

@@ -9,6 +9,7 @@ import io.quorate.client.http.Threads;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -24,11 +25,19 @@ final class WriteListsTest {
   private final ManualNode node;
   private final QuorateClient client;
   private final AsyncClient async;
+  private final List<CallReport> reports = new CopyOnWriteArrayList<>();
 
   WriteListsTest() throws IOException {
     node = new ManualNode();
     node.features = node.features.concat(",'transactions':true,'write_lists':true");
-    client = QuorateClient.connect(node.url());
+    ClientListener listener =
+        new ClientListener() {
+          @Override
+          public void onCall(CallReport call) {
+            reports.add(call);
+          }
+        };
+    client = QuorateClient.builder(node.url()).listener(listener).build();
     async = client.async();
   }
 
@@ -99,6 +108,20 @@ final class WriteListsTest {
     assertThat(second.line()).startsWith("PUT /v1/kv/a?");
     second.confirm();
     assertThat(version(puts.get(1))).isEqualTo(7);
+  }
+
+  @Test
+  void reportOfAWriteCountsTheAttemptsOfItsList() throws Exception {
+    var puts = puts("a", "b");
+    nextList().connection().close();
+    confirm(nextList(), "null,7", "");
+    node.next().confirm();
+    puts.forEach(CompletableFuture::join);
+    client.close(); // delivers the reports
+    assertThat(reports)
+        .filteredOn(report -> report.kind() == CallReport.Kind.PUT)
+        .extracting(CallReport::attempts)
+        .containsExactly(2, 3);
   }
 
   @Test

@@ -14,6 +14,7 @@ import io.quorate.client.thread.ClientThreads;
 import io.quorate.client.thread.FailureLog;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -102,17 +103,25 @@ public final class Caller {
     return threads;
   }
 
-  /** Null without a listener, like the next two. */
+  /**
+   * Null without a listener, like the next two. Also null once the client is closed, or else a
+   * listener that calls the client would keep it reporting forever.
+   */
   Reporter.@Nullable Observation observe(Call<?> call) {
-    return reporter == null ? null : reporter.begin(call.kind());
+    return reporter == null || closed ? null : reporter.begin(call.kind());
   }
 
   Reporter.@Nullable Observation observe(CallReport.Kind kind) {
-    return reporter == null ? null : reporter.begin(kind);
+    return reporter == null || closed ? null : reporter.begin(kind);
   }
 
   public Reporter.@Nullable Observation observeInBackground(CallReport.Kind kind) {
-    return reporter == null ? null : reporter.beginInBackground(kind);
+    return reporter == null || closed ? null : reporter.beginInBackground(kind);
+  }
+
+  /** Gives the calls of a job the listener's context of the current thread. */
+  <T> Callable<T> withContext(Callable<T> job) {
+    return reporter == null ? job : reporter.withContext(job);
   }
 
   Attempts newAttempts(Retries retries, boolean atFollower) {

@@ -213,7 +213,8 @@ public final class Dispatcher {
           task.observation = observation;
           if (fallback != null) {
             int depth = JobTask.callerDepth();
-            task.fallback = () -> new JobTask<>(task, fallback, depth);
+            Callable<T> job = observation == null ? fallback : observation.continueIn(fallback);
+            task.fallback = () -> new JobTask<>(task, job, depth);
           }
           return task;
         });
@@ -247,12 +248,17 @@ public final class Dispatcher {
    * @param keys those that the job writes; null if it may write any
    */
   public <T> CompletableFuture<T> submitJob(@Nullable List<String> keys, Callable<T> job) {
-    return start(keys, 0, (running, origin) -> new JobTask<>(running, job, false, origin));
+    return startJob(keys, caller.withContext(job), /* hasFunction= */ false);
   }
 
   /** As {@link #submitJob}, for a method that runs a function of the application. */
   public <T> CompletableFuture<T> submitFunction(@Nullable List<String> keys, Callable<T> job) {
-    return start(keys, 0, (running, origin) -> new JobTask<>(running, job, true, origin));
+    return startJob(keys, caller.withContext(job), /* hasFunction= */ true);
+  }
+
+  private <T> CompletableFuture<T> startJob(
+      @Nullable List<String> keys, Callable<T> job, boolean hasFunction) {
+    return start(keys, 0, (running, origin) -> new JobTask<>(running, job, hasFunction, origin));
   }
 
   private <T> CompletableFuture<T> start(
@@ -313,7 +319,7 @@ public final class Dispatcher {
       }
       return scheduler;
     } catch (LinkageError | IllegalStateException failed) {
-      throw new UnavailableException("cannot start the event loop:  " + failed);
+      throw new UnavailableException("cannot start the event loop: " + failed);
     }
   }
 

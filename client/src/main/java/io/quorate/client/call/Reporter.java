@@ -8,6 +8,7 @@ import io.quorate.client.thread.FailureLog;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,11 @@ public final class Reporter {
       this.context = context;
     }
 
+    /** Gives the calls of a job this call's context. */
+    <T> Callable<T> continueIn(Callable<T> job) {
+      return withContext(job, context);
+    }
+
     void end(int attempts, @Nullable Throwable failure) {
       Duration duration = Duration.ofNanos(System.nanoTime() - startNanos);
       var report =
@@ -41,6 +47,10 @@ public final class Reporter {
   private final FailureLog log;
   private final Semaphore capacity = new Semaphore(MAX_QUEUED);
 
+  /** While a thread runs a job: the context of the thread that has submitted the job. */
+  @SuppressWarnings("ThreadLocalUsage") // each client has its own listener
+  private final ThreadLocal<Optional<Object>> inherited = new ThreadLocal<>();
+
   public Reporter(ClientListener listener, ClientThreads threads) {
     this.listener = listener;
     this.thread = threads.newPool("listener", 1);
@@ -49,13 +59,32 @@ public final class Reporter {
 
   /** Begins a call of the application, on its thread. */
   Observation begin(CallReport.Kind kind) {
-    Object context = null;
+    return new Observation(kind, currentContext());
+  }
+
+  private Optional<Object> currentContext() {
+    Optional<Object> ofJob = inherited.get();
     try {
-      context = listener.captureContext();
+      return ofJob != null ? ofJob : Optional.ofNullable(listener.captureContext());
     } catch (Throwable thrown) {
       log.add(thrown.toString());
+      return Optional.empty();
     }
-    return new Observation(kind, Optional.ofNullable(context));
+  }
+
+  <T> Callable<T> withContext(Callable<T> job) {
+    return withContext(job, currentContext());
+  }
+
+  private <T> Callable<T> withContext(Callable<T> job, Optional<Object> context) {
+    return () -> {
+      inherited.set(context);
+      try {
+        return job.call();
+      } finally {
+        inherited.remove();
+      }
+    };
   }
 
   /** Begins a call on a thread that must not run the application's code. */
