@@ -162,6 +162,7 @@ final class ClientThreadsTest {
     for (Thread caller : callers) {
       caller.join();
     }
-    assertThat(node.requests()).hasSize(100);
+    assertThat(node.requests().stream().map(put -> put.target().replaceFirst("[?].*", "")))
+        .containsAll(IntStream.range(0, 100).mapToObj(i -> "/v1/kv/k" + i).toList());
   }
 }
