@@ -80,7 +80,7 @@ final class PageIT {
     cluster.awaitStreaming();
     NodeHandle watched = cluster.follower(1);
     String events = "#keys ul[aria-label='Confirmed writes']";
-    browser.open(watched.client().url() + "/");
+    open(watched.client());
     browser.click("#keys label input[type=checkbox]");
     Eventually.asserted(
         () -> assertThat(watched.client().status().path("watchers").asInt()).isPositive());
@@ -106,7 +106,7 @@ final class PageIT {
     for (int key = 10; key < 70; key++) {
       client.put("k" + key, "v", "");
     }
-    browser.open(cluster.follower(1).client().url() + "/");
+    open(cluster.follower(1).client());
     browser.awaitText("#summary", "its follower has its writes");
     browser.awaitText(".keys", "crlf 4 B never");
     browser.clickButton("More");
@@ -136,14 +136,21 @@ final class PageIT {
     edit("Read", "expires with lease lease");
     rewrite("crlf");
     assertThat(client.value("crlf", "")).contains("1\r\n2");
-    browser.open(client.url() + "/");
-    browser.evaluate("fetch('v1/kv/binary', {method: 'PUT', body: Uint8Array.of(255, 0, 13)})");
+    open(client);
+    String put = "fetch('v1/kv/binary', {method: 'PUT', body: Uint8Array.of(255, 0, 13)})";
+    assertThat(browser.evaluate(put + ".then(response => response.status)")).isEqualTo("200");
     browser.clickButton("List");
     rewrite("binary");
     assertThat(
             browser.evaluate("fetch('v1/kv?prefix=binary&values=true').then(page => page.text())"))
         .contains("\"value_base64\":\"/wAN\"");
     assertThat(browser.consoleErrors()).isEmpty();
+  }
+
+  /** The first status moves the controls, so an earlier click could miss its target. */
+  private void open(NodeClient node) {
+    browser.open(node.url() + "/");
+    browser.awaitText("#summary", " leads");
   }
 
   /** Opens a key from the list, and writes it unchanged. */
