@@ -110,12 +110,12 @@ final class DiskFaultsIT {
       assertThat(writeUntilRefused(writer).status()).isIn(503, 504);
 
       for (int number = 0; number < WRITES; number++) {
-        WriteResult response = writer.put("big-" + number % 20, BIG + number, "w=1");
+        WriteResult response = writer.put("more-" + number % 20, BIG + number, "w=1");
         assertThat(response.status()).isEqualTo(200);
       }
 
       int last = WRITES - 1;
-      assertThat(leader.value("big-" + last % 20, "consistency=confirmed")).contains(BIG + last);
+      assertThat(leader.value("more-" + last % 20, "consistency=confirmed")).contains(BIG + last);
       String tooBig = BIG + "y".repeat(10_000);
       assertThat(writer.put("key", tooBig, "w=2&timeout=500ms").status()).isIn(503, 504);
       assertThat(full.client().value("key", "consistency=local")).contains("before");
