@@ -100,7 +100,8 @@ public final class Node {
     this.guard = new ClusterIdGuard(settings, state, roles, persistence);
     this.availability = new LeaderAvailability(roles, slot, follower);
     this.queue = new WriteQueue(availability, state, clock, settings.limits(), responses);
-    this.idleTime = new IdleTime(state, clock, roles, responses, queue, settings.limits().linkTimeoutNanos());
+    this.idleTime =
+        new IdleTime(state, clock, roles, responses, queue, settings.limits().linkTimeoutNanos());
     this.switchover = new Switchover(roles, state, slot, outbox, settings.limits());
     MembershipRules rules = new MembershipRules(settings.durable(), settings.initialMinimum());
     this.change = new MembershipChange(state, roles, slot, switchover, rules, settings.limits());

@@ -90,7 +90,8 @@ final class WriteGatherer {
     }
 
     boolean fits(CallTask<?> task) {
-      return members.size() < MAX_ITEMS && bytes + task.item().operation().itemBytes() <= size.maxBytes();
+      return members.size() < MAX_ITEMS
+          && bytes + task.item().operation().itemBytes() <= size.maxBytes();
     }
 
     /** A list keeps its order in every election, so the key's next writes need not wait. */

@@ -73,8 +73,8 @@ final class Slot implements Comparable<Slot> {
   }
 
   /**
-   * The entry, which is a copy if its value is packed. Each write changes the version or the
-   * array. Both are loaded before the state and checked after it, so no write goes unnoticed.
+   * The entry, which is a copy if its value is packed. Each write changes the version or the array.
+   * Both are loaded before the state and checked after it, so no write goes unnoticed.
    */
   Entry read() {
     while (true) {

@@ -103,7 +103,7 @@ final class SlotTest {
     assertThat(intact).isTrue();
   }
 
-    @Test
+  @Test
   void readerNeverSeesTheKeyOfASlotThatHadItsArrayDuringADelete() {
     var other = new Slot(Key.of("KEY"));
     CompletableFuture<Void> owner =

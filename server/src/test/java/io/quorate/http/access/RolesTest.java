@@ -203,7 +203,14 @@ final class RolesTest {
       case NOTHING -> "anybody";
       case NODE -> "another node";
       case READ_ALL -> "`read`, all keys";
-      case METRICS, READ_KEY, READ_KEYS, READ_FOUND_KEY, WRITE_KEY, WRITE_KEYS, WRITE_FOUND_KEYS, ADMIN ->
+      case METRICS,
+          READ_KEY,
+          READ_KEYS,
+          READ_FOUND_KEY,
+          WRITE_KEY,
+          WRITE_KEYS,
+          WRITE_FOUND_KEYS,
+          ADMIN ->
           "`" + needs.role().label() + "`";
     };
   }
