@@ -154,7 +154,7 @@ final class Slot implements Comparable<Slot> {
       if (bytes.length > keyLength) {
         moveTo(key().bytes(), spares);
         // The array may come back before another version is packed, and readers must notice.
-        version++;
+        version = Math.max(version + 1, entry.version());
       }
       return;
     }
