@@ -116,7 +116,7 @@ final class ClientRequest implements Waiter {
   /** Whether the mutations of one write match this request. */
   boolean matches(List<Mutation> mutations, int quorum, @Nullable Receipt receipt) {
     boolean sameId =
-        idempotency == null || receipt == null
+        (idempotency == null || receipt == null)
             ? idempotency == null && receipt == null
             : receipt.id().equals(idempotency.id())
                 && receipt.fingerprint().equals(idempotency.fingerprint());
