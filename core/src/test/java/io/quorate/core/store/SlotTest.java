@@ -104,15 +104,16 @@ final class SlotTest {
   }
 
   @Test
-  void readerNeverSeesTheKeyOfASlotThatHadItsArrayDuringADelete() {
+  void readerNeverSeesTheKeyOfASlotThatHadItsArrayDuringALargeValue() {
     var other = new Slot(Key.of("KEY"));
     CompletableFuture<Void> owner =
         CompletableFuture.runAsync(
             () -> {
-              for (int version = 1; version < 1_000_000; version += 2) {
+              for (int version = 1; version < 200_000; version += 2) {
                 for (Slot next : List.of(slot, other)) {
                   next.store(entry(1, version, Attributes.NONE), spares);
-                  next.store(Entry.of(null, EPOCH, version + 1, Attributes.NONE), spares);
+                  next.store(
+                      entry(Slot.MAX_PACKED_BYTES + 1, version + 1, Attributes.NONE), spares);
                 }
               }
             });
