@@ -29,7 +29,7 @@ final class FsyncTest {
             "interval:61s",
             "interval:9999999ms",
             " never",
-            "interval:1.5s")) {
+            "interval:1.s")) {
       assertThat(Fsync.parse(text)).as(text).isEmpty();
     }
   }

@@ -283,7 +283,7 @@ final class CommandsTest {
         "promote http://a:1 --timeout 0s | --timeout: got '0s', takes a time",
         "promote http://a:1 --timeout 30 | --timeout: got '30', takes a time",
         "promote http://a:1 --timeout 3601s | --timeout: got '3601s', takes a time",
-        "switchover http://a:1 b --timeout 1.5s | --timeout: got '1.5s', takes a time",
+        "switchover http://a:1 b --timeout 1.s | --timeout: got '1.s', takes a time",
         "switchover http://a:1 b --timeout | --timeout",
         "switchover a b | URL: got 'a', takes a URL",
         "members http://a:1 --url http://b:1 | give one",

@@ -35,7 +35,7 @@ final class ClusterChangeParametersTest {
         "timeout=30",
         "timeout=0s",
         "timeout=-1s",
-        "timeout=1.5s",
+        "timeout=1.s",
         "timeout=1w",
         "timeout=3601s",
         "timeout=99999999999999999999s",

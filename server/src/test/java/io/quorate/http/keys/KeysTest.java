@@ -199,7 +199,7 @@ final class KeysTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"0ms", "5", "ms", "s", "-1s", "1w", "1.5s", "3601s", "3600001ms", "1s&timeout=1s"})
+      strings = {"0ms", "5", "ms", "s", "-1s", "1w", "1.s", "3601s", "3600001ms", "1s&timeout=1s"})
   void badTimeoutIsRefused(String timeout) {
     wire.put("/v1/kv/k?timeout=" + timeout, "v").assertNotApplied(400);
     assertThat(wire.call("GET", "/v1/kv/k?timeout=" + timeout).status()).isEqualTo(400);

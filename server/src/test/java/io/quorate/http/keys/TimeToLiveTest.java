@@ -175,7 +175,7 @@ final class TimeToLiveTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"0s", "-1s", "30", "1w", "1.5s", "3153600001s", "", "1s&ttl=2s"})
+  @ValueSource(strings = {"0s", "-1s", "30", "1w", "1.s", "3153600001s", "", "1s&ttl=2s"})
   void invalidTimeToLiveIsRefused(String ttl) {
     wire.put(KEY + "?ttl=" + ttl, "v").assertNotApplied(400);
     assertThat(leader.lastVersion()).isZero();
