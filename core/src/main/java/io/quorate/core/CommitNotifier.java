@@ -1,5 +1,6 @@
 package io.quorate.core;
 
+import org.jspecify.annotations.Nullable;
 import io.quorate.core.data.Revision;
 import io.quorate.core.feed.Feed;
 import io.quorate.core.follower.Follower;
@@ -38,6 +39,26 @@ final class CommitNotifier {
   /** The confirmed writes, for watches. */
   Feed feed() {
     return feed;
+  }
+
+  /** As {@link Node#newWritesAfter}. */
+  @Nullable Revision newWritesAfter(long nowNanos) {
+    if (roles.isCutOff(nowNanos)) {
+      return null;
+    }
+    if (roles.current().isLeader()) {
+      return roles.current() instanceof LeaderRole leading && leading.isServing()
+          ? feed.latest()
+          : null;
+    }
+    // A leader announces 0 until it serves, however many writes it has inherited.
+    long confirmed = follower.confirmedVersion();
+    if (!follower.hasEnteredEpoch() || (confirmed == 0 && state.epochState().startVersion() > 0)) {
+      return null;
+    }
+    return confirmed > state.applied().through()
+        ? new Revision(state.epochState().leadership().epoch(), confirmed)
+        : feed.latest();
   }
 
   /** As {@link ClientRequests#awaitVersion}. */

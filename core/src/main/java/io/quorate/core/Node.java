@@ -1,5 +1,7 @@
 package io.quorate.core;
 
+import org.jspecify.annotations.Nullable;
+import io.quorate.core.data.Revision;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.election.ElectionSettings;
 import io.quorate.core.feed.Feed;
@@ -324,6 +326,15 @@ public final class Node {
   /** The confirmed writes, for watches. */
   public Feed feed() {
     return notifier.feed();
+  }
+
+  /**
+   * The revision after which a watch of new writes starts: the newest that the leader has reported
+   * as confirmed. Null without a serving leader, because the feed may then end far in the past, as
+   * it does after a restart.
+   */
+  public @Nullable Revision newWritesAfter(long nowNanos) {
+    return notifier.newWritesAfter(nowNanos);
   }
 
   /** The store, which any thread may read. */

@@ -1,5 +1,7 @@
 package io.quorate.replication;
 
+import java.util.ArrayList;
+import java.util.function.Function;
 import io.netty.channel.EventLoop;
 import io.quorate.core.Node;
 import io.quorate.core.data.Plural;
@@ -34,9 +36,25 @@ final class Watches {
 
   private static final String NO_LEADER = "this node has lost contact with a working leader";
 
+  /** How long a watch of new writes waits for a leader. The Java client waits for 4 s. */
+  private static final long START_WAIT_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+  /**
+   * A watch of new writes that waits to learn its start.
+   *
+   * @param begin opens the watch after a revision
+   */
+  private record Starting(
+      long deadlineNanos,
+      Function<Revision, WatchStart> begin,
+      CompletableFuture<WatchStart> result) {}
+
   private final EventLoop loop;
   private final Node core;
   private final Set<Watch> open = new LinkedHashSet<>();
+
+  /** Bounded, because each of them has a permit for a watch. */
+  private final List<Starting> starting = new ArrayList<>();
 
   /** Watches that wait for their turn, in order. */
   private final Set<Watch> ready = new LinkedHashSet<>();
@@ -63,21 +81,48 @@ final class Watches {
   /**
    * Opens a watch.
    *
-   * @param after newer events are sent; null starts at the current end of the feed
+   * @param after newer events are sent; null for new writes only
    * @param keys whose writes are sent
    * @param heartbeatNanos how long to be silent before a heartbeat is sent
    * @param shared the encoded events, shared by all watches of this node
    */
   CompletionStage<WatchStart> begin(
       @Nullable Revision after, WatchedKeys keys, long heartbeatNanos, EventTexts shared) {
-    return CompletableFuture.supplyAsync(
-        () -> core.failStop().call(() -> beginNow(after, keys, heartbeatNanos, shared)), loop);
+    Function<Revision, WatchStart> begin = start -> beginNow(start, keys, heartbeatNanos, shared);
+    if (after != null) {
+      return CompletableFuture.supplyAsync(() -> core.failStop().call(() -> begin.apply(after)), loop);
+    }
+    return CompletableFuture.supplyAsync(() -> beginWithNewWrites(begin), loop)
+        .thenCompose(Function.identity());
+  }
+
+  private CompletableFuture<WatchStart> beginWithNewWrites(Function<Revision, WatchStart> begin) {
+    long nowNanos = System.nanoTime();
+    var watch = new Starting(nowNanos + START_WAIT_NANOS, begin, new CompletableFuture<>());
+    if (!core.failStop().call(() -> tryToStart(watch, nowNanos))) {
+      starting.add(watch);
+    }
+    return watch.result();
+  }
+
+  private void resumeStarting(long nowNanos) {
+    starting.removeIf(watch -> tryToStart(watch, nowNanos));
+  }
+
+  /** Returns whether the watch has begun or was refused. */
+  private boolean tryToStart(Starting watch, long nowNanos) {
+    Revision after = core.newWritesAfter(nowNanos);
+    if (after != null) {
+      watch.result().complete(watch.begin().apply(after));
+    } else if (stopped || core.view().removed() || nowNanos - watch.deadlineNanos() >= 0) {
+      watch.result().complete(new WatchStart.NoLeader());
+    }
+    return watch.result().isDone();
   }
 
   private WatchStart beginNow(
-      @Nullable Revision requested, WatchedKeys keys, long heartbeatNanos, EventTexts shared) {
+      Revision after, WatchedKeys keys, long heartbeatNanos, EventTexts shared) {
     Feed feed = core.feed();
-    Revision after = requested == null ? feed.latest() : requested;
     if (!feed.reachesBackTo(after) || isLost(after)) {
       return new WatchStart.Gone(feed.oldest());
     }
@@ -152,6 +197,7 @@ final class Watches {
   }
 
   void tick(long nowNanos) {
+    resumeStarting(nowNanos);
     if (core.view().removed()) {
       List.copyOf(open).forEach(watch -> watch.end(REMOVED));
       return;
@@ -194,6 +240,7 @@ final class Watches {
 
   void stop() {
     stopped = true;
+    resumeStarting(System.nanoTime());
     List.copyOf(open).forEach(watch -> watch.end("this node is stopping"));
   }
 }

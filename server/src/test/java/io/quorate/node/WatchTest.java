@@ -3,6 +3,7 @@ package io.quorate.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import org.junit.jupiter.api.Tag;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;
@@ -228,6 +229,21 @@ final class WatchTest {
       for (; version <= 100; version++) {
         assertThat(revision(watch.next())).isEqualTo("1." + version);
       }
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void watchOfNewWritesWaitsUntilItsNodeKnowsWhichAreNew() throws Exception {
+    String follower = nodes.start("ROLE", "follower").url();
+      HttpResponse<String> refused = nodes.get(follower + "/v1/watch");
+      assertThat(refused.statusCode()).isEqualTo(503);
+      assertThat(refused.body()).contains("cannot tell which writes are new");
+    String leader = startLeader("FOLLOWER_URLS", follower);
+    try (EventStream watch = new EventStream(follower, "/v1/watch")) {
+      assertThat(watch.next()).isEqualTo(comment("watching after 0.0", "0.0"));
+      put(leader, "k", "new");
+      assertThat(revision(watch.nextEvent())).isEqualTo("1.1");
     }
   }
 

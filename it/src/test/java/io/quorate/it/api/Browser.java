@@ -79,7 +79,7 @@ final class Browser implements BeforeEachCallback, AfterEachCallback {
             options);
   }
 
-  private static Optional<File> onPath(String program) {
+  static Optional<File> onPath(String program) {
     return Arrays.stream(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1))
         .map(directory -> new File(directory, program))
         .filter(File::canExecute)

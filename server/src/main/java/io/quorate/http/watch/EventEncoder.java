@@ -25,7 +25,9 @@ import org.jspecify.annotations.Nullable;
  *  data: {"key":"a", ... }
  * </pre>
  *
- * An id without data dispatches no event, but updates the client's resume position.
+ * An id without data dispatches no event, but updates the client's resume position. Firefox and the
+ * npm package {@code eventsource} ignore such an id, so a comment can also be a {@code position}
+ * event. {@code EventSource} passes a named event only to listeners of that name.
  */
 public final class EventEncoder {
 
@@ -51,8 +53,12 @@ public final class EventEncoder {
   private EventEncoder() {}
 
   /** Encodes a comment, which clients ignore, and the id to resume after. */
-  static byte[] comment(String text, Revision reached) {
-    return bytes(": " + text + "\nid: " + reached + "\n\n");
+  static byte[] comment(String text, Revision reached, boolean asEvent) {
+    return asEvent
+        ? concat(
+            bytes(": " + text + "\n"),
+            event(reached, "position", JsonText.object(json -> json.writeStringField("resume", reached.toString()))))
+        : bytes(": " + text + "\nid: " + reached + "\n\n");
   }
 
   public static byte[] of(Mutation event) {
@@ -66,11 +72,6 @@ public final class EventEncoder {
     byte[] metadata = JsonText.objectSuffix(json -> writeMetadata(json, event));
     return new LargeJsonObject(
         concat(prefix, key), new JsonValueEncoder(value, maxBytes), concat(metadata, END));
-  }
-
-  static byte[] of(WatchPart.Alive alive) {
-    String held = alive.heldBack();
-    return comment(held == null ? "nothing new" : held, alive.reached());
   }
 
   static byte[] of(WatchPart.Cut cut) {

@@ -1,5 +1,7 @@
 package io.quorate.http.watch;
 
+import io.netty.buffer.Unpooled;
+import java.nio.charset.StandardCharsets;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.util.AsciiString;
@@ -113,9 +115,25 @@ public final class WatchAction implements Action {
           credentials.onRevocation(
               exchange.login(), () -> begun.stream().end("the client's token was revoked"));
       return events(
-          new WatchEvents(begun.stream(), begun.after(), exchange.loop(), permit, unregister));
+          new WatchEvents(begun.stream(), begun.after(), request.eventSource(), exchange.loop(), permit, unregister));
     }
-    return gone(((WatchStart.Gone) start).oldest()).toResponse();
+    return start instanceof WatchStart.Gone lost
+        ? gone(lost.oldest()).toResponse()
+        : noLeader(request);
+  }
+
+  /** {@code EventSource} gives up after an error status, but reconnects after an empty stream. */
+  private static Response noLeader(WatchRequest request) {
+    String reason =
+        "this node has no working leader, so it cannot tell which writes are new; try again, or try"
+            + " another node";
+    return request.eventSource()
+        ? Response.of(
+                HttpResponseStatus.OK,
+                Response.EVENTS,
+                Unpooled.copiedBuffer(": " + reason + "\n", StandardCharsets.UTF_8))
+            .closing()
+        : Problem.unavailable(reason).toResponse();
   }
 
   /**

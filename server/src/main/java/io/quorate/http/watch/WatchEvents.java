@@ -1,5 +1,6 @@
 package io.quorate.http.watch;
 
+import java.util.Objects;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.quorate.core.data.Revision;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class WatchEvents implements BodyParts {
 
   private final WatchStream stream;
+  private final boolean eventSource;
   private final Executor loop;
   private final WatchLimiter.Permit permit;
   private final Runnable onClose;
@@ -24,10 +26,14 @@ final class WatchEvents implements BodyParts {
   /** The comment that is sent first; null once it was sent. */
   private @Nullable ByteBuf opening;
 
+  /** The id of the last comment. */
+  private Revision announced;
+
   /** Whether the last part has been produced. */
   private boolean ended;
 
   /**
+   * @param eventSource whether a comment with a new id is also an event
    * @param loop runs the encoding
    * @param permit released when the watch is closed
    * @param onClose run when the watch is closed
@@ -35,14 +41,17 @@ final class WatchEvents implements BodyParts {
   WatchEvents(
       WatchStream stream,
       Revision after,
+      boolean eventSource,
       Executor loop,
       WatchLimiter.Permit permit,
       Runnable onClose) {
     this.stream = stream;
+    this.eventSource = eventSource;
+    this.announced = after;
     this.loop = loop;
     this.permit = permit;
     this.onClose = onClose;
-    this.opening = Unpooled.wrappedBuffer(EventEncoder.comment("watching after " + after, after));
+    this.opening = Unpooled.wrappedBuffer(EventEncoder.comment("watching after " + after, after, eventSource));
   }
 
   @Override
@@ -62,7 +71,10 @@ final class WatchEvents implements BodyParts {
       return events.text();
     }
     if (part instanceof WatchPart.Alive alive) {
-      return Unpooled.wrappedBuffer(EventEncoder.of(alive));
+      boolean moved = !alive.reached().equals(announced);
+      announced = alive.reached();
+      String text = Objects.requireNonNullElse(alive.heldBack(), "nothing new");
+      return Unpooled.wrappedBuffer(EventEncoder.comment(text, announced, eventSource && moved));
     }
     ended = true;
     return Unpooled.wrappedBuffer(EventEncoder.of((WatchPart.Cut) part));

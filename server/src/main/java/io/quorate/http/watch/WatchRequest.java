@@ -1,5 +1,7 @@
 package io.quorate.http.watch;
 
+import io.quorate.http.text.AcceptHeader;
+import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
@@ -19,9 +21,10 @@ import java.util.concurrent.TimeUnit;
  * @param after the watch starts after this revision; empty for new writes only
  * @param heartbeatNanos the longest silence that the client accepts
  * @param dryRun whether to report only where the watch would start
+ * @param eventSource whether the client names the type of the stream, as {@code EventSource} does
  */
 record WatchRequest(
-    WatchedKeys keys, Optional<Revision> after, long heartbeatNanos, boolean dryRun) {
+    WatchedKeys keys, Optional<Revision> after, long heartbeatNanos, boolean dryRun, boolean eventSource) {
 
   private static final String LAST_EVENT_ID = "Last-Event-ID";
 
@@ -42,7 +45,8 @@ record WatchRequest(
         keys,
         start,
         heartbeatNanos(query, errors),
-        listed && Parameters.flag(query, "dry_run", errors));
+        listed && Parameters.flag(query, "dry_run", errors),
+        !listed && AcceptHeader.prefers(exchange.headers().getAll(HttpHeaderNames.ACCEPT), "text/event-stream", AcceptHeader.JSON));
   }
 
   private static WatchedKeys listedKeys(Exchange exchange, ValidationErrors errors) {

@@ -18,4 +18,7 @@ public sealed interface WatchStart {
    * @param oldest the oldest write that is held, or the next one if none is
    */
   record Gone(Revision oldest) implements WatchStart {}
+
+  /** The watch is for new writes only, and the node does not know which writes are new. */
+  record NoLeader() implements WatchStart {}
 }

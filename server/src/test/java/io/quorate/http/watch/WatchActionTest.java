@@ -61,6 +61,16 @@ final class WatchActionTest {
     assertThat(received()).contains(": held back by 3.18, 1 of 2 followers\nid: 3.17\n\n");
   }
 
+  @Test
+  void eventSourceGetsEachNewPositionWithData() {
+    wire.send(Wire.request("GET", WATCH, "", "Accept: text/event-stream"));
+    assertThat(received()).contains("id: 3.16\nevent: position\ndata: {\"resume\":\"3.16\"}\n\n");
+    leader.node.watch.emit(new WatchPart.Alive(new Revision(3, 16), null));
+    assertThat(received()).contains(": nothing new\nid: 3.16\n\n");
+    leader.node.watch.emit(new WatchPart.Alive(new Revision(3, 20), null));
+    assertThat(received()).contains(": nothing new\nid: 3.20\nevent: position\ndata: ");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"1", "01.1", "1.01", "0.00"})
   void malformedRevisionIsRefused(String text) {
