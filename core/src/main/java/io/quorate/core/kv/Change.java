@@ -99,7 +99,7 @@ public record Change(
   /** Why the change cannot be applied to this entry of its key; null if it can. */
   public @Nullable Refusal refusal(@Nullable Entry entry) {
     if (!condition.holds(entry)) {
-      return Condition.unmetAt(entry);
+      return condition.unmetAt(entry);
     }
     if (operation instanceof Operation.RequireLease) {
       return Leases.checkIsLease(key, entry);
@@ -134,6 +134,9 @@ public record Change(
     byte[] newValue = operation instanceof Operation.Add add ? add.applyTo(newest) : value;
     if (ttlMillis != KEEP_TTL) {
       return isAdd() ? resolved(newValue, ttlMillis, lease) : this;
+    }
+    if (operation instanceof Operation.Add add && (newest == null || newest.isTombstone())) {
+      return resolved(newValue, add.ttlIfNewMillis(), null);
     }
     if (newest != null && newest.graceMillis() != 0 && !outages.hasExpired(newest, timeMillis)) {
       // Past outages do not extend the new value, so it takes over their extension. A time that has

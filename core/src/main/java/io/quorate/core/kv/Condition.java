@@ -1,5 +1,6 @@
 package io.quorate.core.kv;
 
+import java.nio.ByteBuffer;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.data.Revision;
 import io.quorate.core.store.EntityTags;
@@ -11,8 +12,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param match the key must have one of these revisions; null for no such condition
  * @param noneMatch the key must have none of these revisions; null for no such condition
+ * @param value the key must have this value, which is not copied; null for no such condition
  */
-public record Condition(@Nullable EntityTags match, @Nullable EntityTags noneMatch) {
+public record Condition(
+    @Nullable EntityTags match, @Nullable EntityTags noneMatch, @Nullable ByteBuffer value) {
 
   /** Always holds. */
   public static final Condition NONE = new Condition(null, null);
@@ -23,8 +26,24 @@ public record Condition(@Nullable EntityTags match, @Nullable EntityTags noneMat
   /** A revision in its list. */
   private static final long TAG_BYTES = 40;
 
+  /** The objects around an expected value. */
+  private static final long VALUE_BYTES = 100;
+
+  /** A condition on the revision only. */
+  public Condition(@Nullable EntityTags match, @Nullable EntityTags noneMatch) {
+    this(match, noneMatch, null);
+  }
+
+  /** The condition with these parts; {@link #NONE} if all are null. */
+  public static Condition of(
+      @Nullable EntityTags match, @Nullable EntityTags noneMatch, byte @Nullable [] value) {
+    return match == null && noneMatch == null && value == null
+        ? NONE
+        : new Condition(match, noneMatch, value == null ? null : ByteBuffer.wrap(value));
+  }
+
   public boolean isNone() {
-    return match == null && noneMatch == null;
+    return match == null && noneMatch == null && value == null;
   }
 
   /** Whether {@link #match} has weak tags, which never match. */
@@ -43,11 +62,16 @@ public record Condition(@Nullable EntityTags match, @Nullable EntityTags noneMat
   }
 
   public boolean holds(@Nullable Entry entry) {
-    return matches(entry) && matchesNone(entry);
+    return matches(entry) && matchesNone(entry) && hasValue(entry);
+  }
+
+  private boolean hasValue(@Nullable Entry entry) {
+    byte[] current = entry == null ? null : entry.value();
+    return value == null || (current != null && value.equals(ByteBuffer.wrap(current)));
   }
 
   public long heapBytes() {
-    return heapBytes(match) + heapBytes(noneMatch);
+    return heapBytes(match) + heapBytes(noneMatch) + (value == null ? 0 : VALUE_BYTES + value.capacity());
   }
 
   private static long heapBytes(@Nullable EntityTags tags) {
@@ -55,13 +79,13 @@ public record Condition(@Nullable EntityTags match, @Nullable EntityTags noneMat
   }
 
   /** The refusal for an unmet condition, which reports this entry as the key's current one. */
-  static Refusal unmetAt(@Nullable Entry current) {
+  Refusal unmetAt(@Nullable Entry current) {
     if (current == null || current.isTombstone()) {
       return Refusal.conditionUnmet("the condition does not hold: there is no such key", null);
     }
     Revision revision = current.revision();
     return Refusal.conditionUnmet(
-        "the condition does not hold: the key is at " + revision, revision);
+        "the condition does not hold: the key is at " + revision + (hasValue(current) ? "" : " and has another value"), revision);
   }
 
   private static boolean matchesAny(EntityTags tags, @Nullable Entry entry) {

@@ -33,11 +33,20 @@ public sealed interface Operation {
    */
   record RequireLease(int changeNumber) implements Operation {}
 
-  /** Adds to a 64-bit counter, which is stored as decimal text. An absent key counts as 0. */
-  record Add(long amount) implements Operation {
+  /**
+   * Adds to a 64-bit counter, which is stored as decimal text. An absent key counts as 0.
+   *
+   * @param ttlIfNewMillis the time to live if the key is absent; 0 for none. It has an effect only
+   *     with {@link Change#KEEP_TTL}
+   */
+  record Add(long amount, long ttlIfNewMillis) implements Operation {
 
     /** The length of the longest counter, {@link Long#MIN_VALUE}. */
     public static final int MAX_VALUE_BYTES = 20;
+
+    public Add(long amount) {
+      this(amount, 0);
+    }
 
     /** The counter's next value; null if the entry is not a number, or the sum overflows. */
     byte @Nullable [] applyTo(@Nullable Entry entry) {

@@ -66,8 +66,9 @@ final class Line {
 
   private static Trigger.Kind kindOfTrigger(Condition condition, @Nullable Entry entry) {
     if (condition.matches(entry)) {
-      boolean any = Objects.requireNonNull(condition.noneMatch()).any();
-      return any ? Trigger.Kind.ABSENT : Trigger.Kind.CHANGED;
+      EntityTags noneMatch = condition.noneMatch();
+      boolean mustBeAbsent = noneMatch != null && noneMatch.any() && !condition.matchesNone(entry);
+      return mustBeAbsent ? Trigger.Kind.ABSENT : Trigger.Kind.CHANGED;
     }
     EntityTags match = Objects.requireNonNull(condition.match());
     if (match.any()) {

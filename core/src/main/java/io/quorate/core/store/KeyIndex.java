@@ -93,6 +93,32 @@ final class KeyIndex {
     }
   }
 
+  /** As {@link #walk}, in descending order from an exclusive upper bound. */
+  void walkDown(Key below, Predicate<Key> visitor) {
+    List<Slot> slots = new ArrayList<>();
+    Slot bound = new Slot(below);
+    while (bound != null) {
+      slots.clear();
+      bound = copyLeafBelow(bound, slots);
+      for (int i = slots.size() - 1; i >= 0; i--) {
+        if (!visitor.test(slots.get(i).key())) {
+          return;
+        }
+      }
+    }
+  }
+
+  /** Copies a leaf up to this bound. Returns that leaf's own bound; null if there is no leaf. */
+  private synchronized @Nullable Slot copyLeafBelow(Slot below, List<Slot> into) {
+    Map.Entry<Slot, ArrayList<Slot>> found = leaves.lowerEntry(below);
+    if (found == null) {
+      return null;
+    }
+    int at = Collections.binarySearch(found.getValue(), below);
+    into.addAll(found.getValue().subList(0, at < 0 ? -at - 1 : at));
+    return found.getKey();
+  }
+
   /**
    * Copies the rest of a leaf from this bound on. Returns the next leaf's bound, if there is one.
    */

@@ -538,6 +538,11 @@ public final class Store {
     index.walk(from, visitor);
   }
 
+  /** As {@link #walk}, for the keys below a bound in descending order. */
+  void walkDown(Key below, Predicate<Key> visitor) {
+    index.walkDown(below, visitor);
+  }
+
   ChangedKeys changes() {
     return changes;
   }

@@ -1,5 +1,6 @@
 package io.quorate.core.sim;
 
+import io.quorate.core.store.KeyRange;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Revision;
@@ -85,7 +86,7 @@ final class StoreMonitor {
 
   private void checkListed() {
     Store store = state.store();
-    KeyPage page = KeyPage.of(store, NO_KEY, NO_KEY, keys.size() + 1, KeyPage.Visibility.NEWEST);
+    KeyPage page = KeyPage.of(store, new KeyRange(NO_KEY, NO_KEY), keys.size() + 1, KeyPage.Visibility.NEWEST);
     int listed = 0;
     for (Key key : keysInOrder) {
       Entry held = store.newest(key);

@@ -150,9 +150,9 @@ final class KeyPageTest {
   void partialStoreHasNoAtomicPage() {
     put("a");
     store.setPartial(true);
-    assertThat(KeyPage.readAtomically(store, NONE, NONE, 9, Visibility.NEWEST)).isNull();
+    assertThat(KeyPage.readAtomically(store, new KeyRange(NONE, NONE), 9, Visibility.NEWEST)).isNull();
     store.setPartial(false);
-    assertThat(KeyPage.readAtomically(store, NONE, NONE, 9, Visibility.NEWEST))
+    assertThat(KeyPage.readAtomically(store, new KeyRange(NONE, NONE), 9, Visibility.NEWEST))
         .usingRecursiveComparison()
         .isEqualTo(page("", 9));
   }
@@ -171,8 +171,7 @@ final class KeyPageTest {
           Objects.requireNonNull(
               KeyPage.readAtomically(
                   store,
-                  prefix,
-                  after,
+                  new KeyRange(prefix, after),
                   limit,
                   key -> {
                     Entry entry = shown.read(store, key);
@@ -185,7 +184,7 @@ final class KeyPageTest {
           .map(KeyPageTest::describe)
           .as("round %d", round)
           .isEqualTo(
-              KeyPage.of(store, prefix, after, 100, shown).items().stream()
+              KeyPage.of(store, new KeyRange(prefix, after), 100, shown).items().stream()
                   .filter(item -> next == null || item.key().compareTo(next) <= 0)
                   .map(KeyPageTest::describe)
                   .toList());
@@ -221,8 +220,7 @@ final class KeyPageTest {
     KeyPage page =
         KeyPage.readAtomically(
             store,
-            Key.of("a"),
-            NONE,
+            new KeyRange(Key.of("a"), NONE),
             9,
             key -> {
               put("ab");
@@ -237,7 +235,7 @@ final class KeyPageTest {
   @Test
   void noPageIsCompleteBeforeTheKeysOfABatchAreRecorded() {
     store.changes().beginBatch();
-    assertThat(KeyPage.readAtomically(store, NONE, NONE, 9, Visibility.NEWEST)).isNull();
+    assertThat(KeyPage.readAtomically(store, new KeyRange(NONE, NONE), 9, Visibility.NEWEST)).isNull();
   }
 
   /** Each write has two keys, one at the beginning of the page and one at its end. */
@@ -250,7 +248,7 @@ final class KeyPageTest {
     try {
       while (seen < 2_000) {
         for (Visibility shown : Visibility.values()) {
-          KeyPage page = KeyPage.readAtomically(store, NONE, NONE, 2 * PAIRS, shown);
+          KeyPage page = KeyPage.readAtomically(store, new KeyRange(NONE, NONE), 2 * PAIRS, shown);
           if (page != null) {
             seen++;
             assertThat(halves(page, "a")).isEqualTo(halves(page, "z"));
@@ -308,7 +306,7 @@ final class KeyPageTest {
     List<KeyPage.Item> all = new ArrayList<>();
     Key next = after;
     while (next != null) {
-      KeyPage page = KeyPage.of(store, Key.of(prefix), next, limit, shown);
+      KeyPage page = KeyPage.of(store, new KeyRange(Key.of(prefix), next), limit, shown);
       assertThat(page.items()).hasSizeLessThanOrEqualTo(limit);
       all.addAll(page.items());
       next = page.next();
@@ -317,11 +315,11 @@ final class KeyPageTest {
   }
 
   private KeyPage page(String prefix, int limit) {
-    return KeyPage.of(store, Key.of(prefix), NONE, limit, Visibility.NEWEST);
+    return KeyPage.of(store, new KeyRange(Key.of(prefix), NONE), limit, Visibility.NEWEST);
   }
 
   private List<String> shown(Visibility shown) {
-    return KeyPage.of(store, NONE, NONE, 100, shown).items().stream()
+    return KeyPage.of(store, new KeyRange(NONE, NONE), 100, shown).items().stream()
         .map(KeyPageTest::describe)
         .toList();
   }

@@ -139,7 +139,7 @@ public class StoreBenchmark {
   }
 
   private KeyPage page(Key after) {
-    return KeyPage.of(store, FIRST, after, PAGE_KEYS, KeyPage.Visibility.CONFIRMED);
+    return KeyPage.of(store, new KeyRange(FIRST, after), PAGE_KEYS, KeyPage.Visibility.CONFIRMED);
   }
 
   private int next() {

@@ -29,6 +29,10 @@ public final class AccessControl {
       Response.field(HttpHeaderNames.WWW_AUTHENTICATE, "Basic realm=\"quorate\", charset=\"UTF-8\"")
           .concat(Response.field(HttpHeaderNames.WWW_AUTHENTICATE, "Bearer realm=\"quorate\""));
 
+  private static final String LOST_IN_REDIRECT =
+      "; most HTTP clients drop it when a follower redirects them, so call the leader directly, or"
+          + " add the header Follower-Writes: forward";
+
   private final boolean unauthenticated;
   private final boolean hasClientTokens;
   private final BrowserPolicy browsers;
@@ -89,7 +93,7 @@ public final class AccessControl {
       String missing = "this needs a node certificate or the cluster token";
       return login.isAuthenticated()
           ? forbidden(exchange, missing + ", and " + login.name() + " has a client token")
-          : unauthorized(exchange, missing);
+          : unauthorized(exchange, missing, "");
     }
     Response missingRole = needs == Permission.NODE ? null : missingRole(exchange, needs.role());
     if (missingRole != null) {
@@ -111,7 +115,7 @@ public final class AccessControl {
     String missing = "this needs the role " + role.label();
     return login.isAuthenticated()
         ? forbidden(exchange, missing + ", and " + login.name() + " has " + login.role().label())
-        : unauthorized(exchange, missing);
+        : unauthorized(exchange, missing, LOST_IN_REDIRECT);
   }
 
   /** Whether this is the container image's health check, which does not use TLS. */
@@ -130,11 +134,11 @@ public final class AccessControl {
         .closing();
   }
 
-  private static Response unauthorized(Exchange exchange, String needed) {
+  private static Response unauthorized(Exchange exchange, String needed, String adviceWithoutToken) {
     String reason =
         exchange.login().equals(Login.UNKNOWN)
             ? "this node does not know the token"
-            : "there is no token";
+            : "there is no token" + adviceWithoutToken;
     return exchange
         .refusal(Problem.of(HttpResponseStatus.UNAUTHORIZED, needed + ", and " + reason))
         .with(CHALLENGES);

@@ -34,7 +34,9 @@ import org.jspecify.annotations.Nullable;
  *  {"op": "get", "key": text}
  *  {"op": "check", "key": text}                                         must have a condition
  *  a put or an add may have ttl, with or without grace, or lease
+ *  an add may instead have ttl_if_new
  *  all may have if_match, if_none_match: "*", a revision as "1.42", or a list of revisions
+ *  all may have if_value or if_value_base64
  * </pre>
  */
 final class BatchItemParser {
@@ -59,7 +61,9 @@ final class BatchItemParser {
   private byte @Nullable [] value;
   private @Nullable EntityTags match;
   private @Nullable EntityTags noneMatch;
+  private byte @Nullable [] expected;
   private long ttlMillis;
+  private long ttlIfNewMillis;
   private long graceMillis;
   private @Nullable Key lease;
   private OptionalLong amount = OptionalLong.empty();
@@ -89,7 +93,7 @@ final class BatchItemParser {
   private Change toChange() {
     Operation operation =
         switch (op) {
-          case "add" -> new Operation.Add(amount.orElse(0));
+          case "add" -> new Operation.Add(amount.orElse(0), ttlIfNewMillis);
           case "get" -> Operation.Basic.GET;
           case "check" -> Operation.Basic.CHECK;
           default -> Operation.Basic.WRITE;
@@ -98,7 +102,7 @@ final class BatchItemParser {
     return new Change(
         key,
         value,
-        condition(),
+        Condition.of(match, noneMatch, expected),
         keepsTtl ? Change.KEEP_TTL : ttlMillis,
         lease,
         operation,
@@ -126,8 +130,12 @@ final class BatchItemParser {
       unexpected("amount");
     } else if (op.equals("add") && amount.isEmpty()) {
       errors.badRequest("an add takes amount");
-    } else if (op.equals("check") && match == null && noneMatch == null) {
-      errors.badRequest("a check takes if_match or if_none_match");
+    } else if (op.equals("check") && match == null && noneMatch == null && expected == null) {
+      errors.badRequest("a check takes if_match, if_none_match or if_value");
+    } else if (!op.equals("add") && ttlIfNewMillis != 0) {
+      unexpected("ttl_if_new");
+    } else if (ttlIfNewMillis != 0 && (ttlMillis > 0 || graceMillis != 0 || lease != null)) {
+      errors.badRequest("ttl_if_new excludes ttl, grace and lease; leave those out");
     }
     GraceParameter.validate(graceMillis, ttlMillis, lease, errors);
   }
@@ -145,16 +153,12 @@ final class BatchItemParser {
     }
   }
 
-  private Condition condition() {
-    return match == null && noneMatch == null ? Condition.NONE : new Condition(match, noneMatch);
-  }
-
   private void readField(JsonParser parser, String name) throws IOException {
     switch (name) {
       case "amount" -> readAmount(parser);
       case "if_match" -> match = readTags(parser, name, false);
       case "if_none_match" -> noneMatch = readTags(parser, name, true);
-      case "op", "key", "value", "value_base64", "ttl", "grace", "lease" -> {
+      case "op", "key", "value", "value_base64", "if_value", "if_value_base64", "ttl", "ttl_if_new", "grace", "lease" -> {
         if (parser.currentToken() != JsonToken.VALUE_STRING) {
           errors.badRequest(name + " takes a string");
           return;
@@ -171,7 +175,7 @@ final class BatchItemParser {
           errors.badRequest(
               PercentEncoding.excerpt(name)
                   + " is not a field of an item; the fields are op, key, value, value_base64, ttl,"
-                  + " grace, lease, amount, if_match and if_none_match");
+                  + " ttl_if_new, grace, lease, amount, if_match, if_none_match, if_value and" + " if_value_base64");
     }
   }
 
@@ -187,6 +191,9 @@ final class BatchItemParser {
       case "lease" -> lease = readKey(name, text);
       case "ttl" -> ttlMillis = Parameters.ttlMillis(text, errors);
       case "grace" -> graceMillis = Parameters.graceMillis(text, errors);
+      case "ttl_if_new" -> ttlIfNewMillis = Parameters.ttlIfNewMillis(text, errors);
+      case "if_value" -> setExpected(utf8(text), "if_" + UNPAIRED_SURROGATE);
+      case "if_value_base64" -> setExpected(base64(text.getBytes(StandardCharsets.UTF_8)), "if_" + NOT_BASE64);
       case "value" -> setValue(utf8(text), UNPAIRED_SURROGATE);
       default -> setValue(base64(text.getBytes(StandardCharsets.UTF_8)), NOT_BASE64);
     }
@@ -219,6 +226,15 @@ final class BatchItemParser {
       errors.badRequest(errorIfNull);
     }
     value = bytes;
+  }
+
+  private void setExpected(byte @Nullable [] bytes, String errorIfNull) {
+    if (expected != null) {
+      errors.badRequest("the item has if_value and if_value_base64; send only one of them");
+    } else if (bytes == null) {
+      errors.badRequest(errorIfNull);
+    }
+    expected = bytes;
   }
 
   private @Nullable EntityTags readTags(JsonParser parser, String name, boolean weakComparison)

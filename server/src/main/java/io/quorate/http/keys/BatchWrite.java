@@ -85,7 +85,7 @@ public final class BatchWrite implements Action {
       errors.badRequest("in a batch, lease is a field of each item");
     }
     UnsupportedConditions.refuseAll(
-        exchange, "in a batch, use if_match and if_none_match of the items", errors);
+        exchange, "in a batch, use if_match, if_none_match and if_value of the items", errors);
     return WriteOptions.of(exchange, leader, errors);
   }
 }

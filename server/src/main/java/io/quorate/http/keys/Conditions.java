@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Parses {@code If-Match} and {@code If-None-Match} (RFC 9110, section 13.1), and their equivalents
- * in the query. A well-formed entity tag that this store never creates is accepted, and matches
+ * in the query, which may also have {@code if_value}. A well-formed entity tag that this store never creates is accepted, and matches
  * nothing.
  *
  * <pre>
@@ -53,11 +53,13 @@ final class Conditions {
             tags(headers, HttpHeaderNames.IF_NONE_MATCH, true, errors),
             tags(query, "if_none_match", true, errors),
             errors);
+    byte[] value = null;
     if (exchange.isWrite()) {
+      value = Parameters.bytes(query, "if_value", errors);
       noneMatch = agreed(noneMatch, cas(query, errors), errors);
       UnsupportedConditions.refuseOthers(exchange, errors);
     }
-    return match == null && noneMatch == null ? Condition.NONE : new Condition(match, noneMatch);
+    return Condition.of(match, noneMatch, value);
   }
 
   /** Merges two spellings of one condition, which must not differ. */

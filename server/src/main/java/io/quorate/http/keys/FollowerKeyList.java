@@ -1,5 +1,6 @@
 package io.quorate.http.keys;
 
+import java.util.function.Consumer;
 import io.quorate.core.store.KeyPage;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Exchange;
@@ -23,22 +24,41 @@ public final class FollowerKeyList implements Action {
   public void handle(Exchange exchange) {
     ValidationErrors errors = new ValidationErrors();
     KeyListRequest read = KeyListRequest.of(exchange.query(), Consistency.LOCAL, errors);
+    MinVersion minVersion = MinVersion.ofListing(exchange.query(), follower.defaultTimeoutNanos(), errors);
     if (errors.any()) {
       exchange.refuse(errors);
     } else if (read.consistency() == Consistency.CONFIRMED) {
       toLeader.handle(exchange);
-    } else if (!follower.isCaughtUp()) {
-      exchange.refuse(FollowerRead.notCaughtUp(follower));
     } else {
-      KeyListResponse.read(
-          exchange, follower, read, page -> exchange.respond(toResponse(page, read)));
+      KeyListResponse.Pages pages = (request, use) -> read(exchange, request, use);
+      minVersion.whenReached(
+          exchange,
+          follower,
+          read.range().heapBytes(),
+          () -> KeyListResponse.respond(exchange, read, pages, follower.store()));
     }
   }
 
-  private Response toResponse(KeyPage page, KeyListRequest read) {
-    // Checked again: keys may be missing if a snapshot began to arrive meanwhile.
-    return follower.isCaughtUp()
-        ? KeyListResponse.of(page, read, follower.store())
-        : FollowerRead.notCaughtUp(follower).toResponse();
+  private void read(Exchange exchange, KeyListRequest read, Consumer<KeyPage> use) {
+    if (requireCaughtUp(exchange)) {
+      KeyListResponse.read(
+          exchange,
+          follower,
+          read,
+          page -> {
+            // Checked again: keys may be missing if a snapshot began to arrive meanwhile.
+            if (requireCaughtUp(exchange)) {
+              use.accept(page);
+            }
+          });
+    }
+  }
+
+  private boolean requireCaughtUp(Exchange exchange) {
+    boolean caughtUp = follower.isCaughtUp();
+    if (!caughtUp) {
+      exchange.refuse(FollowerRead.notCaughtUp(follower));
+    }
+    return caughtUp;
   }
 }

@@ -34,8 +34,7 @@ public final class FollowerRead implements Action {
     } else if (read.consistency() == Consistency.CONFIRMED) {
       toLeader.handle(exchange);
     } else {
-      MinVersion.whenReached(
-          exchange, follower, read, () -> exchange.respond(read(exchange, read)));
+      read.minVersion().whenReached(exchange, follower, read.heapBytes(), () -> exchange.respond(read(exchange, read)));
     }
   }
 

@@ -38,6 +38,12 @@ final class IdempotencyKey {
   /** Precedes a grace period in the same way. */
   private static final byte WITH_GRACE = -2;
 
+  /** Precedes the value that a condition expects. */
+  private static final byte WITH_EXPECTED_VALUE = -3;
+
+  /** Precedes the time to live of a new counter. */
+  private static final byte WITH_TTL_IF_NEW = -4;
+
   private final RequestId id;
   private final long timeMillis;
 
@@ -143,6 +149,14 @@ final class IdempotencyKey {
       if (!change.condition().equals(Condition.NONE)) {
         content.update(text(change.condition()).getBytes(StandardCharsets.UTF_8));
       }
+      ByteBuffer expected = change.condition().value();
+      if (expected != null) {
+        content.update(expected.duplicate());
+        shape = shape * MULTIPLIER + expected.capacity() + 1;
+      }
+      if (ttlIfNewMillis(change) != 0) {
+        shape = shape * MULTIPLIER + ttlIfNewMillis(change);
+      }
       shape = shape * MULTIPLIER + change.key().bytes().length;
       shape = shape * MULTIPLIER + (value == null ? -1 : value.length);
       shape = shape * MULTIPLIER + change.ttlMillis();
@@ -172,6 +186,16 @@ final class IdempotencyKey {
       if (change.graceMillis() != 0) {
         digest.update(WITH_GRACE);
         digest.update(ByteBuffer.allocate(Long.BYTES).putLong(0, change.graceMillis()));
+      }
+      ByteBuffer expected = change.condition().value();
+      if (expected != null) {
+        digest.update(WITH_EXPECTED_VALUE);
+        digest.update(ByteBuffer.allocate(Integer.BYTES).putInt(0, expected.capacity()));
+        digest.update(expected.duplicate());
+      }
+      if (ttlIfNewMillis(change) != 0) {
+        digest.update(WITH_TTL_IF_NEW);
+        digest.update(ByteBuffer.allocate(Long.BYTES).putLong(0, ttlIfNewMillis(change)));
       }
       byte[] value = change.value();
       digest.update((byte) kind(change));
@@ -203,6 +227,10 @@ final class IdempotencyKey {
 
   private static long amount(Change change) {
     return change.operation() instanceof Operation.Add add ? add.amount() : 0;
+  }
+
+  private static long ttlIfNewMillis(Change change) {
+    return change.operation() instanceof Operation.Add add ? add.ttlIfNewMillis() : 0;
   }
 
   private static void add(MessageDigest digest, byte[] bytes) {

@@ -18,7 +18,25 @@ import java.util.function.Function;
 /** A page of keys as JSON. */
 final class KeyListResponse {
 
+  /** Reads the pages of one request, as the node's role demands. */
+  interface Pages {
+    /** Passes the page to {@code use}, or else refuses the request. */
+    void read(KeyListRequest request, Consumer<KeyPage> use);
+  }
+
   private KeyListResponse() {}
+
+  /** Responds with one page, or with the count of all. */
+  static void respond(Exchange exchange, KeyListRequest request, Pages pages, Store store) {
+    if (!exchange.loop().inEventLoop()) {
+      // A wait for min_version ends on the node's loop, which must not scan for all who waited.
+      exchange.loop().execute(() -> respond(exchange, request, pages, store));
+    } else if (request.count()) {
+      new KeyCount(exchange, pages).add(request);
+    } else {
+      pages.read(request, page -> exchange.respond(of(page, request, store)));
+    }
+  }
 
   /**
    * Reads the page and passes it to {@code respond}. If concurrent writes defeat the optimistic
@@ -46,7 +64,7 @@ final class KeyListResponse {
     }
   }
 
-  static Response of(KeyPage page, KeyListRequest request, Store store) {
+  private static Response of(KeyPage page, KeyListRequest request, Store store) {
     if (request.values()) {
       return ValuePageEncoder.response(page, store);
     }
@@ -54,7 +72,7 @@ final class KeyListResponse {
         JsonText.object(
             json -> {
               json.writeArrayFieldStart("keys");
-              for (KeyPage.Item item : page.items()) {
+              for (KeyPage.Item item : page.ungrouped()) {
                 json.writeStartObject();
                 json.writeStringField("key", item.key().toString());
                 if (request.metadata()) {
@@ -69,12 +87,19 @@ final class KeyListResponse {
                 json.writeEndObject();
               }
               json.writeEndArray();
-              writePosition(json, page);
+              writeEnd(json, page);
             }));
   }
 
-  /** Writes the fields from which the next page and a watch continue. */
-  static void writePosition(JsonGenerator json, KeyPage page) throws IOException {
+  /** Writes the fields after the keys: the groups, and where the next page and a watch continue. */
+  static void writeEnd(JsonGenerator json, KeyPage page) throws IOException {
+    if (page.range().hasDelimiter()) {
+      json.writeArrayFieldStart("prefixes");
+      for (Key group : page.groups()) {
+        json.writeString(group.toString());
+      }
+      json.writeEndArray();
+    }
     Key next = page.next();
     json.writeStringField("next", next == null ? null : next.toString());
     json.writeStringField("revision", page.revision().toString());

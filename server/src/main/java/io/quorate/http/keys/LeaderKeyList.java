@@ -28,21 +28,26 @@ public final class LeaderKeyList implements Action {
   public void handle(Exchange exchange) {
     ValidationErrors errors = new ValidationErrors();
     KeyListRequest read = KeyListRequest.of(exchange.query(), Consistency.CONFIRMED, errors);
+    MinVersion minVersion = MinVersion.ofListing(exchange.query(), leader.defaultTimeoutNanos(), errors);
     if (errors.any()) {
       exchange.refuse(errors);
-    } else {
-      read(
-          exchange,
-          leader,
-          read,
-          page -> exchange.respond(KeyListResponse.of(page, read, leader.store())));
+      return;
     }
+    Runnable respond =
+        () -> KeyListResponse.respond(exchange, read, new Pages(exchange, leader), leader.store());
+    whenServing(
+        exchange,
+        leader,
+        () -> minVersion.whenReached(exchange, leader, read.range().heapBytes(), respond));
   }
 
   /** Passes the page to {@code use}, unless this node cannot serve it and refuses the request. */
   static void read(
       Exchange exchange, LeaderReplica leader, KeyListRequest read, Consumer<KeyPage> use) {
-    Listing listing = new Listing(exchange, leader, read, use);
+    whenServing(exchange, leader, () -> new Pages(exchange, leader).read(read, use));
+  }
+
+  private static void whenServing(Exchange exchange, LeaderReplica leader, Runnable listing) {
     if (leader.isBetweenLeaders()) {
       LeaderRead.whenServing(exchange, leader, 0, listing);
     } else {
@@ -50,24 +55,35 @@ public final class LeaderKeyList implements Action {
     }
   }
 
-  /** The attempts to read one page. The checks are those of {@link LeaderRead}. */
-  private static final class Listing implements Runnable {
+  /** The pages of one request. */
+  private static final class Pages implements KeyListResponse.Pages {
     private final Exchange exchange;
     private final LeaderReplica leader;
+
+    /** The request does not wait for values that expire after this cluster time. */
+    private long cutoffMillis = LeaderRead.NO_CUTOFF;
+
+    Pages(Exchange exchange, LeaderReplica leader) {
+      this.exchange = exchange;
+      this.leader = leader;
+    }
+
+    @Override
+    public void read(KeyListRequest request, Consumer<KeyPage> use) {
+      new Listing(request, use).run();
+    }
+
+  /** The attempts to read one page. The checks are those of {@link LeaderRead}. */
+  private final class Listing implements Runnable {
     private final KeyListRequest read;
     private final Consumer<KeyPage> use;
-
-    /** The listing does not wait for values that expire after this cluster time. */
-    private long cutoffMillis = LeaderRead.NO_CUTOFF;
 
     /**
      * Where the previous attempt ended, so that deletes draw no more expired values into the page.
      */
     private @Nullable Key last;
 
-    Listing(Exchange exchange, LeaderReplica leader, KeyListRequest read, Consumer<KeyPage> use) {
-      this.exchange = exchange;
-      this.leader = leader;
+    Listing(KeyListRequest read, Consumer<KeyPage> use) {
       this.read = read;
       this.use = use;
     }
@@ -109,4 +125,5 @@ public final class LeaderKeyList implements Action {
       }
     }
   }
+}
 }

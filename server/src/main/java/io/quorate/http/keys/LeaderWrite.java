@@ -73,8 +73,8 @@ public final class LeaderWrite implements Action {
     WriteResponder.ResponseFormat keyFormat = formatOf(head);
     if (renewal && condition.match() == null) {
       keyFormat =
-          condition.noneMatch() == null ? WriteResponses.absentIsNotFound(keyFormat) : keyFormat;
-      condition = new Condition(EntityTags.ANY, condition.noneMatch());
+          condition.isNone() ? WriteResponses.absentIsNotFound(keyFormat) : keyFormat;
+      condition = new Condition(EntityTags.ANY, condition.noneMatch(), condition.value());
     }
     Change change =
         new Change(

@@ -1,5 +1,9 @@
 package io.quorate.http.keys;
 
+import java.util.Optional;
+import io.quorate.http.text.Query;
+import io.quorate.http.text.Parameters;
+import io.quorate.http.text.ValidationErrors;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.core.data.Revision;
 import io.quorate.core.response.VersionWaitOutcome;
@@ -10,26 +14,45 @@ import io.quorate.http.exchange.RequestOutcome;
 import io.quorate.replication.api.Replica;
 import java.util.concurrent.CompletableFuture;
 
-/** Delays a read until this node has reached its {@code min_version}. */
-final class MinVersion {
+/**
+ * Delays a read or a listing until this node has reached its {@code min_version}.
+ *
+ * @param minimum empty if the request has none
+ * @param timeoutNanos how long to wait for that revision
+ */
+record MinVersion(Optional<Revision> minimum, long timeoutNanos) {
 
-  private MinVersion() {}
+  static final MinVersion NONE = new MinVersion(Optional.empty(), 0);
+
+  private static final String NAME = "min_version";
+
+  static MinVersion of(Query query, long defaultTimeoutNanos, ValidationErrors errors) {
+    long timeoutNanos = Parameters.timeoutNanos(query, defaultTimeoutNanos, errors);
+    return new MinVersion(Parameters.revision(query, NAME, errors), timeoutNanos);
+  }
+
+  /** A listing without {@code min_version} accepts any {@code timeout}. */
+  static MinVersion ofListing(Query query, long defaultTimeoutNanos, ValidationErrors errors) {
+    return query.has(NAME) ? of(query, defaultTimeoutNanos, errors) : NONE;
+  }
 
   /**
    * Runs the read once this node has reached {@code min_version}, or immediately if none is given.
+   *
+   * @param parsedBytes the heap that {@code reading} retains beyond the exchange
    */
-  static void whenReached(Exchange exchange, Replica replica, ReadRequest read, Runnable reading) {
-    if (read.minVersion().isEmpty()) {
+  void whenReached(Exchange exchange, Replica replica, long parsedBytes, Runnable reading) {
+    if (minimum.isEmpty()) {
       reading.run();
       return;
     }
-    Revision revision = read.minVersion().get();
+    Revision revision = minimum.get();
     long now = System.nanoTime();
-    long remainingNanos = Math.max(0, read.timeoutNanos() - (now - exchange.startNanos(now)));
+    long remainingNanos = Math.max(0, timeoutNanos - (now - exchange.startNanos(now)));
     CompletableFuture<VersionWaitOutcome> awaited =
         replica
             .node()
-            .awaitVersion(revision, remainingNanos, exchange.heapBytes() + read.heapBytes());
+            .awaitVersion(revision, remainingNanos, exchange.heapBytes() + parsedBytes);
     exchange.whenDropped(() -> awaited.cancel(false));
     AsyncResponse.then(
         exchange,

@@ -1,5 +1,6 @@
 package io.quorate.http.keys;
 
+import io.quorate.core.store.KeyRange;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.MutationCodec;
@@ -79,7 +80,7 @@ public final class PrefixDelete implements Action {
     }
     var read =
         new KeyListRequest(
-            prefix, after, BatchParser.MAX_ITEMS, false, false, Consistency.CONFIRMED);
+            new KeyRange(prefix, after), BatchParser.MAX_ITEMS, false, false, false, Consistency.CONFIRMED);
     LeaderKeyList.read(
         exchange,
         leader,
@@ -112,12 +113,12 @@ public final class PrefixDelete implements Action {
       @Nullable Key next) {
 
     var idempotency =
-        IdempotencyKey.withDigest(options.idempotencyKey(), read.prefix(), read.after());
+        IdempotencyKey.withDigest(options.idempotencyKey(), read.range().prefix(), read.range().after());
     if (found.isEmpty() && idempotency == null) {
       exchange.respond(Response.json(nothingDeleted(next)));
       return;
     }
-    List<Key> keys = found.isEmpty() ? List.of(encodeEmptyPage(read.prefix(), next)) : found;
+    List<Key> keys = found.isEmpty() ? List.of(encodeEmptyPage(read.range().prefix(), next)) : found;
     List<Change> changes =
         keys.stream().map(key -> new Change(key, null, Condition.NONE, 0)).toList();
     long now = exchange.startNanos(System.nanoTime());
@@ -199,7 +200,7 @@ public final class PrefixDelete implements Action {
         List<Key> found,
         @Nullable Key next,
         long startNanos) {
-      this.prefix = read.prefix();
+      this.prefix = read.range().prefix();
       this.retryWithHalf =
           found.size() < 2
               ? null

@@ -10,18 +10,8 @@ import io.quorate.http.text.Query;
 import io.quorate.http.text.ValidationErrors;
 import java.util.Optional;
 
-/**
- * The parameters of a key read.
- *
- * @param minVersion the revision that the node must reach before it responds
- * @param timeoutNanos how long to wait for that revision
- */
-record ReadRequest(
-    Key key,
-    Consistency consistency,
-    Condition condition,
-    Optional<Revision> minVersion,
-    long timeoutNanos) {
+/** The parameters of a key read. */
+record ReadRequest(Key key, Consistency consistency, Condition condition, MinVersion minVersion) {
 
   /**
    * @param defaultConsistency used if the request specifies no consistency
@@ -36,12 +26,10 @@ record ReadRequest(
     Condition condition = Conditions.of(exchange, errors);
     Query query = exchange.query();
     if (query.isEmpty()) {
-      return new ReadRequest(key, defaultConsistency, condition, Optional.empty(), 0);
+      return new ReadRequest(key, defaultConsistency, condition, MinVersion.NONE);
     }
     Consistency consistency = Parameters.consistency(query, defaultConsistency, errors);
-    long timeoutNanos = Parameters.timeoutNanos(query, defaultTimeoutNanos, errors);
-    Optional<Revision> minVersion = Parameters.revision(query, "min_version", errors);
-    return new ReadRequest(key, consistency, condition, minVersion, timeoutNanos);
+    return new ReadRequest(key, consistency, condition, MinVersion.of(query, defaultTimeoutNanos, errors));
   }
 
   /** The heap of the parts whose size the client chooses. */

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 /**
  * Refuses a write that has a condition which its route does not evaluate: a misspelled one, one of
  * another store, or any on a route without conditions. Such a write would be applied
- * unconditionally.
+ * unconditionally. The same pass over the query finds {@link NarrowingParameters}.
  */
 public final class UnsupportedConditions {
 
@@ -64,18 +64,19 @@ public final class UnsupportedConditions {
 
   /** Refuses every condition in the query or the headers. */
   static void refuseAll(Exchange exchange, String remedy, ValidationErrors errors) {
-    checkQuery(exchange.query(), IgnoredParameters.BATCH, remedy, errors);
+    checkQuery(exchange, IgnoredParameters.BATCH, remedy, errors);
     checkHeaders(exchange, false, remedy, errors);
   }
 
   /** Refuses the conditions that {@link Conditions} does not parse. */
   static void refuseOthers(Exchange exchange, ValidationErrors errors) {
-    checkQuery(exchange.query(), IgnoredParameters.WRITE, KEY_REMEDY, errors);
+    checkQuery(exchange, IgnoredParameters.WRITE, KEY_REMEDY, errors);
     checkHeaders(exchange, true, KEY_REMEDY, errors);
   }
 
   private static void checkQuery(
-      Query query, List<String> accepted, String remedy, ValidationErrors errors) {
+      Exchange exchange, List<String> accepted, String remedy, ValidationErrors errors) {
+    Query query = exchange.query();
     for (String encoded : query.namesExcept(accepted)) {
       String name = PercentEncoding.text(encoded);
       boolean unconditional =
@@ -83,6 +84,7 @@ public final class UnsupportedConditions {
       if (!unconditional && PARAMETER.matcher(name).matches()) {
         refuse(name, remedy, errors);
       }
+      NarrowingParameters.check(exchange, name, errors);
     }
   }
 

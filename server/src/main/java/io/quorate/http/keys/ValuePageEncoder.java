@@ -1,5 +1,6 @@
 package io.quorate.http.keys;
 
+import java.util.List;
 import io.quorate.core.store.KeyPage;
 import io.quorate.core.store.Store;
 import io.quorate.http.exchange.Response;
@@ -22,6 +23,7 @@ final class ValuePageEncoder implements Iterator<byte[]> {
   private static final long ITEM_OVERHEAD_BYTES = 100;
 
   private final KeyPage page;
+  private final List<KeyPage.Item> items;
   private final Store store;
   private int nextItem;
 
@@ -32,11 +34,12 @@ final class ValuePageEncoder implements Iterator<byte[]> {
 
   private ValuePageEncoder(KeyPage page, Store store) {
     this.page = page;
+    this.items = page.ungrouped();
     this.store = store;
   }
 
   static Response response(KeyPage page, Store store) {
-    KeyPage limited = page.limitedTo(MAX_VALUE_BYTES, item -> value(item).length);
+    KeyPage limited = page.limitedTo(MAX_VALUE_BYTES, item -> page.range().groupOf(item.key()) == null ? value(item).length : 0);
     // The page has its own copies of all keys and small values.
     long retainedBytes =
         limited.items().stream()
@@ -67,11 +70,11 @@ final class ValuePageEncoder implements Iterator<byte[]> {
     if (nextItem == 0) {
       piece.writeBytes("{\"keys\":[".getBytes(StandardCharsets.US_ASCII));
     }
-    while (nextItem < page.items().size() && piece.size() < KeyResponses.PIECE_BYTES) {
+    while (nextItem < items.size() && piece.size() < KeyResponses.PIECE_BYTES) {
       if (nextItem > 0) {
         piece.write(',');
       }
-      KeyPage.Item item = page.items().get(nextItem++);
+      KeyPage.Item item = items.get(nextItem++);
       byte[] value = value(item);
       if (value.length > KeyResponses.MAX_UNSTREAMED_BYTES) {
         large = KeyResponses.largeJson(item.key(), item.entry(), value, store);
@@ -79,10 +82,10 @@ final class ValuePageEncoder implements Iterator<byte[]> {
       }
       piece.writeBytes(KeyResponses.json(item.key(), item.entry(), value, store));
     }
-    ended = nextItem == page.items().size();
+    ended = nextItem == items.size();
     if (ended) {
       piece.write(']');
-      piece.writeBytes(JsonText.objectSuffix(json -> KeyListResponse.writePosition(json, page)));
+      piece.writeBytes(JsonText.objectSuffix(json -> KeyListResponse.writeEnd(json, page)));
     }
     return piece.toByteArray();
   }

@@ -1,5 +1,6 @@
 package io.quorate.http.text;
 
+import org.jspecify.annotations.Nullable;
 import io.quorate.command.Durations;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
@@ -143,6 +144,11 @@ public final class Parameters {
     return lifetimeMillis("grace", text, "", errors);
   }
 
+  /** The milliseconds in the text of a {@code ttl_if_new}. */
+  public static long ttlIfNewMillis(String text, ValidationErrors errors) {
+    return lifetimeMillis("ttl_if_new", text, "", errors);
+  }
+
   private static long lifetimeMillis(
       String name, String text, String alternatives, ValidationErrors errors) {
     long millis = Durations.millis(text);
@@ -234,6 +240,19 @@ public final class Parameters {
             + name
             + " takes up to 512 bytes of UTF-8",
         PercentEncoding.NO_KEY);
+  }
+
+  /** Parses a parameter that may have any bytes, or none. Returns null if it is omitted. */
+  public static byte @Nullable [] bytes(Query query, String name, ValidationErrors errors) {
+    if (!query.has(name)) {
+      return null;
+    }
+    String encoded = query.encodedOnce(name, errors);
+    byte[] bytes = PercentEncoding.decode(encoded);
+    if (bytes == null) {
+      errors.invalid(name, encoded, "percent-encoded bytes: each % needs two hexadecimal digits");
+    }
+    return bytes;
   }
 
   /** Parses an unsigned decimal number. Returns -1 for other text and for too many digits. */

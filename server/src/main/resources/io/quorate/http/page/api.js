@@ -28,6 +28,8 @@ export async function readNewest(path, parameters) {
   return confirmed.status >= 500 ? { ...(await read('local')), local: true } : confirmed;
 }
 
+/** Apache httpd refuses an encoded slash, so slashes are encoded only where a browser or proxy would change the path. */
 export function keyPath(key) {
-  return `v1/kv/${encodeURIComponent(key)}`;
+  const encoded = encodeURIComponent(key);
+  return `v1/kv/${/^\/|\/\/|(^|\/)\.\.?(\/|$)/.test(key) ? encoded : encoded.replaceAll('%2F', '/')}`;
 }

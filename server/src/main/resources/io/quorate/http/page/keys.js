@@ -1,4 +1,4 @@
-// Lists and watches keys, below the editor of one key.
+// Lists keys one folder at a time and watches them, below the editor of one key.
 
 import { readNewest } from './api.js';
 import { button, element, inBytes } from './dom.js';
@@ -17,11 +17,13 @@ export class Keys {
     this.note = element('p', { class: 'feedback quiet' });
     this.more = button('More', () => this.list(this.after));
     this.more.hidden = true;
+    this.up = button('Up', () => this.openFolder(this.prefix.value.replace(/[^/]*\/?$/, '')));
+    this.up.hidden = true;
     this.watched = element('ul', { 'aria-label': 'Confirmed writes' });
     this.watching = element('input', { type: 'checkbox', onchange: () => this.watch() });
     const head = element('tr', {}, ...['key', 'size', 'expires', 'revision'].map(text => element('th', { scope: 'col' }, text)));
     container.append(
-      element('div', { class: 'row' }, element('div', { class: 'wide' }, this.prefix), button('List', () => this.list())),
+      element('div', { class: 'row' }, element('div', { class: 'wide' }, this.prefix), this.up, button('List', () => this.list())),
       element('div', { class: 'keys' }, element('table', {}, element('thead', {}, head), this.rows)),
       this.note,
       this.more,
@@ -32,11 +34,13 @@ export class Keys {
   /** Lists the first page of keys, or adds the page after the given key. */
   async list(after = '', limit = PAGE_KEYS) {
     this.more.disabled = true;
-    const listing = (this.listing = readNewest('v1/kv', { prefix: this.prefix.value, after, limit, metadata: true }));
+    const listing = (this.listing = readNewest('v1/kv', { prefix: this.prefix.value, after, limit, delimiter: '/', metadata: true }));
     const { ok, json, problem, local } = await listing;
     if (listing !== this.listing) return; // a later request has replaced this one
     if (!after) this.rows.replaceChildren();
-    if (ok) this.rows.append(...json.keys.map(entry => this.row(entry)));
+    // A leader of release 1.1 or earlier ignores the delimiter, and lists all keys.
+    if (ok) this.rows.append(...(json.prefixes ?? []).map(folder => this.folderRow(folder)), ...json.keys.map(entry => this.row(entry)));
+    this.up.hidden = !this.prefix.value.includes('/');
     this.after = ok ? json.next : after;
     this.more.hidden = !this.after;
     this.more.disabled = false;
@@ -47,6 +51,16 @@ export class Keys {
   /** Lists again without dropping the pages that the user has added. */
   refresh() {
     this.list('', Math.min(MAX_PAGE_KEYS, Math.max(PAGE_KEYS, this.rows.children.length + 1)));
+  }
+
+  openFolder(folder) {
+    this.prefix.value = folder;
+    this.list();
+  }
+
+  folderRow(folder) {
+    const open = button(folder, () => this.openFolder(folder), 'key');
+    return element('tr', {}, element('td', {}, open), element('td', { class: 'quiet', colspan: 3 }, 'folder'));
   }
 
   row(entry) {

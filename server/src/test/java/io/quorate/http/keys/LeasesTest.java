@@ -2,6 +2,7 @@ package io.quorate.http.keys;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.store.KeyRange;
 import io.quorate.core.data.Key;
 import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Condition;
@@ -62,7 +63,7 @@ final class LeasesTest {
   }
 
   private List<String> keys() {
-    return KeyPage.of(leader.store(), Key.of(""), Key.of(""), 1_000, KeyPage.Visibility.CONFIRMED)
+    return KeyPage.of(leader.store(), new KeyRange(Key.of(""), Key.of("")), 1_000, KeyPage.Visibility.CONFIRMED)
         .items()
         .stream()
         .map(item -> item.key().toString())

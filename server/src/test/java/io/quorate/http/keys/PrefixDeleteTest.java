@@ -36,6 +36,30 @@ final class PrefixDeleteTest {
     assertThat(leader.lastVersion()).isEqualTo(6);
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "/v1/kv?prefix=a&limit=2", "/v1/kv?prefix=a&LIMIT=", "/v1/kv?prefix=a&end=a2", "/v1/kv?prefix=a&reverse=true",
+        "/v1/kv?prefix=a&delimiter=/", "/v1/kv?prefix=a&count=true", "/v1/kv?prefix=a&min_version=1.1",
+        "/v1/kv?prefix=a&max-keys=1", "/v1/kv?prefix=a&recursive=false", "/v1/kv?prefix=a&if_value=v",
+        "/v1/kv?prefix=a&dry_run=true", "/v1/kv/a1?dryRun=All", "/v1/kv/a1?dry-run", "/v1/kv/a1?older_than=1h"
+      })
+  void parameterThatWouldNarrowADeleteIsRefused(String target) {
+    put("a1");
+    wire.call("DELETE", target).assertNotApplied(400);
+    assertThat(leader.lastVersion()).isOne();
+  }
+
+  @Test
+  void noWriteIgnoresATrialButOtherUnknownParametersAreIgnored() {
+    wire.put("/v1/kv/a1?dry_run=true", "v").assertNotApplied(400);
+    wire.callWithBody("POST", "/v1/batch?dry_run=1", "[{\"op\":\"delete\",\"key\":\"a\"}]")
+        .assertNotApplied(400);
+    wire.call("POST", "/v1/members?remove=f1&dry_run=true").assertNotApplied(400);
+    put("a1?dry_run=false&limit=1");
+    assertThat(delete("prefix=a&trace=7&recurse").text()).startsWith("{\"deleted\":1,");
+  }
+
   @Test
   void continuesAfterAThousandKeys() {
     IntStream.range(1000, 2001).forEach(number -> put("k" + number));
