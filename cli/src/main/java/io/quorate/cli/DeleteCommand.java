@@ -26,10 +26,17 @@ final class DeleteCommand extends WriteCommand {
       description = "only if the key has this revision")
   private @Nullable Revision match;
 
+  @Option(names = "--if-value", paramLabel = "TEXT", description = "only if the key has this value")
+  private @Nullable String expected;
+
   @Override
   protected int run(QuorateClient client, Terminal terminal) throws CommandException, IOException {
+    if (expected != null && (prefix || match != null)) {
+      throw CommandException.badUsage(
+          "--if-value excludes --if-match and --prefix; give one of them");
+    }
     if (!prefix) {
-      Operation delete = Operation.delete(key);
+      Operation delete = expected == null ? Operation.delete(key) : Operation.delete(key).ifValue(expected);
       return print(
           terminal,
           key,

@@ -1,5 +1,10 @@
 package io.quorate.cli;
 
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import io.quorate.client.Operation;
+import io.quorate.command.Durations;
+import java.util.List;
 import io.quorate.client.QuorateClient;
 import io.quorate.command.CommandException;
 import io.quorate.command.ExitStatus;
@@ -22,11 +27,17 @@ final class IncrCommand extends WriteCommand {
       description = "may be negative (default: 1)")
   private long amount = 1;
 
+  @Option(
+      names = "--ttl-if-new",
+      paramLabel = "TIME",
+      description = "if the key does not exist, delete the new counter after this time")
+  private @Nullable String ttlIfNew;
+
   @Override
   protected int run(QuorateClient client, Terminal terminal) throws CommandException, IOException {
     long sum;
     try {
-      sum = client.increment(key, amount, quorum.get());
+      sum = add(client);
     } catch (NumberFormatException | ArithmeticException notAnInteger) {
       throw new CommandException(
           ExitStatus.FAILED,
@@ -42,5 +53,13 @@ final class IncrCommand extends WriteCommand {
           out.writeNumberField("value", sum);
         });
     return ExitStatus.OK;
+  }
+
+  private long add(QuorateClient client) throws CommandException {
+    if (ttlIfNew == null) {
+      return client.increment(key, amount, quorum.get());
+    }
+    Operation add = Operation.add(key, amount).ttlIfNew(Durations.parse(ttlIfNew));
+    return client.execute(List.of(add), quorum.get()).sum(0);
   }
 }

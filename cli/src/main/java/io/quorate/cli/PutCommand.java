@@ -54,11 +54,18 @@ final class PutCommand extends WriteCommand {
   @Option(names = "--if-absent", description = "only if the key does not exist")
   private boolean absent;
 
+  @Option(names = "--if-value", paramLabel = "TEXT", description = "only if the key has this value")
+  private @Nullable String expected;
+
   @Override
   protected int run(QuorateClient client, Terminal terminal) throws CommandException, IOException {
     if (match != null && absent) {
       throw CommandException.badUsage(
           "--if-match and --if-absent exclude each other; give one of them");
+    }
+    if (expected != null && (match != null || absent)) {
+      throw CommandException.badUsage(
+          "--if-value excludes --if-match and --if-absent; give one of them");
     }
     if (lease != null && (ttl != null || lease.isEmpty())) {
       throw CommandException.badUsage(
@@ -82,6 +89,9 @@ final class PutCommand extends WriteCommand {
     }
     if (match != null) {
       put = put.ifMatch(match);
+    }
+    if (expected != null) {
+      put = put.ifValue(expected);
     }
     return print(terminal, key, client.write(absent ? put.ifAbsent() : put, quorum.get()));
   }

@@ -94,7 +94,15 @@ public final class AsyncClient {
   }
 
   public CompletableFuture<Page> page(String prefix, String after, int limit, boolean values) {
-    return dispatcher.submit(() -> calls.page(prefix, after, limit, values));
+    return dispatcher.submit(() -> Listing.pageCall(calls, prefix, after, limit, values));
+  }
+
+  public CompletableFuture<ListingPage> page(Listing listing) {
+    return dispatcher.submit(() -> listing.pageCall(calls));
+  }
+
+  public CompletableFuture<Long> count(Listing listing) {
+    return dispatcher.submit(() -> listing.countCall(calls));
   }
 
   public CompletableFuture<Optional<WriteStatus>> lookUp(Revision write) {

@@ -18,37 +18,38 @@ import org.jspecify.annotations.Nullable;
 public final class Operation {
   final Item item;
 
-  private Operation(
-      Item.Kind kind, String key, byte[] value, String ttl, String match, boolean absent) {
-    this(kind, key, value, ttl, "", match, absent, "", null);
+  private Operation(Item item) {
+    this.item = item;
   }
 
-  private Operation(
-      Item.Kind kind,
-      String key,
-      byte[] value,
-      String ttl,
-      String grace,
-      String match,
-      boolean absent,
-      String lease,
-      @Nullable BooleanSupplier leaseEnded) {
-    this.item = new Item(kind, key, value, ttl, grace, match, absent, lease, leaseEnded);
+  private Operation(Item.Kind kind, String key, byte[] value, String match) {
+    this(new Item(kind, key, value, "", "", match, false, "", null, null, ""));
+  }
+
+  private Operation withLifetime(
+      String ttl, String grace, String ttlIfNew, String lease, @Nullable BooleanSupplier ended) {
+    return new Operation(
+        new Item(item.kind(), item.key(), item.value(), ttl, grace, item.match(), item.absent(), lease, ended, item.expected(), ttlIfNew));
+  }
+
+  private Operation withCondition(String match, boolean absent, byte @Nullable [] expected) {
+    return new Operation(
+        new Item(item.kind(), item.key(), item.value(), item.ttl(), item.grace(), match, absent, item.lease(), item.leaseEnded(), expected, item.ttlIfNew()));
   }
 
   /** Stores a copy of the value. */
   public static Operation put(String key, byte[] value) {
-    return new Operation(Item.Kind.PUT, key, value.clone(), "", "", false);
+    return new Operation(Item.Kind.PUT, key, value.clone(), "");
   }
 
   /** Stores the text as UTF-8. */
   public static Operation put(String key, String value) {
-    return new Operation(Item.Kind.PUT, key, value.getBytes(StandardCharsets.UTF_8), "", "", false);
+    return new Operation(Item.Kind.PUT, key, value.getBytes(StandardCharsets.UTF_8), "");
   }
 
   /** Succeeds whether or not the key exists. */
   public static Operation delete(String key) {
-    return new Operation(Item.Kind.DELETE, key, new byte[0], "", "", false);
+    return new Operation(Item.Kind.DELETE, key, new byte[0], "");
   }
 
   /**
@@ -56,7 +57,7 @@ public final class Operation {
    * no value. Not for batches.
    */
   public static Operation renew(String key, Duration ttl) {
-    return new Operation(Item.Kind.PATCH, key, new byte[0], "", Item.ANY, false).ttl(ttl);
+    return new Operation(Item.Kind.PATCH, key, new byte[0], Item.ANY).ttl(ttl);
   }
 
   /**
@@ -67,36 +68,24 @@ public final class Operation {
     return new Operation(
         Item.Kind.ADD,
         key,
-        Long.toString(amount).getBytes(StandardCharsets.US_ASCII),
-        "",
-        "",
-        false);
+        Long.toString(amount).getBytes(StandardCharsets.US_ASCII), "");
   }
 
   /**
    * A condition of a batch, without a write: that the key exists, unless given another condition.
    */
   public static Operation check(String key) {
-    return new Operation(Item.Kind.CHECK, key, new byte[0], "", Item.ANY, false);
+    return new Operation(Item.Kind.CHECK, key, new byte[0], Item.ANY);
   }
 
   /** Reads a key as it is before the batch, see {@link BatchResult#value}. */
   public static Operation get(String key) {
-    return new Operation(Item.Kind.GET, key, new byte[0], "", "", false);
+    return new Operation(Item.Kind.GET, key, new byte[0], "");
   }
 
   /** The value is deleted after this time. */
   public Operation ttl(Duration time) {
-    return new Operation(
-        item.kind(),
-        item.key(),
-        item.value(),
-        format("a time to live", time),
-        item.grace(),
-        item.match(),
-        item.absent(),
-        "",
-        null);
+    return withLifetime(format("a time to live", time), item.grace(), "", "", null);
   }
 
   /**
@@ -109,16 +98,19 @@ public final class Operation {
     if (item.ttl().isEmpty() || item.ttl().equals("keep")) {
       throw new IllegalArgumentException("a grace period extends a time to live; call ttl first");
     }
-    return new Operation(
-        item.kind(),
-        item.key(),
-        item.value(),
-        item.ttl(),
-        format("a grace period", time),
-        item.match(),
-        item.absent(),
-        "",
-        null);
+    return withLifetime(item.ttl(), format("a grace period", time), "", "", null);
+  }
+
+  /**
+   * For an add: a counter that the add creates is deleted after this time, and an existing one keeps
+   * its time to live. Replaces a time to live or lease, and is replaced by one. The write fails with
+   * a {@link RejectedException} if the leader is of release 1.1 or earlier.
+   */
+  public Operation ttlIfNew(Duration time) {
+    if (item.kind() != Item.Kind.ADD) {
+      throw new IllegalArgumentException("only an add takes ttlIfNew; use ttl");
+    }
+    return withLifetime("", "", format("a time to live", time), "", null);
   }
 
   private static String format(String subject, Duration time) {
@@ -133,8 +125,7 @@ public final class Operation {
 
   /** The value has the expiry and grace period of the current one, or belongs to the same lease. */
   public Operation keepTtl() {
-    return new Operation(
-        item.kind(), item.key(), item.value(), "keep", item.match(), item.absent());
+    return withLifetime("keep", "", "", "", null);
   }
 
   /**
@@ -158,58 +149,39 @@ public final class Operation {
       throw new IllegalArgumentException(
           "only a put or an add takes a lease, whose key is not empty");
     }
-    return new Operation(
-        item.kind(),
-        item.key(),
-        item.value(),
-        "",
-        "",
-        item.match(),
-        item.absent(),
-        leaseKey,
-        ended);
+    return withLifetime("", "", "", leaseKey, ended);
   }
 
   /**
-   * Applies only if the key has this revision. Replaces any other condition, as do the next two.
+   * Applies only if the key has this revision. Replaces any other condition, as do the other methods that begin with {@code if}.
    */
   public Operation ifMatch(Revision revision) {
-    return new Operation(
-        item.kind(),
-        item.key(),
-        item.value(),
-        item.ttl(),
-        item.grace(),
-        revision.toString(),
-        false,
-        item.lease(),
-        item.leaseEnded());
+    return withCondition(revision.toString(), false, null);
   }
 
   public Operation ifPresent() {
-    return new Operation(
-        item.kind(),
-        item.key(),
-        item.value(),
-        item.ttl(),
-        item.grace(),
-        Item.ANY,
-        false,
-        item.lease(),
-        item.leaseEnded());
+    return withCondition(Item.ANY, false, null);
   }
 
   public Operation ifAbsent() {
-    return new Operation(
-        item.kind(),
-        item.key(),
-        item.value(),
-        item.ttl(),
-        item.grace(),
-        "",
-        true,
-        item.lease(),
-        item.leaseEnded());
+    return withCondition("", true, null);
+  }
+
+  /** Applies only if the key has this text, as UTF-8. See {@link #ifValue(byte[])}. */
+  public Operation ifValue(String expected) {
+    return ifValue(expected.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /**
+   * Applies only if the key has exactly this value. Not for a renewal. The write fails with a {@link
+   * RejectedException} if the leader is of release 1.1 or earlier.
+   */
+  public Operation ifValue(byte[] expected) {
+    if (item.kind() == Item.Kind.PATCH) {
+      throw new IllegalArgumentException(
+          "a renewal takes no ifValue; put the same value with a new ttl instead");
+    }
+    return withCondition("", false, expected.clone());
   }
 
   /** What a read finds after this put or delete. */
@@ -222,16 +194,6 @@ public final class Operation {
   /** One write with the effect of an earlier one followed by this one. */
   Operation replacing(Operation earlier) {
     return item.ttl().equals("keep")
-        ? new Operation(
-            item.kind(),
-            item.key(),
-            item.value(),
-            earlier.item.ttl(),
-            earlier.item.grace(),
-            item.match(),
-            item.absent(),
-            earlier.item.lease(),
-            earlier.item.leaseEnded())
-        : this;
+        ? withLifetime(earlier.item.ttl(), earlier.item.grace(), "", earlier.item.lease(), earlier.item.leaseEnded()) : this;
   }
 }

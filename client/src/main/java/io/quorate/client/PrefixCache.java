@@ -1,5 +1,6 @@
 package io.quorate.client;
 
+import java.util.function.Consumer;
 import io.quorate.client.call.Calls;
 import io.quorate.client.call.PagingIterator;
 import io.quorate.client.watch.WatchFilter;
@@ -23,19 +24,22 @@ import java.util.function.Function;
 public final class PrefixCache implements AutoCloseable {
   /** The entries, without the watch that feeds them. */
   private static final class Entries {
-    private final Function<String, Page> pageAfter;
+    private final QuorateClient client;
+    private final Listing listing;
     private Map<String, KeyValue> byKey = new HashMap<>();
 
-    Entries(Function<String, Page> pageAfter) {
-      this.pageAfter = pageAfter;
+    Entries(QuorateClient client, Listing listing) {
+      this.client = client;
+      this.listing = listing;
     }
 
     /** Replaces all entries, and returns the revision after which to watch. */
     Revision load() {
-      Page first = pageAfter.apply("");
+      ListingPage first = client.page(listing);
       Map<String, KeyValue> loaded = new HashMap<>();
-      new PagingIterator(after -> after.isEmpty() ? first : pageAfter.apply(after))
-          .forEachRemaining(entry -> loaded.put(entry.key(), entry));
+      Consumer<KeyValue> keep = entry -> loaded.put(entry.key(), entry);
+      first.entries().forEach(keep);
+      first.next().ifPresent(rest -> client.list(rest).forEach(keep));
       synchronized (this) {
         byKey = loaded;
       }
@@ -70,7 +74,7 @@ public final class PrefixCache implements AutoCloseable {
   private final Watch watch;
 
   PrefixCache(QuorateClient client, Watches watches, String prefix) {
-    entries = new Entries(after -> client.page(prefix, after, Calls.MAX_PAGE, true));
+    entries = new Entries(client, Listing.of(prefix));
     watch = watches.loadAndOpen(WatchFilter.prefix(prefix), entries::load, entries::apply);
   }
 

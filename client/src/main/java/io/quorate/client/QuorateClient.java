@@ -295,12 +295,17 @@ public final class QuorateClient implements AutoCloseable {
    * fetched as they are needed, and show different moments.
    */
   public Iterable<KeyValue> list(String prefix) {
-    return () -> new PagingIterator(after -> page(prefix, after, Calls.MAX_PAGE, true));
+    return list(Listing.of(prefix));
   }
 
-  /** As {@link #list}, with empty values. */
+  /** As {@link #list(String)}, for a range. For the prefixes of a delimiter, use {@link #page(Listing)}. */
+  public Iterable<KeyValue> list(Listing listing) {
+    return () -> new PagingIterator(listing, this::page);
+  }
+
+  /** As {@link #list(String)}, with empty values. */
   public Iterable<KeyValue> listKeys(String prefix) {
-    return () -> new PagingIterator(after -> page(prefix, after, Calls.MAX_PAGE, false));
+    return list(Listing.of(prefix).keysOnly());
   }
 
   /**
@@ -310,7 +315,20 @@ public final class QuorateClient implements AutoCloseable {
    * @param limit 1 or more; a page has at most 1,000 keys
    */
   public Page page(String prefix, String after, int limit, boolean values) {
-    return dispatcher.run(calls.page(prefix, after, limit, values));
+    return dispatcher.run(Listing.pageCall(calls, prefix, after, limit, values));
+  }
+
+  /** The first page of a confirmed listing, with at most 1,000 keys and prefixes. */
+  public ListingPage page(Listing listing) {
+    return dispatcher.run(listing.pageCall(calls));
+  }
+
+  /**
+   * The number of keys and prefixes in a listing, in one request. As in pages, a key that is created
+   * or deleted meanwhile may be counted or not.
+   */
+  public long count(Listing listing) {
+    return dispatcher.run(listing.countCall(calls));
   }
 
   /**

@@ -25,6 +25,9 @@ import java.util.function.Function;
 public final class Calls {
   public static final int MAX_PAGE = 1_000;
 
+  /** Precedes the value of {@code limit}, which nodes that would ignore a parameter then refuse. */
+  public static final String RANGED = "ranged:";
+
   private final IdempotencyKeys keys = new IdempotencyKeys();
   private final boolean idempotent;
 
@@ -161,20 +164,9 @@ public final class Calls {
     return new GetCall(key, newest.get(), this::advanceTo);
   }
 
-  public Call<Page> page(String prefix, String after, int limit, boolean values) {
-    if (limit < 1) {
-      throw new IllegalArgumentException("the limit of a page is 1 or more, not " + limit);
-    }
-    Request request =
-        Request.get(
-                "/v1/kv?consistency=confirmed&limit="
-                    + Math.min(limit, MAX_PAGE)
-                    + "&values="
-                    + values)
-            .withParameter("prefix", prefix)
-            .withParameter("after", after);
-    ResponseShape shape = values ? ResponseShape.VALUE_PAGE : ResponseShape.KEY_PAGE;
-    return new ReadCall<>(Lane.PAGES, request, shape, response -> Results.page(response.result()));
+  /** A page or the count of a listing. */
+  public <T> Call<T> listing(Request request, ResponseShape shape, Function<JsonObject, T> result) {
+    return new ReadCall<>(Lane.PAGES, request, shape, response -> result.apply(response.result()));
   }
 
   public Call<Optional<WriteStatus>> lookUp(Revision write) {

@@ -70,6 +70,13 @@ public record DecodedResponse(Response raw, JsonObject json, boolean fromNode) {
             || raw.describe().contains(": grace is not a field of an item"))) {
       return "the leader is of release 1.1 or earlier, which has no grace periods; upgrade all nodes";
     }
+    if (status() == 400 && raw.describe().startsWith("limit=" + Calls.RANGED)) {
+      return "the node is of release 1.1 or earlier, whose listings have no end, reverse, delimiter, count or min_version; upgrade all nodes";
+    }
+    if (status() == 400
+        && raw.describe().matches(".*: (if_value|if_value_base64|ttl_if_new) is not a field.*")) {
+      return "the leader is of release 1.1 or earlier, which has no if_value or ttl_if_new; upgrade all nodes";
+    }
     return fromNode ? raw.describe() : "not a node's response to this request: " + raw.describe();
   }
 

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param match the revision that the key must have, or {@link #ANY}
  * @param lease the key of the lease
  * @param leaseEnded null unless the lease was given as a {@link Lease}
+ * @param expected the value that the key must have; null for no such condition
  */
 @SuppressWarnings("ArrayRecordComponent") // sent, never compared
 public record Item(
@@ -34,7 +35,9 @@ public record Item(
     String match,
     boolean absent,
     String lease,
-    @Nullable BooleanSupplier leaseEnded) {
+    @Nullable BooleanSupplier leaseEnded,
+    byte @Nullable [] expected,
+    String ttlIfNew) {
   private static final JsonFactory JSON = new JsonFactory();
   public static final String ANY = "*";
 
@@ -86,7 +89,9 @@ public record Item(
         item.getString("if_match", ANY),
         false,
         "",
-        null);
+        null,
+        null,
+        "");
   }
 
   /** Whether the operation gets a version. */
@@ -95,7 +100,7 @@ public record Item(
   }
 
   public boolean hasCondition() {
-    return absent || !match.isEmpty();
+    return absent || !match.isEmpty() || expected != null;
   }
 
   boolean hasLease() {
@@ -146,7 +151,8 @@ public record Item(
     if (!isWrite()) {
       throw new IllegalArgumentException("a check or get writes nothing; pass it to execute");
     }
-    if (kind == Kind.ADD) {
+    // An earlier release would ignore if_value in a query, but refuses it in a batch.
+    if (kind == Kind.ADD || expected != null) {
       return toRequest(List.of(this));
     }
     Request request = Request.ofKey(kind.name(), key).withBody(value);
@@ -203,6 +209,12 @@ public record Item(
     }
     if (!ttl.isEmpty()) {
       json.writeStringField("ttl", ttl);
+    }
+    if (!ttlIfNew.isEmpty()) {
+      json.writeStringField("ttl_if_new", ttlIfNew);
+    }
+    if (expected != null) {
+      json.writeBinaryField("if_value_base64", expected);
     }
     if (!grace.isEmpty()) {
       json.writeStringField("grace", grace);

@@ -1,5 +1,7 @@
 package io.quorate.client.call;
 
+import io.quorate.client.Listing;
+import io.quorate.client.ListingPage;
 import io.quorate.client.KeyValue;
 import io.quorate.client.Page;
 import java.util.Collections;
@@ -12,18 +14,19 @@ import java.util.function.Function;
  * Fetches the pages of a listing as they are needed. After a failure, it continues where it was.
  */
 public final class PagingIterator implements Iterator<KeyValue> {
-  private final Function<String, Page> pageAfter;
+  private final Function<Listing, ListingPage> fetch;
   private Iterator<KeyValue> entries = Collections.emptyIterator();
-  private Optional<String> next = Optional.of("");
+  private Optional<Listing> next;
 
-  public PagingIterator(Function<String, Page> pageAfter) {
-    this.pageAfter = pageAfter;
+  public PagingIterator(Listing listing, Function<Listing, ListingPage> fetch) {
+    this.next = Optional.of(listing);
+    this.fetch = fetch;
   }
 
   @Override
   public boolean hasNext() {
     while (!entries.hasNext() && next.isPresent()) {
-      Page page = pageAfter.apply(next.get());
+      ListingPage page = fetch.apply(next.get());
       entries = page.entries().iterator();
       next = page.next();
     }

@@ -15,6 +15,7 @@ public enum ResponseShape {
   VALUE,
   KEY_PAGE,
   VALUE_PAGE,
+  COUNT,
   WRITE_STATUS,
   WATCH_START,
   /** A watch or a snapshot. Their readers check a successful response. */
@@ -44,6 +45,7 @@ public enum ResponseShape {
               && Results.isRevision(json.getString("revision", "0.0"))
               && json.getObjects("keys").stream()
                   .allMatch(entry -> isEntry(entry, this == VALUE_PAGE));
+      case COUNT -> json.getLong("count", -1) >= 0 && Results.isRevision(json.getString("revision", ""));
       case WRITE_STATUS -> isAcknowledged(json) && json.has("key") && json.has("confirmed");
       case WATCH_START -> Results.isRevision(json.getString("after", ""));
       case STREAM -> false;
@@ -61,7 +63,7 @@ public enum ResponseShape {
       case WRITE, PREFIX_DELETE -> OUTCOMES.contains(json.getString("outcome", ""));
       case VALUE -> response.status() != 404 || detail.contains("no such key");
       case WRITE_STATUS -> response.status() != 404 || detail.contains(" was never ");
-      case BATCH_READ, KEY_PAGE, VALUE_PAGE, WATCH_START, STREAM -> true;
+      case BATCH_READ, KEY_PAGE, VALUE_PAGE, COUNT, WATCH_START, STREAM -> true;
     };
   }
 

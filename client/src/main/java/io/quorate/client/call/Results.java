@@ -38,7 +38,7 @@ public final class Results {
         revision(json), (int) json.getLong("acks", 0), (int) json.getLong("required", 0));
   }
 
-  static Page page(JsonObject json) {
+  public static Page page(JsonObject json) {
     return new Page(
         json.getObjects("keys").stream().map(Results::entry).toList(),
         Optional.ofNullable(json.getString("next")),

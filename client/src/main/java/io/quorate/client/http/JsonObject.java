@@ -58,12 +58,26 @@ public final class JsonObject {
     return object;
   }
 
-  /** An array that begins with an integer or null is one of numbers, and any other of objects. */
+  /** The first element tells whether an array is one of strings, numbers or objects. */
   private static Object readArray(JsonParser parser) throws IOException {
     JsonToken first = parser.nextToken();
+    if (first == JsonToken.VALUE_STRING) {
+      return readStrings(parser);
+    }
     return first == JsonToken.VALUE_NUMBER_INT || first == JsonToken.VALUE_NULL
         ? readLongs(parser)
         : readObjects(parser);
+  }
+
+  private static String[] readStrings(JsonParser parser) throws IOException {
+    List<String> strings = new ArrayList<>();
+    for (; !parser.hasToken(JsonToken.END_ARRAY); parser.nextToken()) {
+      if (parser.hasToken(JsonToken.VALUE_STRING)) {
+        strings.add(parser.getText());
+      }
+      parser.skipChildren();
+    }
+    return strings.toArray(new String[0]);
   }
 
   private static long[] readLongs(JsonParser parser) throws IOException {
@@ -114,6 +128,11 @@ public final class JsonObject {
 
   public boolean getBoolean(String name, boolean fallback) {
     return fields.get(name) instanceof Boolean flag ? flag : fallback;
+  }
+
+  /** The strings in an array; empty if it is missing. */
+  public List<String> getStrings(String name) {
+    return fields.get(name) instanceof String[] strings ? List.of(strings) : List.of();
   }
 
   /** The objects in an array; empty if it is missing. */

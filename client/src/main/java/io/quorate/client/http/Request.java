@@ -31,10 +31,19 @@ public record Request(String method, String target, Map<String, String> headers,
   /** A request for a key, which may be any text. */
   public static Request ofKey(String method, String key) {
     String segment = encode(key);
-    // A proxy would resolve the segments . and ..
-    return of(
-        method,
-        "/v1/kv/" + (key.equals(".") || key.equals("..") ? "%2E".repeat(key.length()) : segment));
+    // A proxy would resolve the segments . and .., and may merge slashes. Other slashes are not
+    // encoded, because Apache httpd refuses that by default.
+    if (key.equals(".") || key.equals("..")) {
+      segment = "%2E".repeat(key.length());
+    } else if (key.indexOf('/') >= 0 && !hasSpecialSegment(key)) {
+      segment = segment.replace("%2F", "/");
+    }
+    return of(method, "/v1/kv/" + segment);
+  }
+
+  private static boolean hasSpecialSegment(String key) {
+    String closed = "/" + key + (key.endsWith("/") ? "" : "/");
+    return closed.contains("//") || closed.contains("/./") || closed.contains("/../");
   }
 
   public static Request patchJson(String target, String json) {
