@@ -16,8 +16,11 @@ final class NarrowingParameters {
   /** On any write. */
   private static final Pattern TRIAL =
       names(
-          "dry(?:run)?|trial(?:run)?|test(?:only|run|mode)|simulat(?:e|ion)|preview|pretend|noop"
-              + "|whatif|plan|explain|(?:validate|check|verify)(?:only|mode)?|(?:count|list|read)only");
+          "dry(?:run)?|trial(?:run)?|test(?:only|run|mode)|simulat(?:e|ion)|pretend|noop"
+              + "|whatif|(?:validate|check|verify)(?:only|mode)?|(?:count|list|read)only");
+
+  /** On any delete. Other writes may have these words for another purpose. */
+  private static final Pattern TRIAL_OF_DELETE = names("preview|plan|explain|test");
 
   /** On any delete. */
   private static final Pattern FILTER =
@@ -32,7 +35,7 @@ final class NarrowingParameters {
               + "|(?:range)?(?:start|end).*|from(?:key)?|to(?:key)?|stop|range|[gl]te?|cursor|marker"
               + "|reverse|desc(?:ending)?|delimiter|separator|depth|shallow|keys?|suffix|contains"
               + "|pattern|glob|regexp?|like|q|query|(?:exclude|except|include|keep).*|tags?|ttl"
-              + "|(?:label|field)?selector|test");
+              + "|(?:label|field)?selector");
 
   private static final Pattern RECURSION = names("recurs(?:e|ive)");
 
@@ -44,7 +47,9 @@ final class NarrowingParameters {
   static void check(Exchange exchange, String name, ValidationErrors errors) {
     String word = name.replace("_", "").replace("-", "");
     boolean isDelete = exchange.method().equals(HttpMethod.DELETE);
-    if (TRIAL.matcher(word).matches() && !isFalse(exchange, name)) {
+    boolean isTrial =
+        TRIAL.matcher(word).matches() || (isDelete && TRIAL_OF_DELETE.matcher(word).matches());
+    if (isTrial && !isFalse(exchange, name)) {
       refuse(name, "this request has no trial mode; leave the parameter out to apply it", errors);
     } else if (isDelete && exchange.target().path().equals(Paths.KEY_LIST)) {
       if (RANGE.matcher(word).matches()

@@ -140,7 +140,7 @@ final class KeyListTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"prefix=&after=, 2", "min_version=9.9, 2", "x=y&limit=1, 1", "%6Cimit=1, 1"})
+  @CsvSource({"prefix=&after=, 2", "timeout=soon, 2", "x=y&limit=1, 1", "%6Cimit=1, 1"})
   void emptyBoundsAndUnknownParametersAreIgnored(String query, int keys) {
     wire.put("/v1/kv/a", "v");
     wire.put("/v1/kv/b", "v");
