@@ -319,15 +319,14 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
       return;
     }
     long timeoutNanos = request.deadlineNanos() - System.nanoTime();
-    core.clients()
-        .propose(
-            new WriteRequest(
-                request.changes(),
-                request.idempotency(),
-                request.writeQuorum(),
-                nowNanos + timeoutNanos,
-                request.waiter()),
-            nowNanos);
+    var timed =
+        new WriteRequest(
+            request.changes(),
+            request.idempotency(),
+            request.writeQuorum(),
+            nowNanos + timeoutNanos,
+            request.waiter());
+    core.clients().propose(request.isList() ? timed.asList() : timed, nowNanos);
     run();
   }
 
