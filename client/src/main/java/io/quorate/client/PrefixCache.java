@@ -1,7 +1,5 @@
 package io.quorate.client;
 
-import io.quorate.client.call.Calls;
-import io.quorate.client.call.PagingIterator;
 import io.quorate.client.watch.WatchFilter;
 import io.quorate.client.watch.Watches;
 import java.util.HashMap;
@@ -10,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
+import java.util.function.Consumer;
 
 /**
  * A local copy of all keys with a prefix, which a watch keeps current. Reads never wait for the
@@ -23,19 +21,22 @@ import java.util.function.Function;
 public final class PrefixCache implements AutoCloseable {
   /** The entries, without the watch that feeds them. */
   private static final class Entries {
-    private final Function<String, Page> pageAfter;
+    private final QuorateClient client;
+    private final Listing listing;
     private Map<String, KeyValue> byKey = new HashMap<>();
 
-    Entries(Function<String, Page> pageAfter) {
-      this.pageAfter = pageAfter;
+    Entries(QuorateClient client, Listing listing) {
+      this.client = client;
+      this.listing = listing;
     }
 
     /** Replaces all entries, and returns the revision after which to watch. */
     Revision load() {
-      Page first = pageAfter.apply("");
+      ListingPage first = client.page(listing);
       Map<String, KeyValue> loaded = new HashMap<>();
-      new PagingIterator(after -> after.isEmpty() ? first : pageAfter.apply(after))
-          .forEachRemaining(entry -> loaded.put(entry.key(), entry));
+      Consumer<KeyValue> keep = entry -> loaded.put(entry.key(), entry);
+      first.entries().forEach(keep);
+      first.next().ifPresent(rest -> client.list(rest).forEach(keep));
       synchronized (this) {
         byKey = loaded;
       }
@@ -70,7 +71,7 @@ public final class PrefixCache implements AutoCloseable {
   private final Watch watch;
 
   PrefixCache(QuorateClient client, Watches watches, String prefix) {
-    entries = new Entries(after -> client.page(prefix, after, Calls.MAX_PAGE, true));
+    entries = new Entries(client, Listing.of(prefix));
     watch = watches.loadAndOpen(WatchFilter.prefix(prefix), entries::load, entries::apply);
   }
 

@@ -13,6 +13,7 @@ import io.quorate.core.role.RoleManager;
 import io.quorate.core.role.RoleState.LeaderRole;
 import io.quorate.core.state.NodeState;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reports this node's progress to watches and to reads that wait for a version or the read lease.
@@ -38,6 +39,26 @@ final class CommitNotifier {
   /** The confirmed writes, for watches. */
   Feed feed() {
     return feed;
+  }
+
+  /** As {@link Node#newWritesAfter}. */
+  @Nullable Revision newWritesAfter(long nowNanos) {
+    if (roles.isCutOff(nowNanos)) {
+      return null;
+    }
+    if (roles.current().isLeader()) {
+      return roles.current() instanceof LeaderRole leading && leading.isServing()
+          ? feed.latest()
+          : null;
+    }
+    // A leader announces 0 until it serves, however many writes it has inherited.
+    long confirmed = follower.confirmedVersion();
+    if (!follower.hasEnteredEpoch() || (confirmed == 0 && state.epochState().startVersion() > 0)) {
+      return null;
+    }
+    return confirmed > state.applied().through()
+        ? new Revision(state.epochState().leadership().epoch(), confirmed)
+        : feed.latest();
   }
 
   /** As {@link ClientRequests#awaitVersion}. */

@@ -1,6 +1,7 @@
 package io.quorate.core;
 
 import io.quorate.core.data.ProcessIdentity;
+import io.quorate.core.data.Revision;
 import io.quorate.core.election.ElectionSettings;
 import io.quorate.core.feed.Feed;
 import io.quorate.core.follower.ArrivalOrder;
@@ -32,6 +33,7 @@ import io.quorate.core.state.ServingState;
 import io.quorate.core.store.Store;
 import io.quorate.core.view.QuorumStatus;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One node of a cluster, and the entry point of the core. The node is a follower, a candidate or a
@@ -325,6 +327,15 @@ public final class Node {
   /** The confirmed writes, for watches. */
   public Feed feed() {
     return notifier.feed();
+  }
+
+  /**
+   * The revision after which a watch of new writes starts: the newest that the leader has reported
+   * as confirmed. Null without a serving leader, because the feed may then end far in the past, as
+   * it does after a restart.
+   */
+  public @Nullable Revision newWritesAfter(long nowNanos) {
+    return notifier.newWritesAfter(nowNanos);
   }
 
   /** The store, which any thread may read. */

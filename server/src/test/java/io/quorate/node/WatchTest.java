@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The feed of confirmed writes over real sockets, from nodes without disks. */
@@ -228,6 +229,21 @@ final class WatchTest {
       for (; version <= 100; version++) {
         assertThat(revision(watch.next())).isEqualTo("1." + version);
       }
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void watchOfNewWritesWaitsUntilItsNodeKnowsWhichAreNew() throws Exception {
+    String follower = nodes.start("ROLE", "follower").url();
+    HttpResponse<String> refused = nodes.get(follower + "/v1/watch");
+    assertThat(refused.statusCode()).isEqualTo(503);
+    assertThat(refused.body()).contains("cannot tell which writes are new");
+    String leader = startLeader("FOLLOWER_URLS", follower);
+    try (EventStream watch = new EventStream(follower, "/v1/watch")) {
+      assertThat(watch.next()).isEqualTo(comment("watching after 0.0", "0.0"));
+      put(leader, "k", "new");
+      assertThat(revision(watch.nextEvent())).isEqualTo("1.1");
     }
   }
 

@@ -72,9 +72,8 @@ public final class LeaderWrite implements Action {
     Condition condition = head.condition();
     WriteResponder.ResponseFormat keyFormat = formatOf(head);
     if (renewal && condition.match() == null) {
-      keyFormat =
-          condition.noneMatch() == null ? WriteResponses.absentIsNotFound(keyFormat) : keyFormat;
-      condition = new Condition(EntityTags.ANY, condition.noneMatch());
+      keyFormat = condition.isNone() ? WriteResponses.absentIsNotFound(keyFormat) : keyFormat;
+      condition = new Condition(EntityTags.ANY, condition.noneMatch(), condition.value());
     }
     Change change =
         new Change(

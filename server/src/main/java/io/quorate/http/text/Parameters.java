@@ -8,6 +8,7 @@ import io.quorate.core.kv.Change;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Parses the query parameters that docs/api.md describes. */
 public final class Parameters {
@@ -143,6 +144,11 @@ public final class Parameters {
     return lifetimeMillis("grace", text, "", errors);
   }
 
+  /** The milliseconds in the text of a {@code ttl_if_new}. */
+  public static long ttlIfNewMillis(String text, ValidationErrors errors) {
+    return lifetimeMillis("ttl_if_new", text, "", errors);
+  }
+
   private static long lifetimeMillis(
       String name, String text, String alternatives, ValidationErrors errors) {
     long millis = Durations.millis(text);
@@ -234,6 +240,19 @@ public final class Parameters {
             + name
             + " takes up to 512 bytes of UTF-8",
         PercentEncoding.NO_KEY);
+  }
+
+  /** Parses a parameter that may have any bytes, or none. Returns null if it is omitted. */
+  public static byte @Nullable [] bytes(Query query, String name, ValidationErrors errors) {
+    if (!query.has(name)) {
+      return null;
+    }
+    String encoded = query.encodedOnce(name, errors);
+    byte[] bytes = PercentEncoding.decode(encoded);
+    if (bytes == null) {
+      errors.invalid(name, encoded, "percent-encoded bytes: each % needs two hexadecimal digits");
+    }
+    return bytes;
   }
 
   /** Parses an unsigned decimal number. Returns -1 for other text and for too many digits. */

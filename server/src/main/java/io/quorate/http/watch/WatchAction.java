@@ -1,5 +1,6 @@
 package io.quorate.http.watch;
 
+import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.util.AsciiString;
@@ -19,6 +20,7 @@ import io.quorate.replication.api.BodyParts;
 import io.quorate.replication.api.EventTexts;
 import io.quorate.replication.api.Replica;
 import io.quorate.replication.api.WatchStart;
+import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletionStage;
 
 /** Streams confirmed writes as server-sent events. The connection serves no further requests. */
@@ -113,9 +115,31 @@ public final class WatchAction implements Action {
           credentials.onRevocation(
               exchange.login(), () -> begun.stream().end("the client's token was revoked"));
       return events(
-          new WatchEvents(begun.stream(), begun.after(), exchange.loop(), permit, unregister));
+          new WatchEvents(
+              begun.stream(),
+              begun.after(),
+              request.eventSource(),
+              exchange.loop(),
+              permit,
+              unregister));
     }
-    return gone(((WatchStart.Gone) start).oldest()).toResponse();
+    return start instanceof WatchStart.Gone lost
+        ? gone(lost.oldest()).toResponse()
+        : noLeader(request);
+  }
+
+  /** {@code EventSource} gives up after an error status, but reconnects after an empty stream. */
+  private static Response noLeader(WatchRequest request) {
+    String reason =
+        "this node has no working leader, so it cannot tell which writes are new; try again, or try"
+            + " another node";
+    return request.eventSource()
+        ? Response.of(
+                HttpResponseStatus.OK,
+                Response.EVENTS,
+                Unpooled.copiedBuffer(": " + reason + "\n", StandardCharsets.UTF_8))
+            .closing()
+        : Problem.unavailable(reason).toResponse();
   }
 
   /**

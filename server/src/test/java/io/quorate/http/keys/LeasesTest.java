@@ -10,6 +10,7 @@ import io.quorate.core.kv.Waiter;
 import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.state.MemberSupport;
 import io.quorate.core.store.KeyPage;
+import io.quorate.core.store.KeyRange;
 import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestFollower;
 import io.quorate.http.TestLeader;
@@ -62,7 +63,11 @@ final class LeasesTest {
   }
 
   private List<String> keys() {
-    return KeyPage.of(leader.store(), Key.of(""), Key.of(""), 1_000, KeyPage.Visibility.CONFIRMED)
+    return KeyPage.of(
+            leader.store(),
+            new KeyRange(Key.of(""), Key.of("")),
+            1_000,
+            KeyPage.Visibility.CONFIRMED)
         .items()
         .stream()
         .map(item -> item.key().toString())
