@@ -168,6 +168,16 @@ class Watches(Case):
         self.assertEqual(seen, [(2, 2), (4, 3), (5, 5)])
         self.assertEqual(self.node.sent("Last-Event-ID"), [None, "1.3", "1.3", "1.5"])
 
+    def test_a_watch_leaves_a_node_that_has_lost_its_leadership(self):
+        other = FakeNode(self, stream("id: 1.1\n\n" + event(2)), role="follower")
+        cut = stream('id: 1.1\n\nid: 1.1\nevent: cut\ndata: {"resume":"1.1"}\n\n')
+        first = FakeNode(self, cut, problem(410))
+        with mock.patch("quorate._router.AFTER_FIRST_RESPONSE_SECONDS", 30):
+            client = quorate.Client(first.url, other.url, timeout=30)
+            with client, client.watch() as watch:
+                first.status["role"], other.status["role"] = "follower", "leader"
+                self.assertEqual(next(watch).entry.revision, (1, 2))
+
 
 class Locks(Case):
     def own(self, version):
@@ -219,6 +229,7 @@ class BadInput(Case):
             (lambda: client.put("k", "v", tll=1), "tll"),
             (lambda: client.delete("k", if_match=""), "such as 1.42"),
             (lambda: client.delete_prefix(""), "not empty"),
+            (lambda: client.children("a", ""), "such as /"),
             (lambda: client.lock("k", 0.5), "at least a second"),
             (lambda: Revision.parse("1"), "such as 1.42"),
         ]:

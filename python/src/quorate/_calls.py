@@ -33,7 +33,8 @@ RESPONSE_GRACE_SECONDS = 1.0  # how long after a node's own timeout its response
 TRANSIENT = (307, 408, 429, 500, 502, 503, 504)
 PROXY_REFUSALS = (400, 401, 403, 407, 413, 414, 431)
 FROM_OLDER_RELEASE = re.compile(
-    r"^(limit=ranged:|ttl=lease:|ttl=graced:\d)|: (if_value\w*|ttl_if_new|grace|lease|amount) is not a field of an item"
+    r"^limit=ranged:|^ttl=lease:|^ttl=graced:\d{1,12}ms|op takes put or delete"
+    r"|: (if_value\w*|ttl_if_new|grace|lease|amount) is not a field of an item"
 )
 
 
@@ -128,7 +129,7 @@ class Calls:
     def single(self, operation: Op, w: Quorum, hold: float = 0, **query: str | None) -> WriteResult:
         """Sends a put or delete in a form that an older node either honours or refuses."""
         fields = dict(operation._fields)
-        if any(name.startswith("if_value") for name in fields):
+        if fields.keys() & {"if_value", "if_value_base64", "ttl_if_new"}:
             return self.write(_batch([operation], w), [operation], _written)
         method, path = fields.pop("op").upper(), key_path(fields.pop("key"))
         tags = {name: fields.pop(name) for name in ("if_match", "if_none_match") if name in fields}

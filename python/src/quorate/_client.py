@@ -100,6 +100,8 @@ class Client:
 
     def children(self, prefix: str = "", delimiter: str = "/") -> Iterator[str]:
         """Iterates over one level of a tree in order: its keys, and the prefixes of the deeper ones."""
+        if not delimiter:
+            raise ValueError("the delimiter is empty: give one such as /, or call list")
         query = {"prefix": prefix, "delimiter": delimiter, "limit": MAX_PAGE_KEYS}
         return self._pages("GET", query, lambda page: sorted([e["key"] for e in page["keys"]] + page["prefixes"]))
 

@@ -57,9 +57,9 @@ class Claim:
         """Whether the key cannot have expired yet, and is not known to be deleted."""
         return not self.wait_ended(0) and time.monotonic() < self._valid_until
 
-    def wait_ended(self, timeout: float = math.inf) -> bool:
+    def wait_ended(self, timeout: float | None = None) -> bool:
         """Waits for up to `timeout` seconds. Returns whether this is lost or released, which is final."""
-        deadline = time.monotonic() + timeout
+        deadline = math.inf if timeout is None else time.monotonic() + timeout
         while self._pid == os.getpid() and not self._ended.is_set():
             with self._state:
                 now, end = time.monotonic(), math.inf if self._grace else self._valid_until

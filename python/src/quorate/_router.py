@@ -38,7 +38,9 @@ class Route:
         """The URLs that this node reports, each with the node ID and cluster ID to expect there."""
         status, peers = self.status, {}
         scheme, leader = self.url.split("://")[0], status.get("leader")
-        named = [(status.get("leader_url"), leader), (f"{scheme}://{leader}", leader)] if leader else []
+        named = [(status.get("leader_url"), leader)]
+        if leader and ":" in leader:  # an ID is a host and port, unless the operator has chosen another
+            named.append((f"{scheme}://{leader}", leader))
         named += [(f.get(name), f["id"]) for f in status.get("followers", []) for name in ("advertise_url", "url")]
         for url, node_id in named:
             with suppress(ValueError):
@@ -74,8 +76,9 @@ class Router:
         finally:
             self._searching.release()
 
-    def abandon(self, route: Route) -> None:
-        if self._route is route:
+    def abandon(self, route: Route | None = None) -> None:
+        """Makes the next call search, unless another thread has already replaced this route."""
+        if route is None or self._route is route:
             self._route = None
 
     def _search(self, deadline: float) -> Route:

@@ -86,6 +86,7 @@ class Watch(Iterator[Event]):
                         yield from batch[-1:]
                         batch = []
             while self._is_open() and self._stream.closed:
+                self._calls.process.router.abandon()  # a node that is cut off would accept the watch again
                 time.sleep(RECONNECT_SECONDS)
                 with suppress(UnavailableError):
                     self._stream, pid = self._connect(self.position)[0], os.getpid()
