@@ -1,7 +1,6 @@
 package io.quorate.it.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.it.Nodes;
 import io.quorate.it.support.client.Access;
@@ -9,7 +8,6 @@ import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.process.ProcessCluster;
 import io.quorate.it.support.util.Command;
 import io.quorate.it.support.util.Jars;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -35,36 +33,16 @@ final class ClientExamplesIT {
   }
 
   @Test
-  void pythonExampleRuns() throws Exception {
-    assumeTrue(hasPython(), "python3 is not installed");
-    check(List.of("python3", EXAMPLES.resolve("client.py").toString()));
-  }
-
-  @Test
   void tutorialShowsOnlyCodeOfTheExamples() throws Exception {
     String tutorial = Files.readString(EXAMPLES.resolve("../tutorial.md"));
     String section = tutorial.substring(tutorial.indexOf("\n### Java"));
     Set<String> run = new HashSet<>();
-    for (String file :
-        List.of(
-            "Client.java",
-            "client.py",
-            "java-client/src/main/java/Example.java",
-            "java-client/pom.xml")) {
+    for (String file : List.of("java-client/src/main/java/Example.java", "java-client/pom.xml")) {
       Files.readString(EXAMPLES.resolve(file)).lines().map(String::strip).forEach(run::add);
     }
     List<String> quoted =
         section.lines().filter(line -> line.startsWith("    ")).map(String::strip).toList();
-    assertThat(quoted).hasSizeGreaterThan(20).isSubsetOf(run);
-  }
-
-  private static boolean hasPython() throws InterruptedException {
-    try {
-      Process python = new ProcessBuilder("python3", "--version").start();
-      return python.waitFor() == 0;
-    } catch (IOException absent) {
-      return false;
-    }
+    assertThat(quoted).hasSizeGreaterThan(10).isSubsetOf(run);
   }
 
   private void check(List<String> client) throws Exception {

@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.it.Nodes;
 import io.quorate.it.support.client.Access;
+import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.util.Command;
 import io.quorate.it.support.util.Jars;
+import io.quorate.it.support.util.Python;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +19,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs the blocks of docs/recipes.md, and compares their output with the text blocks after them.
@@ -28,11 +32,16 @@ final class RecipesIT {
 
   /** The page's blocks in one language, for a new cluster. */
   private List<Block> blocks(String language) throws IOException {
+    return blocks("recipes.md", language);
+  }
+
+  private List<Block> blocks(String file, String language) throws IOException {
     assumeTrue(!Access.isSecured(), "the recipes present no credentials");
+    Cluster cluster = nodes.processes(ClusterPlan.of(2));
     String page =
-        Files.readString(Path.of("../docs/recipes.md"))
+        Files.readString(Path.of("../docs", file))
             .replace("\r\n", "\n")
-            .replace("http://127.0.0.1:8080", nodes.processes(ClusterPlan.of(2)).leader().url());
+            .replaceAll("http://127.0.0.1:808[01]", cluster.leader().url());
     return Pattern.compile("(?s)```" + language + "\n(.*?)```\n(?:```text\n(.*?)```)?")
         .matcher(page)
         .results()
@@ -41,7 +50,11 @@ final class RecipesIT {
   }
 
   private static void assertOutput(List<Block> blocks, String... command) {
-    assertThat(Command.output(new ProcessBuilder(command)))
+    assertOutput(blocks, new ProcessBuilder(command));
+  }
+
+  private static void assertOutput(List<Block> blocks, ProcessBuilder command) {
+    assertThat(Command.output(command))
         .isNotEmpty()
         .isEqualToNormalizingNewlines(
             blocks.stream().map(Block::output).collect(Collectors.joining()));
@@ -60,6 +73,14 @@ final class RecipesIT {
         "pipefail",
         "-c",
         blocks.stream().map(Block::code).collect(Collectors.joining()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"recipes.md", "python-client.md"})
+  void pythonBlocksPrintWhatThePageShows(String file) throws IOException {
+    List<Block> blocks = blocks(file, "python");
+    String program = blocks.stream().map(Block::code).collect(Collectors.joining());
+    assertOutput(blocks, Python.command("-c", program));
   }
 
   @Test

@@ -3,23 +3,15 @@ package io.quorate.it.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.it.Nodes;
-import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.ClusterPlan;
-import io.quorate.it.support.cluster.ClusterView;
 import io.quorate.it.support.cluster.NodeHandle;
 import io.quorate.it.support.cluster.Replicas;
-import io.quorate.it.support.process.ProcessNode;
 import io.quorate.it.support.util.Eventually;
 import io.quorate.it.support.workload.CreateLoad;
 import java.io.IOException;
-import java.net.URI;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -38,17 +30,8 @@ final class ExactlyOnceIT {
 
   @RegisterExtension private final Nodes nodes = new Nodes();
 
-  private final List<LossyProxy> proxies = new ArrayList<>();
-
   /** Runs in place of delivering the next confirmation, so that its write is certainly in doubt. */
   private final AtomicReference<@Nullable Runnable> nextFault = new AtomicReference<>();
-
-  @AfterEach
-  void closeProxies() throws IOException {
-    for (LossyProxy proxy : proxies) {
-      proxy.close();
-    }
-  }
 
   @Test
   void everyWriteIsAppliedOnceAndHasAKnownOutcome() throws IOException {
@@ -62,10 +45,15 @@ final class ExactlyOnceIT {
   }
 
   private void run(int rounds, int writesPerFault) throws IOException {
-    Cluster cluster = startBehindProxies();
-    try (var load =
-        new CreateLoad(
-            proxies.stream().map(LossyProxy::url).toList(), WINDOW, /* withLists= */ true)) {
+    try (var cluster = new ProxiedCluster(nodes, PLAN, this::injectFault)) {
+      cluster.awaitReady();
+      write(cluster, rounds, writesPerFault);
+      Replicas.assertConvergedUnderAnyLeader(cluster);
+    }
+  }
+
+  private void write(ProxiedCluster cluster, int rounds, int writesPerFault) {
+    try (var load = new CreateLoad(cluster.urls(), WINDOW, /* withLists= */ true)) {
       for (int round = 0; round < rounds; round++) {
         writeAcross(load, writesPerFault, () -> {});
 
@@ -79,7 +67,6 @@ final class ExactlyOnceIT {
       }
       load.assertEachAppliedOnce();
     }
-    Replicas.assertConvergedUnderAnyLeader(cluster);
   }
 
   private void writeAcross(CreateLoad load, int writes, Runnable fault) {
@@ -92,34 +79,12 @@ final class ExactlyOnceIT {
     assertThat(injected).succeedsWithin(Eventually.LIMIT);
   }
 
-  private boolean injectFault() {
-    Runnable fault = nextFault.getAndSet(null);
-    if (fault != null) {
-      fault.run();
+  private LossyProxy.Action injectFault(String message) {
+    Runnable fault = message.contains("\"versions\"") ? nextFault.getAndSet(null) : null;
+    if (fault == null) {
+      return LossyProxy.Action.FORWARD;
     }
-    return fault != null;
-  }
-
-  /** Each node's ID and URL name its proxy, so the client cannot learn a way around them. */
-  private Cluster startBehindProxies() throws IOException {
-    List<NodeHandle> followers =
-        List.of(
-            start("follower-1", PLAN.variablesOfFollower()),
-            start("follower-2", PLAN.variablesOfFollower()));
-    List<String> urls = proxies.stream().map(LossyProxy::url).toList();
-    Cluster cluster = new ClusterView(start("leader", PLAN.variablesOfLeader(urls)), followers);
-    cluster.awaitReady();
-    return cluster;
-  }
-
-  private NodeHandle start(String name, Map<String, String> variables) throws IOException {
-    ProcessNode node = nodes.unstarted(name, PLAN);
-    var proxy = new LossyProxy(node.url(), this::injectFault);
-    proxies.add(proxy);
-    node.setVariables(variables);
-    node.setVariables(
-        Map.of("NODE_ID", URI.create(proxy.url()).getAuthority(), "NODE_URL", proxy.url()));
-    node.start();
-    return node;
+    fault.run();
+    return LossyProxy.Action.DROP;
   }
 }

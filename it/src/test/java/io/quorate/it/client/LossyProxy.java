@@ -9,23 +9,33 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
-/** A TCP proxy that can lose the confirmation of a list of writes, together with its connection. */
+/** A TCP proxy that can lose a message with its connection, or respond in place of the node. */
 final class LossyProxy implements AutoCloseable {
+  enum Action {
+    FORWARD,
+    DROP,
+    /** Responds to a request with status 200 and a maintenance page. */
+    PAGE
+  }
+
+  private static final String PAGE =
+      "HTTP/1.1 200 OK\r\nContent-Type: text/html\r\nContent-Length: 11\r\n"
+          + "Connection: close\r\n\r\nmaintenance";
 
   private final ServerSocket listening =
       new ServerSocket(0, 1_000, InetAddress.getLoopbackAddress());
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final int nodePort;
-  private final BooleanSupplier loses;
+  private final Function<String, Action> faults;
 
   /**
-   * @param loses called for each read that contains a confirmation
+   * @param faults called with the bytes of each read, in both directions
    */
-  LossyProxy(String nodeUrl, BooleanSupplier loses) throws IOException {
+  LossyProxy(String nodeUrl, Function<String, Action> faults) throws IOException {
     this.nodePort = URI.create(nodeUrl).getPort();
-    this.loses = loses;
+    this.faults = faults;
     threads.execute(this::accept);
   }
 
@@ -61,8 +71,11 @@ final class LossyProxy implements AutoCloseable {
       to.setTcpNoDelay(true);
       InputStream in = from.getInputStream();
       for (int bytes = in.read(buffer); bytes >= 0; bytes = in.read(buffer)) {
-        if (new String(buffer, 0, bytes, StandardCharsets.ISO_8859_1).contains("\"versions\"")
-            && loses.getAsBoolean()) {
+        Action action = faults.apply(new String(buffer, 0, bytes, StandardCharsets.ISO_8859_1));
+        if (action == Action.PAGE) {
+          from.getOutputStream().write(PAGE.getBytes(StandardCharsets.ISO_8859_1));
+        }
+        if (action != Action.FORWARD) {
           return;
         }
         to.getOutputStream().write(buffer, 0, bytes);

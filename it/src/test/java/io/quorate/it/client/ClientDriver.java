@@ -1,0 +1,104 @@
+package io.quorate.it.client;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.quorate.client.FencedLock;
+import io.quorate.client.NotAppliedException;
+import io.quorate.client.Operation;
+import io.quorate.client.QuorateClient;
+import io.quorate.client.Quorum;
+import io.quorate.client.UnknownOutcomeException;
+import io.quorate.it.support.util.Command;
+import io.quorate.it.support.util.Python;
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+
+/** A client in any language, driven by commands in text, one at a time. */
+interface ClientDriver extends AutoCloseable {
+  String NOT_APPLIED = "not_applied";
+  String UNKNOWN = "unknown";
+
+  /** Returns the result of the command, or the outcome of its failure. */
+  String call(String command, String key, String value) throws IOException, InterruptedException;
+
+  @Override
+  void close();
+
+  static ClientDriver of(String language, String urls) {
+    return language.equals("java") ? new InJava(urls) : new InPython(urls);
+  }
+
+  /** The Java client, in this process. */
+  final class InJava implements ClientDriver {
+    private final QuorateClient client;
+    private final Map<String, FencedLock> locks = new HashMap<>();
+
+    InJava(String urls) {
+      client = QuorateClient.builder(urls.split(",", -1)).timeout(Duration.ofMinutes(1)).build();
+    }
+
+    @Override
+    public String call(String command, String key, String value) throws InterruptedException {
+      try {
+        return switch (command) {
+          case "put" -> client.put(key, value).revision().toString();
+          case "get" -> client.get(key).map(e -> e.revision() + " " + e.text()).orElse("absent");
+          case "increment" -> Long.toString(client.increment(key, 1));
+          case "lock" -> lock(key, Duration.ofSeconds(Long.parseLong(value)));
+          case "fenced" -> held(key).write(Operation.put(value, "")).revision().toString();
+          default -> {
+            held(key).close();
+            yield "released";
+          }
+        };
+      } catch (NotAppliedException failed) {
+        return NOT_APPLIED;
+      } catch (UnknownOutcomeException failed) {
+        return UNKNOWN;
+      }
+    }
+
+    private String lock(String key, Duration ttl) throws InterruptedException {
+      FencedLock lock = client.tryLock(key, ttl, Duration.ZERO, Quorum.DEFAULT).orElse(null);
+      if (lock == null) {
+        return NOT_APPLIED;
+      }
+      locks.put(key, lock);
+      return Long.toString(lock.token());
+    }
+
+    private FencedLock held(String key) {
+      return Objects.requireNonNull(locks.get(key));
+    }
+
+    @Override
+    public void close() {
+      client.close();
+    }
+  }
+
+  /** The Python client, in a process that runs python/tests/driver.py. */
+  final class InPython implements ClientDriver {
+    private final Process process;
+
+    InPython(String urls) {
+      process =
+          Command.start(Python.command("tests/driver.py", urls).redirectError(Redirect.INHERIT));
+    }
+
+    @Override
+    public String call(String command, String key, String value) throws IOException {
+      process.outputWriter(UTF_8).append(String.join(" ", command, key, value) + "\n").flush();
+      return Objects.requireNonNull(process.inputReader(UTF_8).readLine(), "driver.py has ended");
+    }
+
+    @Override
+    public void close() {
+      process.destroyForcibly();
+    }
+  }
+}

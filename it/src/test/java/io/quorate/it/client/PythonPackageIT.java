@@ -1,0 +1,85 @@
+package io.quorate.it.client;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.it.Nodes;
+import io.quorate.it.support.client.Access;
+import io.quorate.it.support.cluster.Cluster;
+import io.quorate.it.support.cluster.ClusterPlan;
+import io.quorate.it.support.cluster.NodeHandle;
+import io.quorate.it.support.util.Command;
+import io.quorate.it.support.util.Jars;
+import io.quorate.it.support.util.Python;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.Writer;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The Python client as pip installs it, in a fresh virtual environment outside the checkout. */
+@Tag("soak")
+@Timeout(900)
+final class PythonPackageIT {
+  private static final int KILLS = 5;
+
+  @RegisterExtension private final Nodes nodes = new Nodes();
+  @TempDir private Path directory;
+
+  @BeforeEach
+  void createEnvironment() {
+    Command.output(Python.command("-m", "venv", directory.resolve("venv").toString()));
+  }
+
+  private ProcessBuilder python(String... arguments) {
+    List<String> command = new ArrayList<>(List.of(directory + "/venv/bin/python", "-I"));
+    command.addAll(List.of(arguments));
+    return new ProcessBuilder(command).directory(directory.toFile());
+  }
+
+  @Test
+  void clientInstallsFromAGitUrlWithItsTypes() {
+    String url = "git+file://" + Python.PROJECT.getParent() + "#subdirectory=python";
+    Command.output(python("-m", "pip", "install", url));
+
+    assertThat(Command.output(python("-m", "pip", "show", "--files", "quorate")))
+        .contains("Version: " + Jars.VERSION, "quorate/py.typed");
+  }
+
+  @Test
+  void clientFromAWheelCountsToExactlyTenThousandWhileLeadersAreKilled() throws IOException {
+    Command.output(python("-m", "pip", "wheel", Python.PROJECT.toString()));
+    Command.output(python("-m", "pip", "install", "--no-index", "--find-links", ".", "quorate"));
+    Files.copy(Python.PROJECT.resolve("tests/count.py"), directory.resolve("count.py"));
+    Cluster cluster = nodes.processes(ClusterPlan.withDisks(2).withElections());
+    ProcessBuilder count = python("count.py").redirectError(Redirect.INHERIT);
+    count.environment().putAll(Access.commandEnvironment());
+    count.environment().put("QUORATE_URL", cluster.awaitSettled().leader().url());
+
+    Process counting = Command.start(count);
+    try (BufferedReader printed = counting.inputReader(UTF_8)) {
+      try (Writer stages = counting.outputWriter(UTF_8)) {
+        for (int kill = 0; kill < KILLS; kill++) {
+          NodeHandle leader = cluster.awaitSettled().leader();
+          stages.append('\n').flush();
+          assertThat(printed.readLine()).isEqualTo("counting");
+          leader.kill();
+          cluster.awaitLeader();
+          leader.start();
+        }
+      }
+      assertThat(printed.readLine()).isEqualTo("10000 distinct sums, total 10000");
+    } finally {
+      counting.destroyForcibly();
+    }
+  }
+}
