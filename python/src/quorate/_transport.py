@@ -122,7 +122,8 @@ class Transport:
             with suppress(ConnectionError, ssl.SSLEOFError):
                 connection.request(request.method, target, request.body, headers)
             raw = connection.getresponse()
-            if raw.status == 200 and raw.headers.get_content_type() == headers["Accept"] == "text/event-stream":
+            is_stream = raw.headers.get_content_type() == "text/event-stream"
+            if raw.status == 200 and is_stream and request.path == "/v1/watch":
                 if connection.sock:
                     connection.sock.close()  # takes effect when the stream is closed
                 return Response(raw.status, raw.headers, {}, raw)

@@ -58,7 +58,8 @@ class Watch(Iterator[Event]):
                 response.stream.close()
                 raise
 
-        headers = {"Accept": "text/event-stream", **({"Last-Event-ID": str(after)} if after else {})}
+        # Accept: text/event-stream is for browsers. It turns a 503, with its reason, into an empty stream.
+        headers = {"Accept": "*/*", **({"Last-Event-ID": str(after)} if after else {})}
         return self._calls.run(Request("GET", "/v1/watch", self._query, headers), parse)
 
     def _is_open(self) -> bool:
