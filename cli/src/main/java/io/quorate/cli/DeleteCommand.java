@@ -36,7 +36,8 @@ final class DeleteCommand extends WriteCommand {
           "--if-value excludes --if-match and --prefix; give one of them");
     }
     if (!prefix) {
-      Operation delete = expected == null ? Operation.delete(key) : Operation.delete(key).ifValue(expected);
+      Operation delete =
+          expected == null ? Operation.delete(key) : Operation.delete(key).ifValue(expected);
       return print(
           terminal,
           key,

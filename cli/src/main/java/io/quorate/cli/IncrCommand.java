@@ -1,16 +1,16 @@
 package io.quorate.cli;
 
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Option;
 import io.quorate.client.Operation;
-import io.quorate.command.Durations;
-import java.util.List;
 import io.quorate.client.QuorateClient;
 import io.quorate.command.CommandException;
+import io.quorate.command.Durations;
 import io.quorate.command.ExitStatus;
 import io.quorate.command.Terminal;
 import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(

@@ -1,21 +1,21 @@
 package io.quorate.cli;
 
-import org.jspecify.annotations.Nullable;
+import io.quorate.client.KeyValue;
 import io.quorate.client.Listing;
 import io.quorate.client.ListingPage;
-import io.quorate.client.Revision;
-import io.quorate.command.CommandException;
-import java.nio.charset.StandardCharsets;
-import java.util.Optional;
-import java.util.Queue;
-import java.util.ArrayDeque;
-import java.util.Arrays;
-import io.quorate.client.KeyValue;
 import io.quorate.client.QuorateClient;
+import io.quorate.client.Revision;
 import io.quorate.command.ClientCommand;
+import io.quorate.command.CommandException;
 import io.quorate.command.ExitStatus;
 import io.quorate.command.Terminal;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.Queue;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -32,7 +32,10 @@ final class ListCommand extends ClientCommand {
   @Option(names = "--values", description = "also print each value, after a tab")
   private boolean values;
 
-  @Option(names = "--after", paramLabel = "KEY", description = "start after this key, in the order of the list")
+  @Option(
+      names = "--after",
+      paramLabel = "KEY",
+      description = "start after this key, in the order of the list")
   private String after = "";
 
   @Option(names = "--end", paramLabel = "KEY", description = "only keys below this one")
@@ -53,7 +56,10 @@ final class ListCommand extends ClientCommand {
   @Option(names = "--count", description = "print only the number of lines")
   private boolean count;
 
-  @Option(names = "--min-version", paramLabel = "REVISION", description = "wait until this write is confirmed")
+  @Option(
+      names = "--min-version",
+      paramLabel = "REVISION",
+      description = "wait until this write is confirmed")
   private @Nullable Revision minVersion;
 
   @Override
@@ -107,7 +113,10 @@ final class ListCommand extends ClientCommand {
   }
 
   private boolean precedes(String one, String other) {
-    boolean below = Arrays.compareUnsigned(one.getBytes(StandardCharsets.UTF_8), other.getBytes(StandardCharsets.UTF_8)) < 0;
+    boolean below =
+        Arrays.compareUnsigned(
+                one.getBytes(StandardCharsets.UTF_8), other.getBytes(StandardCharsets.UTF_8))
+            < 0;
     return below != reverse;
   }
 

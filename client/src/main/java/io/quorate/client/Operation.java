@@ -29,12 +29,34 @@ public final class Operation {
   private Operation withLifetime(
       String ttl, String grace, String ttlIfNew, String lease, @Nullable BooleanSupplier ended) {
     return new Operation(
-        new Item(item.kind(), item.key(), item.value(), ttl, grace, item.match(), item.absent(), lease, ended, item.expected(), ttlIfNew));
+        new Item(
+            item.kind(),
+            item.key(),
+            item.value(),
+            ttl,
+            grace,
+            item.match(),
+            item.absent(),
+            lease,
+            ended,
+            item.expected(),
+            ttlIfNew));
   }
 
   private Operation withCondition(String match, boolean absent, byte @Nullable [] expected) {
     return new Operation(
-        new Item(item.kind(), item.key(), item.value(), item.ttl(), item.grace(), match, absent, item.lease(), item.leaseEnded(), expected, item.ttlIfNew()));
+        new Item(
+            item.kind(),
+            item.key(),
+            item.value(),
+            item.ttl(),
+            item.grace(),
+            match,
+            absent,
+            item.lease(),
+            item.leaseEnded(),
+            expected,
+            item.ttlIfNew()));
   }
 
   /** Stores a copy of the value. */
@@ -66,9 +88,7 @@ public final class Operation {
    */
   public static Operation add(String key, long amount) {
     return new Operation(
-        Item.Kind.ADD,
-        key,
-        Long.toString(amount).getBytes(StandardCharsets.US_ASCII), "");
+        Item.Kind.ADD, key, Long.toString(amount).getBytes(StandardCharsets.US_ASCII), "");
   }
 
   /**
@@ -102,9 +122,9 @@ public final class Operation {
   }
 
   /**
-   * For an add: a counter that the add creates is deleted after this time, and an existing one keeps
-   * its time to live. Replaces a time to live or lease, and is replaced by one. The write fails with
-   * a {@link RejectedException} if the leader is of release 1.1 or earlier.
+   * For an add: a counter that the add creates is deleted after this time, and an existing one
+   * keeps its time to live. Replaces a time to live or lease, and is replaced by one. The write
+   * fails with a {@link RejectedException} if the leader is of release 1.1 or earlier.
    */
   public Operation ttlIfNew(Duration time) {
     if (item.kind() != Item.Kind.ADD) {
@@ -153,7 +173,8 @@ public final class Operation {
   }
 
   /**
-   * Applies only if the key has this revision. Replaces any other condition, as do the other methods that begin with {@code if}.
+   * Applies only if the key has this revision. Replaces any other condition, as do the other
+   * methods that begin with {@code if}.
    */
   public Operation ifMatch(Revision revision) {
     return withCondition(revision.toString(), false, null);
@@ -173,8 +194,8 @@ public final class Operation {
   }
 
   /**
-   * Applies only if the key has exactly this value. Not for a renewal. The write fails with a {@link
-   * RejectedException} if the leader is of release 1.1 or earlier.
+   * Applies only if the key has exactly this value. Not for a renewal. The write fails with a
+   * {@link RejectedException} if the leader is of release 1.1 or earlier.
    */
   public Operation ifValue(byte[] expected) {
     if (item.kind() == Item.Kind.PATCH) {
@@ -194,6 +215,12 @@ public final class Operation {
   /** One write with the effect of an earlier one followed by this one. */
   Operation replacing(Operation earlier) {
     return item.ttl().equals("keep")
-        ? withLifetime(earlier.item.ttl(), earlier.item.grace(), "", earlier.item.lease(), earlier.item.leaseEnded()) : this;
+        ? withLifetime(
+            earlier.item.ttl(),
+            earlier.item.grace(),
+            "",
+            earlier.item.lease(),
+            earlier.item.leaseEnded())
+        : this;
   }
 }

@@ -1,8 +1,5 @@
 package io.quorate.client;
 
-import java.util.function.Consumer;
-import io.quorate.client.call.Calls;
-import io.quorate.client.call.PagingIterator;
 import io.quorate.client.watch.WatchFilter;
 import io.quorate.client.watch.Watches;
 import java.util.HashMap;
@@ -11,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
+import java.util.function.Consumer;
 
 /**
  * A local copy of all keys with a prefix, which a watch keeps current. Reads never wait for the

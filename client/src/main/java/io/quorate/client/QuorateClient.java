@@ -298,7 +298,10 @@ public final class QuorateClient implements AutoCloseable {
     return list(Listing.of(prefix));
   }
 
-  /** As {@link #list(String)}, for a range. For the prefixes of a delimiter, use {@link #page(Listing)}. */
+  /**
+   * As {@link #list(String)}, for a range. For the prefixes of a delimiter, use {@link
+   * #page(Listing)}.
+   */
   public Iterable<KeyValue> list(Listing listing) {
     return () -> new PagingIterator(listing, this::page);
   }
@@ -324,8 +327,8 @@ public final class QuorateClient implements AutoCloseable {
   }
 
   /**
-   * The number of keys and prefixes in a listing, in one request. As in pages, a key that is created
-   * or deleted meanwhile may be counted or not.
+   * The number of keys and prefixes in a listing, in one request. As in pages, a key that is
+   * created or deleted meanwhile may be counted or not.
    */
   public long count(Listing listing) {
     return dispatcher.run(listing.countCall(calls));

@@ -1,13 +1,13 @@
 package io.quorate.command;
 
-import org.jspecify.annotations.Nullable;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.time.Duration;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.time.Duration;
-import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Durations in flags, variables and requests: numbers with units, as Go prints them, such as {@code
@@ -22,11 +22,15 @@ public final class Durations {
   /** Go accepts both the micro sign and the Greek letter mu. */
   private static final Pattern TERM =
       Pattern.compile(
-          "([0-9]{1," + MAX_DIGITS + "}(?:\\.[0-9]+)?|\\.[0-9]+)(ns|[u\\x{b5}\\x{3bc}]s|ms|s|m|h|d)");
+          "([0-9]{1,"
+              + MAX_DIGITS
+              + "}(?:\\.[0-9]+)?|\\.[0-9]+)(ns|[u\\x{b5}\\x{3bc}]s|ms|s|m|h|d)");
 
   private Durations() {}
 
-  /** The milliseconds, rounded up, and at most {@link Long#MAX_VALUE}; -1 if the text is invalid. */
+  /**
+   * The milliseconds, rounded up, and at most {@link Long#MAX_VALUE}; -1 if the text is invalid.
+   */
   public static long millis(String text) {
     int digits = 0;
     while (digits < text.length() && text.charAt(digits) >= '0' && text.charAt(digits) <= '9') {
@@ -49,7 +53,8 @@ public final class Durations {
       }
       TimeUnit small = term.group(2).equals("ns") ? TimeUnit.NANOSECONDS : TimeUnit.MICROSECONDS;
       TimeUnit unit = Objects.requireNonNullElse(unit(term.group(2)), small);
-      nanos = nanos.add(new BigDecimal(term.group(1)).multiply(BigDecimal.valueOf(unit.toNanos(1))));
+      nanos =
+          nanos.add(new BigDecimal(term.group(1)).multiply(BigDecimal.valueOf(unit.toNanos(1))));
     }
     BigDecimal millis = nanos.movePointLeft(6).setScale(0, RoundingMode.UP);
     return millis.min(BigDecimal.valueOf(Long.MAX_VALUE)).longValueExact();

@@ -1,6 +1,5 @@
 package io.quorate.core;
 
-import org.jspecify.annotations.Nullable;
 import io.quorate.core.data.Revision;
 import io.quorate.core.feed.Feed;
 import io.quorate.core.follower.Follower;
@@ -14,6 +13,7 @@ import io.quorate.core.role.RoleManager;
 import io.quorate.core.role.RoleState.LeaderRole;
 import io.quorate.core.state.NodeState;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reports this node's progress to watches and to reads that wait for a version or the read lease.

@@ -1,8 +1,7 @@
 package io.quorate.core;
 
-import org.jspecify.annotations.Nullable;
-import io.quorate.core.data.Revision;
 import io.quorate.core.data.ProcessIdentity;
+import io.quorate.core.data.Revision;
 import io.quorate.core.election.ElectionSettings;
 import io.quorate.core.feed.Feed;
 import io.quorate.core.follower.ArrivalOrder;
@@ -34,6 +33,7 @@ import io.quorate.core.state.ServingState;
 import io.quorate.core.store.Store;
 import io.quorate.core.view.QuorumStatus;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One node of a cluster, and the entry point of the core. The node is a follower, a candidate or a
@@ -102,7 +102,8 @@ public final class Node {
     this.guard = new ClusterIdGuard(settings, state, roles, persistence);
     this.availability = new LeaderAvailability(roles, slot, follower);
     this.queue = new WriteQueue(availability, state, clock, settings.limits(), responses);
-    this.idleTime = new IdleTime(state, clock, roles, responses, queue, settings.limits().linkTimeoutNanos());
+    this.idleTime =
+        new IdleTime(state, clock, roles, responses, queue, settings.limits().linkTimeoutNanos());
     this.switchover = new Switchover(roles, state, slot, outbox, settings.limits());
     MembershipRules rules = new MembershipRules(settings.durable(), settings.initialMinimum());
     this.change = new MembershipChange(state, roles, slot, switchover, rules, settings.limits());

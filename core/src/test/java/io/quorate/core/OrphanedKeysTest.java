@@ -2,12 +2,12 @@ package io.quorate.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.store.KeyRange;
 import io.quorate.core.data.Attributes;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.state.TestLimits;
 import io.quorate.core.store.KeyPage;
+import io.quorate.core.store.KeyRange;
 import io.quorate.core.store.Store;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -27,7 +27,8 @@ final class OrphanedKeysTest {
               Key.of("of/" + lease), new byte[0], 0, 0, Attributes.leased(0, Key.of(lease))));
     }
     node.tick(0);
-    KeyPage page = KeyPage.of(store, new KeyRange(Key.of(""), Key.of("")), 10, KeyPage.Visibility.CONFIRMED);
+    KeyPage page =
+        KeyPage.of(store, new KeyRange(Key.of(""), Key.of("")), 10, KeyPage.Visibility.CONFIRMED);
     assertThat(page.items())
         .extracting(item -> item.key().toString())
         .containsExactly("alive", "of/alive", "plain");

@@ -1,7 +1,5 @@
 package io.quorate.replication;
 
-import java.util.ArrayList;
-import java.util.function.Function;
 import io.netty.channel.EventLoop;
 import io.quorate.core.Node;
 import io.quorate.core.data.Plural;
@@ -12,12 +10,14 @@ import io.quorate.core.role.RoleState.LeaderRole;
 import io.quorate.core.view.LeaderStatus;
 import io.quorate.replication.api.EventTexts;
 import io.quorate.replication.api.WatchStart;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The open watches of a node, whatever its role. Owned by the node's loop. */
@@ -90,7 +90,8 @@ final class Watches {
       @Nullable Revision after, WatchedKeys keys, long heartbeatNanos, EventTexts shared) {
     Function<Revision, WatchStart> begin = start -> beginNow(start, keys, heartbeatNanos, shared);
     if (after != null) {
-      return CompletableFuture.supplyAsync(() -> core.failStop().call(() -> begin.apply(after)), loop);
+      return CompletableFuture.supplyAsync(
+          () -> core.failStop().call(() -> begin.apply(after)), loop);
     }
     return CompletableFuture.supplyAsync(() -> beginWithNewWrites(begin), loop)
         .thenCompose(Function.identity());

@@ -3,13 +3,13 @@ package io.quorate.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import org.junit.jupiter.api.Tag;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The feed of confirmed writes over real sockets, from nodes without disks. */
@@ -236,9 +236,9 @@ final class WatchTest {
   @Tag("slow")
   void watchOfNewWritesWaitsUntilItsNodeKnowsWhichAreNew() throws Exception {
     String follower = nodes.start("ROLE", "follower").url();
-      HttpResponse<String> refused = nodes.get(follower + "/v1/watch");
-      assertThat(refused.statusCode()).isEqualTo(503);
-      assertThat(refused.body()).contains("cannot tell which writes are new");
+    HttpResponse<String> refused = nodes.get(follower + "/v1/watch");
+    assertThat(refused.statusCode()).isEqualTo(503);
+    assertThat(refused.body()).contains("cannot tell which writes are new");
     String leader = startLeader("FOLLOWER_URLS", follower);
     try (EventStream watch = new EventStream(follower, "/v1/watch")) {
       assertThat(watch.next()).isEqualTo(comment("watching after 0.0", "0.0"));

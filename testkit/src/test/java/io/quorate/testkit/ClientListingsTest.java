@@ -23,14 +23,19 @@ final class ClientListingsTest {
   void clientListsRangesAndComparesValues() {
     try (QuorateCluster cluster = QuorateCluster.builder(1).start()) {
       QuorateClient client = cluster.client();
-      client.batch(IntStream.range(1000, 2000).mapToObj(i -> Operation.put("t/a/" + i, "v")).toList());
+      client.batch(
+          IntStream.range(1000, 2000).mapToObj(i -> Operation.put("t/a/" + i, "v")).toList());
       Revision last = client.put("t/b", "mine").revision();
       Listing tree = Listing.of("t/").minVersion(last);
 
       assertThat(client.count(tree)).isEqualTo(1001);
-      assertThat(client.list(tree.reverse().limit(2))).map(KeyValue::key).containsExactly("t/b", "t/a/1999");
+      assertThat(client.list(tree.reverse().limit(2)))
+          .map(KeyValue::key)
+          .containsExactly("t/b", "t/a/1999");
       assertThat(client.list(tree.reverse().keysOnly())).hasSize(1001);
-      assertThat(client.list(tree.after("t/a/1000").end("t/a/1002"))).map(KeyValue::key).containsExactly("t/a/1001");
+      assertThat(client.list(tree.after("t/a/1000").end("t/a/1002")))
+          .map(KeyValue::key)
+          .containsExactly("t/a/1001");
       ListingPage level = client.page(tree.delimiter("/"));
       assertThat(level.prefixes()).containsExactly("t/a/");
       assertThat(level.entries()).map(KeyValue::text).containsExactly("mine");

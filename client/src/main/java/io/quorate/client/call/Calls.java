@@ -4,7 +4,6 @@ import io.quorate.client.BatchResult;
 import io.quorate.client.ConditionFailedException;
 import io.quorate.client.KeyValue;
 import io.quorate.client.Operation;
-import io.quorate.client.Page;
 import io.quorate.client.Quorum;
 import io.quorate.client.Revision;
 import io.quorate.client.WriteResult;

@@ -1,9 +1,8 @@
 package io.quorate.client.call;
 
+import io.quorate.client.KeyValue;
 import io.quorate.client.Listing;
 import io.quorate.client.ListingPage;
-import io.quorate.client.KeyValue;
-import io.quorate.client.Page;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.NoSuchElementException;

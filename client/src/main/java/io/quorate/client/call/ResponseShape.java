@@ -45,7 +45,8 @@ public enum ResponseShape {
               && Results.isRevision(json.getString("revision", "0.0"))
               && json.getObjects("keys").stream()
                   .allMatch(entry -> isEntry(entry, this == VALUE_PAGE));
-      case COUNT -> json.getLong("count", -1) >= 0 && Results.isRevision(json.getString("revision", ""));
+      case COUNT ->
+          json.getLong("count", -1) >= 0 && Results.isRevision(json.getString("revision", ""));
       case WRITE_STATUS -> isAcknowledged(json) && json.has("key") && json.has("confirmed");
       case WATCH_START -> Results.isRevision(json.getString("after", ""));
       case STREAM -> false;

@@ -1,10 +1,10 @@
 package io.quorate.core.kv;
 
-import java.nio.ByteBuffer;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.data.Revision;
 import io.quorate.core.store.EntityTags;
 import io.quorate.core.store.Entry;
+import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,7 +71,9 @@ public record Condition(
   }
 
   public long heapBytes() {
-    return heapBytes(match) + heapBytes(noneMatch) + (value == null ? 0 : VALUE_BYTES + value.capacity());
+    return heapBytes(match)
+        + heapBytes(noneMatch)
+        + (value == null ? 0 : VALUE_BYTES + value.capacity());
   }
 
   private static long heapBytes(@Nullable EntityTags tags) {
@@ -85,7 +87,10 @@ public record Condition(
     }
     Revision revision = current.revision();
     return Refusal.conditionUnmet(
-        "the condition does not hold: the key is at " + revision + (hasValue(current) ? "" : " and has another value"), revision);
+        "the condition does not hold: the key is at "
+            + revision
+            + (hasValue(current) ? "" : " and has another value"),
+        revision);
   }
 
   private static boolean matchesAny(EntityTags tags, @Nullable Entry entry) {

@@ -109,7 +109,8 @@ public final class WriteLists {
         return null;
       }
       // If the key is new, the first add creates it.
-      total = add.withOperation(new Operation.Add(earlier.amount() + amount, earlier.ttlIfNewMillis()));
+      total =
+          add.withOperation(new Operation.Add(earlier.amount() + amount, earlier.ttlIfNewMillis()));
     }
     Entry newest = store.newest(add.key());
     return total.refusal(newest) == null && (newest == null || newest.lease() == null)

@@ -1,10 +1,8 @@
 package io.quorate.core.store;
 
-import java.util.stream.Stream;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -12,6 +10,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,9 +96,7 @@ public record KeyPage(KeyRange range, List<Item> items, @Nullable Key next, Revi
 
   /** The names of the groups. */
   public List<Key> groups() {
-    return items.stream()
-        .flatMap(item -> Stream.ofNullable(range.groupOf(item.key())))
-        .toList();
+    return items.stream().flatMap(item -> Stream.ofNullable(range.groupOf(item.key()))).toList();
   }
 
   /** Shortens the page until its items fit, but keeps the first. */

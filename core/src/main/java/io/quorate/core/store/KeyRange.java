@@ -1,9 +1,9 @@
 package io.quorate.core.store;
 
-import java.util.function.Predicate;
 import io.quorate.core.data.Key;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**

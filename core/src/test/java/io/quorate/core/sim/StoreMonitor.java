@@ -1,6 +1,5 @@
 package io.quorate.core.sim;
 
-import io.quorate.core.store.KeyRange;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Revision;
@@ -8,6 +7,7 @@ import io.quorate.core.sim.InvariantViolation.Invariant;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.store.Entry;
 import io.quorate.core.store.KeyPage;
+import io.quorate.core.store.KeyRange;
 import io.quorate.core.store.Store;
 import java.util.Arrays;
 import java.util.List;
@@ -86,7 +86,8 @@ final class StoreMonitor {
 
   private void checkListed() {
     Store store = state.store();
-    KeyPage page = KeyPage.of(store, new KeyRange(NO_KEY, NO_KEY), keys.size() + 1, KeyPage.Visibility.NEWEST);
+    KeyPage page =
+        KeyPage.of(store, new KeyRange(NO_KEY, NO_KEY), keys.size() + 1, KeyPage.Visibility.NEWEST);
     int listed = 0;
     for (Key key : keysInOrder) {
       Entry held = store.newest(key);

@@ -150,7 +150,8 @@ final class KeyPageTest {
   void partialStoreHasNoAtomicPage() {
     put("a");
     store.setPartial(true);
-    assertThat(KeyPage.readAtomically(store, new KeyRange(NONE, NONE), 9, Visibility.NEWEST)).isNull();
+    assertThat(KeyPage.readAtomically(store, new KeyRange(NONE, NONE), 9, Visibility.NEWEST))
+        .isNull();
     store.setPartial(false);
     assertThat(KeyPage.readAtomically(store, new KeyRange(NONE, NONE), 9, Visibility.NEWEST))
         .usingRecursiveComparison()
@@ -235,7 +236,8 @@ final class KeyPageTest {
   @Test
   void noPageIsCompleteBeforeTheKeysOfABatchAreRecorded() {
     store.changes().beginBatch();
-    assertThat(KeyPage.readAtomically(store, new KeyRange(NONE, NONE), 9, Visibility.NEWEST)).isNull();
+    assertThat(KeyPage.readAtomically(store, new KeyRange(NONE, NONE), 9, Visibility.NEWEST))
+        .isNull();
   }
 
   /** Each write has two keys, one at the beginning of the page and one at its end. */

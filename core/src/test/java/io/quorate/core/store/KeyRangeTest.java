@@ -78,7 +78,9 @@ final class KeyRangeTest {
       while (query != null) {
         KeyPage page = pageAmidWrites(query, random.nextInt(1, 60), random);
         Key next = page.next();
-        assertThat(shown(query, page)).as("seed %d, %s", seed, query).isEqualTo(expected(query, next));
+        assertThat(shown(query, page))
+            .as("seed %d, %s", seed, query)
+            .isEqualTo(expected(query, next));
         page.ungrouped().forEach(item -> assertThat(seen.add(item.key().toString())).isTrue());
         page.groups().forEach(group -> assertThat(seen.add(group.toString())).isTrue());
         query = next == null ? null : query.continuedAfter(next);

@@ -3,31 +3,32 @@ package io.quorate.it.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.sun.net.httpserver.HttpServer;
 import io.quorate.it.Nodes;
 import io.quorate.it.support.client.Access;
-import io.quorate.it.support.client.NodeClient;
 import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.cluster.NodeHandle;
 import io.quorate.it.support.util.Command;
 import io.quorate.it.support.util.Eventually;
 import java.io.File;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import com.sun.net.httpserver.HttpServer;
-import java.net.InetSocketAddress;
-import java.time.Duration;
-import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.Test;
 
-/** Firefox's {@code EventSource}, which ignores an id without data. The page reports by requests. */
+/**
+ * Firefox's {@code EventSource}, which ignores an id without data. The page reports by requests.
+ */
 @Tag("soak")
 final class FirefoxIT {
   private static final String PAGE =
@@ -73,7 +74,13 @@ final class FirefoxIT {
     String port = Integer.toString(site.getAddress().getPort());
     Files.writeString(profile.resolve("user.js"), PREFERENCES.replace("PORT", port));
     var command =
-        new ProcessBuilder(firefox.orElseThrow().getPath(), "--headless", "--no-remote", "--profile", profile.toString(), "http://127.0.0.1:" + port + "/")
+        new ProcessBuilder(
+                firefox.orElseThrow().getPath(),
+                "--headless",
+                "--no-remote",
+                "--profile",
+                profile.toString(),
+                "http://127.0.0.1:" + port + "/")
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.DISCARD);
     command.environment().put("HOME", profile.toString());

@@ -3,6 +3,8 @@ package io.quorate.it.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.quorate.client.Event;
+import io.quorate.client.QuorateClient;
 import io.quorate.it.Nodes;
 import io.quorate.it.support.client.Access;
 import io.quorate.it.support.client.NodeClient;
@@ -10,28 +12,26 @@ import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.cluster.NodeHandle;
 import io.quorate.it.support.util.Command;
 import io.quorate.it.support.util.Eventually;
+import io.quorate.it.support.util.FreePorts;
 import java.io.File;
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import io.quorate.client.Event;
-import io.quorate.client.QuorateClient;
-import io.quorate.it.support.util.FreePorts;
-import java.net.Socket;
-import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import java.util.ArrayList;
-import java.util.function.UnaryOperator;
 
 /** Real proxies, with the settings of docs/api/browsers-and-proxies.md. */
 @Tag("soak")
@@ -97,7 +97,9 @@ final class ProxiesIT {
     String poll = name.equals("apache") ? "&poll=2s" : "";
     try (Socket waiter = new Socket("127.0.0.1", port)) {
       String request =
-          "PUT /v1/kv/job?wait=10m&if_none_match=*" + poll + " HTTP/1.1\r\nHost: localhost\r\nContent-Length: 0\r\n\r\n";
+          "PUT /v1/kv/job?wait=10m&if_none_match=*"
+              + poll
+              + " HTTP/1.1\r\nHost: localhost\r\nContent-Length: 0\r\n\r\n";
       waiter.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
       awaitWaiters(node, 1);
     }
@@ -109,7 +111,10 @@ final class ProxiesIT {
   @Test
   void keyWithASlashPassesApachesDefaults(@TempDir Path directory) throws IOException {
     NodeClient node =
-        start("apache", directory, settings -> settings.replace("NoDecode", "Off").replace("nocanon", ""));
+        start(
+            "apache",
+            directory,
+            settings -> settings.replace("NoDecode", "Off").replace("nocanon", ""));
     try (QuorateClient client = QuorateClient.connect(url)) {
       client.put("config/limit", "5");
     }
@@ -118,7 +123,9 @@ final class ProxiesIT {
 
   private static void awaitWaiters(NodeClient node, int count) {
     Eventually.asserted(
-        () -> assertThat(node.request("/metrics").text()).contains("\nquorate_queued_writes " + count));
+        () ->
+            assertThat(node.request("/metrics").text())
+                .contains("\nquorate_queued_writes " + count));
   }
 
   /** Starts a node behind a proxy, and returns a client that bypasses the proxy. */

@@ -118,7 +118,9 @@ final class ClientFaultsIT {
     return Objects.requireNonNull(clients.get(language)).call(command, key, value);
   }
 
-  /** Each increment first gets a page. Its retry is applied, and the fault replaces the response. */
+  /**
+   * Each increment first gets a page. Its retry is applied, and the fault replaces the response.
+   */
   private void incrementAcross(Runnable fault) throws Exception {
     List<Future<String>> sums = new ArrayList<>();
     for (String language : LANGUAGES) {

@@ -134,7 +134,8 @@ public final class AccessControl {
         .closing();
   }
 
-  private static Response unauthorized(Exchange exchange, String needed, String adviceWithoutToken) {
+  private static Response unauthorized(
+      Exchange exchange, String needed, String adviceWithoutToken) {
     String reason =
         exchange.login().equals(Login.UNKNOWN)
             ? "this node does not know the token"

@@ -41,7 +41,19 @@ public final class IgnoredParameters {
   private static final List<String> READ =
       List.of("consistency", "min_version", "timeout", "if_match", "if_none_match");
   private static final List<String> LIST =
-      List.of("prefix", "after", "end", "reverse", "delimiter", "count", "min_version", "limit", "values", "metadata", "consistency", "timeout");
+      List.of(
+          "prefix",
+          "after",
+          "end",
+          "reverse",
+          "delimiter",
+          "count",
+          "min_version",
+          "limit",
+          "values",
+          "metadata",
+          "consistency",
+          "timeout");
   private static final List<String> WATCH = List.of("prefix", "key", "from", "after", "heartbeat");
   private static final List<String> LIST_WATCH = List.of("from", "after", "heartbeat", "dry_run");
 

@@ -158,7 +158,16 @@ final class BatchItemParser {
       case "amount" -> readAmount(parser);
       case "if_match" -> match = readTags(parser, name, false);
       case "if_none_match" -> noneMatch = readTags(parser, name, true);
-      case "op", "key", "value", "value_base64", "if_value", "if_value_base64", "ttl", "ttl_if_new", "grace", "lease" -> {
+      case "op",
+          "key",
+          "value",
+          "value_base64",
+          "if_value",
+          "if_value_base64",
+          "ttl",
+          "ttl_if_new",
+          "grace",
+          "lease" -> {
         if (parser.currentToken() != JsonToken.VALUE_STRING) {
           errors.badRequest(name + " takes a string");
           return;
@@ -175,7 +184,8 @@ final class BatchItemParser {
           errors.badRequest(
               PercentEncoding.excerpt(name)
                   + " is not a field of an item; the fields are op, key, value, value_base64, ttl,"
-                  + " ttl_if_new, grace, lease, amount, if_match, if_none_match, if_value and" + " if_value_base64");
+                  + " ttl_if_new, grace, lease, amount, if_match, if_none_match, if_value and"
+                  + " if_value_base64");
     }
   }
 
@@ -193,7 +203,8 @@ final class BatchItemParser {
       case "grace" -> graceMillis = Parameters.graceMillis(text, errors);
       case "ttl_if_new" -> ttlIfNewMillis = Parameters.ttlIfNewMillis(text, errors);
       case "if_value" -> setExpected(utf8(text), "if_" + UNPAIRED_SURROGATE);
-      case "if_value_base64" -> setExpected(base64(text.getBytes(StandardCharsets.UTF_8)), "if_" + NOT_BASE64);
+      case "if_value_base64" ->
+          setExpected(base64(text.getBytes(StandardCharsets.UTF_8)), "if_" + NOT_BASE64);
       case "value" -> setValue(utf8(text), UNPAIRED_SURROGATE);
       default -> setValue(base64(text.getBytes(StandardCharsets.UTF_8)), NOT_BASE64);
     }

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Parses {@code If-Match} and {@code If-None-Match} (RFC 9110, section 13.1), and their equivalents
- * in the query, which may also have {@code if_value}. A well-formed entity tag that this store never creates is accepted, and matches
- * nothing.
+ * in the query, which may also have {@code if_value}. A well-formed entity tag that this store
+ * never creates is accepted, and matches nothing.
  *
  * <pre>
  *  field = "*" / [ tag ] *( "," [ tag ] ), with at least one tag

@@ -1,13 +1,12 @@
 package io.quorate.http.keys;
 
-import java.util.function.Consumer;
 import io.quorate.core.store.KeyPage;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Exchange;
-import io.quorate.http.exchange.Response;
 import io.quorate.http.text.Parameters.Consistency;
 import io.quorate.http.text.ValidationErrors;
 import io.quorate.replication.api.FollowerReplica;
+import java.util.function.Consumer;
 
 /** GET and HEAD of a page of keys on a follower that has caught up. */
 public final class FollowerKeyList implements Action {
@@ -24,7 +23,8 @@ public final class FollowerKeyList implements Action {
   public void handle(Exchange exchange) {
     ValidationErrors errors = new ValidationErrors();
     KeyListRequest read = KeyListRequest.of(exchange.query(), Consistency.LOCAL, errors);
-    MinVersion minVersion = MinVersion.ofListing(exchange.query(), follower.defaultTimeoutNanos(), errors);
+    MinVersion minVersion =
+        MinVersion.ofListing(exchange.query(), follower.defaultTimeoutNanos(), errors);
     if (errors.any()) {
       exchange.refuse(errors);
     } else if (read.consistency() == Consistency.CONFIRMED) {

@@ -34,7 +34,9 @@ public final class FollowerRead implements Action {
     } else if (read.consistency() == Consistency.CONFIRMED) {
       toLeader.handle(exchange);
     } else {
-      read.minVersion().whenReached(exchange, follower, read.heapBytes(), () -> exchange.respond(read(exchange, read)));
+      read.minVersion()
+          .whenReached(
+              exchange, follower, read.heapBytes(), () -> exchange.respond(read(exchange, read)));
     }
   }
 

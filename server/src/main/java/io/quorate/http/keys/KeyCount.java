@@ -52,9 +52,9 @@ final class KeyCount {
     AsyncResponse.then(exchange, turn, this::add);
     // Unlike a queued task, a scheduled one runs only after the loop has served its connections.
 
-        exchange
-            .loop()
-            .schedule(() -> turn.complete(request.continuedAfter(next)), 0, TimeUnit.NANOSECONDS);
+    exchange
+        .loop()
+        .schedule(() -> turn.complete(request.continuedAfter(next)), 0, TimeUnit.NANOSECONDS);
     exchange.whenDropped(() -> turn.cancel(false));
   }
 }

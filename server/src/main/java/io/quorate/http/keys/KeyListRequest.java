@@ -1,8 +1,8 @@
 package io.quorate.http.keys;
 
-import io.quorate.core.store.KeyRange;
 import io.quorate.core.data.Key;
 import io.quorate.core.store.KeyPage;
+import io.quorate.core.store.KeyRange;
 import io.quorate.core.store.Store;
 import io.quorate.http.text.Parameters;
 import io.quorate.http.text.Parameters.Consistency;

@@ -28,7 +28,8 @@ public final class LeaderKeyList implements Action {
   public void handle(Exchange exchange) {
     ValidationErrors errors = new ValidationErrors();
     KeyListRequest read = KeyListRequest.of(exchange.query(), Consistency.CONFIRMED, errors);
-    MinVersion minVersion = MinVersion.ofListing(exchange.query(), leader.defaultTimeoutNanos(), errors);
+    MinVersion minVersion =
+        MinVersion.ofListing(exchange.query(), leader.defaultTimeoutNanos(), errors);
     if (errors.any()) {
       exchange.refuse(errors);
       return;
@@ -73,57 +74,58 @@ public final class LeaderKeyList implements Action {
       new Listing(request, use).run();
     }
 
-  /** The attempts to read one page. The checks are those of {@link LeaderRead}. */
-  private final class Listing implements Runnable {
-    private final KeyListRequest read;
-    private final Consumer<KeyPage> use;
+    /** The attempts to read one page. The checks are those of {@link LeaderRead}. */
+    private final class Listing implements Runnable {
+      private final KeyListRequest read;
+      private final Consumer<KeyPage> use;
 
-    /**
-     * Where the previous attempt ended, so that deletes draw no more expired values into the page.
-     */
-    private @Nullable Key last;
+      /**
+       * Where the previous attempt ended, so that deletes draw no more expired values into the
+       * page.
+       */
+      private @Nullable Key last;
 
-    Listing(KeyListRequest read, Consumer<KeyPage> use) {
-      this.read = read;
-      this.use = use;
-    }
-
-    @Override
-    public void run() {
-      if (LeaderRead.requireServing(exchange, leader)) {
-        KeyListResponse.read(exchange, leader, read, this::check);
+      Listing(KeyListRequest read, Consumer<KeyPage> use) {
+        this.read = read;
+        this.use = use;
       }
-    }
 
-    private void check(KeyPage page) {
-      boolean local = read.consistency() == Consistency.LOCAL;
-      ServingState serving = local ? leader.servingState() : leader.confirmedReadState();
-      if (!serving.isServing()) {
-        LeaderRead.refuseOrRepeat(exchange, leader, serving, 0, this);
-      } else if (local) {
-        use.accept(page);
-      } else {
-        useOrAwaitExpiry(last == null ? page : page.through(last));
+      @Override
+      public void run() {
+        if (LeaderRead.requireServing(exchange, leader)) {
+          KeyListResponse.read(exchange, leader, read, this::check);
+        }
       }
-    }
 
-    private void useOrAwaitExpiry(KeyPage page) {
-      cutoffMillis = Math.min(cutoffMillis, leader.clusterMillis());
-      List<Key> expired =
-          page.items().stream()
-              .filter(
-                  item ->
-                      Presence.of(leader.store(), item.key(), item.entry(), cutoffMillis)
-                          == Presence.UNDECIDED)
-              .map(KeyPage.Item::key)
-              .toList();
-      if (expired.isEmpty()) {
-        use.accept(page);
-      } else {
-        last = page.next();
-        LeaderRead.awaitExpiry(exchange, leader, expired, 0, this);
+      private void check(KeyPage page) {
+        boolean local = read.consistency() == Consistency.LOCAL;
+        ServingState serving = local ? leader.servingState() : leader.confirmedReadState();
+        if (!serving.isServing()) {
+          LeaderRead.refuseOrRepeat(exchange, leader, serving, 0, this);
+        } else if (local) {
+          use.accept(page);
+        } else {
+          useOrAwaitExpiry(last == null ? page : page.through(last));
+        }
+      }
+
+      private void useOrAwaitExpiry(KeyPage page) {
+        cutoffMillis = Math.min(cutoffMillis, leader.clusterMillis());
+        List<Key> expired =
+            page.items().stream()
+                .filter(
+                    item ->
+                        Presence.of(leader.store(), item.key(), item.entry(), cutoffMillis)
+                            == Presence.UNDECIDED)
+                .map(KeyPage.Item::key)
+                .toList();
+        if (expired.isEmpty()) {
+          use.accept(page);
+        } else {
+          last = page.next();
+          LeaderRead.awaitExpiry(exchange, leader, expired, 0, this);
+        }
       }
     }
   }
-}
 }

@@ -45,7 +45,9 @@ public final class LeaderRead implements Action {
   }
 
   private void read(Exchange exchange, ReadRequest read) {
-    read.minVersion().whenReached(exchange, leader, read.heapBytes(), () -> readAndCheck(exchange, read, NO_CUTOFF));
+    read.minVersion()
+        .whenReached(
+            exchange, leader, read.heapBytes(), () -> readAndCheck(exchange, read, NO_CUTOFF));
   }
 
   /**

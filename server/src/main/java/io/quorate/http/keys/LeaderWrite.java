@@ -72,8 +72,7 @@ public final class LeaderWrite implements Action {
     Condition condition = head.condition();
     WriteResponder.ResponseFormat keyFormat = formatOf(head);
     if (renewal && condition.match() == null) {
-      keyFormat =
-          condition.isNone() ? WriteResponses.absentIsNotFound(keyFormat) : keyFormat;
+      keyFormat = condition.isNone() ? WriteResponses.absentIsNotFound(keyFormat) : keyFormat;
       condition = new Condition(EntityTags.ANY, condition.noneMatch(), condition.value());
     }
     Change change =

@@ -1,9 +1,5 @@
 package io.quorate.http.keys;
 
-import java.util.Optional;
-import io.quorate.http.text.Query;
-import io.quorate.http.text.Parameters;
-import io.quorate.http.text.ValidationErrors;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.core.data.Revision;
 import io.quorate.core.response.VersionWaitOutcome;
@@ -11,7 +7,11 @@ import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.RequestOutcome;
+import io.quorate.http.text.Parameters;
+import io.quorate.http.text.Query;
+import io.quorate.http.text.ValidationErrors;
 import io.quorate.replication.api.Replica;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -50,9 +50,7 @@ record MinVersion(Optional<Revision> minimum, long timeoutNanos) {
     long now = System.nanoTime();
     long remainingNanos = Math.max(0, timeoutNanos - (now - exchange.startNanos(now)));
     CompletableFuture<VersionWaitOutcome> awaited =
-        replica
-            .node()
-            .awaitVersion(revision, remainingNanos, exchange.heapBytes() + parsedBytes);
+        replica.node().awaitVersion(revision, remainingNanos, exchange.heapBytes() + parsedBytes);
     exchange.whenDropped(() -> awaited.cancel(false));
     AsyncResponse.then(
         exchange,

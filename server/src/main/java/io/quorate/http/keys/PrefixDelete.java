@@ -1,6 +1,5 @@
 package io.quorate.http.keys;
 
-import io.quorate.core.store.KeyRange;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.MutationCodec;
@@ -11,6 +10,7 @@ import io.quorate.core.kv.Waiter;
 import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.kv.WriteResult;
 import io.quorate.core.store.KeyPage;
+import io.quorate.core.store.KeyRange;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpCounts;
@@ -80,7 +80,12 @@ public final class PrefixDelete implements Action {
     }
     var read =
         new KeyListRequest(
-            new KeyRange(prefix, after), BatchParser.MAX_ITEMS, false, false, false, Consistency.CONFIRMED);
+            new KeyRange(prefix, after),
+            BatchParser.MAX_ITEMS,
+            false,
+            false,
+            false,
+            Consistency.CONFIRMED);
     LeaderKeyList.read(
         exchange,
         leader,
@@ -113,12 +118,14 @@ public final class PrefixDelete implements Action {
       @Nullable Key next) {
 
     var idempotency =
-        IdempotencyKey.withDigest(options.idempotencyKey(), read.range().prefix(), read.range().after());
+        IdempotencyKey.withDigest(
+            options.idempotencyKey(), read.range().prefix(), read.range().after());
     if (found.isEmpty() && idempotency == null) {
       exchange.respond(Response.json(nothingDeleted(next)));
       return;
     }
-    List<Key> keys = found.isEmpty() ? List.of(encodeEmptyPage(read.range().prefix(), next)) : found;
+    List<Key> keys =
+        found.isEmpty() ? List.of(encodeEmptyPage(read.range().prefix(), next)) : found;
     List<Change> changes =
         keys.stream().map(key -> new Change(key, null, Condition.NONE, 0)).toList();
     long now = exchange.startNanos(System.nanoTime());

@@ -1,14 +1,12 @@
 package io.quorate.http.keys;
 
 import io.quorate.core.data.Key;
-import io.quorate.core.data.Revision;
 import io.quorate.core.kv.Condition;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.text.Parameters;
 import io.quorate.http.text.Parameters.Consistency;
 import io.quorate.http.text.Query;
 import io.quorate.http.text.ValidationErrors;
-import java.util.Optional;
 
 /** The parameters of a key read. */
 record ReadRequest(Key key, Consistency consistency, Condition condition, MinVersion minVersion) {
@@ -29,7 +27,8 @@ record ReadRequest(Key key, Consistency consistency, Condition condition, MinVer
       return new ReadRequest(key, defaultConsistency, condition, MinVersion.NONE);
     }
     Consistency consistency = Parameters.consistency(query, defaultConsistency, errors);
-    return new ReadRequest(key, consistency, condition, MinVersion.of(query, defaultTimeoutNanos, errors));
+    return new ReadRequest(
+        key, consistency, condition, MinVersion.of(query, defaultTimeoutNanos, errors));
   }
 
   /** The heap of the parts whose size the client chooses. */

@@ -1,6 +1,5 @@
 package io.quorate.http.keys;
 
-import java.util.List;
 import io.quorate.core.store.KeyPage;
 import io.quorate.core.store.Store;
 import io.quorate.http.exchange.Response;
@@ -9,6 +8,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.Iterator;
+import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Objects;
 
@@ -39,7 +39,10 @@ final class ValuePageEncoder implements Iterator<byte[]> {
   }
 
   static Response response(KeyPage page, Store store) {
-    KeyPage limited = page.limitedTo(MAX_VALUE_BYTES, item -> page.range().groupOf(item.key()) == null ? value(item).length : 0);
+    KeyPage limited =
+        page.limitedTo(
+            MAX_VALUE_BYTES,
+            item -> page.range().groupOf(item.key()) == null ? value(item).length : 0);
     // The page has its own copies of all keys and small values.
     long retainedBytes =
         limited.items().stream()

@@ -1,6 +1,5 @@
 package io.quorate.http.text;
 
-import org.jspecify.annotations.Nullable;
 import io.quorate.command.Durations;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
@@ -9,6 +8,7 @@ import io.quorate.core.kv.Change;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Parses the query parameters that docs/api.md describes. */
 public final class Parameters {

@@ -57,7 +57,10 @@ public final class EventEncoder {
     return asEvent
         ? concat(
             bytes(": " + text + "\n"),
-            event(reached, "position", JsonText.object(json -> json.writeStringField("resume", reached.toString()))))
+            event(
+                reached,
+                "position",
+                JsonText.object(json -> json.writeStringField("resume", reached.toString()))))
         : bytes(": " + text + "\nid: " + reached + "\n\n");
   }
 

@@ -1,7 +1,6 @@
 package io.quorate.http.watch;
 
 import io.netty.buffer.Unpooled;
-import java.nio.charset.StandardCharsets;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.util.AsciiString;
@@ -21,6 +20,7 @@ import io.quorate.replication.api.BodyParts;
 import io.quorate.replication.api.EventTexts;
 import io.quorate.replication.api.Replica;
 import io.quorate.replication.api.WatchStart;
+import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletionStage;
 
 /** Streams confirmed writes as server-sent events. The connection serves no further requests. */
@@ -115,7 +115,13 @@ public final class WatchAction implements Action {
           credentials.onRevocation(
               exchange.login(), () -> begun.stream().end("the client's token was revoked"));
       return events(
-          new WatchEvents(begun.stream(), begun.after(), request.eventSource(), exchange.loop(), permit, unregister));
+          new WatchEvents(
+              begun.stream(),
+              begun.after(),
+              request.eventSource(),
+              exchange.loop(),
+              permit,
+              unregister));
     }
     return start instanceof WatchStart.Gone lost
         ? gone(lost.oldest()).toResponse()

@@ -1,12 +1,12 @@
 package io.quorate.http.watch;
 
-import java.util.Objects;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.quorate.core.data.Revision;
 import io.quorate.replication.api.BodyParts;
 import io.quorate.replication.api.WatchPart;
 import io.quorate.replication.api.WatchStream;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -51,7 +51,8 @@ final class WatchEvents implements BodyParts {
     this.loop = loop;
     this.permit = permit;
     this.onClose = onClose;
-    this.opening = Unpooled.wrappedBuffer(EventEncoder.comment("watching after " + after, after, eventSource));
+    this.opening =
+        Unpooled.wrappedBuffer(EventEncoder.comment("watching after " + after, after, eventSource));
   }
 
   @Override

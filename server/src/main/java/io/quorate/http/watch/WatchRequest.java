@@ -1,12 +1,12 @@
 package io.quorate.http.watch;
 
-import io.quorate.http.text.AcceptHeader;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
 import io.quorate.core.feed.WatchedKeys;
 import io.quorate.http.exchange.Exchange;
+import io.quorate.http.text.AcceptHeader;
 import io.quorate.http.text.Parameters;
 import io.quorate.http.text.PercentEncoding;
 import io.quorate.http.text.Query;
@@ -24,7 +24,11 @@ import java.util.concurrent.TimeUnit;
  * @param eventSource whether the client names the type of the stream, as {@code EventSource} does
  */
 record WatchRequest(
-    WatchedKeys keys, Optional<Revision> after, long heartbeatNanos, boolean dryRun, boolean eventSource) {
+    WatchedKeys keys,
+    Optional<Revision> after,
+    long heartbeatNanos,
+    boolean dryRun,
+    boolean eventSource) {
 
   private static final String LAST_EVENT_ID = "Last-Event-ID";
 
@@ -46,7 +50,11 @@ record WatchRequest(
         start,
         heartbeatNanos(query, errors),
         listed && Parameters.flag(query, "dry_run", errors),
-        !listed && AcceptHeader.prefers(exchange.headers().getAll(HttpHeaderNames.ACCEPT), "text/event-stream", AcceptHeader.JSON));
+        !listed
+            && AcceptHeader.prefers(
+                exchange.headers().getAll(HttpHeaderNames.ACCEPT),
+                "text/event-stream",
+                AcceptHeader.JSON));
   }
 
   private static WatchedKeys listedKeys(Exchange exchange, ValidationErrors errors) {

@@ -2,7 +2,6 @@ package io.quorate.http.keys;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.store.KeyRange;
 import io.quorate.core.data.Key;
 import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Condition;
@@ -11,6 +10,7 @@ import io.quorate.core.kv.Waiter;
 import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.state.MemberSupport;
 import io.quorate.core.store.KeyPage;
+import io.quorate.core.store.KeyRange;
 import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestFollower;
 import io.quorate.http.TestLeader;
@@ -63,7 +63,11 @@ final class LeasesTest {
   }
 
   private List<String> keys() {
-    return KeyPage.of(leader.store(), new KeyRange(Key.of(""), Key.of("")), 1_000, KeyPage.Visibility.CONFIRMED)
+    return KeyPage.of(
+            leader.store(),
+            new KeyRange(Key.of(""), Key.of("")),
+            1_000,
+            KeyPage.Visibility.CONFIRMED)
         .items()
         .stream()
         .map(item -> item.key().toString())

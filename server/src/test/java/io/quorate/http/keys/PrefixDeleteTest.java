@@ -39,10 +39,20 @@ final class PrefixDeleteTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "/v1/kv?prefix=a&limit=2", "/v1/kv?prefix=a&LIMIT=", "/v1/kv?prefix=a&end=a2", "/v1/kv?prefix=a&reverse=true",
-        "/v1/kv?prefix=a&delimiter=/", "/v1/kv?prefix=a&count=true", "/v1/kv?prefix=a&min_version=1.1",
-        "/v1/kv?prefix=a&max-keys=1", "/v1/kv?prefix=a&recursive=false", "/v1/kv?prefix=a&if_value=v",
-        "/v1/kv?prefix=a&dry_run=true", "/v1/kv/a1?dryRun=All", "/v1/kv/a1?dry-run", "/v1/kv/a1?older_than=1h"
+        "/v1/kv?prefix=a&limit=2",
+        "/v1/kv?prefix=a&LIMIT=",
+        "/v1/kv?prefix=a&end=a2",
+        "/v1/kv?prefix=a&reverse=true",
+        "/v1/kv?prefix=a&delimiter=/",
+        "/v1/kv?prefix=a&count=true",
+        "/v1/kv?prefix=a&min_version=1.1",
+        "/v1/kv?prefix=a&max-keys=1",
+        "/v1/kv?prefix=a&recursive=false",
+        "/v1/kv?prefix=a&if_value=v",
+        "/v1/kv?prefix=a&dry_run=true",
+        "/v1/kv/a1?dryRun=All",
+        "/v1/kv/a1?dry-run",
+        "/v1/kv/a1?older_than=1h"
       })
   void parameterThatWouldNarrowADeleteIsRefused(String target) {
     put("a1");

@@ -22,7 +22,10 @@ final class RangeListTest {
   private String list(String query) {
     ReceivedResponse response = wire.call("GET", "/v1/kv?" + query);
     assertThat(response.headers()).doesNotContainKey("ignored-parameters");
-    return response.text().replaceAll(",\"(version|epoch|revision)\":[0-9.\"]+", "").replace('"', '\'');
+    return response
+        .text()
+        .replaceAll(",\"(version|epoch|revision)\":[0-9.\"]+", "")
+        .replace('"', '\'');
   }
 
   @Test
@@ -56,7 +59,8 @@ final class RangeListTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"reverse=1", "count=", "end=%ff", "delimiter=%", "min_version=7", "limit=ranged:"})
+  @ValueSource(
+      strings = {"reverse=1", "count=", "end=%ff", "delimiter=%", "min_version=7", "limit=ranged:"})
   void invalidParameterIsNamed(String query) {
     ReceivedResponse response = wire.call("GET", "/v1/kv?" + query);
     assertThat(response.status()).isEqualTo(400);

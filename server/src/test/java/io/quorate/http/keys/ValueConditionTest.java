@@ -50,14 +50,18 @@ final class ValueConditionTest {
     wire.put("/v1/kv/old", "1");
     post(path, "{'op':'add','key':'new','amount':1,'ttl_if_new':'1.5s'}");
     String expiry = json("new").replaceAll(".*(\"expires_at_ms\":[0-9]+).*", "$1");
-    post(path, "{'op':'add','key':'new','amount':1,'ttl_if_new':'1h'},{'op':'add','key':'old','amount':1,'ttl_if_new':'1h'}");
+    post(
+        path,
+        "{'op':'add','key':'new','amount':1,'ttl_if_new':'1h'},{'op':'add','key':'old','amount':1,'ttl_if_new':'1h'}");
     assertThat(json("new")).contains("\"value\":\"2\"", "expires_at_ms", expiry);
     assertThat(json("old")).contains("\"value\":\"2\"").doesNotContain("expires_at_ms");
   }
 
   @Test
   void laterAddOfTheSameListKeepsTheNewTimeToLive() {
-    post("/v1/writes", "{'op':'add','key':'k','amount':1,'ttl_if_new':'1h'},{'op':'add','key':'k','amount':1}");
+    post(
+        "/v1/writes",
+        "{'op':'add','key':'k','amount':1,'ttl_if_new':'1h'},{'op':'add','key':'k','amount':1}");
     assertThat(json("k")).contains("\"value\":\"2\"", "expires_at_ms");
   }
 
