@@ -46,7 +46,7 @@ class Route:
             with suppress(ValueError):
                 # A client that uses TLS never falls back to plain HTTP.
                 url = checked_url(str(url).replace("http://", scheme + "://", 1))
-                peers[url] = (node_id, status.get("cluster_id"))
+                peers[url] = (str(node_id), status.get("cluster_id"))
         return peers
 
 
