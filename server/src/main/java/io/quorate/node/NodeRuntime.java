@@ -139,6 +139,7 @@ final class NodeRuntime {
         new LeaderConnections(
             transport.clientChannel(),
             credentials,
+            config.clusterUrls(),
             config.limits().linkTimeoutNanos(),
             DescriptorBudget.ofThisNode().forwardingConnections(config.eventLoops()));
     HttpOptions options = config.http().with(config.http().origins().withOwn(configured.urls()));

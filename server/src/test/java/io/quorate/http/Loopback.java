@@ -33,7 +33,11 @@ public final class Loopback implements AutoCloseable {
     long timeoutNanos = TimeUnit.SECONDS.toNanos(5);
     var connections =
         new LeaderConnections(
-            NioSocketChannel.class, credentials, timeoutNanos, LeaderConnections.MAX_POOL_SIZE);
+            NioSocketChannel.class,
+            credentials,
+            List.of(),
+            timeoutNanos,
+            LeaderConnections.MAX_POOL_SIZE);
     return new HttpServer(options, credentials, connections, byDefault);
   }
 

@@ -16,6 +16,7 @@ import io.quorate.access.Credentials;
 import io.quorate.access.TlsFailure;
 import io.quorate.replication.api.HttpUrl;
 import io.quorate.replication.link.Connector;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -53,6 +54,7 @@ public final class LeaderConnections {
 
   private final Class<? extends Channel> channelType;
   private final Credentials credentials;
+  private final List<HttpUrl> clusterUrls;
 
   private final long timeoutNanos;
   private final int poolSize;
@@ -70,11 +72,13 @@ public final class LeaderConnections {
   public LeaderConnections(
       Class<? extends Channel> channelType,
       Credentials credentials,
+      List<HttpUrl> clusterUrls,
       long timeoutNanos,
       int poolSize) {
     this.poolSize = poolSize;
     this.channelType = channelType;
     this.credentials = credentials;
+    this.clusterUrls = clusterUrls;
     this.timeoutNanos = timeoutNanos;
   }
 
@@ -100,11 +104,12 @@ public final class LeaderConnections {
     Long plainUntil = plainUntilNanos.get(url);
     boolean plain = plainUntil != null && plainUntil - System.nanoTime() > 0;
     return new PoolKey(
-        loop, url, lane, mustEncrypt(url) || (credentials.triesToEncrypt() && !plain));
+        loop, url, lane, !plain && (url.startsWith("https:") || credentials.triesToEncrypt()));
   }
 
   private boolean mustEncrypt(String url) {
-    return url.startsWith("https:") || credentials.alwaysEncrypts();
+    return credentials.alwaysEncrypts()
+        || HttpUrl.parse(url).map(peer -> peer.requiresTls(clusterUrls)).orElse(true);
   }
 
   private void acquire(

@@ -1,5 +1,6 @@
 package io.quorate.node.config;
 
+import io.quorate.access.Credentials;
 import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Membership;
 import io.quorate.core.state.NodeState;
@@ -87,6 +88,7 @@ public final class StoredMembers {
               + "; set it again, or start this node without ROLE");
     }
     List<String> followers = config.followerUrls().stream().map(HttpUrl::toString).toList();
+    warnOfStoredTls(config, stored);
     boolean listDiffers =
         config.role() == Role.LEADER
             && stored.config().epoch() == 0
@@ -101,5 +103,25 @@ public final class StoredMembers {
               : "the stored list applies, because the membership has been changed; to move all nodes, take a backup and restore it at the new addresses");
     }
     return Optional.empty();
+  }
+
+  /** After a membership change, the stored URLs apply with their schemes. */
+  private static void warnOfStoredTls(NodeConfig config, Membership stored) {
+    if (stored.config().epoch() == 0
+        || config.credentials().tls() != Credentials.Tls.OFF
+        || config.nodeUrl().filter(HttpUrl::isEncrypted).isPresent()) {
+      return;
+    }
+    List<String> encrypted =
+        stored.withoutRemoved().others().stream()
+            .flatMap(url -> HttpUrl.parse(url).stream())
+            .filter(url -> url.requiresTls(config.clusterUrls()))
+            .map(HttpUrl::toString)
+            .toList();
+    if (!encrypted.isEmpty()) {
+      LOG.warn(
+          "DATA_DIR has the members {}, which this node reaches only with TLS; if they have none any more, list all members with http:// in CLUSTER_URLS",
+          String.join(",", encrypted));
+    }
   }
 }

@@ -1,6 +1,7 @@
 package io.quorate.replication.api;
 
 import io.quorate.client.http.NodeUrl;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -62,6 +63,15 @@ public record HttpUrl(String scheme, String host, int port, String path) {
 
   public boolean isEncrypted() {
     return scheme.equals("https");
+  }
+
+  /**
+   * Whether this peer may be reached only with TLS. A stored https URL outlives its cluster's TLS,
+   * so the same endpoint with http in CLUSTER_URLS permits plain HTTP.
+   */
+  public boolean requiresTls(List<HttpUrl> clusterUrls) {
+    return isEncrypted()
+        && clusterUrls.stream().filter(this::equals).allMatch(HttpUrl::isEncrypted);
   }
 
   /** The same endpoint with the scheme {@code https}. */

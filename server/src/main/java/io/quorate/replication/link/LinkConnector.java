@@ -25,6 +25,7 @@ final class LinkConnector {
 
   private final Bootstrap bootstrap;
   private final HttpUrl url;
+  private final boolean requiresTls;
   private final Credentials credentials;
   private final long timeoutNanos;
 
@@ -32,10 +33,12 @@ final class LinkConnector {
       EventLoop loop,
       Class<? extends Channel> channelType,
       HttpUrl url,
+      boolean requiresTls,
       Credentials credentials,
       long timeoutNanos) {
 
     this.url = url;
+    this.requiresTls = requiresTls;
     this.credentials = credentials;
     this.timeoutNanos = timeoutNanos;
     this.bootstrap =
@@ -87,7 +90,7 @@ final class LinkConnector {
                 channel.pipeline().remove(HandshakeFailureHandler.class);
                 result.complete(channel);
               } else if (handshake.cause() instanceof NotSslRecordException
-                  && !url.isEncrypted()
+                  && !requiresTls
                   && !credentials.alwaysEncrypts()) {
                 connect(false, result);
               } else {
