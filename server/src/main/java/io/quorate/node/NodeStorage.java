@@ -10,6 +10,7 @@ import io.quorate.log.DataDirectory;
 import io.quorate.log.Log;
 import io.quorate.log.LogThreads;
 import io.quorate.log.ReleasesFile;
+import io.quorate.log.SecuredFile;
 import io.quorate.log.VariablesFile;
 import io.quorate.log.recovery.ReadProgress;
 import io.quorate.log.recovery.RecoverySummary;
@@ -125,13 +126,17 @@ record NodeStorage(
                   ? "; move the directory away and restore a backup"
                   : "; no leader of its cluster contacted it: restart it once the other nodes have one, or move the directory away to start it empty"));
     } catch (IOException unusable) {
+      String cause = FileFailure.describe(unusable);
       throw new CannotStartException(
           "DATA_DIR: "
               + path
               + " cannot be used: "
-              + FileFailure.describe(unusable)
+              + cause
               + "; takes "
-              + Variable.DATA_DIR.accepts);
+              + Variable.DATA_DIR.accepts
+              + (cause.contains("Read-only")
+                  ? "; under systemd, allow it with ReadWritePaths, as in docs/deploy.md"
+                  : ""));
     }
   }
 
@@ -145,6 +150,8 @@ record NodeStorage(
       throws RefusedException, CorruptionException, IOException {
     DataDirectory directory = DataDirectory.open(path, config.minWriteQuorum(), newIncarnation);
     try {
+      SecuredFile.check(
+          directory, config.credentials().accounts() != null, config.unsecuredStart());
       ClusterIdentity cluster = directory.cluster();
       long earlierReadLeaseNanos = storeReadLease(directory, config.readLeaseNanos());
       Events events = new Events();
@@ -176,9 +183,9 @@ record NodeStorage(
           new VariablesFile(directory),
           persistence,
           events);
-    } catch (CorruptionException damage) {
+    } catch (CorruptionException | RefusedException unusable) {
       directory.close();
-      throw damage;
+      throw unusable;
     }
   }
 

@@ -2,6 +2,7 @@ package io.quorate.node.config;
 
 import io.quorate.access.Credentials;
 import io.quorate.access.Credentials.Tls;
+import io.quorate.log.SecuredFile;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
@@ -41,6 +42,16 @@ final class AccessVariables {
         token,
         tokens.orElse(null),
         accounts.orElse(null));
+  }
+
+  static Optional<SecuredFile.Policy> unsecuredStart(Environment environment)
+      throws InvalidVariableException {
+    Optional<String> given = environment.get(Variable.UNSECURED_START);
+    Optional<SecuredFile.Policy> policy = given.flatMap(SecuredFile.Policy::parse);
+    if (given.isPresent() && policy.isEmpty()) {
+      throw new InvalidVariableException(Variable.UNSECURED_START, given.get());
+    }
+    return policy;
   }
 
   private static Tls tls(Environment environment, boolean hasCertificate)

@@ -8,6 +8,7 @@ import io.quorate.core.state.AvailabilitySettings;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.http.exchange.HttpOptions;
 import io.quorate.log.LogSettings;
+import io.quorate.log.SecuredFile;
 import io.quorate.logging.LogFormat;
 import io.quorate.replication.api.HttpUrl;
 import io.quorate.replication.api.Role;
@@ -44,6 +45,7 @@ import java.util.concurrent.TimeUnit;
  *     redirects clients
  * @param dataDirectory empty: in memory only
  * @param credentials the certificates and tokens that this node presents and accepts
+ * @param unsecuredStart empty: the stored policy
  * @param stopTimeout how long to wait for in-flight requests when the node stops
  */
 public record NodeConfig(
@@ -73,6 +75,7 @@ public record NodeConfig(
     int linkConnections,
     HttpOptions http,
     Credentials.Settings credentials,
+    Optional<SecuredFile.Policy> unsecuredStart,
     int eventLoops,
     String transport,
     Duration stopTimeout,
@@ -162,6 +165,7 @@ public record NodeConfig(
         (int) environment.number(Variable.LINK_CONNECTIONS, 1, 256),
         HttpVariables.http(environment),
         AccessVariables.read(environment),
+        AccessVariables.unsecuredStart(environment),
         eventLoops(environment),
         transport(environment),
         Duration.ofMillis(environment.number(Variable.STOP_TIMEOUT_MS, 0, 600_000)),

@@ -188,6 +188,10 @@ public enum Variable {
       "a file with lines that ./quorate token prints, only with TLS_CERT and TLS_CA, or with"
           + " CLUSTER_TOKEN",
       "the clients and their roles; read again when it changes"),
+  UNSECURED_START(
+      "the value stored in DATA_DIR, or warn",
+      "warn, refuse or allow",
+      "what a node without AUTH_FILE does with data that was served with one"),
   HEADER_TIMEOUT_MS("10000", "1 to 3600000", "time for the head of a request, from its first byte"),
   BODY_TIMEOUT_MS(
       "60000",
