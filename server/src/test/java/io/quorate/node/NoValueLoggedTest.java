@@ -1,5 +1,6 @@
 package io.quorate.node;
 
+import static org.awaitility.Awaitility.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
@@ -100,5 +101,14 @@ final class NoValueLoggedTest {
     appender.events.clear();
     LoggerFactory.getLogger("planted").warn("failed", new IllegalStateException(VALUE));
     assertThat(appender.contains(VALUE)).isTrue();
+  }
+
+  @Test
+  void deleteByPrefixIsLoggedWithItsClient() throws Exception {
+    try (LocalNodes nodes = new LocalNodes()) {
+      String url = nodes.start("ROLE", "leader").url();
+      await().until(() -> nodes.send("DELETE", url + "/v1/kv?prefix=shop/", "").statusCode() == 200);
+      await().until(() -> appender.contains("anonymous client at 127.0.0.1: DELETE /v1/kv?prefix=shop/: 200"));
+    }
   }
 }

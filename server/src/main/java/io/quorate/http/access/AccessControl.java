@@ -53,15 +53,18 @@ public final class AccessControl {
       exchange.respond(bodyFollows ? forbidden.closing() : forbidden);
       return true;
     }
+    Permission needs = exchange.match().permission();
     if (unauthenticated) {
+      if (needs == Permission.WRITE_KEYS) {
+        exchange.audit();
+      }
       return false;
     }
-    Permission needs = exchange.match().permission();
     Response refusal = refusal(exchange, needs);
     long delayMillis =
         exchange.login().equals(Login.UNKNOWN) ? throttle.recordFailure(exchange) : 0;
     if (refusal == null) {
-      if (needs == Permission.ADMIN) {
+      if (needs == Permission.ADMIN || needs == Permission.WRITE_KEYS) {
         exchange.audit();
       }
       return false;

@@ -3,14 +3,15 @@ package io.quorate.http.access;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.util.NetUtil;
 import io.quorate.http.exchange.Exchange;
+import io.quorate.http.exchange.Permission;
 import io.quorate.http.text.PercentEncoding;
 import java.net.InetAddress;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs one line for each administrative request and for rejected tokens: the caller, its address
- * and the operation. Never logs bodies, tokens or values.
+ * Logs one line for each administrative request and delete by prefix, and for rejected tokens: the
+ * caller, its address and the operation. Never logs bodies, tokens or values.
  */
 public final class AuditLog {
 
@@ -34,7 +35,14 @@ public final class AuditLog {
   }
 
   private static String operation(Exchange exchange) {
-    return exchange.method() + " " + PercentEncoding.excerpt(exchange.target().path());
+    String prefix =
+        exchange.match().permission() == Permission.WRITE_KEYS
+            ? exchange.query().encodedParameter("prefix")
+            : "";
+    return exchange.method()
+        + " "
+        + PercentEncoding.excerpt(exchange.target().path())
+        + (prefix.isEmpty() ? "" : "?prefix=" + PercentEncoding.excerpt(prefix));
   }
 
   private static String address(Exchange exchange) {
