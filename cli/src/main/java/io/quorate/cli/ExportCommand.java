@@ -7,8 +7,8 @@ import com.fasterxml.jackson.core.StreamWriteFeature;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import io.quorate.client.KeyValue;
 import io.quorate.client.QuorateClient;
-import io.quorate.client.QuorateException;
 import io.quorate.command.ClientCommand;
+import io.quorate.command.CommandException;
 import io.quorate.command.ExitStatus;
 import io.quorate.command.Terminal;
 import java.io.IOException;
@@ -20,6 +20,7 @@ import picocli.CommandLine.Parameters;
         "Prints keys with their values and expiry times as JSON Lines, for import. While writes go on,"
             + " the lines show different moments; backup saves a single one.")
 final class ExportCommand extends ClientCommand {
+  private static final String INCOMPLETE = "{\"incomplete\":true}";
   private static final JsonFactory JSON =
       new JsonFactoryBuilder()
           // PowerShell decodes redirected output in the console's code page, which only ASCII
@@ -35,24 +36,33 @@ final class ExportCommand extends ClientCommand {
       description = "what the keys begin with (default: all keys)")
   private String prefix = "";
 
+  private boolean printedAny;
+
+  /** A pipe hides the exit status, so a failed export ends in a line that import refuses. */
+  @Override
+  public int run(Terminal terminal) throws CommandException, IOException, InterruptedException {
+    try {
+      return super.run(terminal);
+    } catch (CommandException failed) {
+      if (!printedAny) {
+        terminal.println(INCOMPLETE); // release 1.1 would import a lone line as a key
+      }
+      terminal.println(INCOMPLETE);
+      throw failed;
+    }
+  }
+
   @Override
   protected int run(QuorateClient client, Terminal terminal) throws IOException {
     try (JsonGenerator out = JSON.createGenerator(terminal.out())) {
-      try {
-        for (KeyValue entry : client.list(prefix)) {
-          out.writeStartObject();
-          out.writeStringField("key", entry.key());
-          Formats.writeValue(out, entry.value());
-          Formats.writeLifetime(out, entry);
-          out.writeEndObject();
-          out.writeRaw('\n');
-        }
-      } catch (QuorateException failed) {
-        // A pipe hides the exit status. This line makes an import refuse the partial output.
-        if (out.getOutputContext().getEntryCount() > 0) {
-          out.writeRaw("{\"incomplete\":true}\n");
-        }
-        throw failed;
+      for (KeyValue entry : client.list(prefix)) {
+        out.writeStartObject();
+        out.writeStringField("key", entry.key());
+        Formats.writeValue(out, entry.value());
+        Formats.writeLifetime(out, entry);
+        out.writeEndObject();
+        out.writeRaw('\n');
+        printedAny = true;
       }
     }
     return ExitStatus.OK;

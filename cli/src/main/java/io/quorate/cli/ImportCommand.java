@@ -16,7 +16,6 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -60,10 +59,8 @@ final class ImportCommand extends WriteCommand {
   @Override
   protected int run(QuorateClient client, Terminal terminal) throws CommandException, IOException {
     Tally tally = new Tally(terminal.err(), System::nanoTime);
-    String temporary =
-        Objects.requireNonNullElse(
-            terminal.variable("TMPDIR"), System.getProperty("java.io.tmpdir"));
-    try (Spool spool = new Spool(Path.of(temporary))) {
+    Path temporary = terminal.temporaryDirectory();
+    try (Spool spool = new Spool(temporary)) {
       read(terminal, spool, tally);
       new Importer(client, quorum.get(), ifAbsent, dryRun, tally).run(spool);
     } catch (UncheckedIOException failed) {

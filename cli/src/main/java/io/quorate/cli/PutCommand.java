@@ -70,7 +70,7 @@ final class PutCommand extends WriteCommand {
     }
     Duration graceTime = grace == null ? null : Durations.parse(grace);
     Operation put =
-        value == null ? Operation.put(key, readInput(terminal)) : Operation.put(key, value);
+        value == null ? Operation.put(key, readValue(terminal)) : Operation.put(key, value);
     if (ttl != null) {
       put = time == null ? put.keepTtl() : put.ttl(time);
     }
@@ -84,5 +84,17 @@ final class PutCommand extends WriteCommand {
       put = put.ifMatch(match);
     }
     return print(terminal, key, client.write(absent ? put.ifAbsent() : put, quorum.get()));
+  }
+
+  /** A command that fails before a pipe leaves the input empty. */
+  private static byte[] readValue(Terminal terminal) throws CommandException {
+    byte[] bytes = readInput(terminal);
+    if (bytes.length == 0) {
+      terminal
+          .err()
+          .println(
+              "warning: standard input is empty, and so is the value; if that is intended, give '' as VALUE");
+    }
+    return bytes;
   }
 }

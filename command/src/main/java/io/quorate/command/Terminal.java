@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -58,5 +59,11 @@ public record Terminal(
   /** What the user has typed to run this program. */
   public String program() {
     return Objects.requireNonNullElse(variable(PROGRAM_VARIABLE), "quorate");
+  }
+
+  /** Where a command keeps its temporary files. */
+  public Path temporaryDirectory() {
+    return Path.of(
+        Objects.requireNonNullElse(variable("TMPDIR"), System.getProperty("java.io.tmpdir")));
   }
 }

@@ -3,6 +3,7 @@ package io.quorate.cli.importer;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonStreamContext;
 import com.fasterxml.jackson.core.JsonToken;
 import io.quorate.command.CommandException;
 import java.io.BufferedReader;
@@ -10,8 +11,10 @@ import java.io.IOException;
 import java.nio.CharBuffer;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The formats that can be imported. */
 public enum DumpFormat {
@@ -30,6 +33,33 @@ public enum DumpFormat {
   private static final Set<String> OWN_FIELDS =
       Set.of("value_base64", "expires_at_ms", "lease", "revision");
 
+  /** An object with one of these fields is an error response. */
+  private static final Set<String> ERROR_FIELDS =
+      Set.of("error", "errors", "errorcode", "error_code", "errormessage", "error_message");
+
+  /** So is an object with no other fields than these, if one of them is a message. */
+  private static final Set<String> STATUS_FIELDS =
+      Set.of(
+          "message",
+          "detail",
+          "details",
+          "code",
+          "status",
+          "statuscode",
+          "type",
+          "title",
+          "reason",
+          "success",
+          "documentation_url");
+
+  /** The fields of responses that wrap their data: ours, and those of Kubernetes and Vault. */
+  private static final List<Set<String>> ENVELOPES =
+      List.of(
+          Set.of("title", "status", "detail"),
+          Set.of("keys", "next"),
+          Set.of("apiversion", "kind"),
+          Set.of("request_id", "data"));
+
   @Override
   public String toString() {
     return name().toLowerCase(Locale.ROOT);
@@ -40,6 +70,7 @@ public enum DumpFormat {
     Set<String> fields = new HashSet<>();
     boolean array = false;
     boolean complete = false;
+    boolean wrapsEntries = false;
     try (JsonParser json = new JsonFactory().createParser(peek(text))) {
       array = json.nextToken() == JsonToken.START_ARRAY;
       int depth = array ? 2 : 1;
@@ -51,6 +82,8 @@ public enum DumpFormat {
             fields.add(json.currentName().toLowerCase(Locale.ROOT));
           } else if (ETCD_PATHS.contains(context.pathAsPointer().toString())) {
             return ETCD;
+          } else if (json.currentName().equalsIgnoreCase("key")) {
+            wrapsEntries |= isWithinArray(context);
           }
         }
       }
@@ -59,17 +92,40 @@ public enum DumpFormat {
     }
     boolean own = !Collections.disjoint(fields, OWN_FIELDS);
     boolean hasValue = fields.contains("value") || fields.contains("value_base64");
-    if (fields.contains("flags") && (array || (fields.contains("key") && hasValue))) {
+    if (fields.contains("flags") && !own && (array || (fields.contains("key") && hasValue))) {
       return CONSUL;
-    }
-    if (array && hasValue && !own) {
-      throw CommandException.badUsage(
-          "the values in this array may be text or Base64; give --format quorate for text, or --format consul");
     }
     // A long value can hide a key that follows it.
     boolean entry =
         fields.contains("key") ? hasValue || own : hasValue && !complete && fields.size() == 1;
-    return array || entry ? QUORATE : OBJECT;
+    if (array || entry || fields.equals(Set.of("incomplete"))) {
+      return QUORATE;
+    }
+    refuseResponses(fields, wrapsEntries);
+    return OBJECT;
+  }
+
+  private static boolean isWithinArray(@Nullable JsonStreamContext context) {
+    return context != null && (context.inArray() || isWithinArray(context.getParent()));
+  }
+
+  /** Refuses an object whose fields are those of a server's response, and not the user's keys. */
+  private static void refuseResponses(Set<String> fields, boolean wrapsEntries)
+      throws CommandException {
+    if (fields.containsAll(Set.of("action", "node"))) {
+      throw CommandException.badUsage(
+          "this is a response of etcd's v2 API; convert it with jq -c '.node | .. | objects | select(has(\"value\")) | {key, value}'");
+    }
+    boolean hasMessage = fields.contains("message") || fields.contains("detail");
+    if (!Collections.disjoint(fields, ERROR_FIELDS)
+        || (hasMessage && STATUS_FIELDS.containsAll(fields))) {
+      throw CommandException.badUsage(
+          "this looks like an error response, not like keys and values; check the command that wrote it");
+    }
+    if (wrapsEntries || ENVELOPES.stream().anyMatch(fields::containsAll)) {
+      throw CommandException.badUsage(
+          "this looks like a server's response, whose fields are not keys; extract the keys and values as in docs/import-export.md");
+    }
   }
 
   private static String peek(BufferedReader text) throws IOException {

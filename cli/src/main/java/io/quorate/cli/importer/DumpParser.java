@@ -133,7 +133,7 @@ public final class DumpParser {
           throw in.error(
               "unknown field '"
                   + in.name()
-                  + "'; use key, value, value_base64, expires_at_ms, grace_ms or lease, or --format object if each field is a key");
+                  + "'; use key, value, value_base64, expires_at_ms, grace_ms or lease");
     }
   }
 
@@ -186,17 +186,18 @@ public final class DumpParser {
           case "header", "count" -> in.skip();
           default ->
               throw in.error(
-                  "etcdctl get -w json has no field '" + in.name() + "'; give another --format");
+                  "etcdctl get -w json has no field '"
+                      + in.name()
+                      + "'; import its output unchanged");
         }
       }
     }
     // etcd omits an empty value, so only the whole file shows that all values were left out.
     if (settings.format() == null && (more || (entries > 1 && !hasValues))) {
       throw CommandException.badUsage(
-          (more
-                  ? "etcd has more keys; run etcdctl without --limit"
-                  : "no key has a value; run etcdctl without --keys-only")
-              + ", or give --format etcd to import this as it is");
+          more
+              ? "etcd has more keys; run etcdctl without --limit"
+              : "no key has a value; run etcdctl without --keys-only");
     }
   }
 

@@ -68,6 +68,8 @@ final class DumpParserTest {
           {'value':'1','key':'a'}~~{'key':'b','value_base64':'Mg=='}~ | a=1 b=2
           {'key':'a','value':'1'}~{'key':'a','value':'2'} | a=2
           [{'key':'a','value':'1','revision':'1.2','epoch':1,'version':2}] | a=1
+          [{'key':'a','value':'true'},{'key':'b','value_base64':'Mg=='}] | a=true b=2
+          {'message':'hi','tls':{'key':'k'}} | message=hi tls={'key':'k'}
           {'header':{'cluster_id':14841639068965178418}} | ``
           {'count':2,'kvs':[{'key':'YQ==','value':'MQ=='},{'key':'Yg=='}]} | a=1 b=
           [{'key':'a/','flags':0,'value':''},{'key':'a/b','flags':0,'value':'MQ=='}] | a/= a/b=1
@@ -106,13 +108,23 @@ final class DumpParserTest {
           {'kvs':[{'key':'/w=='}]} | line 1, column 9 | not UTF-8
           {'kvs':[{'key':'YQ=='},{'key':'Yg=='}]} | no key has | --keys-only
           {'kvs':[{'key':'YQ=='}],'more':true} | etcd has more | --limit
-          [{'key':'a','value':'true'}] | the values | --format
+          {'incomplete':true}~{'incomplete':true} | line 1, | export failed
+          [{'key':'a','flags':0,'value_base64':'MQ=='}] | line 1, | unknown field
+          [{'key':'YQ==','mod_revision':2,'value':'MQ=='}] | line 1, | unknown field
+          {'action':'get','node':{'key':'/a','value':'1'}} | this is | v2 API
+          {'errorCode':100,'message':'Key not found','index':7} | this looks | error response
+          {'message':'Forbidden'} | this looks | error response
+          {'type':'about:blank','title':'Gone','status':410,'detail':'d','outcome':'o'} | this looks | response
+          {'items':[{'key':'a','value':'1'}]} | this looks | extract the keys
+          {'keys':[],'next':null} | this looks | extract the keys
+          {'apiVersion':'v1','kind':'ConfigMap','data':{'a':'1'}} | this looks | extract the keys
           """)
   void errorNamesItsPlaceAndCause(String text, String start, String cause) {
     assertThatThrownBy(() -> parse(text))
         .isInstanceOf(CommandException.class)
         .hasMessageStartingWith(start)
-        .hasMessageContaining(cause);
+        .hasMessageContaining(cause)
+        .hasMessageNotContaining("--format");
   }
 
   @Test
