@@ -15,7 +15,7 @@ tests:
           - exp_labels: {severity: critical}
             exp_annotations:
               summary: no node accepts writes
-              description: "Promote a follower, unless the leader is restarting: POST /v1/promote."
+              description: "Start or reconnect the missing nodes. With FAILOVER=manual, promote one."
   - name: a member that stays missing under two leaders
     interval: 1m
     input_series:
@@ -85,12 +85,12 @@ tests:
   - name: refused writes, and client errors
     interval: 5s
     input_series:
-      - {series: 'quorate_refusals_total{request="write", reason="disk_full"}', values: "0+5x40"}
-      - {series: 'quorate_refusals_total{request="write", reason="bad_request"}', values: "0+5x40"}
+      - {series: 'quorate_refusals_total{request="write", reason="disk_full"}', values: "0+5x60"}
+      - {series: 'quorate_refusals_total{request="write", reason="bad_request"}', values: "0+5x60"}
       - {series: 'quorate_log_room_bytes{instance="a"}', values: "0x40"}
       - {series: 'quorate_log_room_bytes{instance="b"}', values: "70000x40"}
     alert_rule_test:
-      - eval_time: 120s
+      - eval_time: 240s
         alertname: WritesRefused
         exp_alerts:
           - exp_labels: {severity: warning, reason: disk_full}

@@ -1,4 +1,5 @@
 # Alert rules. Keep each expression on one line: a test reads them.
+# A rate needs two scrapes, so its range is 2.5 times the longest interval, 1m. Its "for" is longer, to ignore one burst.
 groups:
   - name: quorate
     rules:
@@ -14,7 +15,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: no node accepts writes
-          description: "Promote a follower, unless the leader is restarting: POST /v1/promote."
+          description: "Start or reconnect the missing nodes. With FAILOVER=manual, promote one."
       - alert: SeveralLeaders
         expr: sum(quorate_serving) > 1
         for: 1m
@@ -52,14 +53,15 @@ groups:
         annotations:
           summary: "{{ $labels.follower }} is {{ $value | humanizeDuration }} behind its leader"
       - alert: WritesRefused
-        expr: sum by (reason) (rate(quorate_refusals_total{request="write", reason!~"bad_request|redirected|too_large|too_slow|unsupported|condition_unmet|unauthenticated|forbidden"}[1m])) > 0
-        for: 1m
+        expr: sum by (reason) (rate(quorate_refusals_total{request="write", reason=~"too_many_waiting|too_few_connected|store_full|disk_full|bodies_full|answers_full|not_leading|no_lease|not_level|condition_uncertain|unavailable"}[150s])) > 0
+        for: 3m
         labels: {severity: warning}
         annotations:
           summary: "writes are refused: {{ $labels.reason }}, {{ $value | humanize }} a second"
+      # If nearly all writes end within 0.1 s, a client has chosen too short a timeout.
       - alert: WritesTimeOut
-        expr: sum(rate(quorate_writes_total{outcome=~"unconfirmed|unknown"}[1m])) > 0.01 * sum(rate(quorate_writes_total[1m]))
-        for: 1m
+        expr: sum(rate(quorate_writes_total{outcome=~"unconfirmed|unknown"}[150s])) > 0.01 * sum(rate(quorate_writes_total[150s])) unless (sum(rate(quorate_write_duration_seconds_bucket{le="0.1"}[150s])) > 0.99 * sum(rate(quorate_write_duration_seconds_count[150s])) unless sum(rate(quorate_writes_total{outcome="unknown"}[150s])) > 0)
+        for: 3m
         labels: {severity: critical}
         annotations:
           summary: more than one write in a hundred ends without its quorum
@@ -81,11 +83,30 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has set damaged files aside; check its disk"
       - alert: LogDiskFull
-        expr: quorate_log_room_bytes == 0
+        expr: max without (kind) (quorate_problem{kind="disk_full"}) == 1 or quorate_log_room_bytes == 0
         for: 15s
         labels: {severity: critical}
         annotations:
           summary: "the log disk of {{ $labels.instance }} is full"
+      - alert: StoreNearlyFull
+        expr: quorate_problem{kind="store_nearly_full"} == 1
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "the store of {{ $labels.instance }} has reached 80 % of its limit"
+          description: Delete keys, or give all nodes more heap or MAX_STORE_BYTES.
+      - alert: WritesBlocked
+        expr: quorate_problem{kind=~"too_few_followers|too_few_zones|store_full|writes_stalled|too_many_writes|idempotency_keys_full"} == 1 and on(instance) quorate_serving == 1
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} cannot confirm all writes: {{ $labels.kind }}; quorate status has the remedy"
+      - alert: NodeNotReady
+        expr: quorate_problem{kind=~"no_leader|lease_expired|not_following|removed|files_deleted"} == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} is not ready: {{ $labels.kind }}; its /readyz has the remedy"
       - alert: CertificateExpires
         expr: quorate_certificate_days_left < 14
         labels: {severity: warning}
@@ -98,7 +119,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} cannot reload {{ $labels.files }}; its /v1/status says why"
       - alert: LoginsRefused
-        expr: sum by (instance) (rate(quorate_refusals_total{reason="unauthenticated"}[1m])) > 1
+        expr: sum by (instance) (rate(quorate_refusals_total{reason="unauthenticated"}[150s])) > 1
         for: 5m
         labels: {severity: warning}
         annotations:

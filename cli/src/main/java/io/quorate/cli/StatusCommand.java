@@ -21,16 +21,17 @@ import picocli.CommandLine.Option;
 final class StatusCommand extends ClientCommand {
   @Option(
       names = "--check",
-      description = "also exit with 1 if a node is down, excluded from quorums or catching up")
+      description = "also exit with 1 if there is any problem, such as a node that is down")
   private boolean check;
 
   @Override
   protected int run(QuorateClient client, Terminal terminal) throws CommandException, IOException {
-    ClusterStatus status = client.status();
+    ClusterStatus status = client.inspect();
     if (json.isSet()) {
       terminal.printJson(out -> writeJson(out, status));
     } else {
       printTable(status, terminal);
+      printProblems(status, terminal);
       printMissing(status, terminal);
     }
     if (!status.hasLeader()) {
@@ -44,14 +45,38 @@ final class StatusCommand extends ClientCommand {
     return ExitStatus.OK;
   }
 
+  /** Leaders of all releases report their followers, so that kind of problem is not repeated. */
   private static List<String> degraded(ClusterStatus status) {
-    return status.hasLeader()
-        ? status.nodes().stream()
-            .map(NodeHealth::new)
-            .filter(NodeHealth::isDegraded)
-            .map(NodeHealth::summary)
-            .toList()
-        : List.of("found no leader");
+    if (!status.hasLeader()) {
+      return List.of("found no leader");
+    }
+    return Stream.concat(
+            status.nodes().stream()
+                .map(NodeHealth::new)
+                .filter(NodeHealth::isDegraded)
+                .map(NodeHealth::summary),
+            status.problems().stream()
+                .filter(problem -> !problem.kind().equals("follower_unavailable"))
+                .map(problem -> problem.node() + ": " + problem.detail()))
+        .toList();
+  }
+
+  private static void printProblems(ClusterStatus status, Terminal terminal) throws IOException {
+    if (!status.problems().isEmpty()) {
+      terminal.println("\nProblems:");
+    }
+    for (ClusterStatus.Problem problem : status.problems()) {
+      terminal.println(
+          Formats.escaped(
+              "  "
+                  + problem.kind()
+                  + " on "
+                  + problem.node()
+                  + ": "
+                  + problem.detail()
+                  + "; "
+                  + problem.remedy()));
+    }
   }
 
   private static void printTable(ClusterStatus status, Terminal terminal) throws IOException {
@@ -158,6 +183,16 @@ final class StatusCommand extends ClientCommand {
     if (!status.zones().isEmpty()) {
       writeZones(out, status.zones());
     }
+    out.writeArrayFieldStart("problems");
+    for (ClusterStatus.Problem problem : status.problems()) {
+      out.writeStartObject();
+      out.writeStringField("node", problem.node());
+      out.writeStringField("kind", problem.kind());
+      out.writeStringField("detail", problem.detail());
+      out.writeStringField("remedy", problem.remedy());
+      out.writeEndObject();
+    }
+    out.writeEndArray();
     out.writeArrayFieldStart("degraded");
     for (String reason : degraded(status)) {
       out.writeString(reason);

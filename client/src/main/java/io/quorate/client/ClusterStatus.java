@@ -14,15 +14,21 @@ import java.util.OptionalLong;
  *     said so
  * @param reason why, in one sentence
  * @param zones the zones that have a voter, in the order of their names
+ * @param problems what an operator should fix; nodes before release 1.2 report none
  */
 public record ClusterStatus(
-    List<Node> nodes, long epoch, OptionalInt failuresTolerated, String reason, List<Zone> zones) {
+    List<Node> nodes,
+    long epoch,
+    OptionalInt failuresTolerated,
+    String reason,
+    List<Zone> zones,
+    List<Problem> problems) {
   /**
    * One node.
    *
    * @param role {@code leader}, {@code follower} or {@code learner}
-   * @param state {@code serving} for the leader; {@code streaming}, {@code catching_up} or {@code
-   *     probing} for others, or {@code unknown}
+   * @param state {@code serving} or {@code not_serving} for the leader; {@code streaming}, {@code
+   *     catching_up} or {@code probing} for others, or {@code unknown}
    * @param lag how many writes it has not acknowledged; empty if that is not known
    * @param problem why it is excluded from write quorums; empty if it is not
    * @param downtime empty unless the leader cannot reach it
@@ -73,9 +79,28 @@ public record ClusterStatus(
    */
   public record Zone(String name, int available, boolean writableWithout) {}
 
+  /**
+   * Something that an operator should fix.
+   *
+   * @param node the id of the node that reports it
+   * @param kind such as {@code store_nearly_full}; later releases may add kinds
+   */
+  public record Problem(String node, String kind, String detail, String remedy) {}
+
   public ClusterStatus {
     nodes = List.copyOf(nodes);
     zones = List.copyOf(zones);
+    problems = List.copyOf(problems);
+  }
+
+  /** The state of a cluster without problems. */
+  public ClusterStatus(
+      List<Node> nodes,
+      long epoch,
+      OptionalInt failuresTolerated,
+      String reason,
+      List<Zone> zones) {
+    this(nodes, epoch, failuresTolerated, reason, zones, List.of());
   }
 
   /** The state of a cluster without zones. */

@@ -441,7 +441,8 @@ public final class QuorateClient implements AutoCloseable {
   /**
    * Downloads a snapshot of all data. A download that breaks off is not repeated.
    *
-   * @return false if the node knew of no leader, so that others may have newer writes
+   * @return false if the node knew of no leader with a read lease, so that others may have newer
+   *     writes
    * @throws IOException if the download breaks off, or {@code out} fails
    */
   public boolean snapshot(OutputStream out) throws IOException {
@@ -450,7 +451,15 @@ public final class QuorateClient implements AutoCloseable {
 
   /** The nodes of the cluster. Does not wait for a leader. */
   public ClusterStatus status() {
-    return cluster.status();
+    return cluster.status(false);
+  }
+
+  /**
+   * As {@link #status}, but also lists the problems that only a follower knows of, such as its
+   * expiring certificate. Omits those of followers that do not respond within a second.
+   */
+  public ClusterStatus inspect() {
+    return cluster.status(true);
   }
 
   /**

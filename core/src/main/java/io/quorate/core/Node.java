@@ -100,7 +100,8 @@ public final class Node {
     this.guard = new ClusterIdGuard(settings, state, roles, persistence);
     this.availability = new LeaderAvailability(roles, slot, follower);
     this.queue = new WriteQueue(availability, state, clock, settings.limits(), responses);
-    this.idleTime = new IdleTime(state, clock, roles, responses, queue, settings.limits().linkTimeoutNanos());
+    this.idleTime =
+        new IdleTime(state, clock, roles, responses, queue, settings.limits().linkTimeoutNanos());
     this.switchover = new Switchover(roles, state, slot, outbox, settings.limits());
     MembershipRules rules = new MembershipRules(settings.durable(), settings.initialMinimum());
     this.change = new MembershipChange(state, roles, slot, switchover, rules, settings.limits());
@@ -314,6 +315,23 @@ public final class Node {
         && state.isIntact()
         && !state.isUninitialised()
         && !roles.isRemoved();
+  }
+
+  /** Whether another leader may have confirmed writes that this node's leader does not know of. */
+  public boolean mayBeSuperseded(long nowNanos) {
+    return roles.current() instanceof RoleState.LeaderRole leading
+        ? !leading.leader().contact().holdsReadLease(nowNanos)
+        : settings.durable() && roles.isLeaderStalled();
+  }
+
+  /** Whether this follower's leader has been without its read lease for several timeouts. */
+  public boolean hasCutOffLeader(long nowNanos) {
+    return mayBeSuperseded(nowNanos) && roles.isCutOff(nowNanos);
+  }
+
+  /** Whether a leader refuses writes because too many are pending. */
+  public boolean isFullOfWrites() {
+    return responses.isFull();
   }
 
   /** The heap that unfinished requests retain. */

@@ -4,6 +4,8 @@ import io.quorate.core.Node;
 import io.quorate.core.data.Membership;
 import io.quorate.core.store.Store;
 import io.quorate.replication.api.FollowerReplica;
+import io.quorate.replication.api.HealthProblem;
+import io.quorate.replication.api.HealthProblem.Kind;
 import io.quorate.replication.api.Identity;
 import io.quorate.replication.api.Measures;
 import io.quorate.replication.api.NodeServices;
@@ -11,6 +13,7 @@ import io.quorate.replication.api.NodeStatus;
 import io.quorate.replication.api.Role;
 import io.quorate.replication.format.Formats;
 import io.quorate.replication.format.LeaderInfo;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +27,7 @@ final class FollowerFacade implements FollowerReplica, PublishedRole {
   private volatile boolean caughtUp;
   private volatile boolean removed;
   private volatile boolean joining;
+  private volatile boolean leaderCutOff;
 
   /** Why no leader is known; null when one is. */
   private volatile @Nullable String noLeaderReason = "no leader has made contact";
@@ -40,6 +44,7 @@ final class FollowerFacade implements FollowerReplica, PublishedRole {
     removed = core.view().removed();
     Membership members = core.state().membership();
     joining = members != null && members.isJoining();
+    leaderCutOff = core.hasCutOffLeader(System.nanoTime());
     noLeaderReason = leaderUrl().isPresent() ? null : describeNoLeader(core);
   }
 
@@ -93,12 +98,24 @@ final class FollowerFacade implements FollowerReplica, PublishedRole {
   }
 
   @Override
-  public Optional<String> notReadyReason() {
+  public List<HealthProblem> readinessProblems() {
     String diskProblem = driver.persistence().problem();
-    String reason = diskProblem == null ? noLeaderReason : diskProblem;
-    if (reason != null) {
-      return Optional.of(reason);
+    if (diskProblem != null) {
+      return List.of(Kind.FILES_DELETED.because(diskProblem));
     }
+    String reason = noLeaderReason;
+    if (reason != null) {
+      return List.of((removed ? Kind.REMOVED : Kind.NO_LEADER).because(reason));
+    }
+    if (leaderCutOff) {
+      return List.of(
+          Kind.LEASE_EXPIRED.because(
+              "this node's leader reaches too few followers: another node may lead by now"));
+    }
+    return followingProblem().map(Kind.NOT_FOLLOWING::because).stream().toList();
+  }
+
+  private Optional<String> followingProblem() {
     Optional<String> problem = driver.followerProblem();
     if (problem.isPresent()) {
       return problem;
@@ -150,7 +167,8 @@ final class FollowerFacade implements FollowerReplica, PublishedRole {
         null,
         null,
         driver.persistence().status(),
-        driver.electionStatus(null, null, null, null));
+        driver.electionStatus(null, null, null, null),
+        driver.health().of(this, System.nanoTime()));
   }
 
   @Override

@@ -17,6 +17,8 @@ import io.quorate.core.store.Store;
 import io.quorate.replication.api.Background;
 import io.quorate.replication.api.ClusterChangeResult;
 import io.quorate.replication.api.Convergence;
+import io.quorate.replication.api.HealthProblem;
+import io.quorate.replication.api.HealthProblem.Kind;
 import io.quorate.replication.api.HttpUrl;
 import io.quorate.replication.api.LeaderReplica;
 import io.quorate.replication.api.Measures;
@@ -28,11 +30,13 @@ import io.quorate.replication.convergence.ComparedNodes;
 import io.quorate.replication.convergence.ConvergenceCheck;
 import io.quorate.replication.convergence.ConvergenceWait;
 import io.quorate.replication.link.FollowerLink;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +46,8 @@ import org.jspecify.annotations.Nullable;
  * core's loop.
  */
 final class LeaderFacade implements LeaderReplica, PublishedRole {
+
+  private static final long RENEWAL_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   private final NodeDriver driver;
   private final EventLoop loop;
@@ -273,34 +279,46 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
 
   /** The node is ready only when it serves and could confirm a write with the default quorum. */
   @Override
-  public Optional<String> notReadyReason() {
+  public List<HealthProblem> readinessProblems() {
     String diskProblem = driver.persistence().problem();
     if (diskProblem != null) {
-      return Optional.of(diskProblem);
+      return List.of(Kind.FILES_DELETED.because(diskProblem));
     }
-    ServingState state = servingState;
-    if (!state.isServing()) {
-      return Optional.of(state.describe());
+    ServingState state = confirmedReadState();
+    boolean leaseExpired = state == ServingState.Basic.READ_LEASE_EXPIRED;
+    if (!state.isServing() && !leaseExpired) {
+      return List.of(Kind.NO_LEADER.because(state.describe()));
     }
+    List<HealthProblem> problems = new ArrayList<>();
     if (driver.persistence().isOutOfSpace()) {
-      return Optional.of("the disk of DATA_DIR is full: free space on it");
+      problems.add(Persistence.DISK_FULL);
     }
     int zones = settings().zones().writeZones();
     int zonesNow = connectedZones;
     if (zonesNow < zones) {
-      return Optional.of(
-          "writes need " + zones + " zones, and the connected nodes are in " + zonesNow);
+      problems.add(
+          Kind.TOO_FEW_ZONES.because(
+              "writes need " + zones + " zones, and the connected nodes are in " + zonesNow));
     }
     int quorum = settings().writeQuorum();
     int connectedNow = connected;
-    return connectedNow >= quorum
-        ? Optional.empty()
-        : Optional.of(
-            "the write quorum is "
-                + quorum
-                + ", and "
-                + Plural.of(connectedNow, "follower is", "followers are")
-                + " connected");
+    if (connectedNow < quorum) {
+      problems.add(
+          Kind.TOO_FEW_FOLLOWERS.because(
+              "the write quorum is "
+                  + quorum
+                  + ", and "
+                  + Plural.of(connectedNow, "follower is", "followers are")
+                  + " connected"));
+    }
+    if (leaseExpired) {
+      problems.add(Kind.LEASE_EXPIRED.because(state.describe()));
+    }
+    return problems;
+  }
+
+  LeaderReports reports() {
+    return reports;
   }
 
   @Override
@@ -332,12 +350,30 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
 
   @Override
   public CompletionStage<NodeStatus> status() {
-    return driver.onLoop(() -> reports.status(settings(), System.nanoTime()));
+    return report(() -> reports.status(this, System.nanoTime()));
   }
 
   @Override
   public CompletionStage<Measures> measures() {
-    return driver.onLoop(() -> reports.measures(settings(), System.nanoTime()));
+    return report(() -> reports.measures(this, System.nanoTime()));
+  }
+
+  /**
+   * A shortened read lease lapses in any pause of the process. The report waits briefly for the
+   * renewal, so that such a pause does not look like an outage.
+   */
+  private <T> CompletionStage<T> report(Supplier<T> read) {
+    if (confirmedReadState() != ServingState.Basic.READ_LEASE_EXPIRED) {
+      return driver.onLoop(read);
+    }
+    return driver
+        .onLoop(() -> leader.contact().hasQuorumContact(System.nanoTime()))
+        .thenCompose(
+            inContact ->
+                inContact
+                    ? awaitReadLease(System.nanoTime() + RENEWAL_WAIT_NANOS, 0)
+                    : CompletableFuture.completedFuture(false))
+        .thenCompose(renewed -> driver.onLoop(read));
   }
 
   @Override

@@ -3,9 +3,12 @@ package io.quorate.replication;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.leader.Leader;
+import io.quorate.core.view.FollowerState;
 import io.quorate.core.view.FollowerView;
+import io.quorate.core.view.LeaderLoad;
 import io.quorate.core.view.LeaderStatus;
 import io.quorate.core.view.WriteView;
+import io.quorate.replication.api.HealthProblem;
 import io.quorate.replication.api.HttpUrl;
 import io.quorate.replication.api.Identity;
 import io.quorate.replication.api.LeaderReplica.Members;
@@ -55,7 +58,11 @@ final class LeaderReports {
     this.links = links;
   }
 
-  NodeStatus status(Settings settings, long nowNanos) {
+  NodeStatus status(LeaderFacade role, long nowNanos) {
+    if (driver.isLeader(leader)) {
+      role.refresh(nowNanos);
+    }
+    Settings settings = role.settings();
     return new NodeStatus(
         identity.id(),
         driver.core().zone(),
@@ -82,9 +89,39 @@ final class LeaderReports {
         driver.persistence().status(),
         driver.electionStatus(
             readLeaseLeftNanos(nowNanos),
-            leader.servingState().isServing(),
+            role.confirmedReadState().isServing(),
             Math.max(0, leader.followers().failuresTolerated(nowNanos)),
-            leader.faultTolerance(nowNanos)));
+            leader.faultTolerance(nowNanos)),
+        driver.health().of(role, nowNanos));
+  }
+
+  /** A learner that is catching up is no problem, because no quorum counts on it. */
+  List<HealthProblem> followerProblems(long nowNanos) {
+    List<HealthProblem> problems = new ArrayList<>();
+    List<FollowerView> views = leader.followers().views(nowNanos);
+    for (int follower = 0; follower < views.size(); follower++) {
+      FollowerView view = views.get(follower);
+      FollowerLink link = links.get(follower);
+      String problem = problem(view, link);
+      if (problem == null && downMillis(view, link, nowNanos) != null) {
+        problem = "does not respond";
+      } else if (problem == null && view.state() != FollowerState.STREAMING && !view.learner()) {
+        problem = "has not caught up";
+      }
+      if (problem != null) {
+        problems.add(
+            HealthProblem.Kind.FOLLOWER_UNAVAILABLE.because(link.nodeId() + " " + problem));
+      }
+    }
+    return problems;
+  }
+
+  LeaderLoad load() {
+    return leader.writes().status().load();
+  }
+
+  long confirmationLagNanos(long nowNanos) {
+    return versionTimes.lagNanos(leader.confirmedVersion(), nowNanos);
   }
 
   /** Null when confirmed reads need no read lease. */
@@ -119,7 +156,7 @@ final class LeaderReports {
     versionTimes.sample(leader.lastVersion(), through, nowNanos);
   }
 
-  Measures measures(Settings settings, long nowNanos) {
+  Measures measures(LeaderFacade role, long nowNanos) {
     List<Measures.OfFollower> followers = new ArrayList<>();
     for (FollowerView view : leader.followers().views(nowNanos)) {
       FollowerLink link = links.get(followers.size());
@@ -132,11 +169,11 @@ final class LeaderReports {
     }
     Measures.OfLeader ofLeader =
         new Measures.OfLeader(
-            leader.writes().status().load(),
+            load(),
             driver.core().clients().queuedWrites(),
-            versionTimes.lagNanos(leader.confirmedVersion(), nowNanos),
+            confirmationLagNanos(nowNanos),
             followers);
-    return new Measures(status(settings, nowNanos), driver.persistence().measures(), ofLeader);
+    return new Measures(status(role, nowNanos), driver.persistence().measures(), ofLeader);
   }
 
   private static @Nullable HeldBack heldBack(LeaderStatus.@Nullable Pending write) {

@@ -72,6 +72,8 @@ public final class NodeDriver {
   private final Watches watches;
 
   private final PeerProblems problems;
+  private final Health health;
+  private final HealthLog healthLog = new HealthLog();
   private final RolePublisher publisher;
   private final NodeServices services;
 
@@ -146,6 +148,7 @@ public final class NodeDriver {
             this::afterPeerRequest,
             failover,
             problems);
+    this.health = new Health(this, nodeSettings.limits(), credentials);
     this.publisher = new RolePublisher(this, failover, subscriber);
     this.services = new LocalServices(this, export);
     links.serve(core, persistence::submit);
@@ -291,6 +294,9 @@ public final class NodeDriver {
       refreshRole();
       if (publisher.published() instanceof LeaderFacade leading) {
         leading.tick(now);
+      }
+      if (healthLog.isDue(now)) {
+        healthLog.update(health.of(publisher.published(), now).problems(), now);
       }
       export.poll(now);
       ticking = false;
@@ -491,6 +497,10 @@ public final class NodeDriver {
 
   Watches watches() {
     return watches;
+  }
+
+  Health health() {
+    return health;
   }
 
   Digests digests() {

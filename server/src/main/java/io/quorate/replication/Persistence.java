@@ -5,6 +5,7 @@ import io.quorate.log.Fsync;
 import io.quorate.log.Log;
 import io.quorate.log.LogCounts;
 import io.quorate.log.LogThreads;
+import io.quorate.replication.api.HealthProblem;
 import io.quorate.replication.api.Measures;
 import io.quorate.replication.api.NodeStatus;
 import java.io.IOException;
@@ -23,6 +24,9 @@ public record Persistence(@Nullable Log log, @Nullable LogThreads threads, @Null
 
   /** Everything is in memory. */
   public static final Persistence NOTHING = new Persistence(null, null, null);
+
+  static final HealthProblem DISK_FULL =
+      HealthProblem.Kind.DISK_FULL.because("the disk of DATA_DIR is full");
 
   /** With less capacity than this, ordinary writes begin to be refused. */
   private static final long NEARLY_EXHAUSTED_BYTES = 1 << 20;

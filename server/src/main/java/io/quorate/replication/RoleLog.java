@@ -1,7 +1,6 @@
 package io.quorate.replication;
 
 import io.quorate.core.Node;
-import io.quorate.core.data.Disk;
 import io.quorate.core.data.EpochState;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.message.VoteRequest;
@@ -16,8 +15,8 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Logs votes, step-downs and a full disk, and that the node leads and how many nodes may fail, or
- * why it does not serve although it is leader or candidate.
+ * Logs votes and step-downs, and that the node leads and how many nodes may fail, or why it does
+ * not serve although it is leader or candidate.
  */
 final class RoleLog {
 
@@ -30,8 +29,6 @@ final class RoleLog {
 
   /** Whether the node was removed from its cluster at the last call. */
   private boolean removed;
-
-  private boolean diskFull;
 
   private String loggedClusterId = "";
 
@@ -68,19 +65,6 @@ final class RoleLog {
     }
   }
 
-  private void logDisk(Disk disk) {
-    if (disk.isFull() == diskFull || disk.isLost()) {
-      return;
-    }
-    diskFull = !diskFull;
-    if (diskFull) {
-      LOG.warn(
-          "the disk of DATA_DIR is full, so this node will take no more writes: free space on it");
-    } else {
-      LOG.info("the disk of DATA_DIR has space again");
-    }
-  }
-
   static void logVote(VoteRequest request, boolean forSelf) {
     LOG.info(
         "voted for {} in epoch {} (candidate {}){}",
@@ -110,7 +94,6 @@ final class RoleLog {
               ? "this node was removed from its cluster: it serves nothing, and may be stopped"
               : "this node is in a cluster again");
     }
-    logDisk(core.state().disk());
     logTolerance(core, nowNanos);
     boolean follower =
         core.role() instanceof RoleState.FollowerRole

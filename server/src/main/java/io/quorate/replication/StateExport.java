@@ -34,7 +34,7 @@ final class StateExport {
   SnapshotStream stream() {
     long limitBytes = Math.max(MIN_OVERWRITE_LIMIT_BYTES, Runtime.getRuntime().maxMemory() / 8);
     return new StateStream(
-        loop, background, barrier, core.store(), this::head, this::isLeaderless, limitBytes);
+        loop, background, barrier, core.store(), this::head, this::mayBeBehind, limitBytes);
   }
 
   /** Call this whenever the state may have changed, and every few milliseconds. */
@@ -65,6 +65,10 @@ final class StateExport {
     return core.isCaughtUp()
         && state.isIntact()
         && core.state().appliedVersion() == core.state().lastVersion();
+  }
+
+  private boolean mayBeBehind() {
+    return isLeaderless() || core.mayBeSuperseded(System.nanoTime());
   }
 
   private boolean isLeaderless() {

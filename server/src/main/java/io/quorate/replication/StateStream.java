@@ -21,14 +21,14 @@ import org.jspecify.annotations.Nullable;
 final class StateStream implements SnapshotStream {
 
   /** The state at the start of the stream. */
-  record Capture(SnapshotFile.Head head, StoreCopy copy, boolean leaderless) {}
+  record Capture(SnapshotFile.Head head, StoreCopy copy, boolean mayBeBehind) {}
 
   private final EventLoop loop;
   private final Background background;
   private final SnapshotBarrier barrier;
   private final Store store;
   private final Supplier<SnapshotFile.Head> head;
-  private final BooleanSupplier leaderless;
+  private final BooleanSupplier mayBeBehind;
   private final long limitBytes;
 
   /** Written on the loop, before {@link #begin} completes. */
@@ -41,7 +41,7 @@ final class StateStream implements SnapshotStream {
    * Holds nothing before {@link #begin}.
    *
    * @param head describes the state; called on the loop, which owns it
-   * @param leaderless whether the node has no leader; called on the loop
+   * @param mayBeBehind whether other nodes may have newer writes; called on the loop
    * @param limitBytes how much may be overwritten while the state is read
    */
   StateStream(
@@ -50,14 +50,14 @@ final class StateStream implements SnapshotStream {
       SnapshotBarrier barrier,
       Store store,
       Supplier<SnapshotFile.Head> head,
-      BooleanSupplier leaderless,
+      BooleanSupplier mayBeBehind,
       long limitBytes) {
     this.loop = loop;
     this.background = background;
     this.barrier = barrier;
     this.store = store;
     this.head = head;
-    this.leaderless = leaderless;
+    this.mayBeBehind = mayBeBehind;
     this.limitBytes = limitBytes;
   }
 
@@ -67,12 +67,12 @@ final class StateStream implements SnapshotStream {
   }
 
   private void captureState() {
-    capture = new Capture(head.get(), store.copy(limitBytes), leaderless.getAsBoolean());
+    capture = new Capture(head.get(), store.copy(limitBytes), mayBeBehind.getAsBoolean());
   }
 
   @Override
   public boolean mayBeBehind() {
-    return captured().leaderless();
+    return captured().mayBeBehind();
   }
 
   private Capture captured() {

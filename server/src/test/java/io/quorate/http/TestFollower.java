@@ -134,7 +134,8 @@ public final class TestFollower implements FollowerReplica {
                 null,
                 false,
                 false,
-                false)));
+                false),
+            new NodeStatus.Health(0, 1024, List.of())));
   }
 
   @Override

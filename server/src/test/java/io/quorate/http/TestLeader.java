@@ -33,6 +33,7 @@ import io.quorate.http.text.QuorumRange;
 import io.quorate.metrics.Durations;
 import io.quorate.replication.api.ClusterChangeResult;
 import io.quorate.replication.api.Convergence;
+import io.quorate.replication.api.HealthProblem;
 import io.quorate.replication.api.HttpUrl;
 import io.quorate.replication.api.LeaderReplica;
 import io.quorate.replication.api.Measures;
@@ -579,7 +580,11 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
               "00000000000000c1",
               true,
               true,
-              false));
+              false),
+          new NodeStatus.Health(
+              500,
+              1024,
+              List.of(HealthProblem.Kind.FOLLOWER_UNAVAILABLE.because("f0 is out of reach"))));
 
   /** Node ids to revisions, null where a node has none. */
   public static Map<String, @Nullable String> versions(String leader, @Nullable String follower) {

@@ -1,5 +1,10 @@
 package io.quorate.node;
 
+import java.util.Map;
+import java.util.regex.Matcher;
+import io.quorate.replication.api.HealthProblem;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonFactory;
@@ -79,6 +84,24 @@ final class DashboardAndAlertsTest {
         assertThat(names(expression)).as(expression).isNotEmpty();
       }
     }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void everyProblemIsDocumentedWithAnAlertThatReadsIt(HealthProblem.Kind kind) throws Exception {
+    Map<HealthProblem.Kind, String> ownMetrics =
+        Map.of(
+            HealthProblem.Kind.FOLLOWER_UNAVAILABLE, "quorate_follower_connected",
+            HealthProblem.Kind.DAMAGED_FILES, "quorate_damaged_directories",
+            HealthProblem.Kind.CERTIFICATE_EXPIRES, "quorate_certificate_days_left",
+            HealthProblem.Kind.CREDENTIALS_STALE, "quorate_credentials_stale");
+    Matcher row =
+        Pattern.compile("\\| `" + kind.label() + "` \\|.*`(\\w+)` \\|")
+            .matcher(Files.readString(Path.of("../docs/repair.md")));
+    assertThat(row.find()).isTrue();
+    assertThat(Files.readString(ALERTS))
+        .containsPattern(
+            "alert: " + row.group(1) + "\\s+expr: .*" + ownMetrics.getOrDefault(kind, "quorate_problem.*" + kind.label()));
   }
 
   @Test

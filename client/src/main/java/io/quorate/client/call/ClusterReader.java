@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the status and snapshots, from the leader if any node can reach it. Thread-safe. */
@@ -66,13 +67,17 @@ public final class ClusterReader {
     return forwarded != null ? forwarded : attempt.open(Request.get("/v1/snapshot"), type, timeout);
   }
 
-  /** The nodes of the cluster. Does not wait for a leader. */
-  public ClusterStatus status() {
+  /**
+   * The nodes of the cluster. Does not wait for a leader.
+   *
+   * @param inspect whether to request the followers' own problems too
+   */
+  public ClusterStatus status(boolean inspect) {
     caller.checkOpen();
     Reporter.Observation observation = caller.observe(CallReport.Kind.STATUS);
     Throwable failure = null;
     try {
-      return searchStatus();
+      return searchStatus(inspect);
     } catch (RuntimeException | Error failed) {
       failure = failed;
       throw failed;
@@ -83,18 +88,18 @@ public final class ClusterReader {
     }
   }
 
-  private ClusterStatus searchStatus() {
+  private ClusterStatus searchStatus(boolean inspect) {
     try {
       LeaderSearch.Result found = router.search(timeout);
       NodeReport best = found.best();
       if (best == null) {
         throw new UnavailableException(found.describe(), found.diagnosis());
       }
-      if (best.isServingLeader()) {
-        return StatusParser.ofLeader(best.status(), best.url().toString());
+      if (best.isLeader()) {
+        return ofLeader(best, best.url().toString(), inspect);
       }
       return best.knowsLeader()
-          ? statusThrough(best.url(), found)
+          ? statusThrough(best.url(), found, inspect)
           : StatusParser.withoutLeader(found, found.describe());
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
@@ -103,14 +108,16 @@ public final class ClusterReader {
   }
 
   /** Requests the status of a leader that only its follower may be able to reach. */
-  private ClusterStatus statusThrough(NodeUrl follower, LeaderSearch.Result found) {
+  private ClusterStatus statusThrough(NodeUrl follower, LeaderSearch.Result found, boolean inspect)
+      throws InterruptedException {
     String reason = found.describe();
     try {
       Response response =
           transport.send(follower, Request.get("/v1/status" + FROM_LEADER), timeout);
       JsonObject status = response.json();
-      if (new NodeReport(follower, response, status).isServingLeader()) {
-        return StatusParser.ofLeader(status, status.getString("leader_url", ""));
+      NodeReport forwarded = new NodeReport(follower, response, status);
+      if (forwarded.isLeader()) {
+        return ofLeader(forwarded, status.getString("leader_url", ""), inspect);
       }
       if (response.isProblem()) {
         reason = follower + " cannot get its leader's status: " + response.describe();
@@ -122,5 +129,10 @@ public final class ClusterReader {
       // The search has already found why the leader is out of reach.
     }
     return StatusParser.withoutLeader(found, reason);
+  }
+
+  private ClusterStatus ofLeader(NodeReport leader, String url, boolean inspect)
+      throws InterruptedException {
+    return StatusParser.ofLeader(leader, url, inspect ? router.followersOf(leader) : List.of());
   }
 }

@@ -3,8 +3,10 @@ package io.quorate.client.call;
 import io.quorate.client.ClusterStatus;
 import io.quorate.client.ClusterStatus.Downtime;
 import io.quorate.client.ClusterStatus.Node;
+import io.quorate.client.ClusterStatus.Problem;
 import io.quorate.client.ClusterStatus.Zone;
 import io.quorate.client.cluster.LeaderSearch;
+import io.quorate.client.cluster.NodeReport;
 import io.quorate.client.http.JsonObject;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /** Builds a {@link ClusterStatus} from the nodes' reports. */
 final class StatusParser {
@@ -40,17 +43,23 @@ final class StatusParser {
             .mapToLong(node -> node.status().getLong("epoch", 0))
             .max()
             .orElse(0);
-    return new ClusterStatus(responding, epoch, OptionalInt.empty(), reason);
+    return new ClusterStatus(
+        responding, epoch, OptionalInt.empty(), reason, List.of(), problems(found.others()));
   }
 
-  static ClusterStatus ofLeader(JsonObject status, String url) {
+  /**
+   * @param others the nodes whose problems are listed after the leader's
+   */
+  static ClusterStatus ofLeader(NodeReport leader, String url, List<NodeReport> others) {
+    JsonObject status = leader.status();
+    boolean serving = leader.isServingLeader();
     List<Node> nodes = new ArrayList<>();
     nodes.add(
         new Node(
             status.getString("id", ""),
             url,
             "leader",
-            "serving",
+            serving ? "serving" : "not_serving",
             OptionalLong.of(0),
             "",
             Optional.empty(),
@@ -60,9 +69,29 @@ final class StatusParser {
     return new ClusterStatus(
         nodes,
         status.getLong("epoch", 0),
-        tolerated < 0 ? OptionalInt.empty() : OptionalInt.of(tolerated),
-        status.getString("failures_tolerated_reason", ""),
-        status.getObjects("zones").stream().map(StatusParser::zone).toList());
+        tolerated < 0 || !serving ? OptionalInt.empty() : OptionalInt.of(tolerated),
+        serving
+            ? status.getString("failures_tolerated_reason", "")
+            : url + " is a leader, but does not accept writes",
+        status.getObjects("zones").stream().map(StatusParser::zone).toList(),
+        problems(Stream.concat(Stream.of(leader), others.stream()).toList()));
+  }
+
+  /** A node may have responded at several addresses. */
+  private static List<Problem> problems(List<NodeReport> nodes) {
+    return nodes.stream()
+        .flatMap(
+            node -> node.status().getObjects("health").stream().map(json -> problem(node, json)))
+        .distinct()
+        .toList();
+  }
+
+  private static Problem problem(NodeReport node, JsonObject json) {
+    return new Problem(
+        node.id(),
+        json.getString("kind", ""),
+        json.getString("detail", ""),
+        json.getString("remedy", ""));
   }
 
   private static Zone zone(JsonObject json) {

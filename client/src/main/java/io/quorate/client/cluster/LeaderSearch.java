@@ -7,6 +7,7 @@ import io.quorate.client.thread.ClientThreads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
@@ -74,11 +75,17 @@ public final class LeaderSearch {
       return Failure.of(diagnosis, permanent);
     }
 
-    /** The leader, or else a node that has responded, preferably one that knows a leader. */
+    /**
+     * The leader, or else a node that has responded, preferably the one that knows the newest
+     * leader.
+     */
     public @Nullable NodeReport best() {
       return leader != null || others.isEmpty()
           ? leader
-          : others.stream().filter(NodeReport::knowsLeader).findFirst().orElse(others.get(0));
+          : others.stream()
+              .filter(NodeReport::knowsLeader)
+              .max(Comparator.comparingLong(node -> node.status().getLong("epoch", 0)))
+              .orElse(others.get(0));
     }
 
     public String describe() {
@@ -110,6 +117,24 @@ public final class LeaderSearch {
       Transport transport, ClientThreads threads, List<Candidate> candidates, Duration timeout)
       throws InterruptedException {
     return new LeaderSearch(transport, threads, timeout).await(candidates, AFTER_FIRST_RESPONSE);
+  }
+
+  /** The reports of all candidates that respond in time. */
+  static List<NodeReport> probeAll(
+      Transport transport, ClientThreads threads, List<Candidate> candidates, Duration timeout)
+      throws InterruptedException {
+    LeaderSearch search = new LeaderSearch(transport, threads, timeout);
+    candidates.forEach(search::start);
+    long deadlineNanos = System.nanoTime() + timeout.toNanos();
+    List<NodeReport> reports = new ArrayList<>();
+    for (int pending = search.probed.size(); pending > 0; pending--) {
+      if (search.outcomes.poll(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS)
+          instanceof Probe.Reached reached) {
+        reports.add(reached.report());
+      }
+    }
+    reports.sort(Comparator.comparing(NodeReport::id));
+    return reports;
   }
 
   private void start(Candidate candidate) {

@@ -5,6 +5,7 @@ import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Response;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** A node's own status, and the URL at which the client has reached the node. */
@@ -13,9 +14,14 @@ public record NodeReport(NodeUrl url, Response response, JsonObject status) {
     return status.getString("id", "");
   }
 
-  /** Whether the node leads and accepts writes. */
+  /** Whether the node claims to lead, which another one may do by now. */
+  public boolean isLeader() {
+    return status.getString("role", "").equals("leader");
+  }
+
+  /** Whether the node leads, accepts writes and holds its read lease. */
   public boolean isServingLeader() {
-    return status.getString("role", "").equals("leader") && status.getBoolean("serving", true);
+    return isLeader() && status.getBoolean("serving", true);
   }
 
   /** Whether the node names a leader, which may have failed since. */
@@ -25,9 +31,12 @@ public record NodeReport(NodeUrl url, Response response, JsonObject status) {
 
   /**
    * Where this node's leader may be reachable. An id is a host and port unless the operator has
-   * chosen another.
+   * chosen another. A leader that does not serve may have been replaced by one of its followers.
    */
   List<Candidate> leaderCandidates() {
+    if (isLeader()) {
+      return followerCandidates();
+    }
     String leader = status.getString("leader");
     return leader == null || leader.equals(id())
         ? List.of()
@@ -36,7 +45,18 @@ public record NodeReport(NodeUrl url, Response response, JsonObject status) {
 
   /** The nodes that a leader reports. */
   List<Candidate> followerCandidates() {
+    return followerCandidates(follower -> true);
+  }
+
+  /** The voters that a leader reaches. */
+  List<Candidate> voterCandidates() {
+    return followerCandidates(
+        follower -> !follower.has("down_ms") && !follower.getBoolean("learner", false));
+  }
+
+  private List<Candidate> followerCandidates(Predicate<JsonObject> selected) {
     return status.getObjects("followers").stream()
+        .filter(selected)
         .flatMap(
             follower ->
                 candidates(
@@ -64,7 +84,7 @@ public record NodeReport(NodeUrl url, Response response, JsonObject status) {
   String describeNonLeader() {
     String role = status.getString("role", "");
     String leader = status.getString("leader");
-    if (role.equals("leader")) {
+    if (isLeader()) {
       return url + " is a leader, but does not accept writes";
     }
     return url

@@ -264,6 +264,11 @@ public final class Router {
     return result;
   }
 
+  /** The reports of those followers that respond within a second. */
+  public List<NodeReport> followersOf(NodeReport leader) throws InterruptedException {
+    return LeaderSearch.probeAll(transport, threads, leader.voterCandidates(), PROBE_TIMEOUT);
+  }
+
   private List<Candidate> candidates() {
     Set<NodeUrl> seen = new HashSet<>();
     return Stream.concat(given.stream(), reported.stream())

@@ -24,6 +24,9 @@ final class LeaderMonitor {
   private long workingNanos;
   private boolean shortOfQuorum;
 
+  /** As in the latest heartbeat. */
+  private boolean stalled;
+
   /** Whether the leader has extended its read lease because round trips are long. */
   private boolean distant;
 
@@ -38,6 +41,7 @@ final class LeaderMonitor {
 
   void onHeartbeat(LeaderHealth health, long nowNanos) {
     shortOfQuorum = health.shortOfQuorum();
+    stalled = health.stalled();
     distant = health.readLeaseNanos() > settings.availability().shortReadLeaseNanos();
     disconnected = false;
     if (!health.stalled()) {
@@ -81,6 +85,10 @@ final class LeaderMonitor {
     nextTakeoverNanos =
         nowNanos + TIMEOUTS_BETWEEN_TAKEOVERS * settings.limits().linkTimeoutNanos();
     return true;
+  }
+
+  boolean isStalled() {
+    return stalled;
   }
 
   boolean isStale(long nowNanos) {

@@ -407,6 +407,11 @@ public final class RoleManager {
         : Math.max(forLeaderNanos, electionTimer.candidateLeftNanos(nowNanos));
   }
 
+  /** Whether the latest heartbeat came from a leader that could not serve confirmed reads. */
+  public boolean isLeaderStalled() {
+    return monitor.isStalled();
+  }
+
   /** Whether this node has had no working leader for several timeouts. */
   public boolean isCutOff(long nowNanos) {
     return monitor.isStale(nowNanos);

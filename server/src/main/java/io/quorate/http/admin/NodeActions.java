@@ -12,10 +12,10 @@ import io.quorate.http.text.Parameters;
 import io.quorate.http.text.PercentEncoding;
 import io.quorate.http.text.ValidationErrors;
 import io.quorate.replication.api.FollowerReplica;
+import io.quorate.replication.api.HealthProblem;
 import io.quorate.replication.api.HttpUrl;
 import io.quorate.replication.api.NodeServices.Alteration;
 import io.quorate.replication.api.NodeStatus;
-import io.quorate.replication.api.NodeStatus.FollowerStatus;
 import io.quorate.replication.api.Replica;
 import io.quorate.replication.api.StoreDigest;
 import java.nio.charset.StandardCharsets;
@@ -67,20 +67,24 @@ public final class NodeActions {
   public void ready(Exchange exchange) {
     ValidationErrors errors = new ValidationErrors();
     long maxLag = Parameters.maxLag(exchange.query(), errors);
-    Optional<String> reason = replica.notReadyReason();
     if (errors.any()) {
       exchange.refuse(errors);
-    } else if (reason.isPresent()) {
-      Problem problem =
-          Problem.unavailable(AccessControl.maySeeStatus(exchange) ? reason.get() : NOT_READY);
-      boolean removed = replica instanceof FollowerReplica follower && follower.isRemoved();
-      exchange.refuse(removed ? problem.flag("removed") : problem);
-    } else {
-      AsyncResponse.respond(
-          exchange,
-          replica.status(),
-          status -> ready(status, maxLag, AccessControl.maySeeStatus(exchange)));
+      return;
     }
+    boolean detailed = AccessControl.maySeeStatus(exchange);
+    AsyncResponse.then(
+        exchange,
+        replica.status(),
+        status -> {
+          Optional<String> reason = replica.notReadyReason();
+          if (reason.isPresent()) {
+            Problem problem = Problem.unavailable(detailed ? reason.get() : NOT_READY);
+            boolean removed = replica instanceof FollowerReplica follower && follower.isRemoved();
+            exchange.refuse(removed ? problem.flag("removed") : problem);
+          } else {
+            exchange.respond(ready(status, maxLag, detailed));
+          }
+        });
   }
 
   private static Response ready(NodeStatus status, long maxLag, boolean detailed) {
@@ -92,18 +96,16 @@ public final class NodeActions {
     return Problem.unavailable(detailed ? behind : NOT_READY).toResponse();
   }
 
-  /** On a leader, lists the followers that cannot contribute to a write quorum, with reasons. */
+  /** Lists the problems that leave the node ready. */
   private static byte[] readyJson(NodeStatus status) {
-    List<FollowerStatus> followers = status.followers();
+    List<HealthProblem> problems = status.health().problems();
     return JsonText.object(
         json -> {
           json.writeStringField("status", "ok");
-          if (followers != null) {
+          if (status.followers() != null || !problems.isEmpty()) {
             json.writeArrayFieldStart("problems");
-            for (FollowerStatus follower : followers) {
-              if (follower.problem() != null) {
-                json.writeString(follower.id() + " " + follower.problem());
-              }
+            for (HealthProblem problem : problems) {
+              json.writeString(problem.detail());
             }
             json.writeEndArray();
           }

@@ -9,12 +9,14 @@ import io.quorate.core.view.ZoneStatus;
 import io.quorate.http.admin.MetricFamilies.Sample;
 import io.quorate.http.admin.MetricFamilies.Timed;
 import io.quorate.log.LogCounts;
+import io.quorate.replication.api.HealthProblem;
 import io.quorate.replication.api.Measures;
 import io.quorate.replication.api.NodeStatus;
 import io.quorate.replication.api.NodeStatus.FollowerStatus;
 import io.quorate.replication.api.NodeStatus.QuorumCompletions;
 import io.quorate.replication.api.Role;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
@@ -39,6 +41,7 @@ final class NodeMetrics {
   static void addTo(MetricFamilies families, Measures measures, boolean ready) {
     NodeMetrics metrics = new NodeMetrics(families, measures);
     metrics.leadership(ready);
+    metrics.health();
     metrics.versions();
     metrics.arrivals();
     Measures.OfLeader leader = measures.leader();
@@ -72,7 +75,7 @@ final class NodeMetrics {
         status.role() == Role.LEADER ? 1 : 0);
     families.gauge(
         "quorate_serving",
-        "1 if this node is the leader and accepts writes.",
+        "1 if this node is the leader, accepts writes and holds its read lease.",
         Boolean.TRUE.equals(state.serving()) ? 1 : 0);
     families.gauge("quorate_ready", "1 if /readyz returns 200.", ready ? 1 : 0);
     families.gauge(
@@ -126,6 +129,22 @@ final class NodeMetrics {
         "1 if writes with the default quorum could go on without the zone.",
         zones.stream()
             .map(zone -> Sample.of(tolerance.isWritableWithout(zone) ? 1 : 0, "zone", zone.name()))
+            .toList());
+  }
+
+  private void health() {
+    NodeStatus.Health health = status.health();
+    families.gauge("quorate_store_bytes", "Size of the store in memory.", health.storeBytes());
+    families.gauge(
+        "quorate_store_limit_bytes",
+        "Size of the store beyond which this node, as the leader, refuses puts.",
+        health.storeLimitBytes());
+    List<HealthProblem.Kind> found = health.problems().stream().map(HealthProblem::kind).toList();
+    families.gauge(
+        "quorate_problem",
+        "1 if this node has a problem of this kind.",
+        Arrays.stream(HealthProblem.Kind.values())
+            .map(kind -> Sample.of(found.contains(kind) ? 1 : 0, "kind", kind.label()))
             .toList());
   }
 

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Streams this node's data as a snapshot file. A follower first waits until its data is consistent
- * at a single version, and returns 503 if that takes too long. Without a leader, a node sends what
- * it has and marks the snapshot as possibly stale.
+ * at a single version, and returns 503 if that takes too long. Without a leader that holds its read
+ * lease, a node sends what it has and marks the snapshot as possibly stale.
  */
 public final class SnapshotAction implements Action {
 
@@ -71,7 +71,9 @@ public final class SnapshotAction implements Action {
               ? "this node was removed from its cluster"
               : "this follower has not caught up with its leader: its data is incomplete");
     } else if (exchange.isHead()) {
-      exchange.respond(response(EmptyBodyParts.INSTANCE, leaderless));
+      boolean leaseExpired =
+          replica instanceof LeaderReplica leader && !leader.confirmedReadState().isServing();
+      exchange.respond(response(EmptyBodyParts.INSTANCE, leaderless || leaseExpired));
     } else if (permits.tryAcquire()) {
       begin(exchange);
     } else {

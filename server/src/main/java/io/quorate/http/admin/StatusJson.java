@@ -5,6 +5,7 @@ import io.quorate.access.Credentials;
 import io.quorate.core.view.FaultTolerance;
 import io.quorate.core.view.PreVoteStatus;
 import io.quorate.http.text.JsonText;
+import io.quorate.replication.api.HealthProblem;
 import io.quorate.replication.api.NodeStatus;
 import io.quorate.replication.api.NodeStatus.DelayError;
 import io.quorate.replication.api.NodeStatus.Durability;
@@ -36,6 +37,8 @@ public final class StatusJson {
     settings(json, status);
     json.writeNumberField("keys", status.keys());
     json.writeNumberField("tombstones", status.tombstones());
+    json.writeNumberField("store_bytes", status.health().storeBytes());
+    json.writeNumberField("store_limit_bytes", status.health().storeLimitBytes());
     json.writeNumberField("uptime_ms", status.uptimeMillis());
     json.writeNumberField("watchers", status.watchers());
     json.writeObjectFieldStart("arrivals");
@@ -45,6 +48,7 @@ public final class StatusJson {
     ZonesJson.write(json, status);
     durability(json, status.durability());
     access(json, access);
+    JsonText.array(json, "health", status.health().problems(), StatusJson::problem);
     List<QuorumCompletions> completions = status.completions();
     if (completions != null) {
       JsonText.array(json, "completions", completions, StatusJson::completions);
@@ -157,6 +161,12 @@ public final class StatusJson {
     }
     json.writeEndArray();
     json.writeEndObject();
+  }
+
+  private static void problem(JsonGenerator json, HealthProblem problem) throws IOException {
+    json.writeStringField("kind", problem.kind().label());
+    json.writeStringField("detail", problem.detail());
+    json.writeStringField("remedy", problem.kind().remedy());
   }
 
   private static void completions(JsonGenerator json, QuorumCompletions quorum) throws IOException {

@@ -81,13 +81,20 @@ abstract class AdminCommand implements Subcommand {
     try (Transport transport = newTransport(terminal)) {
       List<NodeUrl> nodes =
           given.size() == 1 ? List.of(followRedirects(transport, given.get(0))) : given;
-      NodeUrl node = best(new Router(transport, nodes).search(searchTimeout), request);
+      LeaderSearch.Result found = new Router(transport, nodes).search(searchTimeout);
+      NodeUrl node = best(found, request);
       Response response = send(transport, node, request);
       if (response.isProblem() && (response.status() == 307 || response.status() == 401)) {
         // Nothing was applied. Early releases do not forward, and no node forwards the rights of a
         // client certificate, so wait longer for the leader itself.
-        node = best(LeaderSearch.run(transport, nodes, searchTimeout), request);
+        found = LeaderSearch.run(transport, nodes, searchTimeout);
+        node = best(found, request);
         response = send(transport, node, request);
+      }
+      boolean leaderLacksLease =
+          found.leader() == null && found.others().stream().anyMatch(NodeReport::isLeader);
+      if (leaderLacksLease && response.status() == 200 && !isChange(request)) {
+        terminal.err().println("the leader has no read lease, so this may be out of date");
       }
       return print(node, request, response, terminal);
     }

@@ -68,14 +68,17 @@ final class BackupCommand extends ClientCommand {
 
   @Override
   protected int run(QuorateClient client, Terminal terminal) throws CommandException, IOException {
-    Path partial = createTemporary(ExitStatus.BAD_USAGE);
+    Path partial = createTemporary(ExitStatus.BAD_USAGE, terminal);
     long bytes;
+    boolean current;
     try {
       try (OutputStream out = Files.newOutputStream(partial)) {
-        if (!client.snapshot(out)) {
+        current = client.snapshot(out);
+        if (!current) {
           terminal
               .err()
-              .println("the node knows of no leader, so other nodes may have newer writes");
+              .println(
+                  "the node knows of no leader with a read lease, so other nodes may have newer writes");
         }
       }
       Verify.Finding finding = Verify.of(partial);
@@ -97,7 +100,14 @@ final class BackupCommand extends ClientCommand {
       Files.deleteIfExists(partial);
     }
     return report(
-        "saved and verified a snapshot of " + bytes + " bytes in " + file, bytes, terminal);
+        (current ? "saved and verified a" : "saved a possibly outdated")
+            + " snapshot of "
+            + bytes
+            + " bytes in "
+            + file,
+        bytes,
+        !current,
+        terminal);
   }
 
   private int saveDirectory(@Nullable Path from, Terminal terminal)
@@ -116,7 +126,7 @@ final class BackupCommand extends ClientCommand {
         terminal.err().println("saved " + RestoreCommand.describe(summary));
         return ExitStatus.OK;
       }
-      Path partial = createTemporary(ExitStatus.FAILED);
+      Path partial = createTemporary(ExitStatus.FAILED, terminal);
       try (FileChannel out = FileChannel.open(partial, StandardOpenOption.WRITE)) {
         summary = backup.writeTo(out);
       }
@@ -128,7 +138,10 @@ final class BackupCommand extends ClientCommand {
       throw CommandException.failed("no backup was made: " + FileFailure.describe(failed));
     }
     return report(
-        "saved " + RestoreCommand.describe(summary) + " to " + file, summary.bytes(), terminal);
+        "saved " + RestoreCommand.describe(summary) + " to " + file,
+        summary.bytes(),
+        true,
+        terminal);
   }
 
   private boolean isPiped() {
@@ -136,10 +149,10 @@ final class BackupCommand extends ClientCommand {
   }
 
   /** Creates a file that only its owner can read, and that is deleted on exit. */
-  private Path createTemporary(int statusOnFailure) throws CommandException {
+  private Path createTemporary(int statusOnFailure, Terminal terminal) throws CommandException {
     Path folder =
         isPiped()
-            ? Path.of(System.getProperty("java.io.tmpdir"))
+            ? terminal.temporaryDirectory()
             : Objects.requireNonNull(file.toAbsolutePath().getParent());
     try {
       Path partial = Files.createTempFile(folder, "quorate-", ".unfinished");
@@ -148,7 +161,8 @@ final class BackupCommand extends ClientCommand {
     } catch (IOException unwritable) {
       throw new CommandException(
           statusOnFailure,
-          "FILE: cannot create a file in \""
+          (isPiped() ? "TMPDIR" : "FILE")
+              + ": cannot create a file in \""
               + folder
               + "\"; takes a directory that exists and is writable");
     }
@@ -166,13 +180,15 @@ final class BackupCommand extends ClientCommand {
     SavedFile.fsyncStandardOutput();
   }
 
-  private int report(String line, long bytes, Terminal terminal) throws IOException {
+  private int report(String line, long bytes, boolean mayBeBehind, Terminal terminal)
+      throws IOException {
     json.print(
         terminal,
         line,
         out -> {
           out.writeStringField("file", file.toString());
           out.writeNumberField("bytes", bytes);
+          out.writeBooleanField("may_be_behind", mayBeBehind);
         });
     return ExitStatus.OK;
   }

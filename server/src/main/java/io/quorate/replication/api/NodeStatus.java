@@ -53,7 +53,15 @@ public record NodeStatus(
     @Nullable List<QuorumCompletions> completions,
     @Nullable List<FollowerStatus> followers,
     Durability durability,
-    ElectionStatus election) {
+    ElectionStatus election,
+    Health health) {
+
+  /**
+   * How full the store is, and what an operator should fix.
+   *
+   * @param storeLimitBytes the limit that applies while this node leads
+   */
+  public record Health(long storeBytes, long storeLimitBytes, List<HealthProblem> problems) {}
 
   /** The range of peer message formats that this release supports. */
   public static final String FORMATS = Formats.SUPPORTED.toString();
@@ -86,7 +94,7 @@ public record NodeStatus(
    * @param readLeaseNanos the longest time that a follower's reply lets its leader serve confirmed
    *     reads
    * @param readLeaseLeftNanos how much longer the leader may serve them; null on a follower
-   * @param serving whether the leader accepts writes; null on a follower
+   * @param serving whether the leader accepts writes and holds its read lease; null on a follower
    * @param automaticFailover whether the nodes elect a new leader by themselves
    * @param spareNodes how many nodes can be lost before no leader can be elected any more; null on
    *     a follower

@@ -7,7 +7,7 @@ import { ClusterPicture } from './cluster.js';
 import { follow } from './feed.js';
 import { Keys } from './keys.js';
 import { Leadership } from './leadership.js';
-import { electionShortfall, writeShortfall } from './outage.js';
+import { electionShortfall, otherProblems, writeShortfall } from './outage.js';
 import { QuorumChart } from './quorums.js';
 import { Settings } from './settings.js';
 import { ZoneTable } from './zones.js';
@@ -36,9 +36,14 @@ const parts = [
 ];
 new Keys(byId('keys')).list();
 
-function setSummary(text, outage = '') {
+function setSummary(text, outage = '', status = {}) {
   setText(byId('summary'), text);
   setText(byId('outage'), outage);
+  setText(byId('problems'), otherProblems(status, outage));
+}
+
+function showStoreSize({ store_bytes: bytes, store_limit_bytes: limit }) {
+  setText(byId('store-size'), limit ? `the store takes ${Math.floor((100 * bytes) / limit)} % of ${(limit / 2 ** 20).toFixed(1)} MiB` : '');
 }
 
 /** What brings a missing node back. Only a playground knows why nodes are missing. */
@@ -64,7 +69,8 @@ function markBehind({ epoch, last_version: version, followers = [] }) {
   for (const follower of followers) follower.behind = follower.lag > 0 && follower.acknowledged_version < versions[0].version;
 }
 
-function headline({ id, serving, followers = [] }) {
+function headline({ id, serving, health = [], followers = [] }) {
+  if (health.some(problem => problem.kind === 'lease_expired')) return `${id} is cut off from its followers, and may no longer lead`;
   if (serving === false) return `${id} is about to lead`;
   if (followers.length === 0) return `${id} runs alone`;
   const streaming = followers.filter(follower => follower.state === 'streaming').length;
@@ -91,7 +97,7 @@ async function explain(silence) {
     setSummary(`Waiting for data from ${json.leader}`);
     if (json.failover === 'manual' && json.role === 'follower') leadership.showNone(json);
   } else {
-    setSummary(`No leader for ${Math.round(silence / 1000)} s`, electionShortfall(json, remedy()));
+    setSummary(`No leader for ${Math.round(silence / 1000)} s`, electionShortfall(json, remedy()), json);
     parts.forEach(part => part.showNone?.(json));
   }
 }
@@ -100,7 +106,8 @@ follow(
   figures => {
     nameFollowers(figures.status);
     markBehind(figures.status);
-    setSummary(headline(figures.status), writeShortfall(figures.status, remedy()));
+    setSummary(headline(figures.status), writeShortfall(figures.status, remedy()), figures.status);
+    showStoreSize(figures.status);
     parts.forEach(part => part.show(figures));
   },
   silence => explain(silence));

@@ -1,0 +1,104 @@
+package io.quorate.replication;
+
+import io.quorate.access.Credentials;
+import io.quorate.core.data.Plural;
+import io.quorate.core.state.LeaderLimits;
+import io.quorate.core.store.Store;
+import io.quorate.core.view.LeaderLoad;
+import io.quorate.replication.api.HealthProblem;
+import io.quorate.replication.api.HealthProblem.Kind;
+import io.quorate.replication.api.Measures;
+import io.quorate.replication.api.NodeStatus;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Lists a node's problems. Runs on the core's loop. */
+final class Health {
+
+  private static final int NEARLY_FULL_PERCENT = 80;
+  private static final int FULL_PERCENT = 99;
+  private static final int CERTIFICATE_WARNING_DAYS = 14;
+
+  private final NodeDriver driver;
+  private final LeaderLimits limits;
+  private final Credentials credentials;
+
+  Health(NodeDriver driver, LeaderLimits limits, Credentials credentials) {
+    this.driver = driver;
+    this.limits = limits;
+    this.credentials = credentials;
+  }
+
+  NodeStatus.Health of(PublishedRole role, long nowNanos) {
+    List<HealthProblem> problems = new ArrayList<>(role.readinessProblems());
+    if (role instanceof LeaderFacade leader) {
+      checkStore(problems);
+      checkLoad(leader, problems, nowNanos);
+      problems.addAll(leader.reports().followerProblems(nowNanos));
+    }
+    checkDisk(problems);
+    checkCredentials(problems);
+    return new NodeStatus.Health(
+        driver.store().sizeBytes(), limits.storeBytes(), problems.stream().distinct().toList());
+  }
+
+  private void checkStore(List<HealthProblem> problems) {
+    Store store = driver.store();
+    long percent = 100 * store.sizeBytes() / limits.storeBytes();
+    if (percent >= NEARLY_FULL_PERCENT) {
+      Kind kind = percent >= FULL_PERCENT ? Kind.STORE_FULL : Kind.STORE_NEARLY_FULL;
+      problems.add(
+          kind.because("the store takes " + percent + " % of " + limits.storeBytes() + " bytes"));
+    }
+    if (limits.receipts() > 0 && store.receipts().size() >= limits.receipts()) {
+      problems.add(
+          Kind.IDEMPOTENCY_KEYS_FULL.because(
+              "writes with a new idempotency key are refused, because the limit is "
+                  + limits.receipts()));
+    }
+  }
+
+  private void checkLoad(LeaderFacade leader, List<HealthProblem> problems, long nowNanos) {
+    LeaderLoad load = leader.reports().load();
+    if (driver.core().isFullOfWrites()) {
+      problems.add(
+          Kind.TOO_MANY_WRITES.because(
+              "pending writes have reached MAX_WAITING_WRITES or MAX_PENDING_BYTES"));
+    } else if (load.overdue() >= limits.overdueWrites()) {
+      problems.add(
+          Kind.TOO_MANY_WRITES.because("overdue writes have reached MAX_UNCONFIRMED_WRITES"));
+    }
+    if (leader.reports().confirmationLagNanos(nowNanos)
+        > leader.defaultTimeoutNanos() + leader.settings().maxDelayNanos()) {
+      problems.add(
+          Kind.WRITES_STALLED.because(
+              "a write has lacked its quorum for more than WRITE_TIMEOUT_MS"));
+    }
+  }
+
+  private void checkDisk(List<HealthProblem> problems) {
+    if (driver.persistence().problem() == null && driver.core().state().disk().isFull()) {
+      problems.add(Persistence.DISK_FULL);
+    }
+    Measures.OfLog log = driver.persistence().measures();
+    if (log != null && log.counts().damagedDirectories() > 0) {
+      problems.add(Kind.DAMAGED_FILES.because("damaged files were set aside in DATA_DIR"));
+    }
+  }
+
+  private void checkCredentials(List<HealthProblem> problems) {
+    Credentials.SecurityStatus access = credentials.status();
+    Long days = access.daysLeft();
+    if (days != null && days < CERTIFICATE_WARNING_DAYS) {
+      problems.add(
+          Kind.CERTIFICATE_EXPIRES.because(
+              days < 0
+                  ? "TLS_CERT has expired"
+                  : "TLS_CERT expires within " + Plural.of(days + 1, "day")));
+    }
+    access
+        .problems()
+        .values()
+        .forEach(stale -> stale.map(Kind.CREDENTIALS_STALE::because).ifPresent(problems::add));
+  }
+}

@@ -1,0 +1,58 @@
+package io.quorate.replication;
+
+import io.quorate.replication.api.HealthProblem;
+import io.quorate.replication.api.HealthProblem.Kind;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Logs when a kind of problem begins and ends. Runs on the core's loop. */
+final class HealthLog {
+
+  private static final Logger LOG = LoggerFactory.getLogger(HealthLog.class);
+
+  private static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  /** How long a problem that is often brief must last to be logged. */
+  private static final long BRIEF_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  /** When each current problem was first seen. */
+  private final Map<Kind, Long> sinceNanos = new EnumMap<>(Kind.class);
+
+  private final Set<Kind> logged = EnumSet.noneOf(Kind.class);
+  private long polledNanos = System.nanoTime();
+
+  boolean isDue(long nowNanos) {
+    return nowNanos - polledNanos >= POLL_NANOS;
+  }
+
+  void update(List<HealthProblem> problems, long nowNanos) {
+    polledNanos = nowNanos;
+    if (problems.isEmpty() && sinceNanos.isEmpty()) {
+      return;
+    }
+    for (Kind kind : Kind.values()) {
+      List<String> details =
+          problems.stream()
+              .filter(found -> found.kind() == kind)
+              .map(HealthProblem::detail)
+              .toList();
+      if (details.isEmpty()) {
+        sinceNanos.remove(kind);
+        if (logged.remove(kind)) {
+          LOG.info("{}: resolved", kind.label());
+        }
+      } else {
+        long lastedNanos = nowNanos - sinceNanos.computeIfAbsent(kind, first -> nowNanos);
+        if ((!kind.isOftenBrief() || lastedNanos >= BRIEF_NANOS) && logged.add(kind)) {
+          LOG.warn("{}: {}; {}", kind.label(), String.join("; ", details), kind.remedy());
+        }
+      }
+    }
+  }
+}

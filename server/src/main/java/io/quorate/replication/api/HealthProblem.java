@@ -1,0 +1,64 @@
+package io.quorate.replication.api;
+
+import java.util.Locale;
+
+/**
+ * Something that an operator should fix. Readiness, the status, the metrics, the page and the log
+ * all report these.
+ *
+ * @param detail what is wrong, with names and numbers
+ */
+public record HealthProblem(Kind kind, String detail) {
+
+  /** Every kind has a row in docs/repair.md, and an alert. */
+  public enum Kind {
+    NO_LEADER(true, "start or reconnect the missing nodes; with FAILOVER=manual, promote one"),
+    LEASE_EXPIRED(true, "start or reconnect the missing nodes"),
+    TOO_FEW_FOLLOWERS(true, "start or reconnect followers, or lower write_quorum"),
+    TOO_FEW_ZONES(true, "start or reconnect nodes in other zones, or lower write_zones"),
+    FOLLOWER_UNAVAILABLE(true, "start or repair that node, or remove it if it is gone for good"),
+    NOT_FOLLOWING(true, "if this lasts, check the network between this node and its leader"),
+    REMOVED(false, "stop this node, or add it again"),
+    DISK_FULL(false, "free space on it"),
+    FILES_DELETED(
+        false, "unless other nodes have the data, save GET /v1/snapshot before a restart"),
+    DAMAGED_FILES(false, "check the disk, then delete them"),
+    STORE_NEARLY_FULL(false, "delete keys, or give all nodes more heap or MAX_STORE_BYTES"),
+    STORE_FULL(false, "delete keys, or give all nodes more heap or MAX_STORE_BYTES"),
+    WRITES_STALLED(true, "check the disks and the network of the leader and its followers"),
+    TOO_MANY_WRITES(true, "check the followers, reduce the load, or raise that limit"),
+    IDEMPOTENCY_KEYS_FULL(false, "raise MAX_IDEMPOTENCY_KEYS, or lower IDEMPOTENCY_MS"),
+    CERTIFICATE_EXPIRES(false, "renew it"),
+    CREDENTIALS_STALE(false, "correct the file; its previous content stays in effect");
+
+    private final boolean oftenBrief;
+    private final String remedy;
+
+    Kind(boolean oftenBrief, String remedy) {
+      this.oftenBrief = oftenBrief;
+      this.remedy = remedy;
+    }
+
+    /** Whether a start, an election or a burst of writes can cause the problem for a moment. */
+    public boolean isOftenBrief() {
+      return oftenBrief;
+    }
+
+    public String remedy() {
+      return remedy;
+    }
+
+    public String label() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+
+    public HealthProblem because(String detail) {
+      return new HealthProblem(this, detail);
+    }
+  }
+
+  /** The detail and the remedy. */
+  public String text() {
+    return detail + "; " + kind.remedy;
+  }
+}
