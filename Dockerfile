@@ -65,7 +65,7 @@ FROM base AS loadgen
 # Where reports go: out/ of the working directory.
 RUN install --directory --owner quorate --group quorate /out && ln -s /opt/quorate/bin/quorate /usr/local/bin/
 WORKDIR /
-USER quorate
+USER 10001:10001
 ARG VERSION=1.2.0
 ARG REVISION=unknown
 LABEL io.quorate.stage=loadgen \
@@ -84,7 +84,7 @@ RUN ln -s /usr/bin/env /opt/quorate/with-collector
 # A cache from a heap above 32 GB, the default on a large build machine, could not be used with a smaller heap.
 RUN TRANSPORT=epoll bash /opt/quorate/lib/train /opt/quorate/lib/node.aot java @/opt/quorate/lib/node.options -Xmx512m \
         -jar /opt/quorate/lib/quorate.jar node
-USER quorate
+USER 10001:10001
 EXPOSE 8080
 ARG VERSION=1.2.0
 ARG REVISION=unknown

@@ -14,6 +14,9 @@ imagePullSecrets: []
 # The prefix of all names. Default: the release's name, followed by -quorate unless it contains that word.
 # Fixed once installed, because it is part of the members' URLs.
 fullnameOverride: ""
+# Replaces the release's name in labels and names. Needed for each further alias of this chart in one release.
+# Fixed once installed.
+instanceOverride: ""
 # Only for the names in a generated certificate.
 clusterDomain: cluster.local
 
@@ -53,6 +56,7 @@ tolerations: []
 priorityClassName: ""
 podAnnotations: {}
 podLabels: {}
+# On OpenShift, the IDs 10001 are left out.
 podSecurityContext:
   runAsNonRoot: true
   runAsUser: 10001
@@ -70,6 +74,8 @@ security:
   enabled: false
   # optional also accepts plain HTTP. It is the step between an unauthenticated and a secured cluster.
   tls: required
+  # Lets nodes serve data without tokens although it was secured.
+  allowUnsecured: false
   # A secret with tls.crt, tls.key and ca.crt. Default: a generated one.
   existingCertificateSecret: ""
   # A secret with clients, the nodes' AUTH_FILE, and two of its tokens: admin and metrics. Default: a generated one.

@@ -1,15 +1,20 @@
+{{- define "quorate.instance" -}}
+{{ .Values.instanceOverride | default .Release.Name }}
+{{- end }}
+
 {{/* A release name may have dots, a leading digit and 53 characters. A Service's name, with our suffixes, may not. */}}
 {{- define "quorate.name" -}}
-{{- $name := ternary .Release.Name (print .Release.Name "-quorate") (contains "quorate" .Release.Name) -}}
+{{- $instance := include "quorate.instance" . -}}
+{{- $name := ternary $instance (print $instance "-quorate") (contains "quorate" $instance) -}}
 {{- if not (regexMatch "^[a-z][-a-z0-9]{0,39}$" $name) -}}
-{{- $name = printf "q-%s-%s" ($name | replace "." "-" | trunc 29) (sha256sum .Release.Name | trunc 8) -}}
+{{- $name = printf "q-%s-%s" ($name | replace "." "-" | trunc 29) (sha256sum $instance | trunc 8) -}}
 {{- end -}}
 {{- .Values.fullnameOverride | default $name -}}
 {{- end }}
 
 {{- define "quorate.selector" -}}
 app.kubernetes.io/name: quorate
-app.kubernetes.io/instance: {{ quote .Release.Name }}
+app.kubernetes.io/instance: {{ include "quorate.instance" . | quote }}
 {{- end }}
 
 {{/* Takes the context and the suffix of the name. Ends with the labels, so that more can follow. */}}

@@ -2,7 +2,14 @@
 {{- define "quorate.pod" -}}
 automountServiceAccountToken: false
 enableServiceLinks: false
-securityContext: {{ toJson .Values.podSecurityContext }}
+{{- $context := deepCopy (.Values.podSecurityContext | default dict) }}
+{{- if .Capabilities.APIVersions.Has "security.openshift.io/v1" }}
+{{- /* OpenShift assigns IDs from the namespace's range, and refuses the image's. */}}
+{{- range list "runAsUser" "runAsGroup" "fsGroup" }}
+{{- if eq (toString (get $context .)) "10001" }}{{ $_ := unset $context . }}{{ end }}
+{{- end }}
+{{- end }}
+securityContext: {{ toJson $context }}
 {{- range $field, $value := pick .Values "imagePullSecrets" "nodeSelector" "tolerations" "priorityClassName" }}
 {{- if $value }}
 {{ $field }}: {{ toJson $value }}
@@ -23,7 +30,7 @@ securityContext:
 {{/* No Service or disruption budget of the nodes selects these labels. */}}
 {{- define "quorate.toolLabels" -}}
 app.kubernetes.io/name: quorate-tools
-app.kubernetes.io/instance: {{ quote .Release.Name }}
+app.kubernetes.io/instance: {{ include "quorate.instance" . | quote }}
 {{- end }}
 
 {{/* Ends with the annotations, so that more can follow. */}}

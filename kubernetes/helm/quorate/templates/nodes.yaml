@@ -1,6 +1,13 @@
 {{- $name := include "quorate.name" . }}
 {{- $tls := include "quorate.tls" . }}
 {{- $scheme := include "quorate.scheme" . }}
+{{- /* All aliases of the chart share .Release, so each one leaves its labels and its name there. */}}
+{{- range list (print "instance " (include "quorate.instance" .)) (print "name " $name) }}
+{{- if hasKey $.Release . }}
+{{- fail (printf "instanceOverride: %s and %s have the same %s, and would select each other's pods; give each its own" (get $.Release .) $.Chart.Name .) }}
+{{- end }}
+{{- $_ := set $.Release . $.Chart.Name }}
+{{- end }}
 {{- range (lookup "apps/v1" "StatefulSet" .Release.Namespace "").items }}
 {{- if and (deepEqual .spec.selector.matchLabels (include "quorate.selector" $ | fromYaml)) (ne .metadata.name $name) }}
 {{- fail (print "fullnameOverride: another name would start an empty cluster; set it to " .metadata.name) }}
@@ -11,13 +18,23 @@
 {{- fail "restore.volume: the cluster is restored, and nodes that lose their volumes could return to the backup; set restore.enabled=false" }}
 {{- end }}
 {{- $running := $live | dig "metadata" "annotations" "quorate.io/tls" $tls }}
-{{- if and (ne $running "off") (eq $tls "off") }}
+{{- $secured := lookup "v1" "ConfigMap" .Release.Namespace (print $name "-secured") }}
+{{- $allowed := .Values.security.allowUnsecured }}
+{{- if and $allowed .Values.security.enabled }}
+{{- fail "security.allowUnsecured: would let a later change expose the secured cluster; set it to false" }}
+{{- end }}
+{{- if and (ne $running "off") (eq $tls "off") (not $allowed) }}
 {{- fail "security.enabled: the secured cluster would become unauthenticated; keep it true, as with --reuse-values" }}
 {{- end }}
-{{- if and (not $live) (eq $tls "off") (lookup "v1" "PersistentVolumeClaim" .Release.Namespace (printf "data-%s-0" $name)) (lookup "v1" "ConfigMap" .Release.Namespace (print $name "-secured")) }}
+{{- if and (eq $running "required") (eq $tls "off") }}
+{{- fail "security.enabled: nodes with and without TLS cannot reach each other; first upgrade with security.tls=optional" }}
+{{- end }}
+{{- if and (not $live) (eq $tls "off") (not $allowed) (lookup "v1" "PersistentVolumeClaim" .Release.Namespace (printf "data-%s-0" $name)) $secured }}
 {{- fail (printf "security.enabled: the volumes of a secured cluster would be served unauthenticated; set it to true, or delete the ConfigMap %s-secured if the volumes belong to another cluster" $name) }}
 {{- end }}
-{{- if and (eq $running "off") (eq $tls "required") }}
+{{- /* After a rollback that the nodes have refused, the pods that still serve have TLS. */}}
+{{- $refused := and $secured (ne (dig "status" "currentRevision" "" $live) (dig "status" "updateRevision" "" $live)) }}
+{{- if and (eq $running "off") (eq $tls "required") (not $refused) }}
 {{- fail "security.enabled: nodes with and without TLS cannot reach each other; first upgrade with security.enabled=true,security.tls=optional" }}
 {{- end }}
 {{- if and (or .Release.IsInstall .Values.restore.enabled) (or .Values.restore.volume .Values.restore.file) (not (and .Values.restore.enabled .Values.restore.volume .Values.restore.file)) }}
@@ -95,6 +112,8 @@ spec:
             - {name: FALLBACK_SUFFIX, value: -peer.$(POD_NAMESPACE).svc}
             - {name: FOLLOWER_WRITES, value: forward}
             - {name: DATA_DIR, value: /var/lib/quorate}
+            # A rollback runs none of the checks above, so the nodes guard their own volumes.
+            - {name: UNSECURED_START, value: {{ if $allowed }}allow{{ else }}refuse{{ end }}}
             {{- if not (hasKey .Values.env "ADVERTISE_URL") }}
             - name: ADVERTISE_URL
               value: {{ $scheme }}://$(POD_NAME).{{ $name }}-nodes.$(POD_NAMESPACE).svc:8080
@@ -116,7 +135,7 @@ spec:
             - {name: TLS, value: optional}
             {{- end }}
             {{- range $variable, $value := .Values.env }}
-            {{- if regexMatch "^(PORT|ROLE|NODE_(ID|URL)|CLUSTER_URLS|FOLLOWER_(URLS|WRITES)|SPARE_FOR|FALLBACK_SUFFIX|DATA_DIR|TLS.*|AUTH_FILE)$" $variable }}
+            {{- if regexMatch "^(PORT|ROLE|NODE_(ID|URL)|CLUSTER_URLS|FOLLOWER_(URLS|WRITES)|SPARE_FOR|FALLBACK_SUFFIX|DATA_DIR|TLS.*|AUTH_FILE|UNSECURED_START)$" $variable }}
             {{- fail (printf "env.%s: the chart manages this variable; remove it" $variable) }}
             {{- end }}
             - {name: {{ quote $variable }}, value: {{ include "quorate.text" $value | quote }}}
@@ -145,12 +164,13 @@ spec:
           resources: {{ toJson .Values.resources }}
           volumeMounts:
             - {name: data, mountPath: /var/lib/quorate}
+            - {name: tmp, mountPath: /tmp}
             {{- if .Values.security.enabled }}
             - {name: certificate, mountPath: /access/certificate, readOnly: true}
             - {name: clients, mountPath: /access/clients, readOnly: true}
             {{- end }}
-      {{- if or .Values.security.enabled .Values.restore.enabled }}
       volumes:
+        - {name: tmp, emptyDir: {}}
         {{- if .Values.security.enabled }}
         - name: certificate
           secret: {secretName: {{ include "quorate.certificateSecret" . | quote }}, defaultMode: 0440}
@@ -161,7 +181,6 @@ spec:
         - name: restore
           {{- .Values.restore.volume | default (dict "emptyDir" dict) | toYaml | nindent 10 }}
         {{- end }}
-      {{- end }}
   volumeClaimTemplates:
     - metadata:
         name: data

@@ -2,6 +2,9 @@
 {{- $name := include "quorate.name" . }}
 {{- $namespace := .Release.Namespace }}
 {{- $security := .Values.security }}
+{{- /* Without a cluster, as in helm template, even a list is empty, and each rendering generates other secrets. */}}
+{{- $offline := not (lookup "apps/v1" "StatefulSet" $namespace "") }}
+{{- $once := "# Another rendering must not replace this. To apply more than one, set security.existingCertificateSecret and existingTokenSecret.\nimmutable: true" }}
 {{- if and (not $security.enabled) (or $security.existingCertificateSecret $security.existingTokenSecret $security.clients) }}
 {{- fail "security: has secrets or clients, but the cluster would be unauthenticated; set security.enabled=true" }}
 {{- end }}
@@ -57,6 +60,9 @@ metadata:
   {{- include "quorate.metadata" (list . "-ca") | nindent 2 }}
   annotations: {helm.sh/resource-policy: keep}
 type: kubernetes.io/tls
+{{- if $offline }}
+{{ $once }}
+{{- end }}
 data: {{- toYaml $ca | nindent 2 }}
 ---
 apiVersion: v1
@@ -67,6 +73,9 @@ metadata:
     helm.sh/resource-policy: keep
     quorate.io/hosts: {{ join "," $hosts | quote }}
 type: kubernetes.io/tls
+{{- if $offline }}
+{{ $once }}
+{{- end }}
 data: {{- toYaml $certificate | nindent 2 }}
 {{- end }}
 
@@ -79,6 +88,9 @@ kind: Secret
 metadata:
   {{- include "quorate.metadata" (list . "-clients") | nindent 2 }}
   annotations: {helm.sh/resource-policy: keep}
+{{- if $offline }}
+{{ $once }}
+{{- end }}
 data:
   {{- range list "admin" "metrics" }}
   {{- $token := dig "data" . "" $stored | b64dec | default (print "quorate_" (randAlphaNum 43)) }}

@@ -1,5 +1,6 @@
 package io.quorate.it.deployment;
 
+import org.junit.jupiter.api.io.TempDir;
 import static io.quorate.it.deployment.HelmRelease.CHART;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -57,7 +58,7 @@ final class ChartIT {
     // The selectors of release 1.0 are immutable, and its certificates may lack the advertised
     // names.
     String chartOnly =
-        "(Job|Pod|ConfigMap)/.*|.*/(instance|managed-by|chart|namespace|quorate.io/tls)|.*/env/(ADVERTISE_URL|ZONE|QUORATE_TOKEN_FILE)/.*";
+        "(Job|Pod|ConfigMap)/.*|.*/(instance|managed-by|chart|namespace|quorate.io/tls)|.*/env/(ADVERTISE_URL|ZONE|QUORATE_TOKEN_FILE|UNSECURED_START)/.*";
     chart.keySet().removeIf(path -> path.matches(chartOnly));
     chart.replaceAll(
         (path, value) ->
@@ -108,6 +109,8 @@ final class ChartIT {
     "podDisruptionBudget.maxUnavailable=2, less than half",
     "security.existingTokenSecret=mine, security.enabled=true",
     "'" + EXISTING_SECRETS + ",security.extraNames={a}', add the names",
+    "'security.enabled=true,security.allowUnsecured=true', set it to false",
+    "env.UNSECURED_START=allow, the chart manages",
     "restore.file=backup, set all three",
     "backup.keep=0, keep"
   })
@@ -115,6 +118,51 @@ final class ChartIT {
     Command refused = helm("template", CHART, "--set=" + values);
     assertThat(refused.status()).isNotZero();
     assertThat(refused.printed()).contains(message);
+  }
+
+  @Test
+  void secretsThatWereGeneratedWithoutAClusterCannotBeReplaced() {
+    assertThat(render("quorate", "security.enabled=true"))
+        .containsEntry("Secret/quorate-ca/immutable", "true")
+        .containsEntry("Secret/quorate-certificate/immutable", "true")
+        .containsEntry("Secret/quorate-clients/immutable", "true");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, refuse", "true, allow"})
+  void nodesOpenSecuredDataOnlyIfAValueAllowsIt(boolean allowed, String policy) {
+    assertThat(render("quorate", "security.allowUnsecured=" + allowed))
+        .containsEntry("StatefulSet/quorate/spec/template/spec/containers/node/env/UNSECURED_START/value", policy);
+  }
+
+  @Test
+  void openShiftChoosesTheIdsUnlessTheyAreSet() {
+    assertThat(helm("template", CHART, "--api-versions=security.openshift.io/v1", "--set=podSecurityContext.fsGroup=7," + OPTIONS).printed())
+        .contains("\"fsGroup\":7")
+        .doesNotContain("runAsUser", "runAsGroup");
+  }
+
+  @Test
+  void twoAliasesNeedDifferentLabels(@TempDir Path parent) throws IOException {
+    Path charts = Files.createDirectory(parent.resolve("charts"));
+    assertThat(helm("package", CHART, "--destination=" + charts).status()).isZero();
+    Files.writeString(
+        parent.resolve("Chart.yaml"),
+        """
+        {apiVersion: v2, name: shop, version: 1.0.0,
+         dependencies: [{name: quorate, version: "*", alias: a}, {name: quorate, version: "*", alias: b}]}
+        """);
+    assertThat(helm("template", "shop", parent.toString(), "--set=a.fullnameOverride=a").printed())
+        .contains("would select each other's pods");
+    assertThat(fields(helm("template", "shop", parent.toString(), "--set=b.instanceOverride=b").printed()))
+        .containsEntry("Service/shop-quorate/spec/selector/app.kubernetes.io/instance", "shop")
+        .containsEntry("Service/b-quorate/spec/selector/app.kubernetes.io/instance", "b");
+  }
+
+  @Test
+  void systemdTimerRunsTheSameBackupScript() {
+    assertThat(Path.of(CHART, "files", "backup.sh"))
+        .hasSameBinaryContentAs(Path.of("../cli/src/main/archive/systemd/backup.sh"));
   }
 
   private static Command helm(String... arguments) {

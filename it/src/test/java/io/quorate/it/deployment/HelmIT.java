@@ -165,6 +165,48 @@ final class HelmIT {
     }
   }
 
+  @Test
+  void rollbackDoesNotExposeSecuredData() {
+    try (Kubernetes kubernetes = new Kubernetes()) {
+      HelmRelease release = new HelmRelease(kubernetes, "quorate");
+      release.install("replicaCount=3", "--wait");
+      release.upgrade("security.enabled=true,security.tls=optional");
+      release.upgrade("security.tls=required");
+      release.quorate("put secret value");
+
+      release.helm("rollback", release.name(), "1", Kubernetes.TIMEOUT);
+      kubernetes.await("pod/" + release.pod(2), ".status.containerStatuses[0].lastState.terminated.exitCode", "1");
+      Eventually.asserted(
+          Kubernetes.WAIT_LIMIT,
+          () -> assertThat(Command.run(kubernetes.command("logs", release.pod(2))).printed()).contains("security.allowUnsecured"));
+      assertThat(release.quorate("get secret")).contains("value");
+
+      ProcessBuilder repair = release.upgradeCommand("security.enabled=true");
+      repair.command().remove("--wait");
+      Command.output(repair);
+      kubernetes.run("delete", "pod", release.pod(2), "--ignore-not-found");
+      release.awaitPods(3);
+
+      release.upgrade("security.tls=optional");
+      release.upgrade("security.enabled=false,security.allowUnsecured=true");
+      release.assertConverged();
+    }
+  }
+
+  @Test
+  void writesSpanZonesAndSurviveTheLossOfOne() {
+    try (Kubernetes kubernetes = new Kubernetes()) {
+      HelmRelease release = new HelmRelease(kubernetes, "quorate");
+      // One machine has one zone label, so each pod names its own zone.
+      release.install("env.ZONE=$(POD_NAME),env.WRITE_ZONES=2", "--wait");
+      release.quorate("put key value --zones 3");
+      assertThat(release.quorate("status --check")).contains("without zone quorate-2: writable");
+      release.loseVolume(2);
+      assertThat(release.quorate("backup - | wc -c").strip()).isNotEqualTo("0");
+      release.assertConverged();
+    }
+  }
+
   private static String refusal(HelmRelease release, String values) {
     return refusal(release.upgradeCommand(values));
   }
