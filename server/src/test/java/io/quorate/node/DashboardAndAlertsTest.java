@@ -1,25 +1,25 @@
 package io.quorate.node;
 
-import java.util.Map;
-import java.util.regex.Matcher;
-import io.quorate.replication.api.HealthProblem;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.quorate.replication.api.HealthProblem;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The dashboard and the alerts use only metrics that nodes have. */
 final class DashboardAndAlertsTest {
@@ -101,7 +101,10 @@ final class DashboardAndAlertsTest {
     assertThat(row.find()).isTrue();
     assertThat(Files.readString(ALERTS))
         .containsPattern(
-            "alert: " + row.group(1) + "\\s+expr: .*" + ownMetrics.getOrDefault(kind, "quorate_problem.*" + kind.label()));
+            "alert: "
+                + row.group(1)
+                + "\\s+expr: .*"
+                + ownMetrics.getOrDefault(kind, "quorate_problem.*" + kind.label()));
   }
 
   @Test

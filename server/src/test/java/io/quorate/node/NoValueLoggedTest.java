@@ -1,7 +1,7 @@
 package io.quorate.node;
 
-import static org.awaitility.Awaitility.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -107,8 +107,13 @@ final class NoValueLoggedTest {
   void deleteByPrefixIsLoggedWithItsClient() throws Exception {
     try (LocalNodes nodes = new LocalNodes()) {
       String url = nodes.start("ROLE", "leader").url();
-      await().until(() -> nodes.send("DELETE", url + "/v1/kv?prefix=shop/", "").statusCode() == 200);
-      await().until(() -> appender.contains("anonymous client at 127.0.0.1: DELETE /v1/kv?prefix=shop/: 200"));
+      await()
+          .until(() -> nodes.send("DELETE", url + "/v1/kv?prefix=shop/", "").statusCode() == 200);
+      await()
+          .until(
+              () ->
+                  appender.contains(
+                      "anonymous client at 127.0.0.1: DELETE /v1/kv?prefix=shop/: 200"));
     }
   }
 }

@@ -1,26 +1,26 @@
 package io.quorate.it.deployment;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quorate.it.support.util.Command;
+import java.io.File;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
-import io.quorate.it.support.util.Command;
-import java.io.File;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.util.Arrays;
-import org.junit.jupiter.api.Test;
 
 /** The alert rules, evaluated by Prometheus's own promtool. */
 final class AlertsIT {
@@ -74,13 +74,28 @@ final class AlertsIT {
       quorate_log_force_seconds_bucket{instance="a",le="+Inf"} +100
       jvm_memory_pool_collection_max_bytes{job="quorate",pool="G1 Old Gen"} 100
       """
-          + Stream.of("bad_request", "redirected", "too_large", "too_slow", "unsupported", "condition_unmet", "forbidden", "conflict", "sequence_superseded", "sequence_expired", "sequence_ahead", "sequence_unsupported")
-              .map(reason -> "quorate_refusals_total{request=\"write\",reason=\"" + reason + "\"} +5\n")
+          + Stream.of(
+                  "bad_request",
+                  "redirected",
+                  "too_large",
+                  "too_slow",
+                  "unsupported",
+                  "condition_unmet",
+                  "forbidden",
+                  "conflict",
+                  "sequence_superseded",
+                  "sequence_expired",
+                  "sequence_ahead",
+                  "sequence_unsupported")
+              .map(
+                  reason ->
+                      "quorate_refusals_total{request=\"write\",reason=\"" + reason + "\"} +5\n")
               .collect(Collectors.joining());
 
   @ParameterizedTest
   @ValueSource(ints = {15, 60})
-  void everyAlertFiresForItsCauseAndNoneForMistakesOfClients(int seconds, @TempDir Path files) throws Exception {
+  void everyAlertFiresForItsCauseAndNoneForMistakesOfClients(int seconds, @TempDir Path files)
+      throws Exception {
     Path alerts = Files.copy(RULES.resolveSibling("alerts.yml"), files.resolve("alerts.yml"));
     Files.readAllLines(alerts).stream()
         .filter(line -> line.contains("- alert: "))
@@ -90,10 +105,23 @@ final class AlertsIT {
         .lines()
         .map(line -> line.split(": ", 2))
         .forEach(
-            cause -> tests.add(test(seconds, cause[1], "count(ALERTS{alertstate=\"firing\",alertname=\"" + cause[0] + "\"})")));
+            cause ->
+                tests.add(
+                    test(
+                        seconds,
+                        cause[1],
+                        "count(ALERTS{alertstate=\"firing\",alertname=\"" + cause[0] + "\"})")));
     Path file = files.resolve("test.yml");
     new ObjectMapper()
-        .writeValue(file.toFile(), Map.of("rule_files", List.of("alerts.yml"), "evaluation_interval", seconds + "s", "tests", tests));
+        .writeValue(
+            file.toFile(),
+            Map.of(
+                "rule_files",
+                List.of("alerts.yml"),
+                "evaluation_interval",
+                seconds + "s",
+                "tests",
+                tests));
     assertPasses(file);
   }
 
@@ -109,7 +137,8 @@ final class AlertsIT {
                   step ->
                       5 * step % seconds != 5
                           ? "_"
-                          : Integer.toString(Integer.parseInt(value) * (value.startsWith("+") ? 5 * step : 1)))
+                          : Integer.toString(
+                              Integer.parseInt(value) * (value.startsWith("+") ? 5 * step : 1)))
               .collect(Collectors.joining(" "));
       series.put(name, Map.of("series", name, "values", values));
     }
@@ -117,7 +146,8 @@ final class AlertsIT {
     return Map.of(
         "interval", "5s",
         "input_series", series.values(),
-        "promql_expr_test", List.of(Map.of("expr", query, "eval_time", "10m", "exp_samples", expected)));
+        "promql_expr_test",
+            List.of(Map.of("expr", query, "eval_time", "10m", "exp_samples", expected)));
   }
 
   @Test

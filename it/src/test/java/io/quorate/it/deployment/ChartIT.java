@@ -1,6 +1,5 @@
 package io.quorate.it.deployment;
 
-import org.junit.jupiter.api.io.TempDir;
 import static io.quorate.it.deployment.HelmRelease.CHART;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,6 +15,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -132,12 +132,20 @@ final class ChartIT {
   @CsvSource({"false, refuse", "true, allow"})
   void nodesOpenSecuredDataOnlyIfAValueAllowsIt(boolean allowed, String policy) {
     assertThat(render("quorate", "security.allowUnsecured=" + allowed))
-        .containsEntry("StatefulSet/quorate/spec/template/spec/containers/node/env/UNSECURED_START/value", policy);
+        .containsEntry(
+            "StatefulSet/quorate/spec/template/spec/containers/node/env/UNSECURED_START/value",
+            policy);
   }
 
   @Test
   void openShiftChoosesTheIdsUnlessTheyAreSet() {
-    assertThat(helm("template", CHART, "--api-versions=security.openshift.io/v1", "--set=podSecurityContext.fsGroup=7," + OPTIONS).printed())
+    assertThat(
+            helm(
+                    "template",
+                    CHART,
+                    "--api-versions=security.openshift.io/v1",
+                    "--set=podSecurityContext.fsGroup=7," + OPTIONS)
+                .printed())
         .contains("\"fsGroup\":7")
         .doesNotContain("runAsUser", "runAsGroup");
   }
@@ -154,7 +162,10 @@ final class ChartIT {
         """);
     assertThat(helm("template", "shop", parent.toString(), "--set=a.fullnameOverride=a").printed())
         .contains("would select each other's pods");
-    assertThat(fields(helm("template", "shop", parent.toString(), "--set=b.instanceOverride=b").printed()))
+    assertThat(
+            fields(
+                helm("template", "shop", parent.toString(), "--set=b.instanceOverride=b")
+                    .printed()))
         .containsEntry("Service/shop-quorate/spec/selector/app.kubernetes.io/instance", "shop")
         .containsEntry("Service/b-quorate/spec/selector/app.kubernetes.io/instance", "b");
   }

@@ -175,10 +175,15 @@ final class HelmIT {
       release.quorate("put secret value");
 
       release.helm("rollback", release.name(), "1", Kubernetes.TIMEOUT);
-      kubernetes.await("pod/" + release.pod(2), ".status.containerStatuses[0].lastState.terminated.exitCode", "1");
+      kubernetes.await(
+          "pod/" + release.pod(2),
+          ".status.containerStatuses[0].lastState.terminated.exitCode",
+          "1");
       Eventually.asserted(
           Kubernetes.WAIT_LIMIT,
-          () -> assertThat(Command.run(kubernetes.command("logs", release.pod(2))).printed()).contains("security.allowUnsecured"));
+          () ->
+              assertThat(Command.run(kubernetes.command("logs", release.pod(2))).printed())
+                  .contains("security.allowUnsecured"));
       assertThat(release.quorate("get secret")).contains("value");
 
       ProcessBuilder repair = release.upgradeCommand("security.enabled=true");

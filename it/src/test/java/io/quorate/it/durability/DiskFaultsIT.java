@@ -60,7 +60,8 @@ final class DiskFaultsIT {
       assertThat(refused.outcome()).isEqualTo("not_applied");
       assertThat(refused.version()).isZero();
       assertThat(leader.readiness().text()).contains("503", "is full");
-      assertThat(leader.request("/metrics").text()).contains("quorate_problem{kind=\"disk_full\"} 1");
+      assertThat(leader.request("/metrics").text())
+          .contains("quorate_problem{kind=\"disk_full\"} 1");
       assertThat(leader.status().path("health").toString()).contains("disk_full");
       assertThat(leader.value("key", "consistency=confirmed")).contains("before");
       JsonNode status = leader.status();
