@@ -103,16 +103,16 @@ final class FollowerPipelineTest {
                 + "\"replication_formats\":\"6-11\","
                 + "\"last_version\":9,\"applied_version\":4,\"confirmed_version\":0,"
                 + "\"held_back_by\":null,\"write_quorum\":null,\"min_delay_ms\":null,"
-                + "\"max_delay_ms\":null,\"keys\":1,\"tombstones\":0,\"uptime_ms\":5,\"watchers\":0,"
+                + "\"max_delay_ms\":null,\"keys\":1,\"tombstones\":0,\"store_bytes\":0,\"store_limit_bytes\":1024,\"uptime_ms\":5,\"watchers\":0,"
                 + "\"arrivals\":{\"received\":0,\"out_of_order\":0,\"skipped\":0},"
-                + "\"cluster_id\":null,\"sequenced_writes\":false,\"transactions\":false,"
+                + "\"cluster_id\":null,\"sequenced_writes\":false,\"transactions\":false,\"write_lists\":false,"
                 + "\"unclean\":false,\"granted_epoch\":3,\"min_write_quorum\":1,"
                 + "\"min_write_quorum_mode\":\"fixed\",\"write_quorum_mode\":\"fixed\","
                 + "\"lease_ms\":2000,\"failover\":\"manual\",\"durability\":{\"data_dir\":false,\"fsync\":\"none\",\"may_lose\":\"all"
                 + " data of this node is lost when it stops\"},"
                 + "\"log_bytes\":0,\"snapshot_version\":0,"
                 + "\"access\":{\"tls\":\"off\",\"nodes_known\":false,\"clients_known\":false,"
-                + "\"certificate_days_left\":null,\"problems\":[]}}");
+                + "\"certificate_days_left\":null,\"problems\":[]},\"health\":[]}");
   }
 
   @Test
