@@ -319,6 +319,23 @@ public final class Node {
         && !roles.isRemoved();
   }
 
+  /** Whether another leader may have confirmed writes that this node's leader does not know of. */
+  public boolean mayBeSuperseded(long nowNanos) {
+    return roles.current() instanceof RoleState.LeaderRole leading
+        ? !leading.leader().contact().holdsReadLease(nowNanos)
+        : settings.durable() && roles.isLeaderStalled();
+  }
+
+  /** Whether this follower's leader has been without its read lease for several timeouts. */
+  public boolean hasCutOffLeader(long nowNanos) {
+    return mayBeSuperseded(nowNanos) && roles.isCutOff(nowNanos);
+  }
+
+  /** Whether a leader refuses writes because too many are pending. */
+  public boolean isFullOfWrites() {
+    return responses.isFull();
+  }
+
   /** The heap that unfinished requests retain. */
   public RequestBudget budget() {
     return responses.budget();

@@ -5,16 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.quorate.replication.api.HealthProblem;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The dashboard and the alerts use only metrics that nodes have. */
 final class DashboardAndAlertsTest {
@@ -79,6 +84,27 @@ final class DashboardAndAlertsTest {
         assertThat(names(expression)).as(expression).isNotEmpty();
       }
     }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void everyProblemIsDocumentedWithAnAlertThatReadsIt(HealthProblem.Kind kind) throws Exception {
+    Map<HealthProblem.Kind, String> ownMetrics =
+        Map.of(
+            HealthProblem.Kind.FOLLOWER_UNAVAILABLE, "quorate_follower_connected",
+            HealthProblem.Kind.DAMAGED_FILES, "quorate_damaged_directories",
+            HealthProblem.Kind.CERTIFICATE_EXPIRES, "quorate_certificate_days_left",
+            HealthProblem.Kind.CREDENTIALS_STALE, "quorate_credentials_stale");
+    Matcher row =
+        Pattern.compile("\\| `" + kind.label() + "` \\|.*`(\\w+)` \\|")
+            .matcher(Files.readString(Path.of("../docs/repair.md")));
+    assertThat(row.find()).isTrue();
+    assertThat(Files.readString(ALERTS))
+        .containsPattern(
+            "alert: "
+                + row.group(1)
+                + "\\s+expr: .*"
+                + ownMetrics.getOrDefault(kind, "quorate_problem.*" + kind.label()));
   }
 
   @Test
