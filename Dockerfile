@@ -26,7 +26,7 @@ COPY server/src/main server/src/main
 COPY charts/src/main charts/src/main
 COPY loadgen/src/main loadgen/src/main
 COPY cli/src/main cli/src/main
-COPY docs/lab.md docs/
+COPY docs/learn/lab.md docs/learn/
 RUN mvn -B -ntp --offline -Dmaven.test.skip=true -DskipArchives -pl cli -am package
 LABEL io.quorate.stage=build
 

@@ -6,7 +6,7 @@
 #   docker node update --label-add quorate=yes d           the spare, once the three nodes run
 #
 # A volume stays on its machine, so a node is identified by its machine's name. A task that Swarm starts on another
-# machine is a new node, which requests to replace the lost one. See docs/deploy.md.
+# machine is a new node, which requests to replace the lost one. See docs/operate/deploy.md.
 
 version: "3.8"
 

@@ -2,7 +2,7 @@
 #
 #   kubectl apply -k kubernetes
 #
-# docs/kubernetes.md says how to reach, scale and secure them, and docs/upgrade.md how to update them.
+# docs/operate/kubernetes.md says how to reach, scale and secure them, and docs/operate/upgrade.md how to update them.
 
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization

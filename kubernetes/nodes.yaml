@@ -8,7 +8,7 @@ spec:
   # A node not in CLUSTER_URLS waits until POST /v1/members adds it. Remove it the same way before scaling down.
   replicas: 3
   # A new cluster serves only once all of its nodes are up. Updates still go pod by pod, but undoing one that is
-  # stuck needs the steps in docs/upgrade.md.
+  # stuck needs the steps in docs/operate/upgrade.md.
   podManagementPolicy: Parallel
   selector:
     matchLabels: {app.kubernetes.io/name: quorate}

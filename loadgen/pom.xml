@@ -60,7 +60,7 @@
       </resource>
       <!-- The playground shows the exercises of the lab sheet. -->
       <resource>
-        <directory>../docs</directory>
+        <directory>../docs/learn</directory>
         <includes>
           <include>lab.md</include>
         </includes>

@@ -1,7 +1,7 @@
 # Needs two secrets. Nodes reload them when they change, so nothing has to restart:
 #
 #   quorate-certificate  tls.crt, tls.key and ca.crt, as cert-manager writes them, too. One certificate serves all nodes:
-#                        it names *.quorate-nodes for them, and the names in docs/kubernetes.md for clients
+#                        it names *.quorate-nodes for them, and the names in docs/operate/kubernetes.md for clients
 #   quorate-clients      clients, with the lines that quorate token prints
 #
 # NODE_URL and CLUSTER_URLS stay as they are: between secured nodes, http:// means TLS, too.

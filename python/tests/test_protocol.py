@@ -1,4 +1,4 @@
-"""The rules of docs/api/clients.md, against scripted responses."""
+"""The rules of docs/build/client-rules.md, against scripted responses."""
 
 import json
 import os

@@ -1,4 +1,4 @@
-# docs/kubernetes.md has the procedures that use these values.
+# docs/operate/kubernetes.md has the procedures that use these values.
 
 # 3 or more. An upgrade adds and removes members to match. An even number tolerates no more failures than one fewer.
 replicaCount: 3
@@ -20,7 +20,7 @@ instanceOverride: ""
 # Only for the names in a generated certificate.
 clusterDomain: cluster.local
 
-# More variables of the nodes, such as {LOG_FORMAT: json}. See docs/configuration.md.
+# More variables of the nodes, such as {LOG_FORMAT: json}. See docs/reference/configuration.md.
 env: {}
 
 # 55 % of the memory is heap. A busy machine gives a node only the CPU that it requests: with too little, the others
@@ -97,7 +97,7 @@ podMonitor:
   interval: 15s
   # The labels by which your Prometheus selects monitors and rules.
   labels: {}
-  # Also creates a PrometheusRule with the alerts of docs/metrics.md.
+  # Also creates a PrometheusRule with the alerts of docs/reference/metrics.md.
   alerts: true
 
 backup:

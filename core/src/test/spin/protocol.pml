@@ -1,6 +1,6 @@
 /*
  * A model of Quorate's replication protocol, for the model checker Spin. Run it with ./check.
- * docs/design/model.md says what it abstracts, and which class implements each step.
+ * docs/internals/model.md says what it abstracts, and which class implements each step.
  *
  * Every step is atomic and optional. A lost message, a partition or a crashed node is a step that
  * is not taken. A node's record is what it has persisted; a leader's memory is in its epoch's record.

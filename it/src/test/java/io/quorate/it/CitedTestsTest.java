@@ -23,7 +23,7 @@ final class CitedTestsTest {
 
   @Test
   void everyIntegrationTestThatTheGuaranteesCiteRunsInCi() throws Exception {
-    String guarantees = Files.readString(Path.of("..", "docs", "guarantees.md"));
+    String guarantees = Files.readString(Path.of("../docs/reference/guarantees.md"));
     List<String> cited =
         Pattern.compile("\\b[A-Z][a-z]\\w*IT\\b")
             .matcher(guarantees)

@@ -47,7 +47,7 @@ final class SweepFlags {
       names = "--target",
       paramLabel = "FILE",
       description =
-          "measure and check another store that speaks HTTP, which this file describes (see docs/target.md); by default with fewer writes, and a timeout of 1m")
+          "measure and check another store that speaks HTTP, which this file describes (see docs/learn/target.md); by default with fewer writes, and a timeout of 1m")
   private @Nullable Path target;
 
   @Option(

@@ -135,7 +135,7 @@ record NodeStorage(
               + "; takes "
               + Variable.DATA_DIR.accepts
               + (cause.contains("Read-only")
-                  ? "; under systemd, allow it with ReadWritePaths, as in docs/deploy.md"
+                  ? "; under systemd, allow it with ReadWritePaths, as in docs/operate/deploy.md"
                   : ""));
     }
   }

@@ -31,7 +31,7 @@ final class SecurityWarnings {
                 + bindAddress
                 + ": anyone who reaches this port "
                 + String.join(", ", risks)
-                + "; see docs/access.md");
+                + "; see docs/operate/access.md");
   }
 
   private static boolean isLoopback(String bindAddress) {

@@ -97,7 +97,7 @@ final class DashboardAndAlertsTest {
             HealthProblem.Kind.CREDENTIALS_STALE, "quorate_credentials_stale");
     Matcher row =
         Pattern.compile("\\| `" + kind.label() + "` \\|.*`(\\w+)` \\|")
-            .matcher(Files.readString(Path.of("../docs/repair.md")));
+            .matcher(Files.readString(Path.of("../docs/operate/repair.md")));
     assertThat(row.find()).isTrue();
     assertThat(Files.readString(ALERTS))
         .containsPattern(

@@ -124,7 +124,7 @@ public enum DumpFormat {
     }
     if (wrapsEntries || ENVELOPES.stream().anyMatch(fields::containsAll)) {
       throw CommandException.badUsage(
-          "this looks like a server's response, whose fields are not keys; extract the keys and values as in docs/import-export.md");
+          "this looks like a server's response, whose fields are not keys; extract the keys and values as in docs/operate/import-export.md");
     }
   }
 

@@ -4,7 +4,7 @@ import io.quorate.core.data.Revision;
 
 /**
  * What a leader knows about the times in which nobody could renew a value. It decides when values
- * with a grace period expire; see docs/design/expiry.md. All times are cluster times.
+ * with a grace period expire; see docs/internals/expiry.md. All times are cluster times.
  *
  * @param writableMillis the latest time at which writes are known to have been possible. No value
  *     with a grace period expires beyond it, since an outage may have begun unnoticed

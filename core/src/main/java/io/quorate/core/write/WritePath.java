@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The writes of one leadership; docs/design/writes.md has the diagram. The {@link Proposer} checks
+ * The writes of one leadership; docs/internals/writes.md has the diagram. The {@link Proposer} checks
  * a request, {@link AppendedWrites} assigns its versions, the {@link Replicator} sends it, the
  * {@link Confirmer} makes it visible, and its response waits in {@link PendingResponses}.
  *

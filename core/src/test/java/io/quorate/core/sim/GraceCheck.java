@@ -13,7 +13,7 @@ import java.util.Objects;
  */
 final class GraceCheck {
 
-  /** As docs/design/expiry.md promises. */
+  /** As docs/internals/expiry.md promises. */
   private static final int MAX_EXTENSIONS = 4;
 
   /** A leader's clock is rounded, and it learns of the world at its ticks. */

@@ -18,7 +18,7 @@ import java.util.SplittableRandom;
  * @param writeEveryNanos mean time between requests of clients
  * @param faultEveryNanos mean time between faults
  * @param leaderRestarts whether a leader without a disk crashes too, and an operator acts as
- *     docs/repair.md says
+ *     docs/operate/repair.md says
  * @param forcedPromotions whether the operator may promote by force
  * @param wipes whether nodes lose their data
  * @param spares additional nodes that may be added to the cluster or replace a member
@@ -157,7 +157,7 @@ record Plan(
     return nodes() + spares;
   }
 
-  /** The election quorum, as docs/design/leadership.md defines it. */
+  /** The election quorum, as docs/internals/leadership.md defines it. */
   int votesNeeded(int voters, QuorumPolicy policy) {
     return Math.max(voters - policy.minimumOr(initialMinimum), voters / 2 + 1);
   }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The client examples of docs/tutorial.md, run as described there, against a follower. */
+/** The client examples of docs/start/tutorial.md, run as described there, against a follower. */
 @Tag("tls")
 final class ClientExamplesIT {
 
@@ -34,7 +34,7 @@ final class ClientExamplesIT {
 
   @Test
   void tutorialShowsOnlyCodeOfTheExamples() throws Exception {
-    String tutorial = Files.readString(EXAMPLES.resolve("../tutorial.md"));
+    String tutorial = Files.readString(EXAMPLES.resolve("../start/tutorial.md"));
     String section = tutorial.substring(tutorial.indexOf("\n### Java"));
     Set<String> run = new HashSet<>();
     for (String file : List.of("java-client/src/main/java/Example.java", "java-client/pom.xml")) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
- * Does the exercises of docs/lab.md in a default playground. Each step quotes its instruction, and
+ * Does the exercises of docs/learn/lab.md in a default playground. Each step quotes its instruction, and
  * commands are taken from the page, so the sheet cannot change without this test.
  */
 @ResourceLock(PlaygroundPage.PORTS)
@@ -47,7 +47,7 @@ final class LabIT {
             this::staleRead,
             this::splitTheNetwork,
             this::versions);
-    assertThat(Files.readAllLines(Path.of("..", "docs", "lab.md")))
+    assertThat(Files.readAllLines(Path.of("../docs/learn/lab.md")))
         .filteredOn(line -> line.matches("## \\d+\\. .*"))
         .hasSameSizeAs(exercises);
     page.open();

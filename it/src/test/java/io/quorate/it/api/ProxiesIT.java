@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Real proxies, with the settings of docs/api/browsers-and-proxies.md. */
+/** Real proxies, with the settings of docs/operate/proxies.md. */
 @Tag("soak")
 @Timeout(180)
 final class ProxiesIT {
@@ -135,7 +135,7 @@ final class ProxiesIT {
     assumeTrue(program.isPresent(), "no " + name + " on PATH");
     assumeTrue(!Access.isSecured(), "the settings have no TLS");
     NodeHandle node = nodes.processes(ClusterPlan.of(0).with("ADVERTISE_URL", url)).leader();
-    String page = Files.readString(Path.of("../docs/api/browsers-and-proxies.md"));
+    String page = Files.readString(Path.of("../docs/operate/proxies.md"));
     int from = page.indexOf("```" + name) + name.length() + 3;
     String settings =
         edit.apply(page.substring(from, page.indexOf("```", from)))

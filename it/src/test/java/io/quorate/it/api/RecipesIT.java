@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Runs the blocks of docs/recipes.md, and compares their output with the text blocks after them.
+ * Runs the blocks of docs/build/recipes.md, and compares their output with the text blocks after them.
  */
 final class RecipesIT {
   @RegisterExtension private final Nodes nodes = new Nodes();
@@ -39,7 +39,7 @@ final class RecipesIT {
     assumeTrue(!Access.isSecured(), "the recipes present no credentials");
     Cluster cluster = nodes.processes(ClusterPlan.of(2));
     String page =
-        Files.readString(Path.of("../docs", file))
+        Files.readString(Path.of("../docs/build", file))
             .replace("\r\n", "\n")
             .replaceAll("http://127.0.0.1:808[01]", cluster.leader().url());
     return Pattern.compile("(?s)```" + language + "\n(.*?)```\n(?:```text\n(.*?)```)?")

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs OpenTofu or Terraform with the backend of docs/recipes.md, against a follower. */
+/** Runs OpenTofu or Terraform with the backend of docs/build/recipes.md, against a follower. */
 @Tag("soak")
 final class TerraformIT {
   private static final String STATE = "terraform/shop/state";
@@ -63,7 +63,7 @@ final class TerraformIT {
     assumeTrue(!Access.isSecured(), "the recipe presents no credentials");
     Cluster cluster = nodes.processes(plan);
     cluster.awaitStreaming();
-    String page = Files.readString(Path.of("../docs/recipes.md"));
+    String page = Files.readString(Path.of("../docs/build/recipes.md"));
     String backend = page.split("```hcl", 2)[1].split("```", 2)[0];
     Files.writeString(
         directory.resolve("main.tf"),

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 final class Checkout {
 
   private static final String LAUNCHER =
-      "quorate docs/lab.md cli/src/main/archive command/src/main/resources server/src/main/resources";
+      "quorate docs/learn/lab.md cli/src/main/archive command/src/main/resources server/src/main/resources";
   private static final long LIMIT_SECONDS = 60;
 
   private final Path root;

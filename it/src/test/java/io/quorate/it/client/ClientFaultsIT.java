@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * The rules of docs/api/clients.md, for every client at once. Each holds a lock and increments a
+ * The rules of docs/build/client-rules.md, for every client at once. Each holds a lock and increments a
  * counter across the faults. Meanwhile all write and read the same keys, and proxies replace some
  * of those requests with a page, and lose some of the responses.
  */

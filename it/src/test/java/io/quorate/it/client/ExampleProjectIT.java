@@ -41,7 +41,7 @@ final class ExampleProjectIT {
             "hello", "visits: 1", "done by holder", "cached: [greeting, report, visits]");
     assertThat(project.read("target/surefire-reports/VisitsTest.txt"))
         .contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
-    assertThat(Files.readString(ExampleProject.ROOT.resolve("docs/testkit.md")))
+    assertThat(Files.readString(ExampleProject.ROOT.resolve("docs/build/testkit.md")))
         .contains(project.read(TEST));
   }
 

@@ -45,7 +45,7 @@ final class SpringExampleIT {
     assertThat(project.read("target/surefire-reports/example.ApplicationTest.txt"))
         .contains("Tests run: 3, Failures: 0, Errors: 0, Skipped: 0");
     String metrics = project.read("src/main/java/example/QuorateMetrics.java");
-    assertThat(Files.readString(ExampleProject.ROOT.resolve("docs/java-client.md")))
+    assertThat(Files.readString(ExampleProject.ROOT.resolve("docs/build/java-client.md")))
         .contains(metrics.substring(metrics.indexOf("record ")));
 
     Cluster cluster = nodes.processes(ClusterPlan.withDisks(2).withElections());

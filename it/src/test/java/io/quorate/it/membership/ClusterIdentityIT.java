@@ -28,7 +28,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Mixed-up disks and addresses, and the recovery steps of docs/repair.md. */
+/** Mixed-up disks and addresses, and the recovery steps of docs/operate/repair.md. */
 final class ClusterIdentityIT {
 
   private static final ClusterPlan PLAN = ClusterPlan.withDisks(2);

@@ -37,7 +37,7 @@ record Roles(Service leader, List<Service> followers) {
     if (leaders.size() != 1) {
       throw CommandException.badUsage(
           file
-              + ": cannot tell which service is the leader; give exactly one the name leader or ROLE=leader, or write the target file by hand (see docs/target.md)");
+              + ": cannot tell which service is the leader; give exactly one the name leader or ROLE=leader, or write the target file by hand (see docs/learn/target.md)");
     }
     Service leader = leaders.get(0);
     List<Service> others = services.stream().filter(service -> !service.equals(leader)).toList();

@@ -323,7 +323,7 @@ public final class TargetDraft {
   }
 
   public String targetText() {
-    return "# Written by quorate target; docs/target.md explains the settings.\n" + text;
+    return "# Written by quorate target; docs/learn/target.md explains the settings.\n" + text;
   }
 
   public String overrideText() {

@@ -46,7 +46,7 @@ public final class SettingsFile {
             file
                 + ":"
                 + number
-                + ": not a setting; write one on each line, such as leader = http://localhost:8000 (see docs/target.md)");
+                + ": not a setting; write one on each line, such as leader = http://localhost:8000 (see docs/learn/target.md)");
       }
       Setting setting =
           new Setting(
@@ -80,7 +80,7 @@ public final class SettingsFile {
       return decode(bytes).replaceFirst("^\\uFEFF", "");
     } catch (IOException unreadable) {
       throw CommandException.flag(
-          origin, file.toString(), "a file that exists and can be read (see docs/target.md)");
+          origin, file.toString(), "a file that exists and can be read (see docs/learn/target.md)");
     }
   }
 

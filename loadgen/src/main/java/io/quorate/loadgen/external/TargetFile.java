@@ -19,7 +19,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The description of another store. {@code docs/target.md} lists the settings. */
+/** The description of another store. {@code docs/learn/target.md} lists the settings. */
 public final class TargetFile {
   private static final List<String> NAMES =
       List.of(

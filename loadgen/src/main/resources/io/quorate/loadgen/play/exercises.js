@@ -1,13 +1,18 @@
-// Shows the numbered sections of the lab sheet, docs/lab.md, one at a time, and resets the playground.
+// Shows the numbered sections of the lab sheet, docs/learn/lab.md, one at a time, and resets the playground.
 
 import { button, element } from './dom.js';
 import { act } from './playfeed.js';
+
+/** The path in the repository of the file that a link of the lab sheet names. */
+function fileOf(link) {
+  return new URL(link, 'file:///docs/learn/lab.md').pathname.slice(1);
+}
 
 /** Renders Markdown's code, emphasis and links. A link only names its file, as the playground has no other docs. */
 function inline(text) {
   return text.split(/(`[^`]+`|\*\*[^*]+\*\*|\*[^*]+\*|\[[^\]]+\]\([^)]+\))/).map((part, index) => {
     if (index % 2 === 0) return part;
-    if (part.startsWith('[')) return part.replace(/\[([^\]]+)\]\(([^#)]+).*/, '$1 (docs/$2)');
+    if (part.startsWith('[')) return part.replace(/\[(.+)\]\((.+)\)/, (_, label, link) => `${label} (${fileOf(link)})`);
     if (part.startsWith('**')) return element('strong', {}, part.slice(2, -2));
     return element(part.startsWith('`') ? 'code' : 'em', {}, part.slice(1, -1));
   });

@@ -18,7 +18,7 @@ import io.quorate.http.exchange.Response;
 import io.quorate.http.text.AsciiBuilder;
 import io.quorate.http.text.JsonText;
 
-/** Builds the responses to writes, as described in docs/api/failed-writes.md. */
+/** Builds the responses to writes, as described in docs/reference/retries.md. */
 final class WriteResponses {
 
   private static final AsciiString KEY = AsciiString.cached("{\"key\":\"");

@@ -10,7 +10,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Parses the query parameters that docs/api.md describes. */
+/** Parses the query parameters that docs/reference/api.md describes. */
 public final class Parameters {
 
   /** The value of {@code w} for a majority of the followers. */

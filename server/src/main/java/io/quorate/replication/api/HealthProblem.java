@@ -10,7 +10,7 @@ import java.util.Locale;
  */
 public record HealthProblem(Kind kind, String detail) {
 
-  /** Every kind has a row in docs/repair.md, and an alert. */
+  /** Every kind has a row in docs/operate/repair.md, and an alert. */
   public enum Kind {
     NO_LEADER(true, "start or reconnect the missing nodes; with FAILOVER=manual, promote one"),
     LEASE_EXPIRED(true, "start or reconnect the missing nodes"),

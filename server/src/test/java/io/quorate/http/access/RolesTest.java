@@ -165,7 +165,7 @@ final class RolesTest {
     everyRouteIsOpenToItsRolesOnly(new TestFollower());
   }
 
-  /** The table of docs/access.md. To change it, copy the rows that this test expects. */
+  /** The table of docs/operate/access.md. To change it, copy the rows that this test expects. */
   @Test
   void documentationListsWhatEachRouteNeeds() throws IOException {
     var leading = HttpServer.routes(leader, TestOptions.withTestRoutes()).permissions();
@@ -189,7 +189,7 @@ final class RolesTest {
           assertThat(changing.values().stream().distinct().toList()).hasSizeLessThan(2);
         });
     assertThat(
-            Files.readAllLines(Path.of("../docs/access.md")).stream()
+            Files.readAllLines(Path.of("../docs/operate/access.md")).stream()
                 .filter(line -> line.startsWith("| `/"))
                 .toList())
         .isEqualTo(rows.stream().map(row -> row.replace("|  ", "| ")).toList());
