@@ -6,7 +6,7 @@ import io.quorate.core.data.ZoneSettings;
  * The environment variables that a node reads.
  *
  * <p>{@code --help} prints each variable's description, accepted values and default. Error messages
- * quote the accepted values.
+ * quote the accepted values. The manual's page is generated from all three, in this order.
  */
 public enum Variable {
   ROLE(
@@ -41,7 +41,8 @@ public enum Variable {
   FALLBACK_SUFFIX(
       "none",
       "the end of a host name, such as -peer.default.svc",
-      "added to the first label of another node's host name, gives a second name to try"),
+      "gives other nodes a second name to try: with -peer.default.svc, a.nodes falls back to"
+          + " a-peer.default.svc"),
   WRITE_QUORUM(
       "auto",
       "auto, 0, MIN_WRITE_QUORUM to the number of followers, majority or all",
@@ -69,7 +70,7 @@ public enum Variable {
   MAX_DELAY_MS(
       "0",
       "milliseconds from MIN_DELAY_MS to 60000",
-      "upper bound of the delay injected on each link"),
+      "upper bound of the delay injected on each link; leave it at 0 in production"),
   WRITE_TIMEOUT_MS(
       "5000",
       "1 to 3600000",
@@ -77,14 +78,14 @@ public enum Variable {
   LINK_TIMEOUT_MS(
       "2000",
       "50 to 600000",
-      "silence after which a follower is considered lost; also the lease, if LEASE_MS is not set"),
+      "silence after which a follower is considered lost"),
   LEASE_MS(
       "LINK_TIMEOUT_MS",
       "50 to 600000",
-      "longest time that a follower's reply entitles the leader to serve confirmed reads; must be"
-          + " the same on all nodes: they refuse a node with a different value"),
+      "longest read lease; up to 2000, the leader uses 500 ms on fast links; must be the same on"
+          + " all nodes"),
   FAILOVER(
-      "automatic in a cluster made with DATA_DIR by this release or a later one, otherwise manual",
+      "the stored value; automatic in a new cluster with DATA_DIR, otherwise manual",
       "automatic, only with DATA_DIR, or manual",
       "automatic: the nodes elect a new leader when theirs is lost; manual: an operator promotes"
           + " one"),
@@ -105,9 +106,9 @@ public enum Variable {
       "when the log is fsynced; always: before a write is acknowledged"),
   SEGMENT_BYTES("67108864", "2 x (1048576 + MAX_VALUE_BYTES) to 1073741824", "size of a log file"),
   SNAPSHOT_BYTES(
-      "268435456", "4096 to 1099511627776", "log size after which a snapshot replaces the log"),
+      "268435456", "4096 to 1099511627776", "log size after which a snapshot replaces the log; at least the size of the last snapshot"),
   MAX_STORE_BYTES(
-      "half of the heap",
+      "half of the heap, less if MAX_VALUE_BYTES is large",
       "1024 to 1099511627776",
       "approximate limit of the leader's store; puts that need more are refused"),
   BACKLOG_BYTES(
@@ -201,19 +202,20 @@ public enum Variable {
   IDLE_TIMEOUT_MS(
       "60000",
       "4 to 3600000",
-      "how long a connection may be idle; half as long again after its first request, ten times as"
+      "how long a connection may be idle; 1.5 times as long after its first request, ten times as"
           + " long for other nodes"),
   EVENT_LOOPS(
       "auto",
       "auto or 1 to 64",
-      "threads that serve connections; auto is one for every two processors, and at most 8"),
+      "threads that serve connections; auto is one for every two processors, and at most 8; set 1"
+          + " if several nodes share a machine"),
   TRANSPORT("auto", "auto, epoll, io_uring or nio", "Netty transport; auto prefers epoll to nio"),
-  STOP_TIMEOUT_MS("5000", "0 to 600000", "how long a stopping node waits for requests in progress"),
+  STOP_TIMEOUT_MS("5000", "0 to 600000", "how long a stopping node waits for a switchover, and then for requests in progress"),
   LOG_FORMAT("text", "text or json", "format of the log on standard error"),
   EXIT_ON_STDIN_CLOSE(
       "false", "true or false", "stop when standard input closes, for programs that start nodes"),
   TEST_DOOR(
-      "false", "true or false", "enables /v1/test, which corrupts stored values; for tests only");
+      "false", "true or false", "enables /v1/test, which corrupts stored values and cuts links; for tests only");
 
   public final String defaultValue;
   public final String accepts;
