@@ -1,5 +1,6 @@
 package io.quorate.it;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -16,10 +17,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks the manual's links, and that its commands can be pasted into bash and default zsh. */
+/**
+ * Checks the links within the manual and into it, and that its commands can be pasted into bash and
+ * default zsh.
+ */
 final class ManualTest {
   private static final Path ROOT = Path.of("..");
+  private static final Path README = ROOT.resolve("README.md");
+  private static final Path INDEX = ROOT.resolve("docs/README.md");
   private static final String SHELL_BLOCK = "(?s)```sh\n(.*?)\\s*```";
+
+  /** A page as messages, comments and settings name it: by its path from the root. */
+  private static final String PAGE_REFERENCE = "(?<![\\w-])(docs/[\\w/-]+\\.md(?:#[\\w-]+)?)";
 
   /** What must not occur in a block once its quoted text is removed. */
   private static final Map<String, String> HAZARDS =
@@ -65,9 +74,56 @@ final class ManualTest {
   }
 
   @Test
+  void pagesThatMessagesAlertsAndSourcesNameExist() throws IOException {
+    List<String> references = new ArrayList<>();
+    for (Path source : sources()) {
+      // Some files are binary, and every byte is valid in this encoding.
+      List<String> named = findAll(PAGE_REFERENCE, Files.readString(source, ISO_8859_1));
+      assertThat(broken(README, named)).as("pages that %s names", source).isEmpty();
+      references.addAll(named);
+    }
+    assertThat(references).contains("docs/operate/access.md", "docs/learn/target.md");
+  }
+
+  @Test
+  void everyPageIsInAnIndex() throws IOException {
+    List<Path> listed = new ArrayList<>();
+    for (Path index : List.of(INDEX, INDEX.resolveSibling("internals/README.md"))) {
+      findAll("]\\(([^)#]+)", Files.readString(index))
+          .forEach(link -> listed.add(index.resolveSibling(link).normalize()));
+    }
+    assertThat(pages())
+        .filteredOn(page -> page.startsWith(ROOT.resolve("docs")) && !page.equals(INDEX))
+        .isSubsetOf(listed);
+  }
+
+  /** The files in the root, of every module and of the deployments, but no build output. */
+  private static List<Path> sources() throws IOException {
+    List<Path> roots = new ArrayList<>();
+    try (Stream<Path> entries = Files.list(ROOT)) {
+      for (Path entry : entries.toList()) {
+        if (Files.isRegularFile(entry)) {
+          roots.add(entry);
+        }
+        Stream.of("src", "tests", "pom.xml").map(entry::resolve).forEach(roots::add);
+      }
+    }
+    Stream.of(".ci", "docker", "kubernetes", "docs/examples").map(ROOT::resolve).forEach(roots::add);
+    List<Path> sources = new ArrayList<>();
+    for (Path root : roots.stream().filter(Files::exists).toList()) {
+      try (Stream<Path> files = Files.walk(root)) {
+        files
+            .filter(file -> Files.isRegularFile(file) && !file.toString().endsWith(".pyc"))
+            .forEach(sources::add);
+      }
+    }
+    return sources;
+  }
+
+  @Test
   void unmarkedBlockAndBrokenLinksAreFound() throws IOException {
     assertThat(pasteHazards("Run:\n\n    quorate get k\n")).hasSize(1);
-    assertThat(brokenLinks(ROOT.resolve("README.md"), "[a](#quorate) [b](#no) [c](no.md)"))
+    assertThat(brokenLinks(README, "[a](#quorate) [b](#no) [c](no.md)"))
         .containsExactly("#no", "no.md");
   }
 
@@ -91,8 +147,12 @@ final class ManualTest {
   }
 
   private static List<String> brokenLinks(Path page, String text) throws IOException {
+    return broken(page, findAll("(?:]\\(|(?:src|href)=\")(?!https?:)([^)\"]+)", text));
+  }
+
+  private static List<String> broken(Path page, List<String> links) throws IOException {
     List<String> broken = new ArrayList<>();
-    for (String link : findAll("(?:]\\(|(?:src|href)=\")(?!https?:)([^)\"]+)", text)) {
+    for (String link : links) {
       String[] parts = link.split("#", 2);
       Path target = parts[0].isEmpty() ? page : page.resolveSibling(parts[0]);
       if (!Files.exists(target) || (parts.length == 2 && !anchors(target).contains(parts[1]))) {

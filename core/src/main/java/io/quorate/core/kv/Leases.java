@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Adds to a client's write what leases imply: the deletes of a deleted lease's keys, and the reads
- * that order the write after pending ones. See docs/internals/leases.md.
+ * that order the write after pending ones. See docs/internals/expiry.md#leases.
  */
 public final class Leases {
 
