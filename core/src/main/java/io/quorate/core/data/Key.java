@@ -2,6 +2,7 @@ package io.quorate.core.data;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A key: 1 to {@link #MAX_BYTES} bytes of UTF-8, ordered by its unsigned bytes. Immutable; the
@@ -51,7 +52,7 @@ public final class Key implements Comparable<Key> {
   }
 
   @Override
-  public boolean equals(Object other) {
+  public boolean equals(@Nullable Object other) {
     return other instanceof Key key && Arrays.equals(bytes, key.bytes);
   }
 
