@@ -76,8 +76,8 @@ final class TransactionMutants {
             "transaction: a blind batch is overtaken",
             Invariant.SERIALIZABLE,
             "Write.java",
-            "mutations.size() > 1 ||",
-            "(mutations.size() > 1 && !reads.all().isEmpty()) ||"),
+            "Mutation.areBatch(mutations) ||",
+            "(Mutation.areBatch(mutations) && !reads.all().isEmpty()) ||"),
         Mutant.of(
             "transaction: a stuck write is shown out of order",
             Invariant.SERIALIZABLE,

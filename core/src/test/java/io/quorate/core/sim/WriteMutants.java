@@ -176,7 +176,7 @@ final class WriteMutants {
             "the payload of a retry is not compared",
             Invariant.IDEMPOTENCY,
             "Retries.java",
-            "if (!receipt.fingerprint().equals(idempotency.fingerprint())) {",
+            "if (!request.repeats(receipt.fingerprint())) {",
             "if (receipt.fingerprint() == null) {"),
         Mutant.of(
             "receipts are forgotten too early by followers",
