@@ -1,6 +1,7 @@
 package io.quorate.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -178,7 +179,7 @@ final class OperatorTest {
     assertThat(run("", "backup", newer.toString()).err()).isEmpty();
     assertThat(new String(Files.readAllBytes(newer), UTF_8)).contains("value");
 
-    List.of(1, 2).forEach(other -> nodes.get(other).kill());
+    List.of(1, 2).forEach(other -> requireNonNull(nodes.get(other)).kill());
     for (Kind kind :
         List.of(
             Kind.LEASE_EXPIRED,

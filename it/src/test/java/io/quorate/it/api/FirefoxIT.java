@@ -12,6 +12,7 @@ import io.quorate.it.support.util.Command;
 import io.quorate.it.support.util.Eventually;
 import java.io.File;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -101,7 +102,8 @@ final class FirefoxIT {
   }
 
   private HttpServer serve(String page) throws IOException {
-    HttpServer site = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    HttpServer site =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     byte[] body = page.getBytes(StandardCharsets.UTF_8);
     site.createContext(
         "/",

@@ -15,6 +15,7 @@ import io.quorate.it.support.util.Eventually;
 import io.quorate.it.support.util.FreePorts;
 import java.io.File;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -95,7 +96,7 @@ final class ProxiesIT {
 
     node.put("job", "holder", "");
     String poll = name.equals("apache") ? "&poll=2s" : "";
-    try (Socket waiter = new Socket("127.0.0.1", port)) {
+    try (Socket waiter = new Socket(InetAddress.getLoopbackAddress(), port)) {
       String request =
           "PUT /v1/kv/job?wait=10m&if_none_match=*"
               + poll
