@@ -36,8 +36,11 @@ final class Watches {
 
   private static final String NO_LEADER = "this node has lost contact with a working leader";
 
-  /** How long a watch of new writes waits for a leader. The Java client waits for 4 s. */
-  private static final long START_WAIT_NANOS = TimeUnit.SECONDS.toNanos(3);
+  /** How long a watch of new writes waits for a leader before it uses {@link #lastKnownStart}. */
+  private static final long FRESH_START_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  /** Bounds the wait on a node that is not cut off, such as one that receives a snapshot. */
+  private static final long MAX_START_WAIT_NANOS = TimeUnit.SECONDS.toNanos(20);
 
   /**
    * A watch of new writes that waits to learn its start.
@@ -45,7 +48,7 @@ final class Watches {
    * @param begin opens the watch after a revision
    */
   private record Starting(
-      long deadlineNanos,
+      long sinceNanos,
       Function<Revision, WatchStart> begin,
       CompletableFuture<WatchStart> result) {}
 
@@ -70,6 +73,9 @@ final class Watches {
 
   /** Since when the feed has not moved although there are newer writes. */
   private long heldSinceNanos;
+
+  /** Where new writes began when this node last had a leader; null if this process has had none. */
+  private @Nullable Revision lastKnownStart;
 
   private boolean stopped;
 
@@ -99,7 +105,7 @@ final class Watches {
 
   private CompletableFuture<WatchStart> beginWithNewWrites(Function<Revision, WatchStart> begin) {
     long nowNanos = System.nanoTime();
-    var watch = new Starting(nowNanos + START_WAIT_NANOS, begin, new CompletableFuture<>());
+    var watch = new Starting(nowNanos, begin, new CompletableFuture<>());
     if (!core.failStop().call(() -> tryToStart(watch, nowNanos))) {
       starting.add(watch);
     }
@@ -110,12 +116,23 @@ final class Watches {
     starting.removeIf(watch -> tryToStart(watch, nowNanos));
   }
 
-  /** Returns whether the watch has begun or was refused. */
+  /**
+   * Returns whether the watch has begun or was refused. Only a process that has never had a leader
+   * refuses, and not before it would cut an open watch.
+   */
   private boolean tryToStart(Starting watch, long nowNanos) {
+    long waitedNanos = nowNanos - watch.sinceNanos();
+    boolean ending = stopped || core.view().removed();
     Revision after = core.newWritesAfter(nowNanos);
+    Revision known = lastKnownStart;
+    if (after == null && known != null && (ending || waitedNanos > FRESH_START_WAIT_NANOS)) {
+      Revision published = core.feed().latest();
+      after = published.compareTo(known) > 0 ? published : known;
+    }
+    long limitNanos = core.isCutOff(nowNanos) ? MIN_AGE_TO_CUT_NANOS : MAX_START_WAIT_NANOS;
     if (after != null) {
       watch.result().complete(watch.begin().apply(after));
-    } else if (stopped || core.view().removed() || nowNanos - watch.deadlineNanos() >= 0) {
+    } else if (ending || waitedNanos > limitNanos) {
       watch.result().complete(new WatchStart.NoLeader());
     }
     return watch.result().isDone();
@@ -198,6 +215,10 @@ final class Watches {
   }
 
   void tick(long nowNanos) {
+    Revision start = core.newWritesAfter(nowNanos);
+    if (start != null) {
+      lastKnownStart = start;
+    }
     resumeStarting(nowNanos);
     if (core.view().removed()) {
       List.copyOf(open).forEach(watch -> watch.end(REMOVED));

@@ -235,15 +235,32 @@ final class WatchTest {
   @Test
   @Tag("slow")
   void watchOfNewWritesWaitsUntilItsNodeKnowsWhichAreNew() throws Exception {
-    String follower = nodes.start("ROLE", "follower").url();
+    String follower = nodes.start("ROLE", "follower", "LINK_TIMEOUT_MS", "300").url();
     HttpResponse<String> refused = nodes.get(follower + "/v1/watch");
     assertThat(refused.statusCode()).isEqualTo(503);
     assertThat(refused.body()).contains("cannot tell which writes are new");
-    String leader = startLeader("FOLLOWER_URLS", follower);
+    String leader = startLeader("FOLLOWER_URLS", follower, "LINK_TIMEOUT_MS", "300");
     try (EventStream watch = new EventStream(follower, "/v1/watch")) {
       assertThat(watch.next()).isEqualTo(comment("watching after 0.0", "0.0"));
       put(leader, "k", "new");
       assertThat(revision(watch.nextEvent())).isEqualTo("1.1");
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void followerThatHasLostItsLeaderStillAcceptsAWatchOfNewWrites() throws Exception {
+    String follower = nodes.start("ROLE", "follower", "LINK_TIMEOUT_MS", "300").url();
+    var leader = nodes.start("ROLE", "leader", "FOLLOWER_URLS", follower, "LINK_TIMEOUT_MS", "300");
+    await().until(() -> nodes.get(leader.url() + "/readyz").statusCode() == 200);
+    try (EventStream watch = new EventStream(follower, "/v1/watch")) {
+      put(leader.url(), "k", "old");
+      assertThat(revision(watch.nextEvent())).isEqualTo("1.1");
+      leader.close();
+      assertThat(watch.nextEvent()).contains("event: cut");
+    }
+    try (EventStream watch = new EventStream(follower, "/v1/watch")) {
+      assertThat(watch.next()).isEqualTo(comment("watching after 1.1", "1.1"));
     }
   }
 

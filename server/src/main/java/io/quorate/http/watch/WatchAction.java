@@ -131,8 +131,8 @@ public final class WatchAction implements Action {
   /** {@code EventSource} gives up after an error status, but reconnects after an empty stream. */
   private static Response noLeader(WatchRequest request) {
     String reason =
-        "this node has no working leader, so it cannot tell which writes are new; try again, or try"
-            + " another node";
+        "this node has had no working leader since it started, so it cannot tell which writes are"
+            + " new; try again, or try another node";
     return request.eventSource()
         ? Response.of(
                 HttpResponseStatus.OK,
