@@ -251,12 +251,11 @@ final class WatchTest {
   @Tag("slow")
   void followerThatHasLostItsLeaderStillAcceptsAWatchOfNewWrites() throws Exception {
     String follower = nodes.start("ROLE", "follower", "LINK_TIMEOUT_MS", "300").url();
-    var leader = nodes.start("ROLE", "leader", "FOLLOWER_URLS", follower, "LINK_TIMEOUT_MS", "300");
-    await().until(() -> nodes.get(leader.url() + "/readyz").statusCode() == 200);
+    String leader = startLeader("FOLLOWER_URLS", follower, "LINK_TIMEOUT_MS", "300");
     try (EventStream watch = new EventStream(follower, "/v1/watch")) {
-      put(leader.url(), "k", "old");
+      put(leader, "k", "old");
       assertThat(revision(watch.nextEvent())).isEqualTo("1.1");
-      leader.close();
+      nodes.stop(1);
       assertThat(watch.nextEvent()).contains("event: cut");
     }
     try (EventStream watch = new EventStream(follower, "/v1/watch")) {

@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  *
  * An id without data dispatches no event, but updates the client's resume position. Firefox and the
  * npm package {@code eventsource} ignore such an id, so a comment can also be a {@code position}
- * event. {@code EventSource} passes a named event only to listeners of that name.
+ * event. {@code EventSource} passes a named event only to listeners of that name. Its fields lack
+ * the optional space after the colon, so a parser that looks for {@code "data: "} skips them, too.
  */
 public final class EventEncoder {
 
@@ -54,14 +55,8 @@ public final class EventEncoder {
 
   /** Encodes a comment, which clients ignore, and the id to resume after. */
   static byte[] comment(String text, Revision reached, boolean asEvent) {
-    return asEvent
-        ? concat(
-            bytes(": " + text + "\n"),
-            event(
-                reached,
-                "position",
-                JsonText.object(json -> json.writeStringField("resume", reached.toString()))))
-        : bytes(": " + text + "\nid: " + reached + "\n\n");
+    String event = asEvent ? "event:position\ndata:{\"resume\":\"" + reached + "\"}\n" : "";
+    return bytes(": " + text + "\nid: " + reached + "\n" + event + "\n");
   }
 
   public static byte[] of(Mutation event) {

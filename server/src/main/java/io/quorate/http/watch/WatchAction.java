@@ -116,12 +116,7 @@ public final class WatchAction implements Action {
               exchange.login(), () -> begun.stream().end("the client's token was revoked"));
       return events(
           new WatchEvents(
-              begun.stream(),
-              begun.after(),
-              request.eventSource(),
-              exchange.loop(),
-              permit,
-              unregister));
+              begun.stream(), begun.after(), request, exchange.loop(), permit, unregister));
     }
     return start instanceof WatchStart.Gone lost
         ? gone(lost.oldest()).toResponse()

@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
 final class WatchEvents implements BodyParts {
 
   private final WatchStream stream;
+
+  /** Whether a comment with an id that is new to the client is also an event. */
   private final boolean eventSource;
+
   private final Executor loop;
   private final WatchLimiter.Permit permit;
   private final Runnable onClose;
@@ -33,7 +36,6 @@ final class WatchEvents implements BodyParts {
   private boolean ended;
 
   /**
-   * @param eventSource whether a comment with a new id is also an event
    * @param loop runs the encoding
    * @param permit released when the watch is closed
    * @param onClose run when the watch is closed
@@ -41,18 +43,20 @@ final class WatchEvents implements BodyParts {
   WatchEvents(
       WatchStream stream,
       Revision after,
-      boolean eventSource,
+      WatchRequest request,
       Executor loop,
       WatchLimiter.Permit permit,
       Runnable onClose) {
     this.stream = stream;
-    this.eventSource = eventSource;
+    this.eventSource = request.eventSource();
     this.announced = after;
     this.loop = loop;
     this.permit = permit;
     this.onClose = onClose;
+    // A client that has named its start names it again when it reconnects.
+    boolean asEvent = eventSource && request.after().isEmpty();
     this.opening =
-        Unpooled.wrappedBuffer(EventEncoder.comment("watching after " + after, after, eventSource));
+        Unpooled.wrappedBuffer(EventEncoder.comment("watching after " + after, after, asEvent));
   }
 
   @Override

@@ -64,11 +64,17 @@ final class WatchActionTest {
   @Test
   void eventSourceGetsEachNewPositionWithData() {
     wire.send(Wire.request("GET", WATCH, "", "Accept: text/event-stream"));
-    assertThat(received()).contains("id: 3.16\nevent: position\ndata: {\"resume\":\"3.16\"}\n\n");
+    assertThat(received()).contains(": watching after 3.16\nid: 3.16\n\n");
     leader.node.watch.emit(new WatchPart.Alive(new Revision(3, 16), null));
     assertThat(received()).contains(": nothing new\nid: 3.16\n\n");
     leader.node.watch.emit(new WatchPart.Alive(new Revision(3, 20), null));
-    assertThat(received()).contains(": nothing new\nid: 3.20\nevent: position\ndata: ");
+    assertThat(received()).contains("id: 3.20\nevent:position\ndata:{\"resume\":\"3.20\"}\n\n");
+  }
+
+  @Test
+  void eventSourceGetsTheStartOfNewWritesWithData() {
+    wire.send(Wire.request("GET", "/v1/watch", "", "Accept: text/event-stream"));
+    assertThat(received()).contains("\nevent:position\ndata:{").doesNotContain("data: ");
   }
 
   @ParameterizedTest
