@@ -2,7 +2,9 @@
 
 import json
 import os
+import signal
 import tempfile
+import threading
 import unittest
 from pathlib import Path
 from unittest import mock
@@ -112,10 +114,9 @@ class Routing(Case):
 
     def test_slashes_are_encoded_only_where_a_proxy_would_change_the_key(self):
         client = self.connect(ABSENT)
-        client.get("a/b c")
-        client.get("a/../b")
-        paths = [request.path.split("?")[0] for request in self.node.requests]
-        self.assertEqual(paths, ["/v1/kv/a/b%20c", "/v1/kv/a%2F..%2Fb"])
+        for key, path in [("a/b c", "a/b%20c"), ("a/", "a/"), ("/", "%2F"), ("a/../b", "a%2F..%2Fb"), ("..", "%2E%2E")]:
+            client.get(key)
+            self.assertEqual(self.node.requests[-1].path.split("?")[0], "/v1/kv/" + path)
 
     def test_a_changed_token_file_is_read_after_a_401(self):
         with tempfile.TemporaryDirectory() as directory:
@@ -168,6 +169,13 @@ class Watches(Case):
         self.assertEqual(seen, [(2, 2), (4, 3), (5, 5)])
         self.assertEqual(self.node.sent("Last-Event-ID"), [None, "1.3", "1.3", "1.5"])
 
+    def test_an_exception_does_not_end_a_watch_silently(self):
+        with self.connect(stream("id: 1.1\n\n" + event(2))).watch() as watch:
+            with mock.patch("quorate._watch._next_block", side_effect=KeyboardInterrupt):
+                self.assertRaises(KeyboardInterrupt, next, watch)
+            self.assertEqual(next(watch).entry.revision, (1, 2))
+        self.assertEqual(list(watch), [])
+
     def test_a_watch_leaves_a_node_that_has_lost_its_leadership(self):
         other = FakeNode(self, stream("id: 1.1\n\n" + event(2)), role="follower")
         cut = stream('id: 1.1\n\nid: 1.1\nevent: cut\ndata: {"resume":"1.1"}\n\n')
@@ -204,6 +212,25 @@ class Locks(Case):
         self.node.responses = [PAGE]
         self.assertTrue(lock.wait_ended(30))
         self.node.responses = [written()]
+        self.assertFalse(lock.held)
+
+    def test_closing_finishes_an_interrupted_release(self):
+        client = self.connect(written())
+        lock = client.lock("job", 600)
+        with mock.patch.object(client._calls, "single", side_effect=KeyboardInterrupt):
+            self.assertRaises(KeyboardInterrupt, lock.release)
+        client.close()
+        self.assertEqual([request.method for request in self.node.requests], ["PUT", "DELETE"])
+
+    @unittest.skipUnless(hasattr(signal, "SIGUSR1"), "no SIGUSR1")
+    def test_a_signal_handler_may_release_a_lock_during_its_release(self):
+        def interrupt(_):
+            signal.pthread_kill(threading.main_thread().ident, signal.SIGUSR1)
+            return written()
+
+        lock = self.connect(written(), interrupt, written()).lock("job", 600)
+        self.addCleanup(signal.signal, signal.SIGUSR1, signal.signal(signal.SIGUSR1, lambda *_: lock.release()))
+        lock.release()
         self.assertFalse(lock.held)
 
     def test_a_lock_without_a_quorum_is_refused_and_released(self):

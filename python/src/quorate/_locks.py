@@ -11,14 +11,7 @@ from contextlib import suppress
 from typing import TYPE_CHECKING, TypeVar
 
 from ._calls import Calls
-from ._errors import (
-    ConditionFailedError,
-    LockLostError,
-    QuorateError,
-    RejectedError,
-    UnavailableError,
-    UnknownOutcomeError,
-)
+from ._errors import ConditionFailedError, LockLostError, QuorateError, UnavailableError, UnknownOutcomeError
 from ._operations import Conditions, Duration, Op, Quorum, checked_key, millis, seconds
 from ._values import BatchResult, Revision, WriteResult
 
@@ -48,9 +41,10 @@ class Claim:
         self._revision = Revision(0, 0)  # the latest known revision of the key with that content
         self._valid_until = -math.inf
         self._ended = threading.Event()
-        self._state = threading.Lock()  # makes the check and the extension of the validity one step
-        self._releasing = threading.Lock()
-        self._released = False
+        # Both are reentrant, because a signal handler may use the claim in the middle of another call.
+        self._state = threading.RLock()  # makes the check and the extension of the validity one step
+        self._releasing = threading.RLock()
+        self._release_wanted = self._released = False  # `close` finishes a release that was interrupted
 
     @property
     def held(self) -> bool:
@@ -74,15 +68,18 @@ class Claim:
         """Deletes the key. If the cluster cannot be reached, the key expires by itself."""
         if self._pid != os.getpid():
             return
+        self._release_wanted = True
         self._ended.set()
-        with self._releasing, suppress(QuorateError):
-            own = not self._released and (self._revision.epoch > 0 or self._refresh())
+        with self._releasing:
+            with suppress(QuorateError):
+                own = not self._released and (self._revision.epoch > 0 or self._refresh())
+                while own:
+                    with suppress(ConditionFailedError):
+                        self._calls.single(Op.delete(self.key, if_match=self._revision), self._w)
+                        break
+                    own = self._refresh()
             self._released = True
-            while own:
-                with suppress(ConditionFailedError):
-                    self._calls.single(Op.delete(self.key, if_match=self._revision), self._w)
-                    return
-                own = self._refresh()
+            self._calls.process.releases.discard(self.release)
 
     def __enter__(self: C) -> C:
         return self
@@ -135,7 +132,8 @@ class Claim:
                 # With a grace period, a client that has lost its access would never learn of the end.
                 if self._calls.closed or (error.problem.get("status") in (401, 403) and not self.held):
                     self._ended.set()
-        self._calls.process.releases.discard(self.release)
+        if not self._release_wanted:
+            self._calls.process.releases.discard(self.release)
 
 
 class Lease(Claim):
@@ -174,10 +172,10 @@ class Lock(Claim):
 
     def _acquire(self, wait: float) -> None:
         deadline = time.monotonic() + wait
-        ticket, in_doubt, has_queue = None, False, True
+        ticket, in_doubt = None, False
         while True:
             left = min(deadline - time.monotonic(), MAX_WAIT_SECONDS)
-            poll = min(left, POLL_SECONDS) if has_queue and left > 0 else 0
+            poll = max(min(left, POLL_SECONDS), 0)
             queue = {"wait": millis("wait", left), "poll": millis("poll", poll), "ticket": ticket} if poll else {}
             try:
                 taken = self._put(self._revision) if in_doubt and self._refresh() else self._put(None, poll, **queue)
@@ -194,10 +192,6 @@ class Lock(Claim):
                     raise ConditionFailedError(f"the lock {self.key} is held: wait longer", error.problem) from None
                 if not error.problem.get("queued"):
                     time.sleep(RETRY_SECONDS)
-            except RejectedError as error:
-                if not (poll and error.problem.get("unsupported")):
-                    raise
-                has_queue = False  # a node is of release 1.0
 
     def _has_followers(self) -> bool:
         route = self._calls.process.router.route(self._calls.timeout)

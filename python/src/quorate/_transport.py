@@ -53,7 +53,9 @@ def checked_url(url: str) -> str:
 
 def key_path(key: str) -> str:
     """Slashes stay, because Apache refuses %2F, unless a proxy would normalize the path to another key."""
-    plain = not {"", ".", ".."} & set(key.split("/"))
+    if key in (".", ".."):
+        return "/v1/kv/" + "%2E" * len(key)
+    plain = not {"", ".", ".."} & set(key.removesuffix("/").split("/"))
     return "/v1/kv/" + quote(key, safe="/" if plain else "")
 
 

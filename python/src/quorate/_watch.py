@@ -33,7 +33,12 @@ class Watch(Iterator[Event]):
         self._events = self._read(os.getpid())
 
     def __next__(self) -> Event:
-        return next(self._events)
+        try:
+            return next(self._events)
+        except BaseException:
+            # An exception, such as KeyboardInterrupt, finishes a generator. The watch must not end silently.
+            self._events = self._read(os.getpid())
+            raise
 
     def close(self) -> None:
         """A thread that is waiting for an event stops with the next heartbeat."""
