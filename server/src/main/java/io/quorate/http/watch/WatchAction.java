@@ -116,12 +116,7 @@ public final class WatchAction implements Action {
               exchange.login(), () -> begun.stream().end("the client's token was revoked"));
       return events(
           new WatchEvents(
-              begun.stream(),
-              begun.after(),
-              request.eventSource(),
-              exchange.loop(),
-              permit,
-              unregister));
+              begun.stream(), begun.after(), request, exchange.loop(), permit, unregister));
     }
     return start instanceof WatchStart.Gone lost
         ? gone(lost.oldest()).toResponse()
@@ -131,8 +126,8 @@ public final class WatchAction implements Action {
   /** {@code EventSource} gives up after an error status, but reconnects after an empty stream. */
   private static Response noLeader(WatchRequest request) {
     String reason =
-        "this node has no working leader, so it cannot tell which writes are new; try again, or try"
-            + " another node";
+        "this node has had no working leader since it started, so it cannot tell which writes are"
+            + " new; try again, or try another node";
     return request.eventSource()
         ? Response.of(
                 HttpResponseStatus.OK,
