@@ -343,13 +343,17 @@ public final class NodeDriver {
 
   /** Reports that the log is persisted through this position. Any thread may call. */
   public void persisted(long position) {
-    loop.execute(
-        () -> {
-          core.onPersisted(position, System.nanoTime());
-          if (publisher.published() instanceof LeaderFacade leading) {
-            leading.refresh(System.nanoTime());
-          }
-        });
+    try {
+      loop.execute(
+          () -> {
+            core.onPersisted(position, System.nanoTime());
+            if (publisher.published() instanceof LeaderFacade leading) {
+              leading.refresh(System.nanoTime());
+            }
+          });
+    } catch (RejectedExecutionException stopped) {
+      // An aborted node ends its loops first, and the log's thread must still close the files.
+    }
   }
 
   /**
