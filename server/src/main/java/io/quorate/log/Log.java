@@ -251,6 +251,11 @@ public final class Log implements Disk {
         damagedDirectories);
   }
 
+  /** Whether the {@link Quarantine} has files that nobody has deleted yet. */
+  public boolean hasDamagedFiles() {
+    return damagedDirectories > 0;
+  }
+
   /**
    * Persists and seals all appended records, and closes the directory. Called on the log's thread.
    */

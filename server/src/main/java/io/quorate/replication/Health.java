@@ -7,7 +7,6 @@ import io.quorate.core.store.Store;
 import io.quorate.core.view.LeaderLoad;
 import io.quorate.replication.api.HealthProblem;
 import io.quorate.replication.api.HealthProblem.Kind;
-import io.quorate.replication.api.Measures;
 import io.quorate.replication.api.NodeStatus;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,8 +79,7 @@ final class Health {
     if (driver.persistence().problem() == null && driver.core().state().disk().isFull()) {
       problems.add(Persistence.DISK_FULL);
     }
-    Measures.OfLog log = driver.persistence().measures();
-    if (log != null && log.counts().damagedDirectories() > 0) {
+    if (driver.persistence().hasDamagedFiles()) {
       problems.add(Kind.DAMAGED_FILES.because("damaged files were set aside in DATA_DIR"));
     }
   }

@@ -18,6 +18,9 @@ final class HealthLog {
 
   private static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+  /** For a node without writes or problems, which should use next to no CPU time. */
+  private static final long IDLE_POLL_NANOS = TimeUnit.SECONDS.toNanos(5);
+
   /** How long a problem that is often brief must last to be logged. */
   private static final long BRIEF_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -27,8 +30,8 @@ final class HealthLog {
   private final Set<Kind> logged = EnumSet.noneOf(Kind.class);
   private long polledNanos = System.nanoTime();
 
-  boolean isDue(long nowNanos) {
-    return nowNanos - polledNanos >= POLL_NANOS;
+  boolean isDue(long nowNanos, boolean idle) {
+    return nowNanos - polledNanos >= (idle && sinceNanos.isEmpty() ? IDLE_POLL_NANOS : POLL_NANOS);
   }
 
   void update(List<HealthProblem> problems, long nowNanos) {

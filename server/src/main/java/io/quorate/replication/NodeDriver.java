@@ -295,7 +295,7 @@ public final class NodeDriver {
       if (publisher.published() instanceof LeaderFacade leading) {
         leading.tick(now);
       }
-      if (healthLog.isDue(now)) {
+      if (healthLog.isDue(now, ticker.isIdle())) {
         healthLog.update(health.of(publisher.published(), now).problems(), now);
       }
       export.poll(now);

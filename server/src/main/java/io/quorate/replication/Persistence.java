@@ -64,6 +64,10 @@ public record Persistence(@Nullable Log log, @Nullable LogThreads threads, @Null
     return log != null && log.isFull() && log.freeBytes() < NEARLY_EXHAUSTED_BYTES;
   }
 
+  boolean hasDamagedFiles() {
+    return log != null && log.hasDamagedFiles();
+  }
+
   NodeStatus.Durability status() {
     if (log == null || fsync == null) {
       return NodeStatus.Durability.NONE;
