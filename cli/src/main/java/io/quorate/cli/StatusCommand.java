@@ -21,8 +21,13 @@ import picocli.CommandLine.Option;
 final class StatusCommand extends ClientCommand {
   @Option(
       names = "--check",
-      description = "also exit with 1 if there is any problem, such as a node that is down")
+      description = "also exit with 1 for a problem, such as a node that is down")
   private boolean check;
+
+  @Option(
+      names = "--strict",
+      description = "as --check, and also for a warning, such as a store that is nearly full")
+  private boolean strict;
 
   @Override
   protected int run(QuorateClient client, Terminal terminal) throws CommandException, IOException {
@@ -39,14 +44,14 @@ final class StatusCommand extends ClientCommand {
           ExitStatus.FAILED, "found no leader: " + Formats.escaped(status.reason()));
     }
     List<String> degraded = degraded(status);
-    if (check && !degraded.isEmpty()) {
+    if ((check || strict) && !degraded.isEmpty()) {
       throw CommandException.failed("the cluster is degraded: " + String.join("; ", degraded));
     }
     return ExitStatus.OK;
   }
 
   /** Leaders of all releases report their followers, so that kind of problem is not repeated. */
-  private static List<String> degraded(ClusterStatus status) {
+  private List<String> degraded(ClusterStatus status) {
     if (!status.hasLeader()) {
       return List.of("found no leader");
     }
@@ -57,6 +62,7 @@ final class StatusCommand extends ClientCommand {
                 .map(NodeHealth::summary),
             status.problems().stream()
                 .filter(problem -> !problem.kind().equals("follower_unavailable"))
+                .filter(problem -> strict || !problem.warning())
                 .map(problem -> problem.node() + ": " + problem.detail()))
         .toList();
   }
@@ -68,7 +74,7 @@ final class StatusCommand extends ClientCommand {
     for (ClusterStatus.Problem problem : status.problems()) {
       terminal.println(
           Formats.escaped(
-              "  "
+              (problem.warning() ? "  warning: " : "  ")
                   + problem.kind()
                   + " on "
                   + problem.node()
@@ -154,7 +160,7 @@ final class StatusCommand extends ClientCommand {
     }
   }
 
-  private static void writeJson(JsonGenerator out, ClusterStatus status) throws IOException {
+  private void writeJson(JsonGenerator out, ClusterStatus status) throws IOException {
     out.writeNumberField("epoch", status.epoch());
     if (status.failuresTolerated().isPresent()) {
       out.writeNumberField("failures_tolerated", status.failuresTolerated().getAsInt());
@@ -190,6 +196,7 @@ final class StatusCommand extends ClientCommand {
       out.writeStringField("kind", problem.kind());
       out.writeStringField("detail", problem.detail());
       out.writeStringField("remedy", problem.remedy());
+      out.writeBooleanField("warning", problem.warning());
       out.writeEndObject();
     }
     out.writeEndArray();

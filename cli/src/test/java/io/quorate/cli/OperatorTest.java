@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -39,6 +40,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Causes problems on real nodes, and checks what the commands and the metrics say about them. */
 final class OperatorTest {
   private static final HttpClient HTTP = HttpClient.newHttpClient();
+  private static final Set<Kind> WARNINGS =
+      Set.of(Kind.STORE_NEARLY_FULL, Kind.DAMAGED_FILES, Kind.CERTIFICATE_EXPIRES);
 
   private record Run(int status, String out, String err) {}
 
@@ -67,16 +70,18 @@ final class OperatorTest {
     awaitHealthy();
     assertThat(send(0, "PUT", "/v1/kv/large", "v".repeat(85_000)).statusCode()).isEqualTo(200);
     awaitProblem(0, 0, Kind.STORE_NEARLY_FULL);
+    // Scripts wait for --check during the rolling restart that raises the limit.
+    assertThat(run("", "status", "--check").status()).isZero();
+    assertThat(get(0, "/readyz")).contains("\"problems\":[],\"warnings\":[\"the store");
     assertThat(get(0, "/metrics"))
         .contains("quorate_store_limit_bytes 100000", "quorate_store_bytes 85");
     assertThat(send(0, "PUT", "/v1/kv/k", "", "Idempotency-Key", "first").statusCode())
         .isEqualTo(200);
     awaitProblem(0, 0, Kind.IDEMPOTENCY_KEYS_FULL);
-    int key = 0;
-    while (send(0, "PUT", "/v1/kv/" + key, "v".repeat(500)).statusCode() == 200) {
-      key++;
-    }
+    assertThat(send(0, "PUT", "/v1/kv/more", "v".repeat(20_000)).statusCode()).isEqualTo(507);
     awaitProblem(0, 0, Kind.STORE_FULL);
+    assertThat(send(0, "DELETE", "/v1/kv/large", "").statusCode()).isEqualTo(200);
+    eventually(() -> assertThat(run("", "status").out()).doesNotContain("store_"));
   }
 
   @Test
@@ -120,9 +125,11 @@ final class OperatorTest {
     Files.createDirectory(files.resolve("0/damaged-1"));
     start(0, "ROLE=leader", disk(0), "CLUSTER_TOKEN_FILE=" + tokens);
     awaitProblem(0, 0, Kind.DAMAGED_FILES);
+    assertThat(get(0, "/metrics")).contains("quorate_damaged_directories 1");
     Files.writeString(tokens, "short");
     Files.delete(files.resolve("0/identity"));
     awaitProblem(0, 0, Kind.CREDENTIALS_STALE);
+    assertThat(get(0, "/metrics")).containsPattern("quorate_credentials_stale\\{.*} 1");
     awaitProblem(0, 0, Kind.FILES_DELETED);
   }
 
@@ -187,6 +194,7 @@ final class OperatorTest {
             Kind.FOLLOWER_UNAVAILABLE)) {
       awaitProblem(0, 0, kind);
     }
+    assertThat(get(0, "/metrics")).containsPattern("quorate_follower_connected\\{.*} 0");
     Run backup = run("", "backup", files.resolve("old").toString());
     assertThat(backup.err()).contains("newer writes");
     assertThat(backup.out()).contains("possibly outdated");
@@ -221,6 +229,8 @@ final class OperatorTest {
           "TLS_KEY=" + files.resolve("pki/127.0.0.1/key.pem"));
     }
     awaitProblem(0, 0, Kind.CERTIFICATE_EXPIRES);
+    assertThat(get(0, "/metrics")).containsPattern("quorate_certificate_days_left 1\\b");
+    awaitHealthy();
     eventually(
         () ->
             assertThat(send(0, "POST", "/v1/members?remove=" + url(2), "").statusCode())
@@ -251,7 +261,10 @@ final class OperatorTest {
           Run check = run("", "status", "--check", "--url", url(given));
           assertThat(check.out())
               .contains(kind.label() + " on 127.0.0.1:" + ports.get(affected), kind.remedy());
-          assertThat(check.status()).isOne();
+          boolean warning = check.out().contains("warning: " + kind.label());
+          assertThat(warning).isEqualTo(WARNINGS.contains(kind));
+          assertThat(warning ? run("", "status", "--strict", "--url", url(given)) : check)
+              .matches(failed -> failed.status() == 1);
           assertThat(get(affected, "/metrics")).contains(metric(kind));
         });
   }

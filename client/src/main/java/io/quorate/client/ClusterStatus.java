@@ -84,8 +84,9 @@ public record ClusterStatus(
    *
    * @param node the id of the node that reports it
    * @param kind such as {@code store_nearly_full}; later releases may add kinds
+   * @param warning whether the cluster still works in full, as with a certificate that expires soon
    */
-  public record Problem(String node, String kind, String detail, String remedy) {}
+  public record Problem(String node, String kind, String detail, String remedy, boolean warning) {}
 
   public ClusterStatus {
     nodes = List.copyOf(nodes);

@@ -31,7 +31,7 @@ final class Health {
   NodeStatus.Health of(PublishedRole role, long nowNanos) {
     List<HealthProblem> problems = new ArrayList<>(role.readinessProblems());
     if (role instanceof LeaderFacade leader) {
-      checkStore(problems);
+      checkStore(leader, problems);
       checkLoad(leader, problems, nowNanos);
       problems.addAll(leader.reports().followerProblems(nowNanos));
     }
@@ -41,13 +41,13 @@ final class Health {
         driver.store().sizeBytes(), limits.storeBytes(), problems.stream().distinct().toList());
   }
 
-  private void checkStore(List<HealthProblem> problems) {
+  private void checkStore(LeaderFacade leader, List<HealthProblem> problems) {
     Store store = driver.store();
     long percent = 100 * store.sizeBytes() / limits.storeBytes();
     if (percent >= NEARLY_FULL_PERCENT) {
-      Kind kind = percent >= FULL_PERCENT ? Kind.STORE_FULL : Kind.STORE_NEARLY_FULL;
-      problems.add(
-          kind.because("the store takes " + percent + " % of " + limits.storeBytes() + " bytes"));
+      String size = "the store takes " + percent + " % of " + limits.storeBytes() + " bytes";
+      boolean full = percent >= FULL_PERCENT || leader.reports().isStoreStillFull();
+      problems.add(full ? Kind.STORE_FULL.because(size) : Kind.STORE_NEARLY_FULL.warning(size));
     }
     if (limits.receipts() > 0 && store.receipts().size() >= limits.receipts()) {
       problems.add(
@@ -80,7 +80,7 @@ final class Health {
       problems.add(Persistence.DISK_FULL);
     }
     if (driver.persistence().hasDamagedFiles()) {
-      problems.add(Kind.DAMAGED_FILES.because("damaged files were set aside in DATA_DIR"));
+      problems.add(Kind.DAMAGED_FILES.warning("damaged files were set aside in DATA_DIR"));
     }
   }
 
@@ -89,10 +89,10 @@ final class Health {
     Long days = access.daysLeft();
     if (days != null && days < CERTIFICATE_WARNING_DAYS) {
       problems.add(
-          Kind.CERTIFICATE_EXPIRES.because(
-              days < 0
-                  ? "TLS_CERT has expired"
-                  : "TLS_CERT expires within " + Plural.of(days + 1, "day")));
+          days < 0
+              ? Kind.CERTIFICATE_EXPIRES.because("TLS_CERT has expired")
+              : Kind.CERTIFICATE_EXPIRES.warning(
+                  "TLS_CERT expires within " + Plural.of(days + 1, "day")));
     }
     access
         .problems()

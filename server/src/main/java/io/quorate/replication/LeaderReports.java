@@ -116,6 +116,10 @@ final class LeaderReports {
     return problems;
   }
 
+  boolean isStoreStillFull() {
+    return leader.writes().isStoreStillFull();
+  }
+
   LeaderLoad load() {
     return leader.writes().status().load();
   }

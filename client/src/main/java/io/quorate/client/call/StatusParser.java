@@ -91,7 +91,8 @@ final class StatusParser {
         node.id(),
         json.getString("kind", ""),
         json.getString("detail", ""),
-        json.getString("remedy", ""));
+        json.getString("remedy", ""),
+        json.getBoolean("warning", false));
   }
 
   private static Zone zone(JsonObject json) {

@@ -29,6 +29,9 @@ final class Admission {
   private final PendingResponses responses;
   private final Followers followers;
 
+  /** By how much the latest write that did not fit would have grown the store; 0 before any. */
+  private long refusedGrowthBytes;
+
   Admission(Confirmer confirmer, LeaderContext context) {
     this.disk = context.state().disk();
     this.limits = context.limits();
@@ -146,9 +149,20 @@ final class Admission {
                   + Store.leaseBytes(change.lease())
                   + Store.graceBytes(change.graceMillis());
     }
-    return growthBytes > 0 && store.sizeBytes() + growthBytes > limits.storeBytes()
-        ? new Refusal(Refusal.Kind.STORE_FULL, fullStore())
-        : null;
+    if (fits(growthBytes)) {
+      return null;
+    }
+    refusedGrowthBytes = growthBytes;
+    return new Refusal(Refusal.Kind.STORE_FULL, fullStore());
+  }
+
+  /** Whether the latest write that did not fit in the store would be refused again. */
+  boolean isStoreStillFull() {
+    return !fits(refusedGrowthBytes);
+  }
+
+  private boolean fits(long growthBytes) {
+    return growthBytes <= 0 || store.sizeBytes() + growthBytes <= limits.storeBytes();
   }
 
   private String fullStore() {

@@ -71,6 +71,10 @@ final class Proposer {
     return expirer;
   }
 
+  boolean isStoreStillFull() {
+    return admission.isStoreStillFull();
+  }
+
   boolean isRetry(WriteRequest request) {
     return retries.original(request) != null;
   }

@@ -71,6 +71,11 @@ public final class WritePath {
     return proposer.propose(request, nowNanos);
   }
 
+  /** Whether the latest write that did not fit in the store would be refused again. */
+  public boolean isStoreStillFull() {
+    return proposer.isStoreStillFull();
+  }
+
   /** Whether an earlier write has the request's idempotency key. */
   public boolean isRetry(WriteRequest request) {
     return proposer.isRetry(request);

@@ -1,5 +1,6 @@
 package io.quorate.http.admin;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import io.quorate.access.Credentials;
 import io.quorate.core.data.Key;
 import io.quorate.http.access.AccessControl;
@@ -18,6 +19,7 @@ import io.quorate.replication.api.NodeServices.Alteration;
 import io.quorate.replication.api.NodeStatus;
 import io.quorate.replication.api.Replica;
 import io.quorate.replication.api.StoreDigest;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
@@ -98,18 +100,34 @@ public final class NodeActions {
 
   /** Lists the problems that leave the node ready. */
   private static byte[] readyJson(NodeStatus status) {
-    List<HealthProblem> problems = status.health().problems();
+    List<String> problems = details(status, false);
+    List<String> warnings = details(status, true);
     return JsonText.object(
         json -> {
           json.writeStringField("status", "ok");
           if (status.followers() != null || !problems.isEmpty()) {
-            json.writeArrayFieldStart("problems");
-            for (HealthProblem problem : problems) {
-              json.writeString(problem.detail());
-            }
-            json.writeEndArray();
+            writeStrings(json, "problems", problems);
+          }
+          if (!warnings.isEmpty()) {
+            writeStrings(json, "warnings", warnings);
           }
         });
+  }
+
+  private static List<String> details(NodeStatus status, boolean warnings) {
+    return status.health().problems().stream()
+        .filter(problem -> problem.warning() == warnings)
+        .map(HealthProblem::detail)
+        .toList();
+  }
+
+  private static void writeStrings(JsonGenerator json, String name, List<String> texts)
+      throws IOException {
+    json.writeArrayFieldStart(name);
+    for (String text : texts) {
+      json.writeString(text);
+    }
+    json.writeEndArray();
   }
 
   private static Response ok() {

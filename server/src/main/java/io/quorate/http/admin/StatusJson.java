@@ -167,6 +167,7 @@ public final class StatusJson {
     json.writeStringField("kind", problem.kind().label());
     json.writeStringField("detail", problem.detail());
     json.writeStringField("remedy", problem.kind().remedy());
+    json.writeBooleanField("warning", problem.warning());
   }
 
   private static void completions(JsonGenerator json, QuorumCompletions quorum) throws IOException {

@@ -7,8 +7,9 @@ import java.util.Locale;
  * all report these.
  *
  * @param detail what is wrong, with names and numbers
+ * @param warning whether the cluster still works in full, so that checks of its health pass
  */
-public record HealthProblem(Kind kind, String detail) {
+public record HealthProblem(Kind kind, String detail, boolean warning) {
 
   /** Every kind has a row in docs/repair.md, and an alert. */
   public enum Kind {
@@ -53,7 +54,11 @@ public record HealthProblem(Kind kind, String detail) {
     }
 
     public HealthProblem because(String detail) {
-      return new HealthProblem(this, detail);
+      return new HealthProblem(this, detail, false);
+    }
+
+    public HealthProblem warning(String detail) {
+      return new HealthProblem(this, detail, true);
     }
   }
 
