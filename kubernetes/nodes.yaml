@@ -59,6 +59,8 @@ spec:
             # Any node accepts any request, so one service is enough.
             - {name: FOLLOWER_WRITES, value: forward}
             - {name: DATA_DIR, value: /var/lib/quorate}
+            # For backup - and import. An emptyDir would block kubectl drain and the cluster autoscaler.
+            - {name: TMPDIR, value: /var/lib/quorate}
           ports:
             - {name: http, containerPort: 8080}
           # While a node recovers from disk or catches up, /livez returns 200 and /readyz does not. So a recovering node
@@ -92,9 +94,6 @@ spec:
             capabilities: {drop: [ALL]}
           volumeMounts:
             - {name: data, mountPath: /var/lib/quorate}
-            - {name: tmp, mountPath: /tmp}
-      volumes:
-        - {name: tmp, emptyDir: {}}
   volumeClaimTemplates:
     - metadata:
         name: data

@@ -112,6 +112,10 @@ spec:
             - {name: FALLBACK_SUFFIX, value: -peer.$(POD_NAMESPACE).svc}
             - {name: FOLLOWER_WRITES, value: forward}
             - {name: DATA_DIR, value: /var/lib/quorate}
+            {{- if not (hasKey .Values.env "TMPDIR") }}
+            # For backup - and import. An emptyDir would block kubectl drain and the cluster autoscaler.
+            - {name: TMPDIR, value: /var/lib/quorate}
+            {{- end }}
             # A rollback runs none of the checks above, so the nodes guard their own volumes.
             - {name: UNSECURED_START, value: {{ if $allowed }}allow{{ else }}refuse{{ end }}}
             {{- if not (hasKey .Values.env "ADVERTISE_URL") }}
@@ -164,13 +168,12 @@ spec:
           resources: {{ toJson .Values.resources }}
           volumeMounts:
             - {name: data, mountPath: /var/lib/quorate}
-            - {name: tmp, mountPath: /tmp}
             {{- if .Values.security.enabled }}
             - {name: certificate, mountPath: /access/certificate, readOnly: true}
             - {name: clients, mountPath: /access/clients, readOnly: true}
             {{- end }}
+      {{- if or .Values.security.enabled .Values.restore.enabled }}
       volumes:
-        - {name: tmp, emptyDir: {}}
         {{- if .Values.security.enabled }}
         - name: certificate
           secret: {secretName: {{ include "quorate.certificateSecret" . | quote }}, defaultMode: 0440}
@@ -181,6 +184,7 @@ spec:
         - name: restore
           {{- .Values.restore.volume | default (dict "emptyDir" dict) | toYaml | nindent 10 }}
         {{- end }}
+      {{- end }}
   volumeClaimTemplates:
     - metadata:
         name: data

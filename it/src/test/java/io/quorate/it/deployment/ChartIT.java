@@ -67,6 +67,13 @@ final class ChartIT {
   }
 
   @Test
+  void nodesHaveATemporaryFolderThatDoesNotBlockADrain() {
+    assertThat(helm("template", CHART, "--show-only=templates/nodes.yaml").printed())
+        .contains("name: TMPDIR")
+        .doesNotContain("emptyDir:");
+  }
+
+  @Test
   void scalingLeavesThePodTemplateAlone() {
     Map<String, String> three = render("quorate", OPTIONS);
     Map<String, String> five = render("quorate", OPTIONS + ",replicaCount=5");
