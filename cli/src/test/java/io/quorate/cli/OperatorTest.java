@@ -198,6 +198,9 @@ final class OperatorTest {
     Run backup = run("", "backup", files.resolve("old").toString());
     assertThat(backup.err()).contains("newer writes");
     assertThat(backup.out()).contains("possibly outdated");
+    // The script of scheduled backups looks for this text.
+    assertThat(run("", "backup", "--json", files.resolve("scheduled").toString()).out())
+        .contains("\"may_be_behind\":true");
     assertThat(run("", "members").err()).contains("out of date");
     assertThat(run("", "status").status()).isOne();
   }
