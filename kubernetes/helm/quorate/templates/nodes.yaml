@@ -8,12 +8,18 @@
 {{- end }}
 {{- $_ := set $.Release . $.Chart.Name }}
 {{- end }}
+{{- $live := lookup "apps/v1" "StatefulSet" .Release.Namespace $name }}
 {{- range (lookup "apps/v1" "StatefulSet" .Release.Namespace "").items }}
 {{- if and (deepEqual .spec.selector.matchLabels (include "quorate.selector" $ | fromYaml)) (ne .metadata.name $name) }}
 {{- fail (print "fullnameOverride: another name would start an empty cluster; set it to " .metadata.name) }}
 {{- end }}
+{{- $instance := dig "metadata" "labels" "app.kubernetes.io/instance" "" . }}
+{{- $sameAlias := regexMatch (printf "^%s-[0-9]+[.]" $.Chart.Name) (dig "metadata" "labels" "helm.sh/chart" "" .) }}
+{{- $sameRelease := eq (dig "metadata" "annotations" "meta.helm.sh/release-name" "" .) $.Release.Name }}
+{{- if and $sameAlias $sameRelease (ne $instance (include "quorate.instance" $)) (or (not $live) (eq .metadata.name $name)) }}
+{{- fail (printf "instanceOverride: another one would abandon the cluster %s; set it to %s, and give a further cluster its own alias" .metadata.name $instance) }}
 {{- end }}
-{{- $live := lookup "apps/v1" "StatefulSet" .Release.Namespace $name }}
+{{- end }}
 {{- if and .Values.restore.enabled .Values.restore.volume (dig "status" "readyReplicas" 0 $live) }}
 {{- fail "restore.volume: the cluster is restored, and nodes that lose their volumes could return to the backup; set restore.enabled=false" }}
 {{- end }}

@@ -206,6 +206,7 @@ final class HelmIT {
       release.install("env.ZONE=$(POD_NAME),env.WRITE_ZONES=2", "--wait");
       release.quorate("put key value --zones 3");
       assertThat(release.quorate("status --check")).contains("without zone quorate-2: writable");
+      assertThat(refusal(release, "instanceOverride=other")).contains("set it to quorate");
       release.loseVolume(2);
       assertThat(release.quorate("backup - | wc -c").strip()).isNotEqualTo("0");
       release.assertConverged();
