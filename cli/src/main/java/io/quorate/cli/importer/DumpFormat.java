@@ -33,7 +33,7 @@ public enum DumpFormat {
   private static final Set<String> OWN_FIELDS =
       Set.of("value_base64", "expires_at_ms", "lease", "revision");
 
-  /** An object with one of these fields is an error response. */
+  /** An object with one of these fields is an error response, unless most are unusual there. */
   private static final Set<String> ERROR_FIELDS =
       Set.of("error", "errors", "errorcode", "error_code", "errormessage", "error_message");
 
@@ -50,6 +50,15 @@ public enum DumpFormat {
           "title",
           "reason",
           "success",
+          "ok",
+          "cause",
+          "index",
+          "path",
+          "timestamp",
+          "errortype",
+          "error_description",
+          "request_id",
+          "requestid",
           "documentation_url");
 
   /** The fields of responses that wrap their data: ours, and those of Kubernetes and Vault. */
@@ -117,8 +126,12 @@ public enum DumpFormat {
           "this is a response of etcd's v2 API; convert it with jq -c '.node | .. | objects | select(has(\"value\")) | {key, value}'");
     }
     boolean hasMessage = fields.contains("message") || fields.contains("detail");
-    if (!Collections.disjoint(fields, ERROR_FIELDS)
-        || (hasMessage && STATUS_FIELDS.containsAll(fields))) {
+    long unusual =
+        fields.stream()
+            .filter(field -> !ERROR_FIELDS.contains(field) && !STATUS_FIELDS.contains(field))
+            .count();
+    if ((!Collections.disjoint(fields, ERROR_FIELDS) && 2 * unusual <= fields.size())
+        || (hasMessage && unusual == 0)) {
       throw CommandException.badUsage(
           "this looks like an error response, not like keys and values; check the command that wrote it");
     }

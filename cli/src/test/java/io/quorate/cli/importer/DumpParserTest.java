@@ -69,6 +69,7 @@ final class DumpParserTest {
           {'key':'a','value':'1'}~{'key':'a','value':'2'} | a=2
           [{'key':'a','value':'1','revision':'1.2','epoch':1,'version':2}] | a=1
           [{'key':'a','value':'true'},{'key':'b','value_base64':'Mg=='}] | a=true b=2
+          {'error':'Oops','no':'No','yes':'Yes'} | error=Oops no=No yes=Yes
           {'message':'hi','tls':{'key':'k'}} | message=hi tls={'key':'k'}
           {'header':{'cluster_id':14841639068965178418}} | ``
           {'count':2,'kvs':[{'key':'YQ==','value':'MQ=='},{'key':'Yg=='}]} | a=1 b=
