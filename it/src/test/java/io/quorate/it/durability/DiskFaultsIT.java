@@ -3,7 +3,10 @@ package io.quorate.it.durability;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.command.CommandRunner;
+import io.quorate.command.Terminal;
 import io.quorate.it.Nodes;
+import io.quorate.it.support.client.Access;
 import io.quorate.it.support.client.NodeClient;
 import io.quorate.it.support.client.WriteResult;
 import io.quorate.it.support.cluster.Cluster;
@@ -19,6 +22,10 @@ import io.quorate.it.support.workload.ReadLoad;
 import io.quorate.it.support.workload.RecordingWriter;
 import io.quorate.it.support.workload.WriteLoad;
 import io.quorate.loadgen.history.History;
+import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -45,6 +52,17 @@ final class DiskFaultsIT {
         .everywhere("SEGMENT_BYTES", "4194304");
   }
 
+  /** The output of {@code status --check}, which must fail. */
+  private static String failedCheck(ProcessNode node) {
+    var out = new ByteArrayOutputStream();
+    var err = new PrintStream(out, true, StandardCharsets.UTF_8);
+    var terminal =
+        new Terminal(InputStream.nullInputStream(), out, err, Access.commandEnvironment());
+    assertThat(CommandRunner.run("help", terminal, "status", "--check", "--url", node.url()))
+        .isOne();
+    return out.toString(StandardCharsets.UTF_8);
+  }
+
   @Test
   void leaderWithAFullDiskRefusesWritesButServesReadsUntilSpaceIsFreed() {
     try (SmallDisk disk = smallDiskOf("leader")) {
@@ -62,7 +80,7 @@ final class DiskFaultsIT {
       assertThat(leader.readiness().text()).contains("503", "is full");
       assertThat(leader.request("/metrics").text())
           .contains("quorate_problem{kind=\"disk_full\"} 1");
-      assertThat(leader.status().path("health").toString()).contains("disk_full");
+      assertThat(failedCheck(cluster.leader())).contains("disk_full on ");
       assertThat(leader.value("key", "consistency=confirmed")).contains("before");
       JsonNode status = leader.status();
       assertThat(status.path("confirmed_version")).isEqualTo(status.path("last_version"));
