@@ -99,6 +99,21 @@ final class OperatorTest {
   }
 
   @Test
+  void backupCountsTheReceiptOfACommandAsAnEntry() throws Exception {
+    start(0, "ROLE=leader");
+    awaitHealthy();
+    assertThat(send(0, "PUT", "/v1/kv/k", "without a receipt").statusCode()).isEqualTo(200);
+    assertThat(verifyBackup("first")).contains(" 1 entries");
+    assertThat(run("", "put", "k", "with a receipt").status()).isZero();
+    assertThat(verifyBackup("second")).contains(" 2 entries");
+  }
+
+  private String verifyBackup(String name) {
+    assertThat(run("", "backup", files.resolve(name).toString()).err()).isEmpty();
+    return run("", "verify", files.resolve(name).toString()).out();
+  }
+
+  @Test
   void securedDataIsOpenedOnlyAsItsPolicyAllows() throws Exception {
     Path clients = files.resolve("clients");
     assertThat(run("", "token", "a", "admin", "--file", clients.toString()).status()).isZero();
@@ -180,10 +195,10 @@ final class OperatorTest {
     assertThat(send(0, "GET", "/v1/snapshot", "").headers().firstValue("Snapshot-May-Be-Behind"))
         .isPresent();
     // The commands find the new leader through the old one.
-    eventually(() -> assertThat(run("", "put", "new", "value").status()).isZero());
+    eventually(() -> assertThat(run("", "put", "new", "written later").status()).isZero());
     Path newer = files.resolve("newer");
     assertThat(run("", "backup", newer.toString()).err()).isEmpty();
-    assertThat(new String(Files.readAllBytes(newer), UTF_8)).contains("value");
+    assertThat(new String(Files.readAllBytes(newer), UTF_8)).contains("written later");
 
     List.of(1, 2).forEach(other -> nodes.get(other).kill());
     for (Kind kind :

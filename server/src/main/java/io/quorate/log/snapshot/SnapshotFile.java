@@ -103,7 +103,7 @@ public final class SnapshotFile {
   /**
    * A summary of a snapshot that was read.
    *
-   * @param entries number of entries, tombstones included
+   * @param entries number of entries, tombstones and receipts included
    * @param bytes size of the file
    * @param through position after the last record that an entry may come from
    */
