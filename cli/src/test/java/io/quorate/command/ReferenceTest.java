@@ -1,5 +1,6 @@
 package io.quorate.command;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
@@ -80,7 +81,10 @@ final class ReferenceTest {
     if (System.getProperty("quorate.reference", "").equals("rewrite")) {
       Files.writeString(page, expected);
     }
-    assertThat(page).as("-Dquorate.reference=rewrite updates %s", page).hasContent(expected);
+    assertThat(page)
+        .as("-Dquorate.reference=rewrite updates %s", page)
+        .usingCharset(UTF_8)
+        .hasContent(expected);
   }
 
   private static String variables() {
@@ -134,7 +138,9 @@ final class ReferenceTest {
     return "\n### "
         + spec.name()
         + "\n\n"
-        + markdown(String.join(" ", spec.usageMessage().description()))
+        + Stream.of(spec.usageMessage().description())
+            .map(ReferenceTest::markdown)
+            .collect(joining("\n\n"))
         + "\n"
         + (own.isEmpty() ? "" : table(own))
         + (shared.isEmpty() ? "" : "\nCommon flags: " + shared + ".\n");
@@ -156,11 +162,12 @@ final class ReferenceTest {
         .collect(joining("", "\n| Argument | Meaning |\n|---|---|\n", ""));
   }
 
-  /** Escapes plain text, and marks flags and variables as code. */
+  /** Escapes a text of the help, and marks flags and variables as code. */
   private static String markdown(String text) {
     return text.strip()
+        .replace("%%", "%")
         .replaceAll("\\s+", " ")
         .replaceAll("[*<|]", "\\\\$0")
-        .replaceAll("(?<![\\w-])--[a-z][a-z0-9-]*|\\b[A-Z]+(?:_[A-Z]+)+\\b", "`$0`");
+        .replaceAll("(?<![\\w-])--[a-z][a-z0-9-]*|(?<![\\w/])[A-Z]+(?:_[A-Z]+)+\\b", "`$0`");
   }
 }

@@ -105,10 +105,12 @@ final class ManualTest {
         if (Files.isRegularFile(entry)) {
           roots.add(entry);
         }
-        Stream.of("src", "tests", "pom.xml").map(entry::resolve).forEach(roots::add);
+        Stream.of("src", "tests", "pom.xml", "README.md").map(entry::resolve).forEach(roots::add);
       }
     }
-    Stream.of(".ci", "docker", "kubernetes", "docs/examples").map(ROOT::resolve).forEach(roots::add);
+    Stream.of(".ci", "docker", "kubernetes", "docs/examples")
+        .map(ROOT::resolve)
+        .forEach(roots::add);
     List<Path> sources = new ArrayList<>();
     for (Path root : roots.stream().filter(Files::exists).toList()) {
       try (Stream<Path> files = Files.walk(root)) {

@@ -54,7 +54,7 @@ import picocli.CommandLine.Mixin;
           + " If the nodes are in several zones, each quorum is also measured with zones=2.",
       "Exit status: 0 if every pass was completed, every write was confirmed and every"
           + " follower converged, 1 if not,"
-          + " 2 for bad input. With --target: 0 if all verdicts are yes, 1 if one is no, 5 if evidence is lacking, 2 if the file or its trial fails.",
+          + " 2 for bad input. With --target: 0 if all verdicts pass, 1 if one fails, 5 if evidence is lacking, 2 if the file or its trial fails.",
       ""
     })
 final class SweepCommand extends LoadCommand {

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides which items of a {@linkplain WriteRequest#isList list} are applied. An item that could be
  * refused for a reason of its own is skipped instead, so that it never affects other keys. A skip
- * reports nothing about the key, and so needs no evidence. See docs/internals/transactions.md#lists-of-writes.
+ * reports nothing about the key, and so needs no evidence. See
+ * docs/internals/transactions.md#lists-of-writes.
  */
 public final class WriteLists {
 

@@ -12,9 +12,10 @@ import io.quorate.core.state.NodeState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The only way from a client's request to the leader; see docs/internals/writes.md#waiting-for-a-condition. A request waits
- * here for a leader, for space in the log, or in the lines of its keys. Owned by {@code Node}, so
- * the queue outlasts a change of epoch on the same node.
+ * The only way from a client's request to the leader; see
+ * docs/internals/writes.md#waiting-for-a-condition. A request waits here for a leader, for space in
+ * the log, or in the lines of its keys. Owned by {@code Node}, so the queue outlasts a change of
+ * epoch on the same node.
  */
 public final class WriteQueue {
 

@@ -16,9 +16,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The writes of one leadership; docs/internals/writes.md has the diagram. The {@link Proposer} checks
- * a request, {@link AppendedWrites} assigns its versions, the {@link Replicator} sends it, the
- * {@link Confirmer} makes it visible, and its response waits in {@link PendingResponses}.
+ * The writes of one leadership; docs/internals/writes.md has the diagram. The {@link Proposer}
+ * checks a request, {@link AppendedWrites} assigns its versions, the {@link Replicator} sends it,
+ * the {@link Confirmer} makes it visible, and its response waits in {@link PendingResponses}.
  *
  * <p>Requests and expiry may be passed only while the leader serves.
  */

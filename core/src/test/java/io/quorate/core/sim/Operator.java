@@ -20,9 +20,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A simulated operator who follows docs/operate/repair.md and knows only what the nodes report. If a leader
- * without a disk restarts empty, the operator restarts each follower that the leader names. With
- * disks, the operator promotes a node when there has been no leader for a while.
+ * A simulated operator who follows docs/operate/repair.md and knows only what the nodes report. If
+ * a leader without a disk restarts empty, the operator restarts each follower that the leader
+ * names. With disks, the operator promotes a node when there has been no leader for a while.
  */
 final class Operator {
 

@@ -157,7 +157,7 @@ record Plan(
     return nodes() + spares;
   }
 
-  /** The election quorum, as docs/internals/leadership.md defines it. */
+  /** The election quorum, as docs/operate/repair.md defines it. */
   int votesNeeded(int voters, QuorumPolicy policy) {
     return Math.max(voters - policy.minimumOr(initialMinimum), voters / 2 + 1);
   }

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
- * Does the exercises of docs/learn/lab.md in a default playground. Each step quotes its instruction, and
- * commands are taken from the page, so the sheet cannot change without this test.
+ * Does the exercises of docs/learn/lab.md in a default playground. Each step quotes its
+ * instruction, and commands are taken from the page, so the sheet cannot change without this test.
  */
 @ResourceLock(PlaygroundPage.PORTS)
 final class LabIT {

@@ -23,7 +23,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Runs the blocks of docs/build/recipes.md, and compares their output with the text blocks after them.
+ * Runs the blocks of docs/build/recipes.md, and compares their output with the text blocks after
+ * them.
  */
 final class RecipesIT {
   @RegisterExtension private final Nodes nodes = new Nodes();

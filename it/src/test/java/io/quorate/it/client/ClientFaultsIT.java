@@ -35,9 +35,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * The rules of docs/build/client-rules.md, for every client at once. Each holds a lock and increments a
- * counter across the faults. Meanwhile all write and read the same keys, and proxies replace some
- * of those requests with a page, and lose some of the responses.
+ * The rules of docs/build/client-rules.md, for every client at once. Each holds a lock and
+ * increments a counter across the faults. Meanwhile all write and read the same keys, and proxies
+ * replace some of those requests with a page, and lose some of the responses.
  */
 final class ClientFaultsIT {
   private static final List<String> LANGUAGES = List.of("java", "python");

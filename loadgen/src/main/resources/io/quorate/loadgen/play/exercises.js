@@ -12,7 +12,7 @@ function fileOf(link) {
 function inline(text) {
   return text.split(/(`[^`]+`|\*\*[^*]+\*\*|\*[^*]+\*|\[[^\]]+\]\([^)]+\))/).map((part, index) => {
     if (index % 2 === 0) return part;
-    if (part.startsWith('[')) return part.replace(/\[(.+)\]\((.+)\)/, (_, label, link) => `${label} (${fileOf(link)})`);
+    if (part.startsWith('[')) return part.replace(/\[([^\]]+)\]\((.+)\)/, (_, label, link) => `${label} (${fileOf(link)})`);
     if (part.startsWith('**')) return element('strong', {}, part.slice(2, -2));
     return element(part.startsWith('`') ? 'code' : 'em', {}, part.slice(1, -1));
   });

@@ -6,7 +6,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parameters of a write that waits for its condition; see docs/reference/conditions.md#wait-for-a-condition.
+ * The parameters of a write that waits for its condition; see
+ * docs/reference/conditions.md#wait-for-a-condition.
  *
  * @param waitNanos how long the client waits in all
  * @param pollNanos how long this request waits; at most {@code waitNanos}

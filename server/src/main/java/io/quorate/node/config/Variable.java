@@ -75,10 +75,7 @@ public enum Variable {
       "5000",
       "1 to 3600000",
       "how long a write waits for its quorum if it does not specify timeout"),
-  LINK_TIMEOUT_MS(
-      "2000",
-      "50 to 600000",
-      "silence after which a follower is considered lost"),
+  LINK_TIMEOUT_MS("2000", "50 to 600000", "silence after which a follower is considered lost"),
   LEASE_MS(
       "LINK_TIMEOUT_MS",
       "50 to 600000",
@@ -106,7 +103,9 @@ public enum Variable {
       "when the log is fsynced; always: before a write is acknowledged"),
   SEGMENT_BYTES("67108864", "2 x (1048576 + MAX_VALUE_BYTES) to 1073741824", "size of a log file"),
   SNAPSHOT_BYTES(
-      "268435456", "4096 to 1099511627776", "log size after which a snapshot replaces the log; at least the size of the last snapshot"),
+      "268435456",
+      "4096 to 1099511627776",
+      "log size after which a snapshot replaces the log; at least the size of the last snapshot"),
   MAX_STORE_BYTES(
       "half of the heap, less if MAX_VALUE_BYTES is large",
       "1024 to 1099511627776",
@@ -210,12 +209,17 @@ public enum Variable {
       "threads that serve connections; auto is one for every two processors, and at most 8; set 1"
           + " if several nodes share a machine"),
   TRANSPORT("auto", "auto, epoll, io_uring or nio", "Netty transport; auto prefers epoll to nio"),
-  STOP_TIMEOUT_MS("5000", "0 to 600000", "how long a stopping node waits for a switchover, and then for requests in progress"),
+  STOP_TIMEOUT_MS(
+      "5000",
+      "0 to 600000",
+      "how long a stopping node waits for a switchover, and then for requests in progress"),
   LOG_FORMAT("text", "text or json", "format of the log on standard error"),
   EXIT_ON_STDIN_CLOSE(
       "false", "true or false", "stop when standard input closes, for programs that start nodes"),
   TEST_DOOR(
-      "false", "true or false", "enables /v1/test, which corrupts stored values and cuts links; for tests only");
+      "false",
+      "true or false",
+      "enables /v1/test, which corrupts stored values and cuts links; for tests only");
 
   public final String defaultValue;
   public final String accepts;
