@@ -1,21 +1,16 @@
 package io.quorate.http.forward;
 
-import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.handler.codec.http.HttpClientCodec;
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.flush.FlushConsolidationHandler;
-import io.netty.handler.ssl.NotSslRecordException;
-import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.FutureListener;
 import io.netty.util.concurrent.Promise;
 import io.quorate.access.Credentials;
-import io.quorate.access.TlsFailure;
 import io.quorate.replication.api.HttpUrl;
-import io.quorate.replication.link.Connector;
+import io.quorate.replication.link.PeerConnector;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -107,11 +102,6 @@ public final class LeaderConnections {
         loop, url, lane, !plain && (url.startsWith("https:") || credentials.triesToEncrypt()));
   }
 
-  private boolean mustEncrypt(String url) {
-    return credentials.alwaysEncrypts()
-        || HttpUrl.parse(url).map(peer -> peer.requiresTls(clusterUrls)).orElse(true);
-  }
-
   private void acquire(
       PoolKey key, BiConsumer<@Nullable LeaderConnectionHandler, @Nullable Throwable> callback) {
     Promise<Channel> acquired = key.loop().newPromise();
@@ -119,7 +109,10 @@ public final class LeaderConnections {
         (FutureListener<Channel>)
             opened -> {
               if (opened.isSuccess()) {
-                awaitTls(key, opened.getNow(), callback);
+                callback.accept(handlerOf(opened.getNow()), null);
+              } else if (connector(key).permitsPlaintextAfter(opened.cause())) {
+                plainUntilNanos.put(key.url(), System.nanoTime() + PLAINTEXT_NANOS);
+                acquire(new PoolKey(key.loop(), key.url(), key.lane(), false), callback);
               } else {
                 callback.accept(null, opened.cause());
               }
@@ -129,33 +122,6 @@ public final class LeaderConnections {
     } else {
       key.loop().execute(() -> pool(key).acquire(acquired));
     }
-  }
-
-  /** Passes the connection to the callback after its TLS handshake, if it has one. */
-  private void awaitTls(
-      PoolKey key,
-      Channel opened,
-      BiConsumer<@Nullable LeaderConnectionHandler, @Nullable Throwable> callback) {
-    SslHandler tls = opened.pipeline().get(SslHandler.class);
-    if (tls == null) {
-      callback.accept(handlerOf(opened), null);
-      return;
-    }
-    tls.handshakeFuture()
-        .addListener(
-            handshake -> {
-              if (handshake.isSuccess()) {
-                callback.accept(handlerOf(opened), null);
-              } else {
-                handlerOf(opened).returnToPool();
-                if (handshake.cause() instanceof NotSslRecordException && !mustEncrypt(key.url())) {
-                  plainUntilNanos.put(key.url(), System.nanoTime() + PLAINTEXT_NANOS);
-                  acquire(new PoolKey(key.loop(), key.url(), key.lane(), false), callback);
-                } else {
-                  callback.accept(null, TlsFailure.of(handshake.cause()));
-                }
-              }
-            });
   }
 
   /** Returns the Authorization value for this node's own requests; empty if there is none. */
@@ -178,35 +144,28 @@ public final class LeaderConnections {
         absent -> new ConnectionPool(capacity, () -> connect(key), LeaderConnections::isUsable));
   }
 
+  private static HttpUrl urlOf(PoolKey key) {
+    return HttpUrl.parse(key.url())
+        .orElseThrow(() -> new IllegalStateException("not a node URL: " + key.url()));
+  }
+
+  private PeerConnector connector(PoolKey key) {
+    return new PeerConnector(
+        key.loop(), channelType, urlOf(key), clusterUrls, credentials, timeoutNanos);
+  }
+
   private Future<Channel> connect(PoolKey key) {
-    HttpUrl url =
-        HttpUrl.parse(key.url())
-            .orElseThrow(() -> new IllegalStateException("not a node URL: " + key.url()));
-    Bootstrap bootstrap =
-        new Bootstrap()
-            .group(key.loop())
-            .channel(channelType)
-            .option(ChannelOption.TCP_NODELAY, true)
-            .option(
-                ChannelOption.CONNECT_TIMEOUT_MILLIS,
-                (int) TimeUnit.NANOSECONDS.toMillis(timeoutNanos));
-    Future<Channel> opening =
-        Connector.connect(bootstrap, url.host(), url.effectivePort(), timeoutNanos);
+    Future<Channel> opening = connector(key).open(key.encrypted());
     return opening.addListener(
         done -> {
           if (opening.isSuccess()) {
-            addHandlers(opening.getNow(), key, url);
+            addHandlers(opening.getNow(), key);
           }
         });
   }
 
-  private void addHandlers(Channel channel, PoolKey key, HttpUrl url) {
-    if (key.encrypted()) {
-      channel
-          .pipeline()
-          .addLast(
-              credentials.client(channel.alloc(), url.host(), url.effectivePort(), timeoutNanos));
-    }
+  private void addHandlers(Channel channel, PoolKey key) {
+    String host = urlOf(key).hostHeader();
     ConnectionPool pool = pool(key);
     channel
         .pipeline()
@@ -216,6 +175,6 @@ public final class LeaderConnections {
         .addLast(
             new HttpClientCodec(
                 new HttpDecoderConfig().setMaxChunkSize(MAX_CHUNK_BYTES), false, true))
-        .addLast(new LeaderConnectionHandler(url.hostHeader(), pool::release, pool::hasWaiters));
+        .addLast(new LeaderConnectionHandler(host, pool::release, pool::hasWaiters));
   }
 }

@@ -21,7 +21,7 @@ import java.util.function.Function;
  * the next address is tried as soon as an attempt fails or is slow, and the first connection wins.
  * Owned by the bootstrap's event loop.
  */
-public final class Connector {
+final class Connector {
   private static final long ATTEMPT_DELAY_MILLIS = 250;
 
   private static final int MAX_DEMOTED = 1024;
@@ -52,8 +52,7 @@ public final class Connector {
    * @param bootstrap has one event loop, and the connect timeout of each address
    * @param timeoutNanos the timeout of the lookup
    */
-  public static Future<Channel> connect(
-      Bootstrap bootstrap, String host, int port, long timeoutNanos) {
+  static Future<Channel> connect(Bootstrap bootstrap, String host, int port, long timeoutNanos) {
     EventLoop loop = bootstrap.config().group().next();
     Promise<Channel> result = loop.newPromise();
     Bootstrap bare = bootstrap.clone().handler(new NoHandlers());

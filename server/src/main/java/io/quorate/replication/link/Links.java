@@ -192,13 +192,7 @@ public final class Links implements Outbox {
     ClusterHeaders cluster = new ClusterHeaders(core(), url.toString());
     return new LinkPool(
         loop,
-        new LinkConnector(
-                loop,
-                channelType,
-                url,
-                url.requiresTls(identity.clusterUrls()),
-                credentials,
-                timeoutNanos)
+        new PeerConnector(loop, channelType, url, identity.clusterUrls(), credentials, timeoutNanos)
             ::connect,
         new RequestHeads(
             url.hostHeader(), credentials::authorization, cluster::full, cluster::brief));

@@ -9,36 +9,43 @@ import io.netty.channel.EventLoop;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.Future;
+import io.netty.util.concurrent.Promise;
 import io.quorate.access.Credentials;
 import io.quorate.access.TlsFailure;
 import io.quorate.replication.api.HttpUrl;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Opens connections to one follower, whose name is resolved each time. Where neither its URL nor
- * this node requires TLS, a node that does not support TLS yet is reached by plain HTTP. Owned by
- * the leader's loop.
+ * Opens connections to one other node, for links and for forwarding. The node's name is resolved
+ * each time. Where neither its URL nor this node requires TLS, a node that does not support TLS yet
+ * may be reached by plain HTTP. Results complete on the given loop, after any TLS handshake.
  */
-final class LinkConnector {
+public final class PeerConnector {
 
+  private final EventLoop loop;
   private final Bootstrap bootstrap;
   private final HttpUrl url;
   private final boolean requiresTls;
   private final Credentials credentials;
   private final long timeoutNanos;
 
-  LinkConnector(
+  /**
+   * @param clusterUrls as configured; see {@link HttpUrl#requiresTls}
+   * @param timeoutNanos the timeout of the lookup, of each address and of the handshake
+   */
+  public PeerConnector(
       EventLoop loop,
       Class<? extends Channel> channelType,
       HttpUrl url,
-      boolean requiresTls,
+      List<HttpUrl> clusterUrls,
       Credentials credentials,
       long timeoutNanos) {
-
+    this.loop = loop;
     this.url = url;
-    this.requiresTls = requiresTls;
+    this.requiresTls = url.requiresTls(clusterUrls);
     this.credentials = credentials;
     this.timeoutNanos = timeoutNanos;
     this.bootstrap =
@@ -51,35 +58,61 @@ final class LinkConnector {
                 (int) TimeUnit.NANOSECONDS.toMillis(timeoutNanos));
   }
 
-  /** Completes on the loop, after any TLS handshake. */
-  CompletionStage<Channel> connect() {
+  /** Connects with TLS if this node or the URL prefers it, and falls back to plain HTTP. */
+  public CompletionStage<Channel> connect() {
     CompletableFuture<Channel> result = new CompletableFuture<>();
     connect(url.isEncrypted() || credentials.triesToEncrypt(), result);
     return result;
   }
 
   private void connect(boolean encrypted, CompletableFuture<Channel> result) {
-    Future<Channel> connected =
-        Connector.connect(bootstrap, url.host(), url.effectivePort(), timeoutNanos);
-    connected.addListener(
+    Future<Channel> opening = open(encrypted);
+    opening.addListener(
         done -> {
-          if (!connected.isSuccess()) {
-            result.completeExceptionally(connected.cause());
-          } else if (encrypted) {
-            startTls(connected.getNow(), result);
+          if (opening.isSuccess()) {
+            result.complete(opening.getNow());
+          } else if (permitsPlaintextAfter(opening.cause())) {
+            connect(false, result);
           } else {
-            result.complete(connected.getNow());
+            result.completeExceptionally(opening.cause());
           }
         });
   }
 
-  private void startTls(Channel channel, CompletableFuture<Channel> result) {
+  /** Makes one attempt, for a caller that remembers which nodes lack TLS. */
+  public Future<Channel> open(boolean encrypted) {
+    Future<Channel> connected =
+        Connector.connect(bootstrap, url.host(), url.effectivePort(), timeoutNanos);
+    if (!encrypted) {
+      return connected;
+    }
+    Promise<Channel> result = loop.newPromise();
+    connected.addListener(
+        done -> {
+          if (connected.isSuccess()) {
+            startTls(connected.getNow(), result);
+          } else {
+            result.setFailure(connected.cause());
+          }
+        });
+    return result;
+  }
+
+  /** Whether {@link #open} failed because the node has no TLS, and plain HTTP is allowed. */
+  public boolean permitsPlaintextAfter(Throwable failure) {
+    return failure instanceof TlsFailure
+        && failure.getCause() instanceof NotSslRecordException
+        && !requiresTls
+        && !credentials.alwaysEncrypts();
+  }
+
+  private void startTls(Channel channel, Promise<Channel> result) {
     SslHandler tls;
     try {
       tls = credentials.client(channel.alloc(), url.host(), url.effectivePort(), timeoutNanos);
     } catch (RuntimeException noEngine) {
       channel.close();
-      result.completeExceptionally(noEngine);
+      result.setFailure(noEngine);
       return;
     }
     channel.pipeline().addLast(tls, new HandshakeFailureHandler());
@@ -88,13 +121,9 @@ final class LinkConnector {
             handshake -> {
               if (handshake.isSuccess()) {
                 channel.pipeline().remove(HandshakeFailureHandler.class);
-                result.complete(channel);
-              } else if (handshake.cause() instanceof NotSslRecordException
-                  && !requiresTls
-                  && !credentials.alwaysEncrypts()) {
-                connect(false, result);
+                result.setSuccess(channel);
               } else {
-                result.completeExceptionally(TlsFailure.of(handshake.cause()));
+                result.setFailure(TlsFailure.of(handshake.cause()));
               }
             });
   }
