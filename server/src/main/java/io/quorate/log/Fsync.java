@@ -1,8 +1,5 @@
 package io.quorate.log;
 
-import io.quorate.command.Durations;
-import java.util.Optional;
-
 /**
  * The fsync policy, which defines when a record counts as persisted.
  *
@@ -27,32 +24,12 @@ public record Fsync(Kind kind, long intervalNanos) {
   public static final Fsync ALWAYS = new Fsync(Kind.ALWAYS, 0);
   public static final Fsync NEVER = new Fsync(Kind.NEVER, 0);
 
-  private static final String INTERVAL_PREFIX = "interval:";
-  private static final long MAX_INTERVAL_MILLIS = 60_000;
+  /** What precedes the time in the text of an interval policy. */
+  public static final String INTERVAL_PREFIX = "interval:";
 
   /** A policy that fsyncs at least once per interval. */
   public static Fsync interval(long nanos) {
     return new Fsync(Kind.INTERVAL, nanos);
-  }
-
-  /**
-   * Parses {@code always}, {@code never} or {@code interval:50ms} (1 ms to a minute); empty for any
-   * other text.
-   */
-  public static Optional<Fsync> parse(String text) {
-    if (text.equals("always")) {
-      return Optional.of(ALWAYS);
-    }
-    if (text.equals("never")) {
-      return Optional.of(NEVER);
-    }
-    long millis =
-        text.startsWith(INTERVAL_PREFIX)
-            ? Durations.millis(text.substring(INTERVAL_PREFIX.length()))
-            : -1;
-    return millis < 1 || millis > MAX_INTERVAL_MILLIS
-        ? Optional.empty()
-        : Optional.of(interval(millis * 1_000_000));
   }
 
   /** One sentence for operators: which acknowledged writes this node may lose, and when. */
@@ -73,7 +50,7 @@ public record Fsync(Kind kind, long intervalNanos) {
     };
   }
 
-  /** The text that {@link #parse} reads. */
+  /** The policy as the variable FSYNC spells it. */
   @Override
   public String toString() {
     return switch (kind) {

@@ -1,8 +1,10 @@
 package io.quorate.node.config;
 
+import io.quorate.command.Durations;
 import io.quorate.log.Fsync;
 import io.quorate.log.LogSettings;
 import io.quorate.replication.link.BatchLane;
+import java.util.Optional;
 
 /** Parses the variables for the log. */
 public final class DiskVariables {
@@ -12,15 +14,36 @@ public final class DiskVariables {
   private static final int MAX_SEGMENT_BYTES = 1 << 30;
   private static final int MIN_SNAPSHOT_BYTES = 4096;
   private static final long MAX_SNAPSHOT_BYTES = 1L << 40;
+  private static final long MAX_FSYNC_INTERVAL_MILLIS = 60_000;
 
   private DiskVariables() {}
 
   static LogSettings log(Environment environment) throws InvalidVariableException {
     String fsync = environment.text(Variable.FSYNC);
     return new LogSettings(
-        Fsync.parse(fsync).orElseThrow(() -> new InvalidVariableException(Variable.FSYNC, fsync)),
+        parseFsync(fsync).orElseThrow(() -> new InvalidVariableException(Variable.FSYNC, fsync)),
         segmentBytes(environment),
         environment.number(Variable.SNAPSHOT_BYTES, MIN_SNAPSHOT_BYTES, MAX_SNAPSHOT_BYTES));
+  }
+
+  /**
+   * Parses {@code always}, {@code never} or {@code interval:50ms} (1 ms to a minute); empty for any
+   * other text.
+   */
+  static Optional<Fsync> parseFsync(String text) {
+    if (text.equals("always")) {
+      return Optional.of(Fsync.ALWAYS);
+    }
+    if (text.equals("never")) {
+      return Optional.of(Fsync.NEVER);
+    }
+    long millis =
+        text.startsWith(Fsync.INTERVAL_PREFIX)
+            ? Durations.millis(text.substring(Fsync.INTERVAL_PREFIX.length()))
+            : -1;
+    return millis < 1 || millis > MAX_FSYNC_INTERVAL_MILLIS
+        ? Optional.empty()
+        : Optional.of(Fsync.interval(millis * 1_000_000));
   }
 
   /** The configured maximum size of a value; a small heap may lower the effective limit. */

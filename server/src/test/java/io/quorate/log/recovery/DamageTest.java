@@ -155,18 +155,19 @@ final class DamageTest {
 
   @ParameterizedTest
   @CsvSource({
-    "always, stop",
-    "always, idle",
-    "never, stop",
-    "never, idle",
-    "interval:60s, stop",
-    "interval:60s, idle"
+    "ALWAYS, 0, stop",
+    "ALWAYS, 0, idle",
+    "NEVER, 0, stop",
+    "NEVER, 0, idle",
+    "INTERVAL, 60, stop",
+    "INTERVAL, 60, idle"
   })
-  void damagedLastWriteIsReportedAfterAStopOrAnIdleSecondEvenOnAFullDisk(String fsync, String end)
-      throws Exception {
+  void damagedLastWriteIsReportedAfterAStopOrAnIdleSecondEvenOnAFullDisk(
+      Fsync.Kind kind, long intervalSeconds, String end) throws Exception {
+    var fsync = new Fsync(kind, intervalSeconds * 1_000_000_000);
     MemoryStorage storage = new MemoryStorage(1);
     AtomicLong nanos = new AtomicLong();
-    var settings = new LogSettings(Fsync.parse(fsync).orElseThrow(), 1536, 100_000);
+    var settings = new LogSettings(fsync, 1536, 100_000);
     var process = new LogProcess(DataDirectory.open(storage, 1, 99), settings, nanos::get);
     process.replay();
     storage.setCapacityBytes(0);
