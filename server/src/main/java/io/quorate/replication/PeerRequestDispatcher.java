@@ -13,8 +13,6 @@ import io.quorate.core.message.SnapshotChunk;
 import io.quorate.replication.api.Failover;
 import io.quorate.replication.api.Fatal;
 import io.quorate.replication.api.Identity;
-import io.quorate.replication.api.NodeServices;
-import io.quorate.replication.api.NodeServices.ReplicationResponse;
 import io.quorate.replication.convergence.DigestFormat;
 import io.quorate.replication.convergence.Digests;
 import io.quorate.replication.format.ArrivalsFormat;
@@ -23,6 +21,7 @@ import io.quorate.replication.format.Formats;
 import io.quorate.replication.format.LeaderInfo;
 import io.quorate.replication.format.ReplicationFormat;
 import io.quorate.replication.format.ReplicationFormat.HeartbeatMessage;
+import io.quorate.replication.format.ReplicationResponse;
 import io.quorate.replication.format.ReplyFormat;
 import io.quorate.replication.format.ReplyFormat.SentReply;
 import java.nio.charset.StandardCharsets;
@@ -218,7 +217,8 @@ final class PeerRequestDispatcher {
     problems.report("rejected a peer's request, because this node " + conflict, now);
     return CompletableFuture.completedStage(
         new ReplicationResponse(
-            NodeServices.MISDIRECTED, Unpooled.copiedBuffer(conflict, StandardCharsets.UTF_8)));
+            ReplicationResponse.MISDIRECTED,
+            Unpooled.copiedBuffer(conflict, StandardCharsets.UTF_8)));
   }
 
   private CompletionStage<ReplicationResponse> arrivals() {

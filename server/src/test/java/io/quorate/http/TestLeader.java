@@ -42,6 +42,8 @@ import io.quorate.replication.api.NodeStatus;
 import io.quorate.replication.api.Role;
 import io.quorate.replication.api.Settings;
 import io.quorate.replication.api.WriteReport;
+import io.quorate.replication.link.DelayError;
+import io.quorate.replication.link.RoundTrip;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -558,8 +560,8 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
                   null,
                   null,
                   "is out of reach",
-                  new NodeStatus.DelayError(2, 10.5, 20.0, 30.0),
-                  new NodeStatus.RoundTrip(3, 40.5, 50.0, 60.0, 70.0),
+                  new DelayError(2, 10.5, 20.0, 30.0),
+                  new RoundTrip(3, 40.5, 50.0, 60.0, 70.0),
                   30_500,
                   4321,
                   7,

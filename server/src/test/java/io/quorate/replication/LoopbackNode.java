@@ -33,6 +33,7 @@ import io.quorate.replication.api.NodeServices;
 import io.quorate.replication.api.NodeStatus;
 import io.quorate.replication.api.Replica;
 import io.quorate.replication.api.Settings;
+import io.quorate.replication.format.ReplicationResponse;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -249,7 +250,7 @@ final class LoopbackNode {
     }
   }
 
-  private static FullHttpResponse response(NodeServices.ReplicationResponse result) {
+  private static FullHttpResponse response(ReplicationResponse result) {
     FullHttpResponse response =
         new DefaultFullHttpResponse(
             HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(result.status()), result.body());

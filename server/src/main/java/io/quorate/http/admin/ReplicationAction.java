@@ -11,8 +11,8 @@ import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.Response;
 import io.quorate.http.text.PercentEncoding;
 import io.quorate.replication.api.NodeServices;
-import io.quorate.replication.api.NodeServices.ReplicationResponse;
 import io.quorate.replication.api.Replica;
+import io.quorate.replication.format.ReplicationResponse;
 
 /** Dispatches peer requests to this node's replica. */
 public final class ReplicationAction implements Action {

@@ -17,7 +17,7 @@ import io.quorate.http.text.Parameters;
 import io.quorate.http.text.Query;
 import io.quorate.http.text.ValidationErrors;
 import io.quorate.http.text.WaitParameters;
-import io.quorate.replication.api.NodeServices;
+import io.quorate.replication.format.Formats;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -173,7 +173,7 @@ final class ForwardedRequest {
     timeoutNanos = waited ? Math.max(0, Math.min(timeoutNanos, remainingNanos())) : timeoutNanos;
     FullHttpRequest request = ForwardedHeaders.request(exchange, target(), host, body);
     if (body.length > SMALL_BODY_BYTES) {
-      request.headers().set(HttpHeaderNames.CONNECTION, NodeServices.PROGRESS);
+      request.headers().set(HttpHeaderNames.CONNECTION, Formats.PROGRESS);
     }
     return request;
   }

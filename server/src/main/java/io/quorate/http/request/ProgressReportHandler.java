@@ -7,13 +7,13 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpCounts;
-import io.quorate.replication.api.NodeServices;
+import io.quorate.replication.format.Formats;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Tells another node that its large request is still arriving, by a 100 Continue from time to time,
- * if the request has {@link NodeServices#PROGRESS}. A body that arrives quickly causes none.
+ * if the request has {@link Formats#PROGRESS}. A body that arrives quickly causes none.
  */
 public final class ProgressReportHandler extends ChannelInboundHandlerAdapter {
 
@@ -57,7 +57,7 @@ public final class ProgressReportHandler extends ChannelInboundHandlerAdapter {
     if (exchange.head().protocolVersion().isKeepAliveDefault()
         && exchange
             .headers()
-            .containsValue(HttpHeaderNames.CONNECTION, NodeServices.PROGRESS, true)) {
+            .containsValue(HttpHeaderNames.CONNECTION, Formats.PROGRESS, true)) {
 
       exchange.sendContinue();
     }

@@ -8,7 +8,7 @@ import io.quorate.core.identity.ClusterHeader;
 import io.quorate.core.response.VersionWaitOutcome;
 import io.quorate.core.store.Store;
 import io.quorate.replication.format.Formats;
-import io.quorate.replication.format.ReplicationFormat;
+import io.quorate.replication.format.ReplicationResponse;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -25,15 +25,6 @@ public interface NodeServices {
 
   /** The HTTP header in which a node names its cluster. */
   String CLUSTER = ClusterHeader.NAME;
-
-  /**
-   * The value of Connection with which a node requests a 100 Continue whenever more of its body has
-   * arrived. Proxies drop that header.
-   */
-  String PROGRESS = "quorate-progress";
-
-  /** Status of a refusal by {@code ClusterIdGuard}; the body is the reason, in UTF-8. */
-  int MISDIRECTED = 421;
 
   /**
    * Reads the store on the node's loop, so that no write interleaves. The function must be brief.
@@ -107,22 +98,6 @@ public interface NodeServices {
 
   /** Cuts or restores the link from this node to another one, for tests and demonstrations. */
   CompletionStage<Void> cut(HttpUrl to, boolean nowCut);
-
-  /**
-   * A response to another node.
-   *
-   * @param status HTTP status
-   * @param body in the format of {@link ReplicationFormat}; empty if the status is sufficient
-   * @param cluster value of the {@link #CLUSTER} header; null for none
-   * @param onDisconnect to run when the request's connection closes, instead of any earlier one;
-   *     null for none
-   */
-  record ReplicationResponse(
-      int status, ByteBuf body, @Nullable String cluster, @Nullable Runnable onDisconnect) {
-    public ReplicationResponse(int status, ByteBuf body) {
-      this(status, body, null, null);
-    }
-  }
 
   /** What {@link #alter} does. */
   enum Alteration {

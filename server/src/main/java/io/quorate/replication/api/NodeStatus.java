@@ -5,6 +5,8 @@ import io.quorate.core.view.FaultTolerance;
 import io.quorate.core.view.PreVoteStatus;
 import io.quorate.core.view.QuorumStatus;
 import io.quorate.replication.format.Formats;
+import io.quorate.replication.link.DelayError;
+import io.quorate.replication.link.RoundTrip;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -179,19 +181,4 @@ public record NodeStatus(
       long sentBytes,
       @Nullable Integer format,
       boolean learner) {}
-
-  /**
-   * From the moment a mutation was due to the moment its bytes were handed to the socket;
-   * microseconds.
-   */
-  public record DelayError(long count, double p50Micros, double p99Micros, double maxMicros) {}
-
-  /**
-   * From the moment a batch of appends was handed to the socket to its response, without the
-   * injected delay; microseconds, all 0 while the count is 0.
-   *
-   * @param count batches that got a response
-   */
-  public record RoundTrip(
-      long count, double p50Micros, double p90Micros, double p99Micros, double maxMicros) {}
 }

@@ -58,6 +58,12 @@ public record Formats(int oldest, int newest) {
   /** The HTTP header of a request that lists the sender's formats. */
   public static final String HEADER = "quorate-formats";
 
+  /**
+   * The value of Connection with which a node requests a 100 Continue whenever more of its body has
+   * arrived. Proxies drop that header.
+   */
+  public static final String PROGRESS = "quorate-progress";
+
   /** HTTP status of a response that lists the receiver's formats. */
   public static final int UNSUPPORTED_STATUS = 415;
 

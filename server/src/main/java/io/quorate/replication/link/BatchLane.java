@@ -9,7 +9,6 @@ import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.message.Outbox;
 import io.quorate.metrics.DurationCounts;
-import io.quorate.replication.api.NodeStatus;
 import io.quorate.replication.format.ReplicationFormat;
 import io.quorate.replication.link.DelayedMutations.Due;
 import java.util.ArrayDeque;
@@ -346,7 +345,7 @@ public final class BatchLane implements LanePriority.Lane {
   }
 
   /** The round-trip times of this lane's batches. */
-  NodeStatus.RoundTrip roundTrip() {
+  RoundTrip roundTrip() {
     return roundTrips.summary();
   }
 

@@ -21,7 +21,6 @@ import io.quorate.replication.api.ConnectionFailure;
 import io.quorate.replication.api.Failover;
 import io.quorate.replication.api.Fatal;
 import io.quorate.replication.api.HttpUrl;
-import io.quorate.replication.api.NodeStatus;
 import io.quorate.replication.format.Formats;
 import io.quorate.replication.format.ReplicationFormat;
 import io.quorate.replication.format.ReplicationFormat.HeartbeatMessage;
@@ -188,7 +187,7 @@ public final class FollowerLink {
   }
 
   /** Round trips of the batches sent on this link since the leadership began. */
-  public NodeStatus.RoundTrip roundTrip() {
+  public RoundTrip roundTrip() {
     return batches.roundTrip();
   }
 

@@ -1,6 +1,5 @@
 package io.quorate.replication.link;
 
-import io.quorate.replication.api.NodeStatus.DelayError;
 import io.quorate.replication.api.Settings;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;

@@ -10,8 +10,8 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpUtil;
 import io.quorate.core.identity.ClusterHeader;
 import io.quorate.replication.api.Fatal;
-import io.quorate.replication.api.NodeServices;
 import io.quorate.replication.format.ReplicationFormat;
+import io.quorate.replication.format.ReplicationResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -241,7 +241,7 @@ final class LinkConnectionHandler extends ChannelInboundHandlerAdapter {
       if (!received.keepAlive()) {
         pool.forget(this);
       }
-      if (received.status() == NodeServices.MISDIRECTED) {
+      if (received.status() == ReplicationResponse.MISDIRECTED) {
         current.failed(new ForeignNodeException(received.body().toString(StandardCharsets.UTF_8)));
       } else {
         current.onResponse(received);

@@ -3,7 +3,6 @@ package io.quorate.replication.link;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.quorate.core.identity.ClusterHeader;
-import io.quorate.replication.api.NodeServices;
 import io.quorate.replication.format.Formats;
 import io.quorate.replication.format.ReplicationFormat;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +24,7 @@ final class RequestHeads {
   private static final int MIN_REPORTED_BYTES = 64 << 10;
 
   private static final byte[] END_WITH_PROGRESS =
-      ("\r\nconnection: " + NodeServices.PROGRESS + "\r\n\r\n").getBytes(StandardCharsets.US_ASCII);
+      ("\r\nconnection: " + Formats.PROGRESS + "\r\n\r\n").getBytes(StandardCharsets.US_ASCII);
 
   private static final int MAX_DIGITS = 10;
 

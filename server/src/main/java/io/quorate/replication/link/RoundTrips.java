@@ -2,7 +2,6 @@ package io.quorate.replication.link;
 
 import io.quorate.metrics.DurationCounts;
 import io.quorate.metrics.Durations;
-import io.quorate.replication.api.NodeStatus.RoundTrip;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 

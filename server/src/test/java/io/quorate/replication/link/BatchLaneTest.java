@@ -10,7 +10,6 @@ import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.state.TestLimits;
-import io.quorate.replication.api.NodeStatus;
 import io.quorate.replication.api.Settings;
 import io.quorate.replication.format.Formats;
 import io.quorate.replication.format.ReplicationFormat;
@@ -99,7 +98,7 @@ final class BatchLaneTest {
     batch.sent();
     long afterNanos = System.nanoTime();
     batch.onResponse(afterNanos + ROUND_TRIP_NANOS);
-    NodeStatus.RoundTrip measured = lane.roundTrip();
+    RoundTrip measured = lane.roundTrip();
     assertThat(sent).hasSize(1);
     assertThat(measured.count()).isOne();
     assertThat(measured.maxMicros())

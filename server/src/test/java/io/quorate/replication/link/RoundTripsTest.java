@@ -2,7 +2,6 @@ package io.quorate.replication.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.replication.api.NodeStatus.RoundTrip;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
