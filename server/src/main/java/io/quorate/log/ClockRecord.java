@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ClockRecord(long bootIdHigh, long bootIdLow, long uptimeMillis, long clusterMillis) {
 
-  static final String FILE = "clock";
+  public static final String FILE = "clock";
 
   private static final long MAGIC = 0x51554f5254494d45L; // QUORTIME
   private static final int CRC_OFFSET = 40;

@@ -18,7 +18,7 @@ import java.util.function.Predicate;
  * ClusterHeader} writes it, a space, and the CRC32C of that text in eight hexadecimal digits.
  * Releases 0.1 and 0.2 ignore the file.
  */
-final class ClusterFile {
+public final class ClusterFile {
 
   static final String FILE = "cluster";
 
@@ -27,7 +27,7 @@ final class ClusterFile {
   private ClusterFile() {}
 
   /** Reads the identity; {@link ClusterIdentity#NONE} if there is no file. */
-  static ClusterIdentity read(StoredFiles storage) throws CorruptionException, IOException {
+  public static ClusterIdentity read(StoredFiles storage) throws CorruptionException, IOException {
     if (!storage.list().contains(FILE)) {
       return ClusterIdentity.NONE;
     }
@@ -40,7 +40,7 @@ final class ClusterFile {
   }
 
   /** Returns a test for whether a damaged file still has an identity's ID, or else its checksum. */
-  static Predicate<ClusterIdentity> matchingRemains(StoredFiles storage) throws IOException {
+  public static Predicate<ClusterIdentity> matchingRemains(StoredFiles storage) throws IOException {
     String line = readLine(storage);
     return identity -> {
       String intact = withChecksum(ClusterHeader.of(identity).text());

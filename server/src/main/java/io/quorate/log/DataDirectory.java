@@ -151,7 +151,7 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /** The oldest format that can hold this mutation; 0 if every format can. */
-  static int formatFor(Mutation mutation) {
+  public static int formatFor(Mutation mutation) {
     if (mutation.attributes().graceMillis() != 0) {
       return FORMAT_WITH_GRACE;
     }
@@ -168,7 +168,7 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /** The oldest format that can hold this membership; 0 if every format can. */
-  static int formatFor(Membership membership) {
+  public static int formatFor(Membership membership) {
     if (membership.zoning().settings().writeZones() > 1) {
       return FORMAT_WITH_ZONES;
     }
@@ -182,7 +182,7 @@ public final class DataDirectory implements AutoCloseable {
    * Raises the format to at least this one, so that releases that would misread the log refuse the
    * directory. Has no effect after {@link #close}. Any thread.
    */
-  void requireFormat(int format) throws IOException {
+  public void requireFormat(int format) throws IOException {
     if (format > identity.logFormat()) {
       synchronized (this) {
         updateIdentity(
@@ -267,12 +267,12 @@ public final class DataDirectory implements AutoCloseable {
     return storage.name();
   }
 
-  Storage storage() {
+  public Storage storage() {
     return storage;
   }
 
   /** Makes all further stores have no effect, but keeps the lock. */
-  synchronized void stopStoring() {
+  public synchronized void stopStoring() {
     closed = true;
   }
 
@@ -287,7 +287,7 @@ public final class DataDirectory implements AutoCloseable {
    * The first of these files, in quotes, that keeps a directory from counting as empty; null if
    * none does.
    */
-  static @Nullable String firstFinished(List<String> files) {
+  public static @Nullable String firstFinished(List<String> files) {
     return files.stream()
         .filter(file -> !file.endsWith(Storage.UNFINISHED))
         .sorted()
@@ -297,7 +297,7 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /** Reads the identity; null when the directory is empty. */
-  static @Nullable DirectoryIdentity identity(StoredFiles storage)
+  public static @Nullable DirectoryIdentity identity(StoredFiles storage)
       throws RefusedException, CorruptionException, IOException {
     List<String> files = storage.list();
     if (!files.contains(IDENTITY)) {
@@ -361,7 +361,7 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /** Writes the identity file, which makes the directory a data directory. */
-  static void writeIdentity(Storage storage, DirectoryIdentity identity) throws IOException {
+  public static void writeIdentity(Storage storage, DirectoryIdentity identity) throws IOException {
     boolean hasClockOffset = identity.clockOffsetMillis() != 0 || identity.logFormat() > 0;
     ByteBuffer bytes = ByteBuffer.allocate(MAX_IDENTITY_BYTES);
     bytes

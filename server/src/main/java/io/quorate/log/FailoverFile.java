@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * automatic} or {@code manual}. A directory of release 0.1 has no such file, and its cluster uses
  * manual failover.
  */
-final class FailoverFile {
+public final class FailoverFile {
 
   static final String FILE = "failover";
 
@@ -33,7 +33,7 @@ final class FailoverFile {
     return mode.equals(AUTOMATIC);
   }
 
-  static void write(Storage storage, boolean automatic) throws IOException {
+  public static void write(Storage storage, boolean automatic) throws IOException {
     DataDirectory.replace(
         storage, FILE, StandardCharsets.US_ASCII.encode(automatic ? AUTOMATIC : MANUAL));
   }

@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
  * invalid seal counts as none. Releases that ignore the file only extend the log, which keeps the
  * seal true. One thread at a time.
  */
-final class LogSeal {
+public final class LogSeal {
 
-  static final String FILE = "seal";
+  public static final String FILE = "seal";
 
   private static final long MAGIC = 0x51554f525345414cL; // QUORSEAL
   private static final int POSITION_OFFSET = 16;
@@ -40,13 +40,13 @@ final class LogSeal {
   /** The position that this process last sealed; -1 before the first. */
   private long position = -1;
 
-  LogSeal(Storage storage, long incarnation) {
+  public LogSeal(Storage storage, long incarnation) {
     this.storage = storage;
     this.incarnation = incarnation;
   }
 
   /** The sealed position; 0 without a valid seal. */
-  static long read(StoredFiles files, long incarnation) throws IOException {
+  public static long read(StoredFiles files, long incarnation) throws IOException {
     if (!files.list().contains(FILE) || isStale(files)) {
       return 0;
     }
@@ -77,12 +77,12 @@ final class LogSeal {
     return bytes.putInt(Checksum.of(bytes, 0, bytes.position())).flip();
   }
 
-  boolean covers(long end) {
+  public boolean covers(long end) {
     return position >= end;
   }
 
   /** Seals the log through a position that is fsynced, unless the disk is too full for that. */
-  void advance(long fsynced) throws IOException {
+  public void advance(long fsynced) throws IOException {
     if (covers(fsynced)) {
       return;
     }
@@ -103,7 +103,7 @@ final class LogSeal {
     }
   }
 
-  void close() throws IOException {
+  public void close() throws IOException {
     if (file != null) {
       file.close();
     }

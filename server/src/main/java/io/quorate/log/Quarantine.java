@@ -66,7 +66,7 @@ public final class Quarantine {
   }
 
   /** The number of subdirectories with files that were set aside. */
-  static long count(StoredFiles files) throws IOException {
+  public static long count(StoredFiles files) throws IOException {
     return files.list().stream().filter(COMPLETE.asMatchPredicate()).count();
   }
 

@@ -33,7 +33,7 @@ public final class Restore {
    * Marker that is created first. A directory with this file but no identity is an unfinished
    * restore.
    */
-  static final String ATTEMPT = "restore" + Storage.UNFINISHED;
+  public static final String ATTEMPT = "restore" + Storage.UNFINISHED;
 
   private Restore() {}
 
@@ -99,7 +99,7 @@ public final class Restore {
   }
 
   /** Restores a snapshot that was already checked. Closes the storage. */
-  static void into(Storage storage, Path snapshot, long incarnation)
+  public static void into(Storage storage, Path snapshot, long incarnation)
       throws RefusedException, CorruptionException, IOException {
     try (FileChannel in = FileChannel.open(snapshot)) {
       into(storage, snapshot.toString(), in, incarnation);

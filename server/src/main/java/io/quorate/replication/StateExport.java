@@ -9,7 +9,7 @@ import io.quorate.replication.api.Background;
 import io.quorate.replication.api.SnapshotStream;
 
 /** Serves this node's state as snapshots. Owned by the core's loop. */
-final class StateExport {
+public final class StateExport {
 
   /** Lower bound of the limit on bytes that may be overwritten while a snapshot is read. */
   private static final long MIN_OVERWRITE_LIMIT_BYTES = 64L << 20;
@@ -23,7 +23,7 @@ final class StateExport {
   /**
    * @param minWriteQuorum the cluster's minimum write quorum
    */
-  StateExport(EventLoop loop, Node core, int minWriteQuorum) {
+  public StateExport(EventLoop loop, Node core, int minWriteQuorum) {
     this.loop = loop;
     this.core = core;
     this.minWriteQuorum = minWriteQuorum;
@@ -31,19 +31,19 @@ final class StateExport {
   }
 
   /** A stream that has not begun. Any thread may call. */
-  SnapshotStream stream() {
+  public SnapshotStream stream() {
     long limitBytes = Math.max(MIN_OVERWRITE_LIMIT_BYTES, Runtime.getRuntime().maxMemory() / 8);
     return new StateStream(
         loop, background, barrier, core.store(), this::head, this::mayBeBehind, limitBytes);
   }
 
   /** Call this whenever the state may have changed, and every few milliseconds. */
-  void poll(long nowNanos) {
+  public void poll(long nowNanos) {
     barrier.poll(nowNanos);
   }
 
   /** Ends all waits for a snapshot to begin. */
-  void stop(long nowNanos) {
+  public void stop(long nowNanos) {
     barrier.stop(nowNanos);
   }
 

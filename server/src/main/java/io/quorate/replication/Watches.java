@@ -21,7 +21,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The open watches of a node, whatever its role. Owned by the node's loop. */
-final class Watches {
+public final class Watches {
 
   /** Watches are notified that a write waits for its quorum only after this time. */
   private static final long HELD_BACK_NOTICE_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -73,7 +73,7 @@ final class Watches {
 
   private boolean stopped;
 
-  Watches(EventLoop loop, Node core) {
+  public Watches(EventLoop loop, Node core) {
     this.loop = loop;
     this.core = core;
   }
@@ -86,7 +86,7 @@ final class Watches {
    * @param heartbeatNanos how long to be silent before a heartbeat is sent
    * @param shared the encoded events, shared by all watches of this node
    */
-  CompletionStage<WatchStart> begin(
+  public CompletionStage<WatchStart> begin(
       @Nullable Revision after, WatchedKeys keys, long heartbeatNanos, EventTexts shared) {
     Function<Revision, WatchStart> begin = start -> beginNow(start, keys, heartbeatNanos, shared);
     if (after != null) {
@@ -193,11 +193,11 @@ final class Watches {
     }
   }
 
-  int size() {
+  public int size() {
     return open.size();
   }
 
-  void tick(long nowNanos) {
+  public void tick(long nowNanos) {
     resumeStarting(nowNanos);
     if (core.view().removed()) {
       List.copyOf(open).forEach(watch -> watch.end(REMOVED));
@@ -239,7 +239,7 @@ final class Watches {
             + Plural.of(write.required(), "follower");
   }
 
-  void stop() {
+  public void stop() {
     stopped = true;
     resumeStarting(System.nanoTime());
     List.copyOf(open).forEach(watch -> watch.end("this node is stopping"));

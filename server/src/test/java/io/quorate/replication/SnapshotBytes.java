@@ -17,12 +17,12 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /** The bytes of a snapshot as they were received. */
-final class SnapshotBytes {
+public final class SnapshotBytes {
 
   private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
 
   /** The parsed snapshot. */
-  record Read(SnapshotFile.Summary summary, List<Mutation> entries) {}
+  public record Read(SnapshotFile.Summary summary, List<Mutation> entries) {}
 
   /** Begins the stream, reads all of it and closes it. */
   static SnapshotBytes of(SnapshotStream stream) {
@@ -47,18 +47,18 @@ final class SnapshotBytes {
   }
 
   /** The bytes of a part. Releases the part. */
-  static byte[] drain(@Nullable ByteBuf part) {
+  public static byte[] drain(@Nullable ByteBuf part) {
     ByteBuf buffer = Objects.requireNonNull(part, "the stream has ended");
     byte[] bytes = Bytes.readBytes(buffer, buffer.readableBytes());
     buffer.release();
     return bytes;
   }
 
-  void add(byte @Nullable [] part) {
+  public void add(byte @Nullable [] part) {
     bytes.writeBytes(Objects.requireNonNull(part, "the stream has ended"));
   }
 
-  int size() {
+  public int size() {
     return bytes.size();
   }
 
@@ -67,7 +67,7 @@ final class SnapshotBytes {
   }
 
   /** A copy in which one bit of this byte is flipped. */
-  SnapshotBytes flipped(int index) {
+  public SnapshotBytes flipped(int index) {
     byte[] altered = array();
     altered[index] ^= 4;
     SnapshotBytes flipped = new SnapshotBytes();
@@ -76,7 +76,7 @@ final class SnapshotBytes {
   }
 
   /** Reads the bytes as a node does that is restored from them. */
-  Read read() throws CorruptionException, IOException {
+  public Read read() throws CorruptionException, IOException {
     List<Mutation> entries = new ArrayList<>();
     SnapshotFile.Summary summary =
         SnapshotFile.read(

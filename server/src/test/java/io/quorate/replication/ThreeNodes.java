@@ -24,9 +24,9 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * Three nodes without disks over real sockets, each on a loop of its own. The first leads the other
  * two when a test begins.
  */
-final class ThreeNodes implements BeforeEachCallback, AfterEachCallback {
+public final class ThreeNodes implements BeforeEachCallback, AfterEachCallback {
 
-  static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(20);
+  public static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(20);
 
   private final Settings settings;
   private final TestLoops loops = new TestLoops(3);
@@ -86,7 +86,7 @@ final class ThreeNodes implements BeforeEachCallback, AfterEachCallback {
     return text.getBytes(UTF_8);
   }
 
-  static <T> T join(CompletionStage<T> stage) {
+  public static <T> T join(CompletionStage<T> stage) {
     return stage.toCompletableFuture().orTimeout(2 * TIMEOUT_NANOS, TimeUnit.NANOSECONDS).join();
   }
 

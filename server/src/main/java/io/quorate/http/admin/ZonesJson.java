@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.util.List;
 
 /** The fields about zones in the status and the settings. A cluster without zones has none. */
-final class ZonesJson {
+public final class ZonesJson {
 
   private ZonesJson() {}
 
@@ -20,7 +20,7 @@ final class ZonesJson {
     }
   }
 
-  static void write(JsonGenerator json, ZoneSettings settings) throws IOException {
+  public static void write(JsonGenerator json, ZoneSettings settings) throws IOException {
     if (settings.writeZones() > 1) {
       json.writeNumberField("write_zones", settings.writeZones());
     }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *  tag   = [ "W/" ] DQUOTE *( 0x21 / 0x23 to 0x7e / above 0x7f ) DQUOTE
  * </pre>
  */
-final class Conditions {
+public final class Conditions {
 
   private static final String WEAK = "W/";
   private static final String QUOTE = "\"";
@@ -37,7 +37,7 @@ final class Conditions {
   private Conditions() {}
 
   /** Returns the condition of a request for one key. */
-  static Condition of(Exchange exchange, ValidationErrors errors) {
+  public static Condition of(Exchange exchange, ValidationErrors errors) {
     HttpHeaders headers = exchange.headers();
     Query query = exchange.query();
     if (headers.isEmpty() && query.namesExcept(COMMON_PARAMETERS).isEmpty()) {
@@ -83,7 +83,7 @@ final class Conditions {
   }
 
   /** Parses a bare revision or a header value. Returns null if the text is neither. */
-  static @Nullable EntityTags revisionOrTags(String text, boolean weakComparison) {
+  public static @Nullable EntityTags revisionOrTags(String text, boolean weakComparison) {
     Optional<Revision> revision = Parameters.revision(text);
     return revision.isPresent()
         ? new EntityTags(false, List.of(revision.get()))

@@ -56,7 +56,7 @@ public final class FollowerRead implements Action {
     }
   }
 
-  static Problem notCaughtUp(Replica replica) {
+  public static Problem notCaughtUp(Replica replica) {
     return Problem.unavailable(
             replica instanceof FollowerReplica follower && follower.isRemoved()
                 ? "this node was removed from its cluster"

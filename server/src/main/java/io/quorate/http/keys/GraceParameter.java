@@ -6,12 +6,12 @@ import io.quorate.http.text.ValidationErrors;
 import org.jspecify.annotations.Nullable;
 
 /** The {@code grace} of a PUT, a PATCH or a batch's item. */
-final class GraceParameter {
+public final class GraceParameter {
 
   private GraceParameter() {}
 
   /** Requires a new time to live beside a grace period. */
-  static void validate(
+  public static void validate(
       long graceMillis, long ttlMillis, @Nullable Key lease, ValidationErrors errors) {
     if (graceMillis == 0) {
       return;

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * keys and conditions shows whether a request that reuses the key is a true retry. The timeout and
  * the quorum are not part of the digest.
  */
-final class IdempotencyKey {
+public final class IdempotencyKey {
 
   private static final long MULTIPLIER = 0x9e3779b97f4a7c15L;
 
@@ -103,7 +103,7 @@ final class IdempotencyKey {
    * Returns the key with the digest of a delete by prefix, whichever keys that finds; null if there
    * is no key.
    */
-  static WriteRequest.@Nullable Idempotency withDigest(
+  public static WriteRequest.@Nullable Idempotency withDigest(
       Optional<IdempotencyKey> key, Key prefix, Key after) {
     if (key.isEmpty()) {
       return null;

@@ -9,7 +9,7 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /** A streamed body whose parts are produced synchronously by an iterator. */
-record IteratorBody(Iterator<byte[]> pieces, long retainedBytes) implements BodyParts {
+public record IteratorBody(Iterator<byte[]> pieces, long retainedBytes) implements BodyParts {
 
   @Override
   public CompletionStage<@Nullable ByteBuf> next() {

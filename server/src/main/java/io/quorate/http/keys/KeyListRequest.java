@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param limit of one page
  * @param count whether the response has only the number of keys in all pages
  */
-record KeyListRequest(
+public record KeyListRequest(
     KeyRange range,
     int limit,
     boolean values,

@@ -33,7 +33,7 @@ public final class KeyResponses {
   public static final int MAX_UNSTREAMED_BYTES = 64 << 10;
 
   /** JSON produced per event loop task: well under a millisecond, as there may be many readers. */
-  static final int PIECE_BYTES = 48 << 10;
+  public static final int PIECE_BYTES = 48 << 10;
 
   private KeyResponses() {}
 
@@ -84,7 +84,7 @@ public final class KeyResponses {
         Unpooled.wrappedBuffer(json ? json(key, entry, value, store) : value));
   }
 
-  static byte[] json(Key key, Entry entry, byte[] value, Store store) {
+  public static byte[] json(Key key, Entry entry, byte[] value, Store store) {
     return JsonText.object(
         json -> {
           json.writeStringField("key", key.toString());
@@ -93,21 +93,23 @@ public final class KeyResponses {
         });
   }
 
-  static LargeJsonObject largeJson(Key key, Entry entry, byte[] value, Store store) {
+  public static LargeJsonObject largeJson(Key key, Entry entry, byte[] value, Store store) {
     return new LargeJsonObject(
         JsonText.objectPrefix(json -> json.writeStringField("key", key.toString())),
         new JsonValueEncoder(value, PIECE_BYTES),
         JsonText.objectSuffix(json -> writeMetadata(json, entry, store)));
   }
 
-  static void writeMetadata(JsonGenerator json, Entry entry, Store store) throws IOException {
+  public static void writeMetadata(JsonGenerator json, Entry entry, Store store)
+      throws IOException {
     json.writeNumberField("version", entry.version());
     json.writeNumberField("epoch", entry.epoch());
     writeLifetime(json, entry, store);
   }
 
   /** Writes when the value expires, or the lease with which it does. */
-  static void writeLifetime(JsonGenerator json, Entry entry, Store store) throws IOException {
+  public static void writeLifetime(JsonGenerator json, Entry entry, Store store)
+      throws IOException {
     if (entry.expiresAtMillis() != 0) {
       json.writeNumberField("expires_at_ms", store.wallMillis(entry.expiresAtMillis()));
     }

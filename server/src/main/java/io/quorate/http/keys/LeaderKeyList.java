@@ -43,7 +43,7 @@ public final class LeaderKeyList implements Action {
   }
 
   /** Passes the page to {@code use}, unless this node cannot serve it and refuses the request. */
-  static void read(
+  public static void read(
       Exchange exchange, LeaderReplica leader, KeyListRequest read, Consumer<KeyPage> use) {
     whenServing(exchange, leader, () -> new Pages(exchange, leader).read(read, use));
   }

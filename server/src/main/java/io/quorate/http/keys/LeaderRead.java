@@ -22,7 +22,7 @@ import java.util.function.Function;
 public final class LeaderRead implements Action {
 
   /** The cutoff of a read that has not waited for an expired value yet. */
-  static final long NO_CUTOFF = Long.MAX_VALUE;
+  public static final long NO_CUTOFF = Long.MAX_VALUE;
 
   private final LeaderReplica leader;
 
@@ -55,7 +55,7 @@ public final class LeaderRead implements Action {
    *
    * @param parsedBytes the heap that {@code reading} retains beyond the exchange
    */
-  static void whenServing(
+  public static void whenServing(
       Exchange exchange, LeaderReplica leader, long parsedBytes, Runnable reading) {
     long timeoutNanos = deadlineNanos(exchange, leader) - System.nanoTime();
     AsyncResponse.afterWait(
@@ -83,7 +83,7 @@ public final class LeaderRead implements Action {
    * Refuses a read that this serving state does not allow, or repeats it if an expired read lease
    * is renewed in time.
    */
-  static void refuseOrRepeat(
+  public static void refuseOrRepeat(
       Exchange exchange,
       LeaderReplica leader,
       ServingState serving,
@@ -111,7 +111,7 @@ public final class LeaderRead implements Action {
    * Repeats a read once the deletes or renewals of these expired values may be confirmed, or
    * refuses it after its timeout.
    */
-  static void awaitExpiry(
+  public static void awaitExpiry(
       Exchange exchange,
       LeaderReplica leader,
       List<Key> expired,
@@ -145,7 +145,7 @@ public final class LeaderRead implements Action {
   }
 
   /** Refuses the read unless the leader serves. Until it does, its store hides inherited values. */
-  static boolean requireServing(Exchange exchange, LeaderReplica leader) {
+  public static boolean requireServing(Exchange exchange, LeaderReplica leader) {
     ServingState serving = leader.servingState();
     if (!serving.isServing()) {
       exchange.refuse(refused(serving));

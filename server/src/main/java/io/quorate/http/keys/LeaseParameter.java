@@ -9,9 +9,9 @@ import io.quorate.http.text.ValidationErrors;
 import org.jspecify.annotations.Nullable;
 
 /** The {@code lease} of a PUT or of a batch's item. */
-final class LeaseParameter {
+public final class LeaseParameter {
 
-  static final String NAME = "lease";
+  public static final String NAME = "lease";
 
   private LeaseParameter() {}
 
@@ -39,7 +39,8 @@ final class LeaseParameter {
         : Parameters.ttlMillis(query, errors);
   }
 
-  static void validate(@Nullable Key lease, Key key, long ttlMillis, ValidationErrors errors) {
+  public static void validate(
+      @Nullable Key lease, Key key, long ttlMillis, ValidationErrors errors) {
     if (lease != null && ttlMillis != 0) {
       errors.badRequest("a value with a lease lives as long as that; leave out ttl or lease");
     } else if (lease != null && lease.equals(key)) {
@@ -48,7 +49,7 @@ final class LeaseParameter {
   }
 
   /** Whether the caller's token covers the lease, if there is one. */
-  static boolean isCovered(Exchange exchange, @Nullable Key lease) {
+  public static boolean isCovered(Exchange exchange, @Nullable Key lease) {
     return lease == null || exchange.login().covers(lease);
   }
 }

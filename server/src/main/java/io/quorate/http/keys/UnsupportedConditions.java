@@ -63,7 +63,7 @@ public final class UnsupportedConditions {
   }
 
   /** Refuses every condition in the query or the headers. */
-  static void refuseAll(Exchange exchange, String remedy, ValidationErrors errors) {
+  public static void refuseAll(Exchange exchange, String remedy, ValidationErrors errors) {
     checkQuery(exchange, IgnoredParameters.BATCH, remedy, errors);
     checkHeaders(exchange, false, remedy, errors);
   }

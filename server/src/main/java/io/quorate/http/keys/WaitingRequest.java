@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * Connects a write that waits for its condition with its HTTP request. The core calls it on the
  * leader's event loop. Refusals move to the connection's loop, because they use the query.
  */
-final class WaitingRequest implements Waiter, WaitingWrite.Listener {
+public final class WaitingRequest implements Waiter, WaitingWrite.Listener {
 
   /** How long a place is kept between polls. A free lock stays unused for at most this long. */
   private static final long RESERVE_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -80,7 +80,7 @@ final class WaitingRequest implements Waiter, WaitingWrite.Listener {
    * @param redispatch dispatches a request again after a role change; null if clients are
    *     redirected
    */
-  static void submit(
+  public static void submit(
       Exchange exchange,
       List<Change> changes,
       WriteOptions options,

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  *     key. The quorum may have been valid for the original request, before a node was removed
  * @param majorityOf the leader's quorums if the request says {@code w=majority}; else null
  */
-record WriteOptions(
+public record WriteOptions(
     int required,
     int zones,
     boolean skipsLog,
@@ -40,7 +40,7 @@ record WriteOptions(
   /** No cluster has this quorum, so the leader accepts the write only as a retry. */
   static final int IMPOSSIBLE = -1;
 
-  static WriteOptions of(Exchange exchange, LeaderReplica leader, ValidationErrors errors) {
+  public static WriteOptions of(Exchange exchange, LeaderReplica leader, ValidationErrors errors) {
     Settings settings = leader.settings();
     Query query = exchange.query();
     QuorumRange range = QuorumRange.of(leader.followers(), leader.fixedMinimum());
@@ -69,7 +69,7 @@ record WriteOptions(
    * Wraps a response format so that the rejection of a {@link #badQuorum} is a 400, and a failure
    * of {@code w=majority} explains that quorum.
    */
-  WriteResponder.ResponseFormat responses(WriteResponder.ResponseFormat delegate) {
+  public WriteResponder.ResponseFormat responses(WriteResponder.ResponseFormat delegate) {
     String detail = badQuorum;
     if (detail == null) {
       return majorityOf == null ? delegate : new MajorityAdvice(delegate, majorityOf);
@@ -80,7 +80,7 @@ record WriteOptions(
   /**
    * Builds the write request for these changes, with its timeout starting at {@code startNanos}.
    */
-  WriteRequest request(List<Change> changes, long startNanos, Waiter waiter) {
+  public WriteRequest request(List<Change> changes, long startNanos, Waiter waiter) {
     return new WriteRequest(
         changes,
         IdempotencyKey.withDigest(idempotencyKey, changes),
@@ -92,7 +92,7 @@ record WriteOptions(
   }
 
   /** As {@link #request}, for the items of a list. */
-  WriteRequest list(List<Change> items, long startNanos, Waiter waiter) {
+  public WriteRequest list(List<Change> items, long startNanos, Waiter waiter) {
     return new WriteRequest(
             items,
             IdempotencyKey.withDigestOfList(idempotencyKey, items),

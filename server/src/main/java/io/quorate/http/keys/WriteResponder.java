@@ -15,10 +15,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Responds to a write once its outcome is known. Owned by the leader's event loop. */
-final class WriteResponder implements Waiter {
+public final class WriteResponder implements Waiter {
 
   /** Formats the responses for one kind of write request. */
-  interface ResponseFormat {
+  public interface ResponseFormat {
 
     /** Returns the response to a write that reached its quorum. */
     Response confirmed(WriteResult write);
@@ -90,7 +90,7 @@ final class WriteResponder implements Waiter {
    * @param currentRole dispatches a request again after a role change; null if clients are
    *     redirected
    */
-  WriteResponder(
+  public WriteResponder(
       Exchange exchange,
       Store store,
       ResponseFormat format,

@@ -19,7 +19,7 @@ import io.quorate.http.text.AsciiBuilder;
 import io.quorate.http.text.JsonText;
 
 /** Builds the responses to writes, as described in docs/api/failed-writes.md. */
-final class WriteResponses {
+public final class WriteResponses {
 
   private static final AsciiString KEY = AsciiString.cached("{\"key\":\"");
   private static final AsciiString VERSION = AsciiString.cached("\",\"version\":");
@@ -38,7 +38,7 @@ final class WriteResponses {
   private WriteResponses() {}
 
   /** Appended to a failed condition, so that a client does not keep retrying with a weak tag. */
-  static final String WEAK_TAG =
+  public static final String WEAK_TAG =
       "; it contains a weak tag (W/), which never matches: send the tag without W/";
 
   /**
@@ -86,7 +86,7 @@ final class WriteResponses {
    *
    * @param weak whether the condition has weak tags, which matters only if the condition failed
    */
-  static Problem refused(Refusal refusal, Exchange exchange, boolean weak) {
+  public static Problem refused(Refusal refusal, Exchange exchange, boolean weak) {
     HttpResponseStatus status =
         switch (refusal.kind()) {
           case MOVED ->
@@ -160,7 +160,7 @@ final class WriteResponses {
     };
   }
 
-  static Response confirmed(WriteResult write, byte[] body) {
+  public static Response confirmed(WriteResult write, byte[] body) {
     return new Response(
         HttpResponseStatus.OK,
         Response.JSON,

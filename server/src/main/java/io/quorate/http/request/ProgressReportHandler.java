@@ -55,9 +55,7 @@ public final class ProgressReportHandler extends ChannelInboundHandlerAdapter {
     reportedNanos = now;
     exchange.match().action().onBodyProgress();
     if (exchange.head().protocolVersion().isKeepAliveDefault()
-        && exchange
-            .headers()
-            .containsValue(HttpHeaderNames.CONNECTION, Formats.PROGRESS, true)) {
+        && exchange.headers().containsValue(HttpHeaderNames.CONNECTION, Formats.PROGRESS, true)) {
 
       exchange.sendContinue();
     }

@@ -44,7 +44,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class FollowerLink {
 
-  private static final Logger LOG = LoggerFactory.getLogger(FollowerLink.class);
+  /** Has its released name, which JSON logs show and operators' filters may match. */
+  private static final Logger LOG =
+      LoggerFactory.getLogger("io.quorate.replication.link.FollowerLink");
 
   private static final long CLOSED = -1;
 
