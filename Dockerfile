@@ -9,6 +9,7 @@ COPY pom.xml ./
 COPY it/pom.xml it/
 COPY testkit/pom.xml testkit/
 COPY core/pom.xml core/
+COPY storage/pom.xml storage/
 COPY client/pom.xml client/
 COPY command/pom.xml command/
 COPY server/pom.xml server/
@@ -20,6 +21,7 @@ COPY client/src/main/module client/src/main/module
 RUN echo "fetching the libraries: a minute or two" && \
     mvn -B -ntp -Dmaven.test.skip=true -DskipArchives -pl cli -am package && rm -r */target
 COPY core/src/main core/src/main
+COPY storage/src/main storage/src/main
 COPY client/src/main client/src/main
 COPY command/src/main command/src/main
 COPY server/src/main server/src/main

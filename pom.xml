@@ -11,6 +11,7 @@
 
   <modules>
     <module>core</module>
+    <module>storage</module>
     <module>server</module>
     <module>client</module>
     <module>command</module>
@@ -71,6 +72,11 @@
       <dependency>
         <groupId>io.quorate</groupId>
         <artifactId>core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>storage</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -10,7 +10,7 @@
 
   <artifactId>server</artifactId>
   <name>Quorate server</name>
-  <description>A node, leader or follower: the log, the Netty shell around the core, and the HTTP pipeline.</description>
+  <description>A node, leader or follower: the Netty shell around the core and the log, and the HTTP pipeline.</description>
 
   <properties>
     <main.class>io.quorate.node.Main</main.class>
@@ -20,6 +20,10 @@
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>storage</artifactId>
     </dependency>
     <dependency>
       <groupId>io.netty</groupId>
@@ -71,6 +75,13 @@
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>core</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>storage</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

@@ -59,6 +59,7 @@
           <artifactSet>
             <includes>
               <include>io.quorate:core</include>
+              <include>io.quorate:storage</include>
               <include>io.quorate:server</include>
               <include>io.quorate:command</include>
               <include>io.netty:netty-buffer</include>
