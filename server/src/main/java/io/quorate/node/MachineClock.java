@@ -1,8 +1,8 @@
 package io.quorate.node;
 
 import io.quorate.core.state.WallClock;
-import io.quorate.log.ClockRecord;
-import io.quorate.log.DataDirectory;
+import io.quorate.log.directory.ClockRecord;
+import io.quorate.log.directory.DataDirectory;
 import io.quorate.log.storage.FileFailure;
 import io.quorate.replication.api.Background;
 import java.io.IOException;

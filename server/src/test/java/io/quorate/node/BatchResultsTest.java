@@ -3,7 +3,7 @@ package io.quorate.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quorate.log.Restore;
+import io.quorate.log.offline.Restore;
 import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpResponse;

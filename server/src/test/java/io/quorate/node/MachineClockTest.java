@@ -3,7 +3,7 @@ package io.quorate.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.state.WallClock.Estimate;
-import io.quorate.log.DataDirectory;
+import io.quorate.log.directory.DataDirectory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quorate.log.Restore;
+import io.quorate.log.offline.Restore;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,6 +1,7 @@
 package io.quorate.log;
 
 import io.quorate.core.identity.ClusterIdentity;
+import io.quorate.log.directory.DataDirectory;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;

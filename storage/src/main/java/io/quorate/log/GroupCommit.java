@@ -1,5 +1,6 @@
 package io.quorate.log;
 
+import io.quorate.log.directory.LogSeal;
 import io.quorate.log.recovery.TailRepair;
 import io.quorate.log.storage.NoSpaceException;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package io.quorate.log;
 
+import io.quorate.log.directory.DataDirectory;
 import io.quorate.log.record.RecordFormat;
 import io.quorate.log.recovery.TailRepair;
 import io.quorate.log.segment.ActiveSegment;

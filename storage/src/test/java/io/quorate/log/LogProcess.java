@@ -3,6 +3,7 @@ package io.quorate.log;
 import io.quorate.core.data.Journal;
 import io.quorate.core.state.StateHead;
 import io.quorate.log.LogInvariantViolation.Invariant;
+import io.quorate.log.directory.DataDirectory;
 import io.quorate.log.recovery.RecoverySummary;
 import io.quorate.log.storage.CorruptionException;
 import io.quorate.log.storage.MemoryStorage;

@@ -4,6 +4,8 @@ import static io.quorate.log.LogInvariantViolation.check;
 
 import io.quorate.core.data.Mutation;
 import io.quorate.log.LogInvariantViolation.Invariant;
+import io.quorate.log.directory.DataDirectory;
+import io.quorate.log.offline.Verify;
 import io.quorate.log.recovery.Recovery;
 import io.quorate.log.segment.SegmentFormat;
 import io.quorate.log.storage.CorruptionException;

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.store.Store;
+import io.quorate.log.directory.DataDirectory;
 import io.quorate.log.record.RecordQueue;
 import io.quorate.log.storage.FaultyStorage;
 import io.quorate.log.storage.FileSystemStorage;

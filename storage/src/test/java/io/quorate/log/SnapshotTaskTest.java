@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
+import io.quorate.log.directory.DataDirectory;
+import io.quorate.log.offline.Verify;
 import io.quorate.log.segment.SegmentFormat;
 import io.quorate.log.snapshot.Snapshots;
 import io.quorate.log.storage.CorruptionException;

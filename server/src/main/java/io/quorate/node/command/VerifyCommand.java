@@ -5,7 +5,7 @@ import io.quorate.command.ExitStatus;
 import io.quorate.command.JsonOption;
 import io.quorate.command.Subcommand;
 import io.quorate.command.Terminal;
-import io.quorate.log.Verify;
+import io.quorate.log.offline.Verify;
 import io.quorate.log.storage.FileFailure;
 import java.io.IOException;
 import java.nio.file.Files;

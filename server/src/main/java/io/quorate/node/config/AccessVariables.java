@@ -2,7 +2,7 @@ package io.quorate.node.config;
 
 import io.quorate.access.Credentials;
 import io.quorate.access.Credentials.Tls;
-import io.quorate.log.SecuredFile;
+import io.quorate.log.directory.SecuredFile;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;

@@ -8,7 +8,7 @@ import io.quorate.core.state.AvailabilitySettings;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.http.exchange.HttpOptions;
 import io.quorate.log.LogSettings;
-import io.quorate.log.SecuredFile;
+import io.quorate.log.directory.SecuredFile;
 import io.quorate.logging.LogFormat;
 import io.quorate.replication.api.HttpUrl;
 import io.quorate.replication.api.Role;

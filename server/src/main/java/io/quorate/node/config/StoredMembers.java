@@ -4,7 +4,7 @@ import io.quorate.access.Credentials;
 import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Membership;
 import io.quorate.core.state.NodeState;
-import io.quorate.log.Restore;
+import io.quorate.log.offline.Restore;
 import io.quorate.replication.api.HttpUrl;
 import io.quorate.replication.api.Role;
 import java.util.List;

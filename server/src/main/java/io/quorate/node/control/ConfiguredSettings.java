@@ -3,7 +3,7 @@ package io.quorate.node.control;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.SettingsOverride;
 import io.quorate.core.data.ZoneSettings;
-import io.quorate.log.VariablesFile;
+import io.quorate.log.directory.VariablesFile;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Function;

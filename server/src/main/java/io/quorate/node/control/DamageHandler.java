@@ -4,8 +4,8 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.quorate.core.identity.ClusterHeader;
-import io.quorate.log.DamagedDirectory;
-import io.quorate.log.Quarantine;
+import io.quorate.log.directory.Quarantine;
+import io.quorate.log.offline.DamagedDirectory;
 import io.quorate.log.storage.CorruptionException;
 import io.quorate.log.storage.FileSystemStorage;
 import io.quorate.log.storage.RefusedException;

@@ -10,7 +10,7 @@ import io.quorate.log.History;
 import io.quorate.log.LogProcess;
 import io.quorate.log.LogSettings;
 import io.quorate.log.LogTally;
-import io.quorate.log.Verify;
+import io.quorate.log.offline.Verify;
 import io.quorate.log.segment.GroupFormat;
 import io.quorate.log.segment.SegmentFormat;
 import io.quorate.log.storage.CorruptionException;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
-import io.quorate.log.DataDirectory;
 import io.quorate.log.Fsync;
 import io.quorate.log.History;
 import io.quorate.log.LogProcess;
 import io.quorate.log.LogSettings;
+import io.quorate.log.directory.DataDirectory;
 import io.quorate.log.segment.SegmentFormat;
 import io.quorate.log.storage.MemoryStorage;
 import io.quorate.log.storage.StorageFile;

@@ -1,4 +1,4 @@
-package io.quorate.log;
+package io.quorate.log.directory;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,4 +1,4 @@
-package io.quorate.log;
+package io.quorate.log.directory;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 

@@ -1,6 +1,8 @@
-package io.quorate.log;
+package io.quorate.log.offline;
 
 import io.quorate.core.data.Mutation;
+import io.quorate.log.directory.DataDirectory;
+import io.quorate.log.directory.FailoverFile;
 import io.quorate.log.segment.SegmentFormat;
 import io.quorate.log.snapshot.SnapshotFile;
 import io.quorate.log.snapshot.Snapshots;

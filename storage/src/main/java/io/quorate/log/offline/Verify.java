@@ -1,6 +1,9 @@
-package io.quorate.log;
+package io.quorate.log.offline;
 
 import io.quorate.core.identity.ClusterIdentity;
+import io.quorate.log.directory.ClusterFile;
+import io.quorate.log.directory.DataDirectory;
+import io.quorate.log.directory.LogSeal;
 import io.quorate.log.legacy.LocalizedNames;
 import io.quorate.log.legacy.LogsByStart;
 import io.quorate.log.recovery.LatestRevisionFinder;

@@ -1,8 +1,10 @@
-package io.quorate.log;
+package io.quorate.log.offline;
 
 import io.quorate.core.data.Disk;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.state.NodeState;
+import io.quorate.log.directory.DataDirectory;
+import io.quorate.log.directory.LogSeal;
 import io.quorate.log.recovery.Recovery;
 import io.quorate.log.snapshot.SnapshotFile;
 import io.quorate.log.storage.CorruptionException;

@@ -1,7 +1,11 @@
-package io.quorate.log;
+package io.quorate.log.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.log.Fsync;
+import io.quorate.log.Log;
+import io.quorate.log.LogProcess;
+import io.quorate.log.LogSettings;
 import io.quorate.log.storage.MemoryStorage;
 import org.junit.jupiter.api.Test;
 

@@ -1,4 +1,4 @@
-package io.quorate.log;
+package io.quorate.log.directory;
 
 import io.quorate.log.storage.Storage;
 import java.io.IOException;

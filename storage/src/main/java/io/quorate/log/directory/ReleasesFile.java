@@ -1,4 +1,4 @@
-package io.quorate.log;
+package io.quorate.log.directory;
 
 import io.quorate.core.state.MemberSupport;
 import io.quorate.log.storage.Storage;

@@ -1,4 +1,4 @@
-package io.quorate.log;
+package io.quorate.log.directory;
 
 import io.quorate.log.legacy.LocalizedNames;
 import io.quorate.log.storage.Checksum;

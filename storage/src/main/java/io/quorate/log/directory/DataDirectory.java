@@ -1,4 +1,4 @@
-package io.quorate.log;
+package io.quorate.log.directory;
 
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;

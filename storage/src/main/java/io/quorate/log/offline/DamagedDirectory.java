@@ -1,7 +1,9 @@
-package io.quorate.log;
+package io.quorate.log.offline;
 
 import io.quorate.core.identity.ClusterHeader;
 import io.quorate.core.identity.ClusterIdentity;
+import io.quorate.log.directory.ClusterFile;
+import io.quorate.log.directory.DataDirectory;
 import io.quorate.log.recovery.LatestRevisionFinder;
 import io.quorate.log.recovery.Recovery;
 import io.quorate.log.storage.CorruptionException;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.log.directory;
+
+import org.jspecify.annotations.NullMarked;
