@@ -1,8 +1,8 @@
 package io.quorate.node;
 
 import io.quorate.access.Credentials;
+import io.quorate.cluster.HttpUrl;
 import io.quorate.node.config.NodeConfig;
-import io.quorate.replication.api.HttpUrl;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.quorate.node;
 
+import io.quorate.cluster.Settings;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.WallClock;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.replication.api.Role;
-import io.quorate.replication.api.Settings;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,7 +4,7 @@ import io.quorate.node.config.Environment;
 import io.quorate.node.config.InvalidVariableException;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.Variable;
-import io.quorate.replication.api.NodeScope;
+import io.quorate.process.NodeScope;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import io.quorate.core.state.WallClock;
 import io.quorate.log.directory.ClockRecord;
 import io.quorate.log.directory.DataDirectory;
 import io.quorate.log.storage.FileFailure;
-import io.quorate.replication.api.Background;
+import io.quorate.process.Background;
 import java.io.IOException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;

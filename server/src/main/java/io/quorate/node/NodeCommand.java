@@ -5,7 +5,7 @@ import io.quorate.command.Subcommand;
 import io.quorate.command.Terminal;
 import io.quorate.logging.StandardError;
 import io.quorate.node.config.Variable;
-import io.quorate.replication.api.Fatal;
+import io.quorate.process.Fatal;
 import java.util.Locale;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;

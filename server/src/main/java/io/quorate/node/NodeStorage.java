@@ -2,6 +2,7 @@ package io.quorate.node;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
+import io.quorate.cluster.Failover;
 import io.quorate.core.identity.ClusterIdentity;
 import io.quorate.core.state.MemberSupport;
 import io.quorate.core.state.NodeState;
@@ -20,10 +21,9 @@ import io.quorate.log.storage.RefusedException;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.Variable;
 import io.quorate.node.control.DamageHandler;
+import io.quorate.process.Background;
+import io.quorate.process.Fatal;
 import io.quorate.replication.Persistence;
-import io.quorate.replication.api.Background;
-import io.quorate.replication.api.Failover;
-import io.quorate.replication.api.Fatal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -1,18 +1,18 @@
 package io.quorate.replication;
 
+import io.quorate.cluster.Identity;
 import io.quorate.core.Node;
 import io.quorate.core.data.Membership;
 import io.quorate.core.store.Store;
+import io.quorate.peer.format.Formats;
+import io.quorate.peer.format.LeaderInfo;
 import io.quorate.replication.api.FollowerReplica;
 import io.quorate.replication.api.HealthProblem;
 import io.quorate.replication.api.HealthProblem.Kind;
-import io.quorate.replication.api.Identity;
 import io.quorate.replication.api.Measures;
 import io.quorate.replication.api.NodeServices;
 import io.quorate.replication.api.NodeStatus;
 import io.quorate.replication.api.Role;
-import io.quorate.replication.format.Formats;
-import io.quorate.replication.format.LeaderInfo;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;

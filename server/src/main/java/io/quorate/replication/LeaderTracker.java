@@ -3,12 +3,12 @@ package io.quorate.replication;
 import static java.util.Comparator.comparingLong;
 
 import io.netty.channel.EventLoop;
+import io.quorate.cluster.Identity;
 import io.quorate.core.Node;
 import io.quorate.core.NodeView;
 import io.quorate.core.data.Membership;
 import io.quorate.core.follower.LeaderAddress;
 import io.quorate.core.role.RoleState.LeaderRole;
-import io.quorate.replication.api.Identity;
 import io.quorate.replication.api.LeaderSearch;
 import java.util.Optional;
 import java.util.PriorityQueue;

@@ -1,10 +1,10 @@
 package io.quorate.replication;
 
+import io.quorate.cluster.HttpUrl;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.membership.ClusterChangeOutcome;
 import io.quorate.core.membership.MembershipChangeRequest;
 import io.quorate.replication.api.ClusterChangeResult;
-import io.quorate.replication.api.HttpUrl;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;

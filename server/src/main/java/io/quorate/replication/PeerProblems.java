@@ -1,8 +1,8 @@
 package io.quorate.replication;
 
+import io.quorate.cluster.HttpUrl;
+import io.quorate.cluster.Identity;
 import io.quorate.core.data.Membership;
-import io.quorate.replication.api.HttpUrl;
-import io.quorate.replication.api.Identity;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,14 +1,14 @@
 package io.quorate.replication;
 
+import io.quorate.cluster.Failover;
+import io.quorate.cluster.Settings;
 import io.quorate.core.Node;
 import io.quorate.core.data.Membership;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.role.RoleState.LeaderRole;
 import io.quorate.core.state.ServingState;
-import io.quorate.replication.api.Failover;
 import io.quorate.replication.api.LeaderSearch;
 import io.quorate.replication.api.Replica;
-import io.quorate.replication.api.Settings;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 

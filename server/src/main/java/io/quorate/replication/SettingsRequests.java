@@ -1,13 +1,13 @@
 package io.quorate.replication;
 
+import io.quorate.cluster.HttpUrl;
+import io.quorate.cluster.Settings;
 import io.quorate.core.data.ClusterSettings;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.membership.ClusterChangeOutcome;
 import io.quorate.core.membership.QuorumChange;
-import io.quorate.replication.api.HttpUrl;
+import io.quorate.peer.link.FollowerLink;
 import io.quorate.replication.api.LeaderReplica.Change;
-import io.quorate.replication.api.Settings;
-import io.quorate.replication.link.FollowerLink;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -3,8 +3,8 @@ package io.quorate.replication;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.membership.ClusterChangeOutcome;
 import io.quorate.core.state.ServingState;
+import io.quorate.peer.link.FollowerLink;
 import io.quorate.replication.api.ClusterChangeResult;
-import io.quorate.replication.link.FollowerLink;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 

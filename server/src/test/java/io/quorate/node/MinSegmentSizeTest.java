@@ -9,7 +9,7 @@ import io.quorate.log.Log;
 import io.quorate.log.directory.DataDirectory;
 import io.quorate.node.config.Environment;
 import io.quorate.node.config.NodeConfig;
-import io.quorate.replication.link.BatchLane;
+import io.quorate.peer.link.BatchLane;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

@@ -3,13 +3,13 @@ package io.quorate.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.cluster.HttpUrl;
 import io.quorate.http.exchange.HttpOptions;
 import io.quorate.log.Fsync;
 import io.quorate.log.LogSettings;
 import io.quorate.node.config.Environment;
 import io.quorate.node.config.InvalidVariableException;
 import io.quorate.node.config.NodeConfig;
-import io.quorate.replication.api.HttpUrl;
 import io.quorate.replication.api.Role;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

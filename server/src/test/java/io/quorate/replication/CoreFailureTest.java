@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.quorate.cluster.Settings;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.data.Revision;
@@ -14,7 +15,6 @@ import io.quorate.core.kv.Waiter;
 import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.kv.WriteResult;
 import io.quorate.core.membership.ClusterChangeOutcome;
-import io.quorate.replication.api.Settings;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;

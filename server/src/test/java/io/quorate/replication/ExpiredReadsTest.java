@@ -2,13 +2,13 @@ package io.quorate.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.cluster.Settings;
 import io.quorate.core.data.Attributes;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.store.Presence;
 import io.quorate.core.store.Store;
 import io.quorate.replication.api.LeaderReplica;
-import io.quorate.replication.api.Settings;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;

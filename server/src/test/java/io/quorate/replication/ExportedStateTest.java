@@ -7,6 +7,7 @@ import static io.quorate.replication.ThreeNodes.put;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.quorate.cluster.Settings;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.StateHead;
@@ -16,7 +17,6 @@ import io.quorate.log.LogSettings;
 import io.quorate.log.directory.DataDirectory;
 import io.quorate.log.offline.Restore;
 import io.quorate.log.snapshot.SnapshotFile;
-import io.quorate.replication.api.Settings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

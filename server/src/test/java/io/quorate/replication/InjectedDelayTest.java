@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.netty.channel.EventLoop;
+import io.quorate.cluster.Settings;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.kv.Condition;
@@ -12,7 +13,6 @@ import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.kv.WriteResult;
 import io.quorate.replication.api.LeaderReplica;
 import io.quorate.replication.api.NodeStatus;
-import io.quorate.replication.api.Settings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

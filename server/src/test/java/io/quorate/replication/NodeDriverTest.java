@@ -7,13 +7,13 @@ import static io.quorate.replication.ThreeNodes.put;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.quorate.cluster.Settings;
 import io.quorate.core.data.Key;
 import io.quorate.replication.api.ClusterChangeResult;
 import io.quorate.replication.api.FollowerReplica;
 import io.quorate.replication.api.LeaderReplica;
 import io.quorate.replication.api.NodeStatus;
 import io.quorate.replication.api.Role;
-import io.quorate.replication.api.Settings;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;

@@ -8,6 +8,7 @@ import static io.quorate.replication.ThreeNodes.put;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.quorate.cluster.Settings;
 import io.quorate.core.Node;
 import io.quorate.core.data.EpochState;
 import io.quorate.core.data.Key;
@@ -18,7 +19,6 @@ import io.quorate.core.message.Append;
 import io.quorate.core.message.Reply;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.state.StateHead;
-import io.quorate.replication.api.Settings;
 import io.quorate.replication.api.SnapshotStream;
 import java.util.ArrayList;
 import java.util.List;

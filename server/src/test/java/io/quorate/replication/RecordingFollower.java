@@ -3,7 +3,7 @@ package io.quorate.replication;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.EventLoop;
 import io.quorate.core.data.Mutation;
-import io.quorate.replication.format.ReplicationFormat;
+import io.quorate.peer.format.ReplicationFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

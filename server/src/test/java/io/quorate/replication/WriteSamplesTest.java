@@ -3,10 +3,10 @@ package io.quorate.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.quorate.cluster.Settings;
 import io.quorate.core.data.ZoneSettings;
 import io.quorate.replication.api.LeaderReplica.SampledWrite;
 import io.quorate.replication.api.LeaderReplica.Samples;
-import io.quorate.replication.api.Settings;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;

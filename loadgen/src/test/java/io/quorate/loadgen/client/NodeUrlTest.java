@@ -3,7 +3,7 @@ package io.quorate.loadgen.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.client.http.NodeUrl;
-import io.quorate.replication.api.HttpUrl;
+import io.quorate.cluster.HttpUrl;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

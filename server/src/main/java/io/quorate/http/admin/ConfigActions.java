@@ -2,6 +2,7 @@ package io.quorate.http.admin;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.quorate.cluster.Settings;
 import io.quorate.core.membership.ClusterChangeOutcome;
 import io.quorate.core.membership.QuorumChange;
 import io.quorate.core.quorum.MinimumQuorum;
@@ -12,7 +13,6 @@ import io.quorate.http.exchange.Response;
 import io.quorate.http.text.JsonText;
 import io.quorate.http.text.ValidationErrors;
 import io.quorate.replication.api.LeaderReplica;
-import io.quorate.replication.api.Settings;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -8,7 +8,7 @@ import io.quorate.http.exchange.Response;
 import io.quorate.http.text.JsonText;
 import io.quorate.http.text.Parameters;
 import io.quorate.http.text.ValidationErrors;
-import io.quorate.replication.api.Convergence;
+import io.quorate.peer.convergence.Convergence;
 import io.quorate.replication.api.LeaderReplica;
 import java.io.IOException;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package io.quorate.http.admin;
 
+import io.quorate.cluster.HttpUrl;
 import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Response;
 import io.quorate.http.text.JsonText;
 import io.quorate.http.text.Parameters;
 import io.quorate.http.text.ValidationErrors;
-import io.quorate.replication.api.HttpUrl;
 import io.quorate.replication.api.LeaderReplica;
 import io.quorate.replication.api.LeaderReplica.Members;
 import java.util.Locale;

@@ -14,7 +14,7 @@ import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.exchange.Response;
 import io.quorate.http.text.AcceptHeader;
-import io.quorate.replication.api.Background;
+import io.quorate.process.Background;
 import io.quorate.replication.api.Measures;
 import io.quorate.replication.api.Replica;
 import java.io.ByteArrayOutputStream;

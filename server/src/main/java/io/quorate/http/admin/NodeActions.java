@@ -1,6 +1,7 @@
 package io.quorate.http.admin;
 
 import io.quorate.access.Credentials;
+import io.quorate.cluster.HttpUrl;
 import io.quorate.core.data.Key;
 import io.quorate.http.access.AccessControl;
 import io.quorate.http.exchange.AsyncResponse;
@@ -11,13 +12,12 @@ import io.quorate.http.text.JsonText;
 import io.quorate.http.text.Parameters;
 import io.quorate.http.text.PercentEncoding;
 import io.quorate.http.text.ValidationErrors;
+import io.quorate.peer.convergence.StoreDigest;
 import io.quorate.replication.api.FollowerReplica;
 import io.quorate.replication.api.HealthProblem;
-import io.quorate.replication.api.HttpUrl;
 import io.quorate.replication.api.NodeServices.Alteration;
 import io.quorate.replication.api.NodeStatus;
 import io.quorate.replication.api.Replica;
-import io.quorate.replication.api.StoreDigest;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;

@@ -10,9 +10,9 @@ import io.quorate.http.exchange.Paths;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.Response;
 import io.quorate.http.text.PercentEncoding;
+import io.quorate.peer.format.ReplicationResponse;
 import io.quorate.replication.api.NodeServices;
 import io.quorate.replication.api.Replica;
-import io.quorate.replication.format.ReplicationResponse;
 
 /** Dispatches peer requests to this node's replica. */
 public final class ReplicationAction implements Action {

@@ -2,7 +2,7 @@ package io.quorate.http.exchange;
 
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.util.AsciiString;
-import io.quorate.replication.api.HttpUrl;
+import io.quorate.cluster.HttpUrl;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;

@@ -17,7 +17,7 @@ import io.quorate.http.text.Parameters;
 import io.quorate.http.text.Query;
 import io.quorate.http.text.ValidationErrors;
 import io.quorate.http.text.WaitParameters;
-import io.quorate.replication.format.Formats;
+import io.quorate.peer.format.Formats;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;

@@ -1,5 +1,6 @@
 package io.quorate.http.keys;
 
+import io.quorate.cluster.Settings;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Waiter;
@@ -11,7 +12,6 @@ import io.quorate.http.text.Query;
 import io.quorate.http.text.QuorumRange;
 import io.quorate.http.text.ValidationErrors;
 import io.quorate.replication.api.LeaderReplica;
-import io.quorate.replication.api.Settings;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

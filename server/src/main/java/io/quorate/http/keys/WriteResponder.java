@@ -10,7 +10,7 @@ import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.Response;
-import io.quorate.replication.api.Fatal;
+import io.quorate.process.Fatal;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 

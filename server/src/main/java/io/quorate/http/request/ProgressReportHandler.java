@@ -7,7 +7,7 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpCounts;
-import io.quorate.replication.format.Formats;
+import io.quorate.peer.format.Formats;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 

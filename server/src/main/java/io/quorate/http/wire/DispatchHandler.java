@@ -5,7 +5,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.quorate.http.exchange.BodyBudget;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.request.BodyLimitHandler;
-import io.quorate.replication.api.Fatal;
+import io.quorate.process.Fatal;
 import java.io.IOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

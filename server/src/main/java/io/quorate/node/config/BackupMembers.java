@@ -1,6 +1,6 @@
 package io.quorate.node.config;
 
-import io.quorate.replication.api.HttpUrl;
+import io.quorate.cluster.HttpUrl;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package io.quorate.node.config;
 import io.quorate.command.Durations;
 import io.quorate.log.Fsync;
 import io.quorate.log.LogSettings;
-import io.quorate.replication.link.BatchLane;
+import io.quorate.peer.link.BatchLane;
 import java.util.Optional;
 
 /** Parses the variables for the log. */

@@ -1,6 +1,6 @@
 package io.quorate.node.config;
 
-import io.quorate.replication.api.HttpUrl;
+import io.quorate.cluster.HttpUrl;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;

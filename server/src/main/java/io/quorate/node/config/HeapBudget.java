@@ -4,7 +4,7 @@ import com.sun.management.HotSpotDiagnosticMXBean;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.store.ClientSlots;
 import io.quorate.core.store.HeapRegions;
-import io.quorate.replication.link.BatchLane;
+import io.quorate.peer.link.BatchLane;
 import java.lang.management.ManagementFactory;
 import java.util.Optional;
 

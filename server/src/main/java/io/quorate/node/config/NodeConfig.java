@@ -1,6 +1,8 @@
 package io.quorate.node.config;
 
 import io.quorate.access.Credentials;
+import io.quorate.cluster.HttpUrl;
+import io.quorate.cluster.Settings;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.ZoneSettings;
 import io.quorate.core.replicate.Followers;
@@ -10,9 +12,7 @@ import io.quorate.http.exchange.HttpOptions;
 import io.quorate.log.LogSettings;
 import io.quorate.log.directory.SecuredFile;
 import io.quorate.logging.LogFormat;
-import io.quorate.replication.api.HttpUrl;
 import io.quorate.replication.api.Role;
-import io.quorate.replication.api.Settings;
 import java.math.BigDecimal;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

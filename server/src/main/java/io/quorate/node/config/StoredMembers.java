@@ -1,11 +1,11 @@
 package io.quorate.node.config;
 
 import io.quorate.access.Credentials;
+import io.quorate.cluster.HttpUrl;
 import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Membership;
 import io.quorate.core.state.NodeState;
 import io.quorate.log.offline.Restore;
-import io.quorate.replication.api.HttpUrl;
 import io.quorate.replication.api.Role;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.quorate.node.control;
 
 import io.quorate.client.http.JsonObject;
-import io.quorate.replication.api.HttpUrl;
+import io.quorate.cluster.HttpUrl;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;

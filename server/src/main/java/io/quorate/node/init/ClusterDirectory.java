@@ -3,12 +3,12 @@ package io.quorate.node.init;
 import static io.quorate.node.init.CertificateAuthority.CA_CERTIFICATE;
 
 import io.quorate.access.Secrets;
+import io.quorate.cluster.HttpUrl;
 import io.quorate.command.CommandException;
 import io.quorate.command.credentials.FileText;
 import io.quorate.command.credentials.UnusableFileException;
 import io.quorate.log.storage.SavedFile;
 import io.quorate.node.config.EnvironmentFile;
-import io.quorate.replication.api.HttpUrl;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;

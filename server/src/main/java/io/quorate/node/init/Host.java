@@ -1,8 +1,8 @@
 package io.quorate.node.init;
 
 import io.netty.util.NetUtil;
+import io.quorate.cluster.HttpUrl;
 import io.quorate.command.CommandException;
-import io.quorate.replication.api.HttpUrl;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

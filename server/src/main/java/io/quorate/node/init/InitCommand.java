@@ -1,5 +1,6 @@
 package io.quorate.node.init;
 
+import io.quorate.cluster.HttpUrl;
 import io.quorate.command.CommandException;
 import io.quorate.command.ExitStatus;
 import io.quorate.command.Subcommand;
@@ -8,7 +9,6 @@ import io.quorate.command.credentials.UnusableFileException;
 import io.quorate.core.replicate.Followers;
 import io.quorate.log.storage.FileFailure;
 import io.quorate.node.config.Environment;
-import io.quorate.replication.api.HttpUrl;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;

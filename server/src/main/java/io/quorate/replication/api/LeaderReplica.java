@@ -1,5 +1,7 @@
 package io.quorate.replication.api;
 
+import io.quorate.cluster.HttpUrl;
+import io.quorate.cluster.Settings;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
 import io.quorate.core.kv.WriteRequest;
@@ -9,6 +11,7 @@ import io.quorate.core.queue.WaitingWrite;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.ServingState;
 import io.quorate.core.view.ArrivalCounts;
+import io.quorate.peer.convergence.Convergence;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;

@@ -1,14 +1,16 @@
 package io.quorate.replication.api;
 
 import io.netty.buffer.ByteBuf;
+import io.quorate.cluster.HttpUrl;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
 import io.quorate.core.feed.WatchedKeys;
 import io.quorate.core.identity.ClusterHeader;
 import io.quorate.core.response.VersionWaitOutcome;
 import io.quorate.core.store.Store;
-import io.quorate.replication.format.Formats;
-import io.quorate.replication.format.ReplicationResponse;
+import io.quorate.peer.convergence.StoreDigest;
+import io.quorate.peer.format.Formats;
+import io.quorate.peer.format.ReplicationResponse;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;

@@ -4,9 +4,9 @@ import io.quorate.core.view.ArrivalCounts;
 import io.quorate.core.view.FaultTolerance;
 import io.quorate.core.view.PreVoteStatus;
 import io.quorate.core.view.QuorumStatus;
-import io.quorate.replication.format.Formats;
-import io.quorate.replication.link.DelayError;
-import io.quorate.replication.link.RoundTrip;
+import io.quorate.peer.format.Formats;
+import io.quorate.peer.link.DelayError;
+import io.quorate.peer.link.RoundTrip;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

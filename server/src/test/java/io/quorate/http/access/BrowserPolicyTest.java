@@ -2,12 +2,12 @@ package io.quorate.http.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.cluster.HttpUrl;
 import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestLeader;
 import io.quorate.http.Wire;
 import io.quorate.http.exchange.AllowedOrigins;
 import io.quorate.http.exchange.HttpOptions;
-import io.quorate.replication.api.HttpUrl;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

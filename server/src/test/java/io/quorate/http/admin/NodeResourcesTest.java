@@ -2,14 +2,14 @@ package io.quorate.http.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.cluster.Settings;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
 import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestLeader;
 import io.quorate.http.TestOptions;
 import io.quorate.http.Wire;
-import io.quorate.replication.api.Convergence;
-import io.quorate.replication.api.Settings;
+import io.quorate.peer.convergence.Convergence;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -1,0 +1,544 @@
+package io.quorate.peer.link;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.channel.EventLoop;
+import io.netty.handler.codec.CorruptedFrameException;
+import io.quorate.access.TlsFailure;
+import io.quorate.cluster.Failover;
+import io.quorate.cluster.HttpUrl;
+import io.quorate.core.Node;
+import io.quorate.core.data.Leadership;
+import io.quorate.core.data.Mutation;
+import io.quorate.core.data.ProcessIdentity;
+import io.quorate.core.identity.ClusterHeader;
+import io.quorate.core.leader.Leader;
+import io.quorate.core.message.Pull;
+import io.quorate.core.message.Reply;
+import io.quorate.core.message.SnapshotChunk;
+import io.quorate.core.message.VoteRequest;
+import io.quorate.core.state.MemberSupport;
+import io.quorate.metrics.DurationCounts;
+import io.quorate.peer.connect.ConnectionFailure;
+import io.quorate.peer.format.Formats;
+import io.quorate.peer.format.ReplicationFormat;
+import io.quorate.peer.format.ReplicationFormat.HeartbeatMessage;
+import io.quorate.peer.format.ReplyFormat;
+import io.quorate.peer.link.LinkPool.Stream;
+import io.quorate.process.Fatal;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The link from a leader or candidate to another node: sends requests, and passes the replies to
+ * the core. Owned by the core's loop.
+ */
+public final class FollowerLink {
+
+  /** Has its released name, which JSON logs show and operators' filters may match. */
+  private static final Logger LOG =
+      LoggerFactory.getLogger("io.quorate.replication.link.FollowerLink");
+
+  private static final long CLOSED = -1;
+
+  /** Receives a reply and its arrival time. */
+  private interface ReplyHandler {
+    void handle(Reply reply, long nowNanos);
+  }
+
+  private final int follower;
+  private final HttpUrl url;
+  private final EventLoop loop;
+  private final Node core;
+  private final LinkPool pool;
+  private final InjectedDelay delay;
+  private final NetworkRoundTrip networkRoundTrip = new NetworkRoundTrip();
+  private final Pinger pinger;
+  private final SendWindow window;
+  private final BatchLane batches;
+  private final Failover failover;
+  private final long timeoutNanos;
+
+  private final FormatNegotiator format;
+
+  /** The chunks that wait for their injected delay, in order. */
+  private final ArrayDeque<SnapshotChunk> delayedChunks = new ArrayDeque<>();
+
+  private long session = 1;
+  private String nodeId;
+  private @Nullable String advertiseUrl;
+  private long sentBytes;
+
+  /** Called after each response to a batch, with the time. */
+  private LongConsumer responseListener = nowNanos -> {};
+
+  /** Why the follower is unreachable; null when it is not. */
+  private @Nullable String loss;
+
+  /** Whether {@link #loss} is a conflict of cluster or node identity, or of certificates. */
+  private boolean foreign;
+
+  /** The format of the last reply on this link. */
+  private int repliedFormat = Formats.NONE;
+
+  private Runnable formatListener = () -> {};
+
+  FollowerLink(
+      int follower,
+      HttpUrl url,
+      String nodeId,
+      EventLoop loop,
+      Node core,
+      Supplier<Leader> leading,
+      LinkPool pool,
+      FormatNegotiator format,
+      BatchEncoder encoder,
+      InjectedDelay delay,
+      int connections,
+      FlushScheduler turns,
+      LanePriority precedence,
+      Failover failover,
+      long timeoutNanos) {
+    this.follower = follower;
+    this.url = url;
+    this.loop = loop;
+    this.core = core;
+    this.pool = pool;
+    this.format = format;
+    this.delay = delay;
+    this.pinger = new Pinger(pool, networkRoundTrip, timeoutNanos);
+    this.window = new SendWindow(networkRoundTrip, delay, connections);
+    this.batches =
+        new BatchLane(
+            turns,
+            leading,
+            encoder,
+            delay,
+            window,
+            format::next,
+            this::sendBatch,
+            this::couldNotSend,
+            precedence);
+    this.failover = failover;
+    this.timeoutNanos = timeoutNanos;
+    this.nodeId = nodeId;
+  }
+
+  /** The follower's id, or the host and port of its URL until the follower has sent its id. */
+  public String nodeId() {
+    return nodeId;
+  }
+
+  /** Where clients reach the follower; null until it has reported that. */
+  public @Nullable String advertiseUrl() {
+    return advertiseUrl;
+  }
+
+  /** Why the follower is unreachable; null when it is not. */
+  public @Nullable String failure() {
+    return loss;
+  }
+
+  /**
+   * The node's identity conflict or TLS failure, beginning with its address; null if there is none.
+   */
+  public @Nullable String conflict() {
+    return foreign && loss != null ? url.authority() + " " + loss : null;
+  }
+
+  public HttpUrl url() {
+    return url;
+  }
+
+  public InjectedDelay delay() {
+    return delay;
+  }
+
+  /** The newest format of messages that the follower is known to support. */
+  public int format() {
+    return format.negotiated();
+  }
+
+  /** Whether the follower's release supports membership changes. */
+  public boolean supportsMembershipChanges() {
+    return Formats.supportsMembershipChanges(format());
+  }
+
+  /** The features of the follower's release; {@code presumed} until it has replied. */
+  MemberSupport support(MemberSupport presumed) {
+    return repliedFormat == Formats.NONE ? presumed : Formats.supportOf(repliedFormat);
+  }
+
+  /** Sets a listener for the first reply, and for each one in another format. */
+  void setFormatListener(Runnable listener) {
+    formatListener = listener;
+  }
+
+  /** Bytes of requests on this link since its creation. */
+  public long sentBytes() {
+    return sentBytes;
+  }
+
+  /** Round trips of the batches sent on this link since the leadership began. */
+  public RoundTrip roundTrip() {
+    return batches.roundTrip();
+  }
+
+  /** The same round trips, in buckets. */
+  public DurationCounts roundTrips() {
+    return batches.roundTrips();
+  }
+
+  /** The round trip of the network alone; 0 until it is measured. */
+  public long networkRoundTripNanos() {
+    return networkRoundTrip.nanos();
+  }
+
+  int maxChunksInFlight() {
+    return window.maxChunks();
+  }
+
+  /**
+   * Drops all writes and chunks. Connections without any stay open, which saves their handshakes.
+   */
+  void openSession(long newSession) {
+    session = newSession;
+    if (batches.hasBatchInFlight()) {
+      pool.abort(Stream.DATA);
+    }
+    pool.abort(Stream.SNAPSHOT);
+    batches.reset();
+    delayedChunks.clear();
+  }
+
+  /** Closes all connections: new ones resolve the follower's name again. */
+  void disconnect() {
+    pool.closeAll();
+    window.setProxied(false);
+  }
+
+  void append(ProcessIdentity process, List<Mutation> write) {
+    batches.append(process, write);
+  }
+
+  /** Sets a listener that receives the time of each response to a batch. */
+  public void setResponseListener(LongConsumer listener) {
+    responseListener = listener;
+  }
+
+  private void sendBatch(ByteBuf body, BatchLane.Progress progress) {
+    pinger.onBatch();
+    post(
+        window.isProxied() ? Stream.NONE : Stream.DATA,
+        ReplicationFormat.APPEND,
+        body,
+        progress::sent,
+        (reply, now) -> {
+          core.peers().onAppendReply(follower, reply, now);
+          responseListener.accept(now);
+          progress.onResponse(now);
+        });
+  }
+
+  void heartbeat(long heartbeatNumber, HeartbeatMessage message) {
+    post(
+        Stream.CONTROL,
+        ReplicationFormat.HEARTBEAT,
+        body ->
+            ReplicationFormat.writeHeartbeat(
+                body,
+                format.next(
+                    message.leaderInfo().members().config().epoch(),
+                    Formats.requiredBy(core.state())),
+                message),
+        (reply, now) -> core.peers().onHeartbeatReply(follower, heartbeatNumber, reply, now));
+  }
+
+  void requestVote(long number, VoteRequest request) {
+    post(
+        Stream.CONTROL,
+        ReplicationFormat.VOTE,
+        body ->
+            ReplicationFormat.writeVoteRequest(
+                body,
+                format.next(request.membersEpoch(), Formats.requiredBy(core.state())),
+                request),
+        (reply, now) -> core.peers().onVoteReply(follower, number, reply, now));
+  }
+
+  void pull(long number, Pull pull) {
+    try {
+      ByteBuf body = ByteBufAllocator.DEFAULT.buffer();
+      ReplicationFormat.writePull(body, format.next(), pull);
+      sentBytes += body.readableBytes();
+      pool.send(Stream.DATA, ReplicationFormat.PULL, body, new PullExchange(number));
+    } catch (RuntimeException | OutOfMemoryError noBuffer) {
+      couldNotSend(noBuffer);
+    }
+  }
+
+  void invite(Leadership ending) {
+    post(
+        Stream.CONTROL,
+        ReplicationFormat.INVITE,
+        body -> ReplicationFormat.writeInvite(body, format.next(), ending),
+        core.peers()::onTimeoutNowReply);
+  }
+
+  /** A chunk is delayed like a mutation, but overtakes no other. */
+  void snapshot(SnapshotChunk chunk) {
+    delayedChunks.add(chunk);
+    long requestSession = session;
+    loop.schedule(
+        () -> {
+          if (requestSession == session) {
+            sendChunk(delayedChunks.remove());
+          }
+        },
+        delay.isOn() ? delay.drawNanos() : 0,
+        TimeUnit.NANOSECONDS);
+  }
+
+  private void sendChunk(SnapshotChunk chunk) {
+    // The single chunk with which a follower enters an epoch should not wait for a handshake.
+    post(
+        chunk.number() == 0 && chunk.last() ? Stream.DATA : Stream.SNAPSHOT,
+        ReplicationFormat.SNAPSHOT,
+        body -> ReplicationFormat.writeSnapshot(body, format.next(), chunk),
+        (reply, now) -> core.peers().onSnapshotReply(follower, chunk, reply, now));
+  }
+
+  private void post(Stream stream, String path, Consumer<ByteBuf> writer, ReplyHandler onReply) {
+    try {
+      ByteBuf body = ByteBufAllocator.DEFAULT.buffer();
+      writer.accept(body);
+      post(stream, path, body, FollowerLink::notMeasured, onReply);
+    } catch (RuntimeException | OutOfMemoryError noBuffer) {
+      couldNotSend(noBuffer);
+    }
+  }
+
+  private void post(Stream stream, String path, ByteBuf body, Runnable sent, ReplyHandler onReply) {
+    sentBytes += body.readableBytes();
+    pool.send(
+        stream,
+        path,
+        body,
+        new ReplyExchange(ReplicationFormat.isElectionRequest(path), sent, onReply));
+  }
+
+  private void onLost(long requestSession, Throwable cause) {
+    // The core itself ends a session, and must not be called back in the middle of that step.
+    if (requestSession != session || session == CLOSED) {
+      return;
+    }
+    if (core.failStop().isInStep()) {
+      // A write to a closed connection fails at once, while the core is still sending.
+      couldNotSend(cause);
+      return;
+    }
+    Optional<String> tls = TlsFailure.describe(cause).map(failure -> "is unreachable: " + failure);
+    String message = tls.orElse(ConnectionFailure.describe(cause));
+    foreign = cause instanceof ForeignNodeException || tls.isPresent();
+    boolean incompatible = foreign || cause instanceof Formats.NoCommonFormatException;
+    String problem = incompatible ? message : "is unreachable: " + message;
+    if (incompatible && !problem.equals(loss)) {
+      LOG.warn("follower {} {}", nodeId, problem);
+    } else if (loss == null) {
+      LOG.info("follower {} {}", nodeId, problem);
+    }
+    loss = problem;
+    core.peers().onRequestFailed(follower, requestSession, System.nanoTime());
+  }
+
+  /**
+   * Treats a request that could not be sent as lost, once the core has finished its current step.
+   */
+  private void couldNotSend(Throwable cause) {
+    Fatal.check(cause);
+    long requestSession = session;
+    loop.execute(() -> onLost(requestSession, cause));
+  }
+
+  private @Nullable String conflict(@Nullable String header, Reply reply) {
+    if (core.state().excludesOlderReleases() && format() < Formats.requiredBy(core.state())) {
+      return "is of an earlier release: upgrade it";
+    }
+    if (header == null) {
+      return core.guard().checkResponse(follower, null, reply);
+    }
+    Optional<ClusterHeader> responder = ClusterHeader.parse(header);
+    return responder.isEmpty()
+        ? "sends a malformed cluster header: check the proxy in between"
+        : core.guard().checkResponse(follower, responder.get(), reply);
+  }
+
+  /** Only batches measure when they were sent. */
+  private static void notMeasured() {}
+
+  /** A request of the core, which belongs to the session in which it was made. */
+  private abstract class CoreExchange implements LinkConnectionHandler.Exchange {
+    final long requestSession = session;
+
+    @Override
+    public long timeoutNanos() {
+      return timeoutNanos;
+    }
+
+    @Override
+    public void onProgress(long nowNanos) {
+      if (requestSession == session) {
+        core.peers().onTransferProgress(follower, nowNanos);
+      }
+    }
+  }
+
+  /** A request to which the follower responds with a {@link Reply}. */
+  private final class ReplyExchange extends CoreExchange {
+    private final boolean checksCluster;
+    private final Runnable sent;
+    private final ReplyHandler onReply;
+
+    ReplyExchange(boolean checksCluster, Runnable sent, ReplyHandler onReply) {
+      this.checksCluster = checksCluster;
+      this.sent = sent;
+      this.onReply = onReply;
+    }
+
+    @Override
+    public void sent() {
+      sent.run();
+    }
+
+    @Override
+    public void onResponse(LinkResponse response) {
+      int status = response.status();
+      ReplyFormat.SentReply message;
+      try {
+        message = format.read(status, response.body());
+      } catch (Formats.NoCommonFormatException otherRelease) {
+        onLost(requestSession, otherRelease);
+        return;
+      } catch (CorruptedFrameException notAReply) {
+        String reason =
+            switch (status) {
+              case 413 -> "its heap is too small for the next value";
+              case Formats.UNSUPPORTED_STATUS -> "it is of an earlier release: upgrade it";
+              case 401 -> "it rejects this node's credentials: check TLS_CA and CLUSTER_TOKEN";
+              case 426 -> "it accepts only TLS, and this node has no TLS_CERT";
+              default -> "responded with " + status + " and no valid reply";
+            };
+        onLost(requestSession, new IllegalStateException(reason, notAReply));
+        return;
+      }
+      if (session == CLOSED) {
+        return;
+      }
+      String conflict =
+          checksCluster
+              ? core.failStop().call(() -> conflict(response.cluster(), message.reply()))
+              : null;
+      if (conflict != null) {
+        onLost(requestSession, new ForeignNodeException(conflict));
+        return;
+      }
+      if (checksCluster && repliedFormat != format.negotiated()) {
+        repliedFormat = format.negotiated();
+        formatListener.run();
+      }
+      nodeId = message.nodeId();
+      if (response.proxied()) {
+        window.setProxied(true);
+      }
+      if (loss != null) {
+        LOG.info("follower {} is reachable again", nodeId);
+        loss = null;
+      }
+      long now = System.nanoTime();
+      if (message.advertiseUrl() != null) {
+        advertiseUrl = message.advertiseUrl();
+      }
+      core.peers().onClusterTime(message.reply(), message.sentMillis(), now);
+      if (message.reply().hasIntactData()) { // a new node does not have its cluster's setting yet
+        failover.adoptIfUnset(message.automaticFailover());
+      }
+      onReply.handle(message.reply(), now);
+    }
+
+    @Override
+    public void failed(Throwable cause) {
+      if (requestSession == session) {
+        format.reset();
+      }
+      onLost(requestSession, cause);
+    }
+  }
+
+  /** A request for a part of what the node holds. */
+  private final class PullExchange extends CoreExchange {
+    private final long number;
+
+    PullExchange(long number) {
+      this.number = number;
+    }
+
+    @Override
+    public void onResponse(LinkResponse response) {
+      SnapshotChunk chunk;
+      try {
+        chunk = response.status() == 200 ? ReplicationFormat.readSnapshot(response.body()) : null;
+      } catch (CorruptedFrameException notAChunk) {
+        failed(new IllegalStateException("responded to a pull without a chunk", notAChunk));
+        return;
+      }
+      if (session != CLOSED) {
+        core.peers().onPullReply(follower, number, chunk, System.nanoTime());
+      }
+    }
+
+    @Override
+    public void failed(Throwable cause) {
+      onLost(requestSession, cause);
+    }
+  }
+
+  /** Sends a request that is not part of replication, and returns a copy of the response body. */
+  public CompletableFuture<byte[]> request(String path, ByteBuf body) {
+    CompletableFuture<byte[]> result = new CompletableFuture<>();
+    pool.send(Stream.NONE, path, body, new RawExchange(result));
+    return result;
+  }
+
+  /** Fails the requests that have waited too long, and pings a follower that is not lost. */
+  void tick(long nowNanos) {
+    pool.expire(nowNanos);
+    if (loss == null && session != CLOSED) {
+      pinger.tick(nowNanos);
+    }
+  }
+
+  void onPaused(long pausedNanos, long nowNanos) {
+    pool.onPaused(pausedNanos, nowNanos);
+  }
+
+  /** Cuts or restores the link. */
+  void cut(boolean nowCut) {
+    pool.cut(nowCut);
+  }
+
+  /** Sends nothing more, and ignores all replies. */
+  void close() {
+    session = CLOSED;
+    batches.reset();
+    pool.closeAll();
+  }
+}

@@ -1,8 +1,0 @@
-/**
- * Digests of what nodes hold, and the comparison that proves them equal or names the keys that
- * differ.
- */
-@NullMarked
-package io.quorate.replication.convergence;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Messages between nodes, byte by byte. */
-@NullMarked
-package io.quorate.replication.format;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.peer.connect;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.peer.convergence;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.peer.format;
+
+import org.jspecify.annotations.NullMarked;

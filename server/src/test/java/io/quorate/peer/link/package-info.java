@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.peer.link;
+
+import org.jspecify.annotations.NullMarked;

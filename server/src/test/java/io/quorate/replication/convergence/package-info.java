@@ -1,4 +1,0 @@
-@NullMarked
-package io.quorate.replication.convergence;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.quorate.replication.format;
-
-import org.jspecify.annotations.NullMarked;

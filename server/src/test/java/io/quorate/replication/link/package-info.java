@@ -1,4 +1,0 @@
-@NullMarked
-package io.quorate.replication.link;
-
-import org.jspecify.annotations.NullMarked;
