@@ -1,6 +1,6 @@
-package io.quorate.node.init;
+package io.quorate.admin.init;
 
-import static io.quorate.node.init.CertificateAuthority.CA_CERTIFICATE;
+import static io.quorate.admin.init.CertificateAuthority.CA_CERTIFICATE;
 
 import io.quorate.access.Secrets;
 import io.quorate.cluster.HttpUrl;

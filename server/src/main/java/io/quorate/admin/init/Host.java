@@ -1,4 +1,4 @@
-package io.quorate.node.init;
+package io.quorate.admin.init;
 
 import io.netty.util.NetUtil;
 import io.quorate.cluster.HttpUrl;

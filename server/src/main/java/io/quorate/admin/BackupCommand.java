@@ -1,4 +1,4 @@
-package io.quorate.node.command;
+package io.quorate.admin;
 
 import io.quorate.client.QuorateClient;
 import io.quorate.command.ClientCommand;

@@ -1,5 +1,5 @@
 /** The commands that administer a cluster and its files. */
 @NullMarked
-package io.quorate.node.command;
+package io.quorate.admin;
 
 import org.jspecify.annotations.NullMarked;

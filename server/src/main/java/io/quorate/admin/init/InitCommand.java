@@ -1,4 +1,4 @@
-package io.quorate.node.init;
+package io.quorate.admin.init;
 
 import io.quorate.cluster.HttpUrl;
 import io.quorate.command.CommandException;

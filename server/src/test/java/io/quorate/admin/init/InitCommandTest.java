@@ -1,4 +1,4 @@
-package io.quorate.node.init;
+package io.quorate.admin.init;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

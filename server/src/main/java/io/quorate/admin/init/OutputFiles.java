@@ -1,4 +1,4 @@
-package io.quorate.node.init;
+package io.quorate.admin.init;
 
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.SYNC;
