@@ -1,7 +1,4 @@
-/**
- * Endpoints for operators, monitoring and peers: status, settings, roles, metrics, snapshots and
- * replication.
- */
+/** An operator's requests: settings, members, promotion, switchover and snapshots. */
 @NullMarked
 package io.quorate.http.admin;
 

@@ -4,7 +4,6 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Response;
-import io.quorate.http.keys.RedirectToLeader;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 

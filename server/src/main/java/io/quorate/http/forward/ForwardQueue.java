@@ -9,7 +9,6 @@ import io.quorate.http.exchange.BodyBudget;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.Response;
-import io.quorate.http.keys.RedirectToLeader;
 import io.quorate.replication.api.FollowerReplica;
 import io.quorate.replication.api.LeaderSearch;
 import java.util.ArrayDeque;

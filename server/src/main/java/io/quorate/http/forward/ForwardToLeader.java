@@ -4,7 +4,6 @@ import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.BodyBudget;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Response;
-import io.quorate.http.keys.RedirectToLeader;
 import io.quorate.replication.api.FollowerReplica;
 import org.jspecify.annotations.Nullable;
 

@@ -3,7 +3,7 @@ package io.quorate.http.watch;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Revision;
-import io.quorate.http.keys.KeyResponses;
+import io.quorate.http.keys.read.KeyResponses;
 import io.quorate.http.text.JsonText;
 import io.quorate.http.text.JsonValueEncoder;
 import io.quorate.http.text.LargeJsonObject;

@@ -1,0 +1,60 @@
+package io.quorate.http.keys.batch;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.quorate.core.data.Refusal;
+import io.quorate.core.kv.WriteResult;
+import io.quorate.http.exchange.Exchange;
+import io.quorate.http.exchange.Problem;
+import io.quorate.http.exchange.Response;
+import io.quorate.http.keys.write.WriteResponder;
+import io.quorate.http.keys.write.WriteResponses;
+import io.quorate.http.text.JsonText;
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * Formats the responses to a list of writes, from no more than its receipt holds.
+ *
+ * @param items how many items the request has
+ */
+record ListResponses(Exchange request, int items) implements WriteResponder.ResponseFormat {
+
+  @Override
+  public Response confirmed(WriteResult write) {
+    return WriteResponses.confirmed(write, JsonText.object(json -> writeFields(json, write)));
+  }
+
+  private void writeFields(JsonGenerator json, WriteResult write) throws IOException {
+    int applied = write.key().isInternal() ? 0 : write.mutationCount();
+    request.countAs(applied);
+    List<Long> numbers = write.results().sums();
+    int sums = numbers.size() - (items - applied);
+    json.writeNumberField("epoch", write.revision().epoch());
+    json.writeNumberField("version", write.revision().version());
+    json.writeNumberField("acks", write.acknowledgements());
+    json.writeNumberField("required", write.writeQuorum());
+    json.writeArrayFieldStart("versions");
+    long version = write.revision().version() - applied;
+    for (int item = 0, nextSkipped = sums; item < items; item++) {
+      if (nextSkipped < numbers.size() && numbers.get(nextSkipped) == item) {
+        nextSkipped++;
+        json.writeNull();
+      } else {
+        json.writeNumber(++version);
+      }
+    }
+    json.writeEndArray();
+    json.writeArrayFieldStart("sums");
+    for (long sum : numbers.subList(0, sums)) {
+      json.writeNumber(sum);
+    }
+    json.writeEndArray();
+  }
+
+  @Override
+  public Problem refused(Refusal refusal, Exchange exchange) {
+    // Clients send the items of a refused list again, and each is then counted.
+    request.countAs(1);
+    return WriteResponses.refused(refusal, exchange, false);
+  }
+}

@@ -1,0 +1,5 @@
+/** Lists and counts keys, page by page. */
+@NullMarked
+package io.quorate.http.keys.list;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,66 @@
+package io.quorate.http.keys.read;
+
+import io.quorate.core.store.Entry;
+import io.quorate.core.store.Store;
+import io.quorate.http.exchange.Action;
+import io.quorate.http.exchange.Exchange;
+import io.quorate.http.exchange.Problem;
+import io.quorate.http.exchange.RequestOutcome;
+import io.quorate.http.exchange.Response;
+import io.quorate.http.text.Parameters.Consistency;
+import io.quorate.http.text.ValidationErrors;
+import io.quorate.replication.api.FollowerReplica;
+import io.quorate.replication.api.Replica;
+import org.jspecify.annotations.Nullable;
+
+/** GET and HEAD of a key on a follower that has caught up. */
+public final class FollowerRead implements Action {
+
+  private final FollowerReplica follower;
+  private final Action toLeader;
+
+  public FollowerRead(FollowerReplica follower, Action toLeader) {
+    this.follower = follower;
+    this.toLeader = toLeader;
+  }
+
+  @Override
+  public void handle(Exchange exchange) {
+    ValidationErrors errors = new ValidationErrors();
+    ReadRequest read =
+        ReadRequest.of(exchange, Consistency.LOCAL, follower.defaultTimeoutNanos(), errors);
+    if (errors.any()) {
+      exchange.refuse(errors);
+    } else if (read.consistency() == Consistency.CONFIRMED) {
+      toLeader.handle(exchange);
+    } else {
+      read.minVersion()
+          .whenReached(
+              exchange, follower, read.heapBytes(), () -> exchange.respond(read(exchange, read)));
+    }
+  }
+
+  private Response read(Exchange exchange, ReadRequest read) {
+    Store store = follower.store();
+    while (true) {
+      // The generation reveals a snapshot that both began and ended between the two checks.
+      long generation = store.generation();
+      boolean wasCaughtUp = follower.isCaughtUp();
+      @Nullable Entry newest = store.newest(read.key());
+      if (!wasCaughtUp || !follower.isCaughtUp()) {
+        return notCaughtUp(follower).toResponse();
+      }
+      if (store.generation() == generation) {
+        return KeyResponses.of(exchange, read, newest, store);
+      }
+    }
+  }
+
+  public static Problem notCaughtUp(Replica replica) {
+    return Problem.unavailable(
+            replica instanceof FollowerReplica follower && follower.isRemoved()
+                ? "this node was removed from its cluster"
+                : "this follower has not caught up with its leader since its start or its last full resync")
+        .countedAs(RequestOutcome.NOT_LEVEL);
+  }
+}
