@@ -8,12 +8,18 @@
 {{- end }}
 {{- $_ := set $.Release . $.Chart.Name }}
 {{- end }}
+{{- $live := lookup "apps/v1" "StatefulSet" .Release.Namespace $name }}
 {{- range (lookup "apps/v1" "StatefulSet" .Release.Namespace "").items }}
 {{- if and (deepEqual .spec.selector.matchLabels (include "quorate.selector" $ | fromYaml)) (ne .metadata.name $name) }}
 {{- fail (print "fullnameOverride: another name would start an empty cluster; set it to " .metadata.name) }}
 {{- end }}
+{{- $instance := dig "metadata" "labels" "app.kubernetes.io/instance" "" . }}
+{{- $sameAlias := regexMatch (printf "^%s-[0-9]+[.]" $.Chart.Name) (dig "metadata" "labels" "helm.sh/chart" "" .) }}
+{{- $sameRelease := eq (dig "metadata" "annotations" "meta.helm.sh/release-name" "" .) $.Release.Name }}
+{{- if and $sameAlias $sameRelease (ne $instance (include "quorate.instance" $)) (or (not $live) (eq .metadata.name $name)) }}
+{{- fail (printf "instanceOverride: another one would abandon the cluster %s; set it to %s, and give a further cluster its own alias" .metadata.name $instance) }}
 {{- end }}
-{{- $live := lookup "apps/v1" "StatefulSet" .Release.Namespace $name }}
+{{- end }}
 {{- if and .Values.restore.enabled .Values.restore.volume (dig "status" "readyReplicas" 0 $live) }}
 {{- fail "restore.volume: the cluster is restored, and nodes that lose their volumes could return to the backup; set restore.enabled=false" }}
 {{- end }}
@@ -112,6 +118,10 @@ spec:
             - {name: FALLBACK_SUFFIX, value: -peer.$(POD_NAMESPACE).svc}
             - {name: FOLLOWER_WRITES, value: forward}
             - {name: DATA_DIR, value: /var/lib/quorate}
+            {{- if not (hasKey .Values.env "TMPDIR") }}
+            # For backup - and import. An emptyDir would block kubectl drain and the cluster autoscaler.
+            - {name: TMPDIR, value: /var/lib/quorate}
+            {{- end }}
             # A rollback runs none of the checks above, so the nodes guard their own volumes.
             - {name: UNSECURED_START, value: {{ if $allowed }}allow{{ else }}refuse{{ end }}}
             {{- if not (hasKey .Values.env "ADVERTISE_URL") }}
@@ -164,13 +174,12 @@ spec:
           resources: {{ toJson .Values.resources }}
           volumeMounts:
             - {name: data, mountPath: /var/lib/quorate}
-            - {name: tmp, mountPath: /tmp}
             {{- if .Values.security.enabled }}
             - {name: certificate, mountPath: /access/certificate, readOnly: true}
             - {name: clients, mountPath: /access/clients, readOnly: true}
             {{- end }}
+      {{- if or .Values.security.enabled .Values.restore.enabled }}
       volumes:
-        - {name: tmp, emptyDir: {}}
         {{- if .Values.security.enabled }}
         - name: certificate
           secret: {secretName: {{ include "quorate.certificateSecret" . | quote }}, defaultMode: 0440}
@@ -181,6 +190,7 @@ spec:
         - name: restore
           {{- .Values.restore.volume | default (dict "emptyDir" dict) | toYaml | nindent 10 }}
         {{- end }}
+      {{- end }}
   volumeClaimTemplates:
     - metadata:
         name: data
