@@ -1,7 +1,6 @@
 package io.quorate;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -11,10 +10,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/**
- * Checks the allowed dependencies between the layers of the server: core, log, access, replication,
- * http, node.
- */
+/** Checks the allowed dependencies between the packages of a node, in all three modules. */
 final class ArchitectureTest {
 
   private static final JavaClasses SERVER =
@@ -27,109 +23,91 @@ final class ArchitectureTest {
                       && !location.contains("/io/quorate/command/"))
           .importPackages("io.quorate");
 
-  /** The packages of each layer, from the top down. */
-  private static final List<List<String>> LAYERS =
+  /** From the top down, as CONTRIBUTING.md lists them. */
+  private static final List<String> PACKAGES =
       List.of(
-          List.of(
-              "io.quorate.core",
-              "io.quorate.core.membership",
-              "io.quorate.core.queue",
-              "io.quorate.core.role",
-              "io.quorate.core.election",
-              "io.quorate.core.follower",
-              "io.quorate.core.leader",
-              "io.quorate.core.write",
-              "io.quorate.core.quorum",
-              "io.quorate.core.replicate",
-              "io.quorate.core.kv",
-              "io.quorate.core.response",
-              "io.quorate.core.view",
-              "io.quorate.core.feed",
-              "io.quorate.core.state",
-              "io.quorate.core.store",
-              "io.quorate.core.identity",
-              "io.quorate.core.message",
-              "io.quorate.core.data"),
-          List.of(
-              "io.quorate.replication",
-              "io.quorate.replication.convergence",
-              "io.quorate.replication.link",
-              "io.quorate.replication.api",
-              "io.quorate.replication.format"),
-          List.of("io.quorate.access"),
-          List.of(
-              "io.quorate.http",
-              "io.quorate.http.page",
-              "io.quorate.http.admin",
-              "io.quorate.http.watch",
-              "io.quorate.http.forward",
-              "io.quorate.http.keys",
-              "io.quorate.http.wire",
-              "io.quorate.http.request",
-              "io.quorate.http.access",
-              "io.quorate.http.exchange",
-              "io.quorate.http.text"),
-          List.of(
-              "io.quorate.node",
-              "io.quorate.node.command",
-              "io.quorate.node.init",
-              "io.quorate.node.control",
-              "io.quorate.node.config"),
-          List.of(
-              "io.quorate.log",
-              "io.quorate.log.legacy",
-              "io.quorate.log.recovery",
-              "io.quorate.log.snapshot",
-              "io.quorate.log.segment",
-              "io.quorate.log.record",
-              "io.quorate.log.storage"),
-          List.of("io.quorate.metrics"),
-          List.of("io.quorate.logging"));
+          "io.quorate.admin",
+          "io.quorate.admin.init",
+          "io.quorate.node",
+          "io.quorate.node.control",
+          "io.quorate.node.config",
+          "io.quorate.http",
+          "io.quorate.http.page",
+          "io.quorate.http.admin",
+          "io.quorate.http.status",
+          "io.quorate.http.metrics",
+          "io.quorate.http.peer",
+          "io.quorate.http.watch",
+          "io.quorate.http.forward",
+          "io.quorate.http.keys.batch",
+          "io.quorate.http.keys.list",
+          "io.quorate.http.keys.read",
+          "io.quorate.http.keys.write",
+          "io.quorate.http.keys.condition",
+          "io.quorate.http.wire",
+          "io.quorate.http.request",
+          "io.quorate.http.access",
+          "io.quorate.http.exchange",
+          "io.quorate.http.text",
+          "io.quorate.replication",
+          "io.quorate.replication.watch",
+          "io.quorate.replication.export",
+          "io.quorate.replication.api",
+          "io.quorate.log",
+          "io.quorate.log.offline",
+          "io.quorate.log.directory",
+          "io.quorate.log.legacy",
+          "io.quorate.log.recovery",
+          "io.quorate.log.snapshot",
+          "io.quorate.log.segment",
+          "io.quorate.log.record",
+          "io.quorate.log.storage",
+          "io.quorate.peer.convergence",
+          "io.quorate.peer.link",
+          "io.quorate.peer.connect",
+          "io.quorate.peer.format",
+          "io.quorate.cluster",
+          "io.quorate.process",
+          "io.quorate.access",
+          "io.quorate.core",
+          "io.quorate.core.membership",
+          "io.quorate.core.queue",
+          "io.quorate.core.role",
+          "io.quorate.core.election",
+          "io.quorate.core.follower",
+          "io.quorate.core.leader",
+          "io.quorate.core.write",
+          "io.quorate.core.quorum",
+          "io.quorate.core.replicate",
+          "io.quorate.core.kv",
+          "io.quorate.core.response",
+          "io.quorate.core.view",
+          "io.quorate.core.feed",
+          "io.quorate.core.state",
+          "io.quorate.core.store",
+          "io.quorate.core.identity",
+          "io.quorate.core.message",
+          "io.quorate.core.data",
+          "io.quorate.metrics",
+          "io.quorate.logging");
 
   @Test
-  void eachLayerDependsOnlyOnThoseBelowIt() {
-    assertIndependentOf(
-        "io.quorate.log..", "io.quorate.replication..", "io.quorate.http..", "io.quorate.node..");
-    assertIndependentOf(
-        "io.quorate.access..",
-        "io.quorate.log..",
-        "io.quorate.replication..",
-        "io.quorate.http..",
-        "io.quorate.node..");
-    assertIndependentOf("io.quorate.replication..", "io.quorate.http..", "io.quorate.node..");
-    assertIndependentOf("io.quorate.http..", "io.quorate.node..");
-    assertIndependentOf(
-        "io.quorate.metrics..",
-        "io.quorate.core..",
-        "io.quorate.log..",
-        "io.quorate.replication..",
-        "io.quorate.http..",
-        "io.quorate.node..");
-  }
-
-  @Test
-  void eachPackageOfALayerDependsOnlyOnThoseBelowIt() {
-    for (List<String> packages : LAYERS) {
-      for (int i = 1; i < packages.size(); i++) {
-        assertIndependentOf(packages.get(i), packages.subList(0, i).toArray(String[]::new));
-      }
+  void eachPackageDependsOnlyOnThoseBelowIt() {
+    for (int i = 1; i < PACKAGES.size(); i++) {
+      noClasses()
+          .that()
+          .resideInAPackage(PACKAGES.get(i))
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(PACKAGES.subList(0, i).toArray(String[]::new))
+          .check(SERVER);
     }
   }
 
   @Test
-  void everyPackageBelongsToALayer() {
+  void everyPackageHasItsPlace() {
     assertThat(SERVER.stream().map(JavaClass::getPackageName).distinct())
-        .containsExactlyInAnyOrderElementsOf(LAYERS.stream().flatMap(List::stream).toList());
-  }
-
-  private static void assertIndependentOf(String layer, String... others) {
-    noClasses()
-        .that()
-        .resideInAPackage(layer)
-        .should()
-        .dependOnClassesThat()
-        .resideInAnyPackage(others)
-        .check(SERVER);
+        .containsExactlyInAnyOrderElementsOf(PACKAGES);
   }
 
   @Test
@@ -141,10 +119,5 @@ final class ArchitectureTest {
         .dependOnClassesThat()
         .resideInAnyPackage("io.netty..", "java.net..")
         .check(SERVER);
-  }
-
-  @Test
-  void packagesHaveNoCycles() {
-    slices().matching("io.quorate.(**)").should().beFreeOfCycles().check(SERVER);
   }
 }

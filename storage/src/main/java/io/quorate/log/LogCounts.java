@@ -1,5 +1,6 @@
 package io.quorate.log;
 
+import io.quorate.log.directory.Quarantine;
 import io.quorate.metrics.DurationCounts;
 
 /**

@@ -276,7 +276,7 @@ public final class DataDirectory implements AutoCloseable {
     closed = true;
   }
 
-  /** Unlocks the directory. {@link Log#close} does this too. */
+  /** Unlocks the directory. Closing the log does this too. */
   @Override
   public synchronized void close() throws IOException {
     closed = true;
