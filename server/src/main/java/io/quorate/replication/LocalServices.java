@@ -12,6 +12,7 @@ import io.quorate.core.role.PromotionOutcome;
 import io.quorate.core.store.FaultInjector;
 import io.quorate.core.store.Store;
 import io.quorate.peer.convergence.StoreDigest;
+import io.quorate.peer.format.ReplicationResponse;
 import io.quorate.replication.api.ClusterChangeResult;
 import io.quorate.replication.api.EventTexts;
 import io.quorate.replication.api.LeaderSearch;

@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
  * @param minimum empty if the request has none
  * @param timeoutNanos how long to wait for that revision
  */
-record MinVersion(Optional<Revision> minimum, long timeoutNanos) {
+public record MinVersion(Optional<Revision> minimum, long timeoutNanos) {
 
   static final MinVersion NONE = new MinVersion(Optional.empty(), 0);
 
@@ -32,7 +32,8 @@ record MinVersion(Optional<Revision> minimum, long timeoutNanos) {
   }
 
   /** A listing without {@code min_version} accepts any {@code timeout}. */
-  static MinVersion ofListing(Query query, long defaultTimeoutNanos, ValidationErrors errors) {
+  public static MinVersion ofListing(
+      Query query, long defaultTimeoutNanos, ValidationErrors errors) {
     return query.has(NAME) ? of(query, defaultTimeoutNanos, errors) : NONE;
   }
 
@@ -41,7 +42,7 @@ record MinVersion(Optional<Revision> minimum, long timeoutNanos) {
    *
    * @param parsedBytes the heap that {@code reading} retains beyond the exchange
    */
-  void whenReached(Exchange exchange, Replica replica, long parsedBytes, Runnable reading) {
+  public void whenReached(Exchange exchange, Replica replica, long parsedBytes, Runnable reading) {
     if (minimum.isEmpty()) {
       reading.run();
       return;
