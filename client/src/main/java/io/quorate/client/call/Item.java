@@ -10,6 +10,7 @@ import io.quorate.client.thread.WeakBuffersFactory;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BooleanSupplier;
@@ -178,7 +179,12 @@ public record Item(
 
   /** A null item is one that was withdrawn from a list. */
   static Request toRequest(String path, List<? extends @Nullable Item> items) {
-    ByteArrayOutputStream body = new ByteArrayOutputStream();
+    int bytes = 2;
+    for (Item operation : items) {
+      bytes += operation == null ? 0 : operation.itemBytes();
+    }
+    ByteArrayOutputStream body = new ByteArrayOutputStream(bytes);
+
     try (JsonGenerator json = JSON.createGenerator(body)) {
       json.writeStartArray();
       for (Item operation : items) {
@@ -203,7 +209,7 @@ public record Item(
     json.writeStringField("op", kind.name().toLowerCase(Locale.ROOT));
     json.writeStringField("key", key);
     if (kind == Kind.PUT) {
-      json.writeBinaryField("value_base64", value);
+      writeBase64(json, "value_base64", value);
     } else if (kind == Kind.ADD) {
       json.writeFieldName("amount");
       json.writeNumber(new String(value, StandardCharsets.US_ASCII));
@@ -215,7 +221,7 @@ public record Item(
       json.writeStringField("ttl_if_new", ttlIfNew);
     }
     if (expected != null) {
-      json.writeBinaryField("if_value_base64", expected);
+      writeBase64(json, "if_value_base64", expected);
     }
     if (!grace.isEmpty()) {
       json.writeStringField("grace", grace);
@@ -230,5 +236,13 @@ public record Item(
       json.writeStringField("if_none_match", ANY);
     }
     json.writeEndObject();
+  }
+
+  /** The JDK's encoder is vectorized, and several times faster than Jackson's. */
+  private static void writeBase64(JsonGenerator json, String name, byte[] bytes)
+      throws IOException {
+    byte[] text = Base64.getEncoder().encode(bytes);
+    json.writeFieldName(name);
+    json.writeRawUTF8String(text, 0, text.length);
   }
 }
