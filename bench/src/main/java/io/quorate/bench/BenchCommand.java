@@ -121,7 +121,7 @@ final class BenchCommand extends LoadCommand {
     }
     double fsyncMillis = RealDisk.fsyncMillis(directory);
     Results results = new Results(context().out());
-    Table.measure(Table.experiments(sources()), bench, requested, results);
+    Experiments.measure(Experiments.all(sources()), bench, requested, results);
     Run run =
         new Run(
             typed,

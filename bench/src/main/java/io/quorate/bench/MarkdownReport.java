@@ -1,5 +1,6 @@
 package io.quorate.bench;
 
+import io.quorate.charts.table.Table;
 import io.quorate.bench.results.Result;
 import io.quorate.bench.results.Row;
 import io.quorate.bench.results.TableText;
@@ -24,12 +25,15 @@ final class MarkdownReport {
                 + " own samples. Minimum and maximum in brackets.%n%n",
             run.rounds() == 1 ? "one round" : run.rounds() + " rounds",
             run.turnSeconds()));
-    text.append("| figure | measured | at least | aim | verdict | behind it |\n");
-    text.append("|---|---|---|---|---|---|\n");
-    for (Result result : run.results()) {
-      text.append(row(result)).append("\n");
-    }
-    return text.toString();
+    Table<Result> table =
+        new Table<>(run.results())
+            .column("figure", result -> result.row().title())
+            .column("measured", MarkdownReport::measured)
+            .column("at least", result -> TableText.required(result.row()))
+            .column("aim", result -> TableText.aim(result.row()))
+            .column("verdict", result -> result.verdict().label())
+            .column("behind it", Result::measured);
+    return text + table.markdown();
   }
 
   private static String tools(Run run) {
@@ -39,21 +43,8 @@ final class MarkdownReport {
         + ".\n";
   }
 
-  private static String row(Result result) {
-    Row row = result.row();
+  private static String measured(Result result) {
     String spread = TableText.spread(result);
-    List<String> cells =
-        List.of(
-            row.title(),
-            TableText.figure(result) + (spread.equals("-") ? "" : " (" + spread + ")"),
-            TableText.required(row),
-            TableText.aim(row),
-            result.verdict().label(),
-            result.measured());
-    return cells.stream().map(MarkdownReport::cell).collect(Collectors.joining(" | ", "| ", " |"));
-  }
-
-  private static String cell(String text) {
-    return text.replace("|", "\\|");
+    return TableText.figure(result) + (spread.equals("-") ? "" : " (" + spread + ")");
   }
 }

@@ -1,5 +1,7 @@
 package io.quorate.bench;
 
+import io.quorate.charts.Numbers;
+import io.quorate.charts.table.Table;
 import io.quorate.bench.tools.WrkReport;
 import io.quorate.charts.json.Json;
 import io.quorate.charts.plot.GrowthPicture;
@@ -21,12 +23,14 @@ final class ScalingReport {
   static String markdown(List<ScalingCurve> curves) {
     StringBuilder text = new StringBuilder();
     for (ScalingCurve curve : curves) {
-      text.append("| ").append(curve.quantity());
-      text.append(" | GET/s | GET p99 ms | PUT/s | PUT p99 ms |\n|---|---|---|---|---|\n");
-      for (ScalingCurve.Point point : curve.points()) {
-        text.append(String.format(Locale.ROOT, "| %,d | ", point.at()));
-        text.append(cells(point.get())).append(" | ").append(cells(point.put())).append(" |\n");
-      }
+      text.append(
+          new Table<>(curve.points())
+              .column(curve.quantity(), point -> Numbers.grouped((double) point.at()))
+              .column("GET/s", point -> rate(point.get()))
+              .column("GET p99 ms", point -> p99(point.get()))
+              .column("PUT/s", point -> rate(point.put()))
+              .column("PUT p99 ms", point -> p99(point.put()))
+              .markdown());
       text.append("\n").append(curve.fixed()).append(".\n");
       curve.problems().forEach(problem -> text.append(problem).append("\n"));
       text.append("\n");
@@ -34,10 +38,12 @@ final class ScalingReport {
     return text.toString();
   }
 
-  private static String cells(@Nullable WrkReport report) {
-    return report == null
-        ? NONE + " | " + NONE
-        : String.format(Locale.ROOT, "%,.0f | %.2f", report.perSecond(), report.p99Millis());
+  private static String rate(@Nullable WrkReport report) {
+    return report == null ? NONE : Numbers.grouped(report.perSecond());
+  }
+
+  private static String p99(@Nullable WrkReport report) {
+    return report == null ? NONE : Numbers.fixed(report.p99Millis(), 2);
   }
 
   static String json(List<ScalingCurve> curves) {

@@ -93,7 +93,7 @@ final class BenchCommandTest {
       Bench bench = new Bench(Plan.quick(1), client, context, directory, directory);
       Experiment breaking = experiment(Row.COLD_START, false);
       Experiment other = experiment(Row.IDLE_MEMORY, true);
-      Table.measure(List.of(breaking, other), bench, EnumSet.allOf(Row.class), results);
+      Experiments.measure(List.of(breaking, other), bench, EnumSet.allOf(Row.class), results);
     }
     assertThat(results.all())
         .extracting(Result::verdict)
@@ -108,7 +108,7 @@ final class BenchCommandTest {
       Bench bench = new Bench(Plan.quick(1), client, context, directory, directory);
       List<Experiment> experiments =
           List.of(throwing(Row.COLD_START), experiment(Row.IDLE_MEMORY, true));
-      Table.measure(experiments, bench, EnumSet.allOf(Row.class), results);
+      Experiments.measure(experiments, bench, EnumSet.allOf(Row.class), results);
     }
     assertThat(results.all())
         .extracting(Result::verdict)
@@ -122,7 +122,7 @@ final class BenchCommandTest {
     Results results = new Results(context.out());
     try (HttpClient client = new HttpClient()) {
       Bench bench = new Bench(Plan.quick(1), client, context, directory, directory);
-      Table.measure(
+      Experiments.measure(
           List.of(experiment(Row.COLD_START, true)), bench, EnumSet.allOf(Row.class), results);
     }
     assertThat(results.all()).extracting(Result::verdict).containsExactly(Verdict.SKIPPED);

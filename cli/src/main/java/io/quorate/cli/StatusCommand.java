@@ -1,5 +1,7 @@
 package io.quorate.cli;
 
+import java.util.function.Function;
+import io.quorate.charts.table.Table;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.quorate.client.ClusterStatus;
 import io.quorate.client.QuorateClient;
@@ -80,37 +82,18 @@ final class StatusCommand extends ClientCommand {
   }
 
   private static void printTable(ClusterStatus status, Terminal terminal) throws IOException {
-    boolean zoned = status.nodes().stream().anyMatch(node -> !node.zone().isEmpty());
-    List<List<String>> rows =
-        new ArrayList<>(
-            List.of(
-                List.of("NODE", zoned ? "ZONE" : "", "ROLE", "STATE", "LAG", "URL", "PROBLEM")));
-    for (ClusterStatus.Node node : status.nodes()) {
-      NodeHealth health = new NodeHealth(node);
-      rows.add(
-          Stream.of(
-                  node.id(),
-                  zoned && node.zone().isEmpty() ? "-" : node.zone(),
-                  node.role(),
-                  health.state(),
-                  health.lag(),
-                  node.url(),
-                  health.problem())
-              .map(Formats::escaped)
-              .toList());
+    Table<ClusterStatus.Node> table = new Table<>(status.nodes());
+    column(table, "NODE", ClusterStatus.Node::id);
+    if (status.nodes().stream().anyMatch(node -> !node.zone().isEmpty())) {
+      column(table, "ZONE", node -> node.zone().isEmpty() ? "-" : node.zone());
     }
-    int[] widths = new int[rows.get(0).size()];
-    rows.forEach(
-        row -> Arrays.setAll(widths, column -> Math.max(widths[column], row.get(column).length())));
-    for (List<String> row : rows) {
-      StringBuilder line = new StringBuilder();
-      for (int column = 0; column < widths.length; column++) {
-        if (widths[column] > 0) {
-          line.append(row.get(column))
-              .append(" ".repeat(widths[column] - row.get(column).length() + 2));
-        }
-      }
-      terminal.println(line.toString().stripTrailing());
+    column(table, "ROLE", ClusterStatus.Node::role);
+    column(table, "STATE", node -> new NodeHealth(node).state());
+    column(table, "LAG", node -> new NodeHealth(node).lag());
+    column(table, "URL", ClusterStatus.Node::url);
+    column(table, "PROBLEM", node -> new NodeHealth(node).problem());
+    for (String line : table.text(2)) {
+      terminal.println(line);
     }
     if (status.failuresTolerated().isPresent()) {
       int tolerated = status.failuresTolerated().getAsInt();
@@ -129,6 +112,11 @@ final class StatusCommand extends ClientCommand {
               + (zone.available() == 0 ? ", which is down" : "")
               + (zone.writableWithout() ? ": writable" : ": not writable"));
     }
+  }
+
+  private static void column(
+      Table<ClusterStatus.Node> table, String heading, Function<ClusterStatus.Node, String> text) {
+    table.column(heading, Table.LEFT, text.andThen(Formats::escaped));
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.quorate.loadgen;
 
+import io.quorate.charts.table.Table;
 import io.quorate.charts.Sweep;
 import io.quorate.charts.json.Json;
 import io.quorate.client.Quorum;
@@ -247,7 +248,7 @@ final class DriveCommand extends LoadCommand {
         nanos.getMaxValue() / 1e6,
         recording.failed());
     if (few) {
-      out.println(ResultTable.FEW);
+      out.println(Table.FEW);
     }
     recording.failures().forEach(line -> out.println("failed: " + line));
     return recording.failed() == 0 ? 0 : ExitStatus.FAILED;

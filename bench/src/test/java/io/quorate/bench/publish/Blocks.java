@@ -1,5 +1,6 @@
 package io.quorate.bench.publish;
 
+import io.quorate.charts.table.Table;
 import io.quorate.bench.results.Operands;
 import io.quorate.bench.results.Row;
 import io.quorate.bench.results.TableText;
@@ -51,32 +52,28 @@ final class Blocks {
   }
 
   private static String table(PublishedRun run, List<Row> rows) {
-    boolean compared = run.isComparison(rows.get(0));
-    StringBuilder table =
-        new StringBuilder(
-            compared
-                ? header("figure", "Quorate", "other", "compared with", "ratio")
-                : header("figure", "measured"));
-    rows.forEach(
-        row -> table.append(compared ? line(run.comparison(row)) : line(row, run.samples(row))));
-    return table.toString();
+    if (!run.isComparison(rows.get(0))) {
+      return new Table<>(rows)
+          .column("figure", Row::subject)
+          .column("measured", row -> measured(row, run.samples(row)))
+          .markdown();
+    }
+    return new Table<>(rows.stream().map(run::comparison).toList())
+        .column("figure", Comparison::subject)
+        .column("Quorate", row -> operand(row.operands(), row.operands().quorate()))
+        .column("other", row -> operand(row.operands(), row.operands().other()))
+        .column("compared with", row -> row.operands().peer())
+        .column("ratio", row -> TableText.number(row.ratio()) + spread(row.ratios()))
+        .markdown();
   }
 
-  private static String line(Comparison comparison) {
-    Operands operands = comparison.operands();
-    int round = operands.medianRound();
+  private static String operand(Operands operands, List<Double> rounds) {
     String unit = operands.unit().endsWith("/s") ? "/s" : " " + operands.unit();
-    return cells(
-        comparison.subject(),
-        TableText.number(operands.quorate().get(round)) + unit,
-        TableText.number(operands.other().get(round)) + unit,
-        operands.peer(),
-        TableText.number(comparison.ratio()) + spread(comparison.ratios()));
+    return TableText.number(rounds.get(operands.medianRound())) + unit;
   }
 
-  private static String line(Row row, Samples samples) {
-    return cells(
-        row.subject(), TableText.number(samples.median()) + " " + row.unit() + spread(samples));
+  private static String measured(Row row, Samples samples) {
+    return TableText.number(samples.median()) + " " + row.unit() + spread(samples);
   }
 
   private static String spread(Samples samples) {
@@ -121,16 +118,9 @@ final class Blocks {
           time.system() + ": " + time.seconds() + " s",
           (earlier, next) -> earlier + "; " + next);
     }
-    StringBuilder table = new StringBuilder(header("experiment", "warm-up"));
-    byExperiment.forEach((experiment, times) -> table.append(cells(experiment, times)));
-    return table.toString();
-  }
-
-  private static String header(String... names) {
-    return cells(names) + "|---".repeat(names.length) + "|\n";
-  }
-
-  private static String cells(String... cells) {
-    return "| " + String.join(" | ", cells) + " |\n";
+    return new Table<>(List.copyOf(byExperiment.entrySet()))
+        .column("experiment", Map.Entry::getKey)
+        .column("warm-up", Map.Entry::getValue)
+        .markdown();
   }
 }

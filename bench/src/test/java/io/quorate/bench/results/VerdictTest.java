@@ -2,7 +2,7 @@ package io.quorate.bench.results;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.bench.Table;
+import io.quorate.bench.Experiments;
 import io.quorate.bench.tools.Samples;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -70,7 +70,7 @@ final class VerdictTest {
   @Test
   void everyRowBelongsToOneExperiment() {
     List<Row> measured =
-        Table.experiments(Path.of("none")).stream()
+        Experiments.all(Path.of("none")).stream()
             .flatMap(experiment -> experiment.rows().stream())
             .sorted()
             .toList();

@@ -1,5 +1,7 @@
 package io.quorate.charts.compare;
 
+import java.util.function.Function;
+import io.quorate.charts.table.Table;
 import io.quorate.charts.EnumNames;
 import io.quorate.charts.Numbers;
 import io.quorate.charts.Statistic;
@@ -10,34 +12,45 @@ import java.util.Locale;
 
 /** Pairs of results as text: A, B and the ratio under each other. */
 final class ComparisonTable {
+  private enum Side {
+    A,
+    B,
+    RATIO
+  }
+
+  private record Row(Comparison.Pair pair, Side side) {
+    Sweep.Result result() {
+      return side == Side.A ? pair.a() : pair.b();
+    }
+  }
+
   private ComparisonTable() {}
 
   static List<String> lines(List<Comparison.Pair> pairs) {
-    List<String> lines = new ArrayList<>();
-    StringBuilder header = new StringBuilder(name("load", "w", "", "delay", ""));
-    for (Statistic statistic : Statistic.REQUIRED) {
-      header.append(cell(statistic.label() + " ms"));
-    }
-    lines.add(header.append(cell("/s")).toString());
-    boolean few = false;
+    List<Row> rows = new ArrayList<>();
     for (Comparison.Pair pair : pairs) {
-      Sweep.Result a = pair.a();
-      String operation = EnumNames.of(a.operation());
-      String quorum = String.valueOf(a.quorum());
-      lines.add(
-          name(EnumNames.of(a.load()), quorum, operation, EnumNames.of(a.delay()), "A")
-              + figures(a));
-      lines.add(name("", "", "", a.zonesSuffix().strip(), "B") + figures(pair.b()));
-      lines.add(name("", "", "", "", "B/A") + ratios(pair));
-      few |= isAnyFew(a) || isAnyFew(pair.b());
+      for (Side side : Side.values()) {
+        rows.add(new Row(pair, side));
+      }
     }
+    Table<Row> table =
+        new Table<>(rows)
+            .column("load", -6, once(result -> EnumNames.of(result.load())))
+            .column("w", 3, once(result -> String.valueOf(result.quorum())))
+            .column("", -5, once(result -> EnumNames.of(result.operation())))
+            .column("delay", -8, ComparisonTable::conditions)
+            .column("", 3, row -> row.side() == Side.RATIO ? "B/A" : row.side().name());
+    for (Statistic statistic : Statistic.REQUIRED) {
+      table.column(statistic.label() + " ms", 9, row -> latency(row, statistic));
+    }
+    List<String> lines = new ArrayList<>(table.column("/s", 9, ComparisonTable::rate).text(1));
     lines.add("light, loaded: closed loop, from sending; open: open loop, from the intended start");
     for (Comparison.Pair pair : pairs) {
       if (!pair.isJudged()) {
         lines.add("not judged, connections or target rates differ: " + pair.a().name());
       }
     }
-    if (few) {
+    if (pairs.stream().anyMatch(pair -> isAnyFew(pair.a()) || isAnyFew(pair.b()))) {
       lines.add("* fewer than 10 samples lie beyond it: unreliable");
     }
     return lines;
@@ -52,40 +65,38 @@ final class ComparisonTable {
     return latency != null && latency.isUnreliable(statistic);
   }
 
-  private static String figures(Sweep.Result result) {
-    StringBuilder line = new StringBuilder();
-    Sweep.Latency latency = result.latency();
-    for (Statistic statistic : Statistic.REQUIRED) {
-      line.append(
-          cell(
-              latency == null
-                  ? "-"
-                  : Numbers.ms(latency.of(statistic).us())
-                      + (isFew(result, statistic) ? "*" : "")));
-    }
-    return line + cell(Numbers.fixed(result.perSecond(), 0));
+  /** A column that is filled only in the first row of a pair. */
+  private static Function<Row, String> once(Function<Sweep.Result, String> text) {
+    return row -> row.side() == Side.A ? text.apply(row.result()) : "";
   }
 
-  private static String ratios(Comparison.Pair pair) {
-    StringBuilder line = new StringBuilder();
-    for (Statistic statistic : Statistic.REQUIRED) {
+  private static String conditions(Row row) {
+    return switch (row.side()) {
+      case A -> EnumNames.of(row.result().delay());
+      case B -> row.result().zonesSuffix().strip();
+      case RATIO -> "";
+    };
+  }
+
+  private static String latency(Row row, Statistic statistic) {
+    Comparison.Pair pair = row.pair();
+    if (row.side() == Side.RATIO) {
       boolean few = isFew(pair.a(), statistic) || isFew(pair.b(), statistic);
-      line.append(cell(ratio(pair.ratio(statistic)) + (few ? "*" : "")));
+      return ratio(pair.ratio(statistic)) + (few ? "*" : "");
     }
-    return line + cell(ratio(pair.throughputRatio()));
+    Sweep.Latency latency = row.result().latency();
+    return latency == null
+        ? "-"
+        : Numbers.ms(latency.of(statistic).us()) + (latency.isUnreliable(statistic) ? "*" : "");
+  }
+
+  private static String rate(Row row) {
+    return row.side() == Side.RATIO
+        ? ratio(row.pair().throughputRatio())
+        : Numbers.fixed(row.result().perSecond(), 0);
   }
 
   private static String ratio(double ratio) {
     return Double.isNaN(ratio) ? "-" : Numbers.fixed(ratio, 2);
-  }
-
-  private static String name(
-      String load, String quorum, String operation, String delay, String which) {
-    return String.format(
-        Locale.ROOT, "%-6s %3s %-5s %-8s %3s", load, quorum, operation, delay, which);
-  }
-
-  private static String cell(String text) {
-    return String.format(Locale.ROOT, "%10s", text);
   }
 }

@@ -52,36 +52,40 @@ public record Residual(
    * cut short, or an open loop that missed its rate.
    */
   public static List<Residual> of(Sweep sweep) {
+    return Residuals.of(sweep).stream().flatMap(residuals -> residuals.all().stream()).toList();
+  }
+
+  static List<Residual> of(Sweep sweep, Sweep.Result result) {
+    Prediction prediction = prediction(sweep, result);
+    Sweep.Latency latency = result.latency();
+    if (prediction == null || latency == null) {
+      return List.of();
+    }
+    Sweep.Latency baseline = baseline(sweep, result);
+    Prediction network = predict(result, sweep.settings().topology().withoutInjectedDelay());
     List<Residual> residuals = new ArrayList<>();
-    for (Sweep.Load load : List.of(Sweep.Load.LIGHT, Sweep.Load.OPEN)) {
-      Map<Integer, Sweep.Latency> baselines = new HashMap<>();
-      for (Sweep.Result result : sweep.of(load, Sweep.Delay.NONE, Sweep.Operation.WRITE)) {
-        if (result.latency() != null && sustainedLoad(result)) {
-          baselines.put(result.quorum(), result.latency());
-        }
-      }
-      for (Sweep.Result result : sweep.of(load, Sweep.Delay.INJECTED, Sweep.Operation.WRITE)) {
-        Prediction prediction = prediction(sweep, result);
-        Sweep.Latency latency = result.latency();
-        if (prediction != null && latency != null) {
-          Sweep.Latency baseline = baselines.get(result.quorum());
-          Prediction network = predict(result, sweep.settings().topology().withoutInjectedDelay());
-          for (Statistic statistic : Statistic.PREDICTED) {
-            residuals.add(
-                new Residual(
-                    load,
-                    result.quorum(),
-                    statistic,
-                    prediction.at(statistic),
-                    latency.of(statistic),
-                    latency.isUnreliable(statistic),
-                    result.isSpreadUnreliable(statistic),
-                    baseline == null ? null : baseline.of(statistic).us() - network.at(statistic)));
-          }
-        }
-      }
+    for (Statistic statistic : Statistic.PREDICTED) {
+      residuals.add(
+          new Residual(
+              result.load(),
+              result.quorum(),
+              statistic,
+              prediction.at(statistic),
+              latency.of(statistic),
+              latency.isUnreliable(statistic),
+              result.isSpreadUnreliable(statistic),
+              baseline == null ? null : baseline.of(statistic).us() - network.at(statistic)));
     }
     return residuals;
+  }
+
+  private static Sweep.@Nullable Latency baseline(Sweep sweep, Sweep.Result result) {
+    for (Sweep.Result other : sweep.of(result.load(), Sweep.Delay.NONE, Sweep.Operation.WRITE)) {
+      if (other.quorum() == result.quorum() && sustainedLoad(other)) {
+        return other.latency();
+      }
+    }
+    return null;
   }
 
   /** The prediction to compare the result with, or null if there is none. */

@@ -1,9 +1,14 @@
 package io.quorate.charts.report;
 
+import io.quorate.charts.table.Cell;
+import io.quorate.charts.table.Table;
 import java.util.List;
 
 /** Builds HTML. Escapes every text, except what {@link #raw} adds. */
 final class Html {
+  /** Follows a figure with too few samples beyond it. */
+  static final String FEW_MARK = "*";
+
   private final StringBuilder html = new StringBuilder();
 
   /** Opens an element; its attributes come as name, value, name, value. */
@@ -32,13 +37,33 @@ final class Html {
     return open(tag, attributes).text(text).close(tag);
   }
 
-  /** A row of cells of one kind, {@code th} or {@code td}. */
-  Html row(String cell, List<String> texts) {
-    open("tr");
-    for (String text : texts) {
-      element(cell, text);
+  /** A table that scrolls sideways if the page is too narrow. */
+  Html table(Table<?> table, String... attributes) {
+    open("div", "class", "wide").open("table", attributes).headings(table.headings());
+    for (List<Cell> row : table.rows()) {
+      open("tr");
+      row.forEach(this::cell);
+      close("tr");
     }
+    return close("table").close("div");
+  }
+
+  /** The first row of a table. */
+  Html headings(List<String> headings) {
+    open("tr");
+    headings.forEach(heading -> element("th", heading));
     return close("tr");
+  }
+
+  private void cell(Cell cell) {
+    if (cell.bad()) {
+      open("td", "class", "bad");
+    } else {
+      open("td");
+    }
+    text(cell.text() + (cell.unreliable() ? FEW_MARK : ""));
+    cell.notes().forEach(note -> element("small", note));
+    close("td");
   }
 
   /** Adds our own HTML without escaping it: a picture, or the page's style. */

@@ -1,5 +1,7 @@
 package io.quorate.charts.report;
 
+import io.quorate.charts.table.Cell;
+import io.quorate.charts.table.Table;
 import io.quorate.charts.Mismatches;
 import io.quorate.charts.Numbers;
 import java.util.ArrayList;
@@ -21,16 +23,11 @@ final class MismatchTable {
     }
     int keys = quorums.stream().mapToInt(Mismatches::keys).max().orElseThrow();
     html.element("h3", "Mismatches: right after the writes → after settling");
-    html.open("div", "class", "wide").open("table", "class", "compact");
-    List<String> header = new ArrayList<>(List.of("follower"));
-    quorums.forEach(quorum -> header.add("w=" + quorum.quorum()));
-    html.row("th", header);
-    for (String name : all.stream().map(Mismatches.Follower::follower).distinct().toList()) {
-      html.open("tr").element("td", name);
-      quorums.forEach(quorum -> cell(html, quorum, name));
-      html.close("tr");
-    }
-    html.close("table").close("div");
+    Table<String> table =
+        new Table<>(all.stream().map(Mismatches.Follower::follower).distinct().toList());
+    table.column("follower", name -> name);
+    quorums.forEach(quorum -> table.cells("w=" + quorum.quorum(), name -> cell(quorum, name)));
+    html.table(table, "class", "compact");
     boolean unread =
         all.stream().anyMatch(each -> each.afterWrites() == null || each.afterSettling() == null);
     html.element(
@@ -46,18 +43,14 @@ final class MismatchTable {
         "lead");
   }
 
-  private static void cell(Html html, Mismatches quorum, String name) {
+  private static Cell cell(Mismatches quorum, String name) {
     Mismatches.Follower counts =
         quorum.followers().stream()
             .filter(each -> each.follower().equals(name))
             .findFirst()
             .orElse(new Mismatches.Follower(name, null, null));
-    boolean diverged = Objects.requireNonNullElse(counts.afterSettling(), 0) > 0;
-    html.element(
-        "td",
-        text(counts.afterWrites()) + " → " + text(counts.afterSettling()),
-        "class",
-        diverged ? "bad" : "");
+    return Cell.of(text(counts.afterWrites()) + " → " + text(counts.afterSettling()))
+        .badIf(Objects.requireNonNullElse(counts.afterSettling(), 0) > 0);
   }
 
   private static String text(@Nullable Integer count) {

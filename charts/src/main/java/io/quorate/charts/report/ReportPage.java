@@ -1,5 +1,8 @@
 package io.quorate.charts.report;
 
+import io.quorate.charts.model.ZoneCost;
+import io.quorate.charts.table.Cell;
+import io.quorate.charts.table.Table;
 import io.quorate.charts.Audit;
 import io.quorate.charts.Numbers;
 import io.quorate.charts.Reordering;
@@ -113,18 +116,15 @@ final class ReportPage {
   }
 
   private void zones(List<Picture> pictures) {
-    List<List<String>> rows = ZoneTable.rows(sweep, figure -> figure + ReportTables.FEW_MARK);
-    if (rows.isEmpty()) {
+    if (ZoneCost.of(sweep).isEmpty()) {
       return;
     }
     html.element("h2", "What a second zone costs");
     html.open("p").element("strong", ZoneTable.conclusion(sweep)).close("p");
-    html.open("div", "class", "wide").open("table").row("th", ZoneTable.HEADER);
-    rows.forEach(row -> html.row("td", row));
-    html.close("table").close("div");
+    html.table(ZoneTable.of(sweep));
     html.element(
         "p",
-        "Write latency in ms; " + ReportTables.FEW_MARK + " fewer than 10 samples beyond.",
+        "Write latency in ms; " + Html.FEW_MARK + " fewer than 10 samples beyond.",
         "class",
         "lead");
     pictures(pictures.stream().filter(picture -> ZonePicture.NAME.equals(picture.name())).toList());
@@ -162,9 +162,7 @@ final class ReportPage {
         "p",
         "Each write is delayed on its own, so a newer one can overtake an older one. A follower skips a write whose key already has a newer version.");
     html.open("p").element("strong", ReorderingTable.conclusion(reordering)).close("p");
-    html.open("div", "class", "wide").open("table").row("th", ReorderingTable.HEADER);
-    reordering.quorums().forEach(quorum -> html.row("td", ReorderingTable.cells(quorum)));
-    html.close("table").close("div");
+    html.table(ReorderingTable.of(reordering));
     html.element(
         "p",
         "Counted by the followers, under load. Each write arrives once at each follower. The keys are the mean over the ends of the blocks.",
@@ -235,21 +233,12 @@ final class ReportPage {
     if (!sweep.completions().isEmpty()) {
       html.element("h2", "Who completed the quorum");
       html.element("p", "Writes in which each follower's acknowledgement was the w-th.");
-      html.open("div", "class", "wide").open("table");
-      List<String> followers = CompletionPicture.followers(sweep);
-      List<String> header = new ArrayList<>(List.of("w"));
-      header.addAll(followers);
-      html.row("th", header);
-      for (Sweep.Completions completions : sweep.completions()) {
-        List<String> cells = new ArrayList<>(List.of(String.valueOf(completions.quorum())));
-        for (String follower : followers) {
-          long count = CompletionPicture.count(completions, follower);
-          double share = CompletionPicture.share(completions, follower);
-          cells.add(Numbers.grouped((double) count) + " (" + Numbers.percent(share) + ")");
-        }
-        html.row("td", cells);
+      Table<Sweep.Completions> table = new Table<>(sweep.completions());
+      table.column("w", quorum -> String.valueOf(quorum.quorum()));
+      for (String follower : CompletionPicture.followers(sweep)) {
+        table.column(follower, quorum -> completions(quorum, follower));
       }
-      html.close("table").close("div");
+      html.table(table);
     }
     if (!sweep.links().isEmpty()) {
       html.element("h2", "Round trips of the links");
@@ -258,27 +247,26 @@ final class ReportPage {
           "From sending a batch to its response, as measured by the leader; ms. Cumulative since its "
               + "leadership began, over all passes: warm-up, light, loaded, open loop and those "
               + "without delay. "
-              + ReportTables.FEW_MARK
+              + Html.FEW_MARK
               + " fewer than 10 round trips lie beyond it: unreliable.");
-      html.open("div", "class", "wide").open("table");
-      html.row("th", List.of("follower", "round trips", "p50", "p90", "p99", "max"));
-      for (Sweep.Link link : sweep.links()) {
-        html.row(
-            "td",
-            List.of(
-                link.follower(),
-                Numbers.grouped((double) link.count()),
-                roundTrip(link, Statistic.P50, link.p50()),
-                roundTrip(link, Statistic.P90, link.p90()),
-                roundTrip(link, Statistic.P99, link.p99()),
-                Numbers.ms(link.max())));
-      }
-      html.close("table").close("div");
+      html.table(
+          new Table<>(sweep.links())
+              .column("follower", Sweep.Link::follower)
+              .column("round trips", link -> Numbers.grouped((double) link.count()))
+              .cells("p50", link -> roundTrip(link, Statistic.P50, link.p50()))
+              .cells("p90", link -> roundTrip(link, Statistic.P90, link.p90()))
+              .cells("p99", link -> roundTrip(link, Statistic.P99, link.p99()))
+              .column("max", link -> Numbers.ms(link.max())));
     }
   }
 
-  private static String roundTrip(Sweep.Link link, Statistic statistic, double us) {
-    return Numbers.ms(us) + (statistic.isUnreliableWith(link.count()) ? ReportTables.FEW_MARK : "");
+  private static String completions(Sweep.Completions quorum, String follower) {
+    String share = Numbers.percent(CompletionPicture.share(quorum, follower));
+    return Numbers.grouped((double) CompletionPicture.count(quorum, follower)) + " (" + share + ")";
+  }
+
+  private static Cell roundTrip(Sweep.Link link, Statistic statistic, double us) {
+    return Cell.of(Numbers.ms(us)).unreliableIf(statistic.isUnreliableWith(link.count()));
   }
 
   private static String style() {

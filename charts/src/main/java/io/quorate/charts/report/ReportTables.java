@@ -1,5 +1,10 @@
 package io.quorate.charts.report;
 
+import java.util.function.DoubleFunction;
+import java.util.function.Function;
+import io.quorate.charts.model.Residuals;
+import io.quorate.charts.table.Cell;
+import io.quorate.charts.table.Table;
 import io.quorate.charts.EnumNames;
 import io.quorate.charts.Interval;
 import io.quorate.charts.Numbers;
@@ -19,19 +24,14 @@ import org.jspecify.annotations.Nullable;
 
 /** The tables of the page: one of results for each load, and one of residuals. */
 final class ReportTables {
-  /** Follows a figure with too few samples beyond it. */
-  static final String FEW_MARK = "*";
-
   private static final List<Statistic> RESIDUAL_COLUMNS = List.of(Statistic.P50, Statistic.P99);
 
   private final Html html;
   private final Sweep sweep;
-  private final List<Residual> residuals;
 
   ReportTables(Html html, Sweep sweep) {
     this.html = html;
     this.sweep = sweep;
-    this.residuals = Residual.of(sweep);
   }
 
   void write() {
@@ -41,8 +41,9 @@ final class ReportTables {
     }
     loads();
     new ReportTables(html, sweep.acrossZones()).loads();
+    List<Residuals> residuals = Residuals.of(sweep);
     if (!residuals.isEmpty()) {
-      residuals();
+      residuals(residuals);
     }
     if (!sweep.staleness().isEmpty()) {
       staleness();
@@ -70,32 +71,28 @@ final class ReportTables {
             + " the write, and the time until it is visible; ms. Predicted from "
             + sweep.settings().topology().predictionBasis()
             + " alone.");
-    html.open("div", "class", "wide").open("table");
-    List<String> header =
-        new ArrayList<>(List.of("w", "reads", "stale at once", "predicted", "residual"));
+    Function<Staleness, StalenessPrediction> predicted =
+        row -> StalenessPrediction.of(sweep.settings(), row.quorum());
+    Table<Staleness> table =
+        new Table<>(sweep.staleness())
+            .column("w", row -> String.valueOf(row.quorum()))
+            .column("reads", row -> Numbers.grouped((double) row.reads()))
+            .column("stale at once", row -> Numbers.percent(row.staleShare()))
+            .column("predicted", row -> Numbers.percent(predicted.apply(row).staleShare()))
+            .column("residual", row -> points(row.staleShare() - predicted.apply(row).staleShare()));
     for (Statistic statistic : StalenessTable.SHOWN) {
-      header.addAll(List.of(statistic.label(), "predicted", "residual"));
+      Function<Staleness, Double> measured = row -> row.timeToVisible().of(statistic).us();
+      Function<Staleness, Double> expected = row -> predicted.apply(row).at(statistic);
+      table
+          .cells(statistic.label(), row -> Cell.ms(row.timeToVisible(), statistic))
+          .column("predicted", row -> Numbers.ms(expected.apply(row)))
+          .column("residual", row -> Numbers.signedMs(measured.apply(row) - expected.apply(row)));
     }
-    html.row("th", header);
-    for (Staleness measured : sweep.staleness()) {
-      StalenessPrediction predicted = StalenessPrediction.of(sweep.settings(), measured.quorum());
-      double beyond = measured.staleShare() - predicted.staleShare();
-      List<String> cells = new ArrayList<>();
-      cells.add(String.valueOf(measured.quorum()));
-      cells.add(Numbers.grouped((double) measured.reads()));
-      cells.add(Numbers.percent(measured.staleShare()));
-      cells.add(Numbers.percent(predicted.staleShare()));
-      cells.add(String.format(Locale.ROOT, "%+.1f points", 100 * beyond));
-      for (Statistic statistic : StalenessTable.SHOWN) {
-        double us = measured.timeToVisible().of(statistic).us();
-        cells.add(
-            Numbers.ms(us) + (measured.timeToVisible().isUnreliable(statistic) ? FEW_MARK : ""));
-        cells.add(Numbers.ms(predicted.at(statistic)));
-        cells.add(Numbers.signedMs(us - predicted.at(statistic)));
-      }
-      html.row("td", cells);
-    }
-    html.close("table").close("div");
+    html.table(table);
+  }
+
+  private static String points(double share) {
+    return String.format(Locale.ROOT, "%+.1f points", 100 * share);
   }
 
   private void results(List<Sweep.Result> results) {
@@ -114,119 +111,97 @@ final class ReportTables {
         "Latency in ms, "
             + (open ? "from the intended start" : "from sending")
             + " to the response; below each, its 95 % confidence interval in brackets, and the range of the rounds if there are several. "
-            + FEW_MARK
+            + Html.FEW_MARK
             + " fewer than 10 samples lie beyond it (rounds: in each, on average): unreliable."
             + (predicted
                 ? " Residual: measured minus predicted; beyond: what is left of it after "
                     + "subtracting the baseline without delay."
                 : ""));
-    html.open("div", "class", "wide").open("table");
-    html.row("th", header(open, predicted));
-    for (Sweep.Result result : results) {
-      row(result, open, predicted);
-    }
-    html.close("table").close("div");
-  }
-
-  private static List<String> header(boolean open, boolean predicted) {
-    List<String> header = new ArrayList<>(List.of("w", "successful", "errors"));
-    header.add("per second");
+    Table<Residuals> table =
+        new Table<>(results.stream().map(result -> Residuals.of(sweep, result)).toList())
+            .column("w", row -> String.valueOf(row.result().quorum()))
+            .cells("successful", row -> successful(row.result()))
+            .cells("errors", row -> errors(row.result().errors()))
+            .cells("per second", row -> rate(row.result()));
     if (open) {
-      header.addAll(List.of("target rate (all operations)", "reached", "sent late p99 / max"));
+      table
+          .column("target rate (all operations)", row -> targetRate(row.result().targetRate()))
+          .cells("reached", row -> reached(Boolean.TRUE.equals(row.result().rateReached())))
+          .column("sent late p99 / max", row -> late(row.result().late()));
     }
     for (Statistic statistic : Statistic.values()) {
-      header.add(statistic.label());
+      table.cells(statistic.label(), row -> figure(row.result(), statistic));
     }
     for (Statistic statistic : predicted ? RESIDUAL_COLUMNS : List.<Statistic>of()) {
-      header.add("residual " + statistic.label());
-      header.add("beyond " + statistic.label());
+      table
+          .cells("residual " + statistic.label(), signed(statistic, Residual::raw))
+          .cells("beyond " + statistic.label(), signed(statistic, Residual::beyondBaseline));
     }
-    return header;
+    html.table(table);
   }
 
-  private void row(Sweep.Result result, boolean open, boolean predicted) {
-    html.open("tr");
-    html.element("td", String.valueOf(result.quorum()));
-    html.element(
-        "td",
-        Numbers.grouped((double) result.count()) + (result.complete() ? "" : " (cut short)"),
-        "class",
-        result.complete() ? "" : "bad");
-    html.element(
-        "td", Numbers.grouped((double) result.errors()), "class", result.errors() > 0 ? "bad" : "");
-    html.open("td").text(Numbers.grouped(result.perSecond()));
-    Interval rate = result.perSecondInterval();
-    if (rate != null) {
-      html.element(
-          "small", "[" + Numbers.grouped(rate.low()) + ", " + Numbers.grouped(rate.high()) + "]");
-    }
-    html.close("td");
-    Sweep.Late late = result.late();
-    if (open) {
-      boolean reached = Boolean.TRUE.equals(result.rateReached());
-      Double targetRate = result.targetRate();
-      html.element("td", targetRate == null ? "" : Numbers.grouped(targetRate));
-      html.element("td", reached ? "yes" : "NOT REACHED", "class", reached ? "" : "bad");
-      html.element(
-          "td", late == null ? "" : Numbers.ms(late.p99()) + " / " + Numbers.ms(late.max()));
-    }
-    for (Statistic statistic : Statistic.values()) {
-      figure(result, statistic);
-    }
-    for (Statistic statistic : predicted ? RESIDUAL_COLUMNS : List.<Statistic>of()) {
-      Residual residual = residual(result, statistic);
-      html.element("td", residual == null ? "" : raw(residual));
-      html.element("td", residual == null ? "" : beyond(residual));
-    }
-    html.close("tr");
+  private static Cell successful(Sweep.Result result) {
+    String count = Numbers.grouped((double) result.count());
+    return result.complete() ? Cell.of(count) : Cell.of(count + " (cut short)").badIf(true);
+  }
+
+  private static Cell errors(long count) {
+    return Cell.of(Numbers.grouped((double) count)).badIf(count > 0);
+  }
+
+  private static Cell rate(Sweep.Result result) {
+    return Cell.of(Numbers.grouped(result.perSecond()))
+        .withNotes(bracketed(result.perSecondInterval(), Numbers::grouped));
+  }
+
+  private static String targetRate(@Nullable Double rate) {
+    return rate == null ? "" : Numbers.grouped(rate);
+  }
+
+  private static Cell reached(boolean reached) {
+    return Cell.of(reached ? "yes" : "NOT REACHED").badIf(!reached);
+  }
+
+  private static String late(Sweep.@Nullable Late late) {
+    return late == null ? "" : Numbers.ms(late.p99()) + " / " + Numbers.ms(late.max());
   }
 
   /** The figure and, below it, the rounds' own; each marked if it is unreliable. */
-  private void figure(Sweep.Result result, Statistic statistic) {
+  private static Cell figure(Sweep.Result result, Statistic statistic) {
     Sweep.Latency latency = result.latency();
-    html.open("td");
-    if (latency != null && latency.has(statistic)) {
-      Sweep.Figure figure = latency.of(statistic);
-      Double low = figure.low();
-      Double high = figure.high();
-      html.text(Numbers.ms(figure.us()) + (latency.isUnreliable(statistic) ? FEW_MARK : ""));
-      Interval interval = figure.interval();
-      if (interval != null) {
-        html.element(
-            "small", "[" + Numbers.ms(interval.low()) + ", " + Numbers.ms(interval.high()) + "]");
-      }
-      if (low != null && high != null) {
-        String mark = result.isSpreadUnreliable(statistic) ? FEW_MARK : "";
-        html.element("small", Numbers.ms(low) + "–" + Numbers.ms(high) + mark);
-      }
+    if (latency == null || !latency.has(statistic)) {
+      return Cell.EMPTY;
     }
-    html.close("td");
-  }
-
-  private @Nullable Residual residual(Sweep.Result result, Statistic statistic) {
-    if (Residual.prediction(sweep, result) == null) {
-      return null;
+    Sweep.Figure figure = latency.of(statistic);
+    List<String> notes = new ArrayList<>(bracketed(figure.interval(), Numbers::ms));
+    Double low = figure.low();
+    Double high = figure.high();
+    if (low != null && high != null) {
+      String mark = result.isSpreadUnreliable(statistic) ? Html.FEW_MARK : "";
+      notes.add(Numbers.ms(low) + "–" + Numbers.ms(high) + mark);
     }
-    for (Residual residual : residuals) {
-      if (residual.load() == result.load()
-          && residual.quorum() == result.quorum()
-          && residual.statistic() == statistic) {
-        return residual;
-      }
-    }
-    return null;
+    return Cell.ms(latency, statistic).withNotes(notes);
   }
 
-  private static String raw(Residual residual) {
-    return Numbers.signedMs(residual.raw()) + (residual.unreliable() ? FEW_MARK : "");
+  private static List<String> bracketed(@Nullable Interval interval, DoubleFunction<String> format) {
+    return interval == null
+        ? List.of()
+        : List.of("[" + format.apply(interval.low()) + ", " + format.apply(interval.high()) + "]");
   }
 
-  private static String beyond(Residual residual) {
-    Double beyond = residual.beyondBaseline();
-    return beyond == null ? "" : Numbers.signedMs(beyond) + (residual.unreliable() ? FEW_MARK : "");
+  /** A column of residuals, empty where a row has none. */
+  private static Function<Residuals, Cell> signed(
+      Statistic statistic, Function<Residual, @Nullable Double> value) {
+    return row -> {
+      Residual residual = row.at(statistic).orElse(null);
+      Double us = residual == null ? null : value.apply(residual);
+      return residual == null || us == null
+          ? Cell.EMPTY
+          : Cell.of(Numbers.signedMs(us)).unreliableIf(residual.unreliable());
+    };
   }
 
-  private void residuals() {
+  private void residuals(List<Residuals> rows) {
     html.element("h2", "Predicted, measured, and the residual between them");
     html.element(
         "p",
@@ -235,34 +210,21 @@ final class ReportTables {
             + " alone. Beyond: "
             + "measured, minus the prediction, minus the same figure of the same load without delay. "
             + "Write latency in ms; "
-            + FEW_MARK
+            + Html.FEW_MARK
             + " fewer than 10 samples beyond."
             + Caption.leftOut(sweep.results()));
-    Map<String, List<Residual>> rows = new TreeMap<>();
-    for (Residual residual : residuals) {
-      String row =
-          EnumNames.of(residual.load()) + String.format(Locale.ROOT, "%06d", residual.quorum());
-      rows.computeIfAbsent(row, added -> new ArrayList<>()).add(residual);
-    }
-    html.open("div", "class", "wide").open("table");
-    List<String> header = new ArrayList<>(List.of("w", "load"));
+    Table<Residuals> table =
+        new Table<>(rows)
+            .column("w", row -> String.valueOf(row.result().quorum()))
+            .column("load", row -> row.result().load() == Sweep.Load.OPEN ? "open loop" : "light, closed loop");
     for (Statistic statistic : Statistic.PREDICTED) {
-      header.add(statistic.label() + " predicted");
-      header.addAll(List.of("measured", "residual", "beyond"));
+      Function<Residuals, Residual> at = row -> row.at(statistic).orElseThrow();
+      table
+          .column(statistic.label() + " predicted", row -> Numbers.ms(at.apply(row).predicted()))
+          .column("measured", row -> Numbers.ms(at.apply(row).measured()))
+          .cells("residual", signed(statistic, Residual::raw))
+          .cells("beyond", signed(statistic, Residual::beyondBaseline));
     }
-    html.row("th", header);
-    for (List<Residual> row : rows.values()) {
-      List<String> cells = new ArrayList<>();
-      cells.add(String.valueOf(row.get(0).quorum()));
-      cells.add(row.get(0).load() == Sweep.Load.OPEN ? "open loop" : "light, closed loop");
-      for (Residual residual : row) {
-        cells.add(Numbers.ms(residual.predicted()));
-        cells.add(Numbers.ms(residual.measured()));
-        cells.add(raw(residual));
-        cells.add(beyond(residual));
-      }
-      html.row("td", cells);
-    }
-    html.close("table").close("div");
+    html.table(table);
   }
 }

@@ -1,5 +1,10 @@
 package io.quorate.charts.report;
 
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.Optional;
+import io.quorate.charts.model.Residuals;
+import io.quorate.charts.table.Table;
 import io.quorate.charts.EnumNames;
 import io.quorate.charts.Interval;
 import io.quorate.charts.Statistic;
@@ -24,123 +29,88 @@ import org.jspecify.annotations.Nullable;
 final class SummaryCsv {
   private static final int DECIMALS = 6;
 
-  private SummaryCsv() {}
+  private final Table<Residuals> table;
+
+  private SummaryCsv(Sweep sweep) {
+    table = new Table<>(sweep.results().stream().map(one -> Residuals.of(sweep, one)).toList());
+  }
 
   static String of(Sweep sweep) {
-    StringBuilder csv = new StringBuilder(line(header()));
-    List<Residual> residuals = Residual.of(sweep);
-    for (Sweep.Result result : sweep.results()) {
-      Map<Statistic, Residual> own = new EnumMap<>(Statistic.class);
-      if (Residual.prediction(sweep, result) != null) {
-        residuals.stream()
-            .filter(one -> one.load() == result.load() && one.quorum() == result.quorum())
-            .forEach(one -> own.put(one.statistic(), one));
-      }
-      csv.append(line(values(result, own)));
-    }
-    return csv.toString();
+    return new SummaryCsv(sweep).csv();
   }
 
-  private static List<String> header() {
-    List<String> header =
-        new ArrayList<>(
-            List.of(
-                "load",
-                "mode",
-                "connections",
-                "rate_asked",
-                "lag",
-                "quorum",
-                "operation",
-                "count",
-                "errors",
-                "seconds",
-                "per_second",
-                "rate_reached",
-                "late_p99_us",
-                "late_max_us"));
-    for (Statistic statistic : Statistic.REQUIRED) {
-      String name = EnumNames.of(statistic);
-      header.addAll(List.of(name + "_us", name + "_beyond", name + "_low_us", name + "_high_us"));
-    }
-    for (Statistic statistic : Statistic.PREDICTED) {
-      String name = EnumNames.of(statistic);
-      header.add(name + "_predicted_us");
-      header.add(name + "_residual_us");
-      header.add(name + "_beyond_baseline_us");
-    }
-    header.addAll(List.of("rounds", "complete", "histogram_file", "hlog_tag", "blocks"));
-    header.addAll(List.of("per_second_interval_low", "per_second_interval_high"));
-    for (Statistic statistic : Statistic.PREDICTED) {
-      String name = EnumNames.of(statistic);
-      header.addAll(List.of(name + "_interval_low_us", name + "_interval_high_us"));
-    }
+  private String csv() {
+    text("load", result -> EnumNames.of(result.load()));
+    text("mode", result -> EnumNames.of(result.mode()));
+    text("connections", Sweep.Result::connections);
+    text("rate_asked", result -> exact(result.targetRate()));
+    text("lag", result -> EnumNames.of(result.delay()));
+    text("quorum", Sweep.Result::quorum);
+    text("operation", result -> EnumNames.of(result.operation()));
+    text("count", Sweep.Result::count);
+    text("errors", Sweep.Result::errors);
+    text("seconds", result -> exact(result.seconds()));
+    text("per_second", result -> Math.round(result.perSecond()));
+    text("rate_reached", result -> Objects.toString(result.rateReached(), ""));
+    rounded("late_p99_us", row -> Optional.ofNullable(row.result().late()), Sweep.Late::p99);
+    rounded("late_max_us", row -> Optional.ofNullable(row.result().late()), Sweep.Late::max);
+    Statistic.REQUIRED.forEach(this::figureColumns);
+    Statistic.PREDICTED.forEach(this::residualColumns);
+    text("rounds", Sweep.Result::rounds);
+    text("complete", Sweep.Result::complete);
+    text("histogram_file", Sweep.Result::histogramFile);
+    text("hlog_tag", Sweep.Result::hlogTag);
+    text("blocks", Sweep.Result::blocks);
+    intervalColumns("per_second", "", row -> Optional.ofNullable(row.result().perSecondInterval()));
+    Statistic.PREDICTED.forEach(this::intervalColumns);
     // Last, because programs may read the other columns by position.
-    header.addAll(List.of("p95_us", "p95_beyond", "p95_low_us", "p95_high_us"));
-    header.addAll(List.of("p95_interval_low_us", "p95_interval_high_us"));
-    return header;
+    figureColumns(Statistic.P95);
+    intervalColumns(Statistic.P95);
+    return table.csv();
   }
 
-  private static List<String> values(Sweep.Result result, Map<Statistic, Residual> residuals) {
-    List<String> values = new ArrayList<>();
-    values.add(EnumNames.of(result.load()));
-    values.add(EnumNames.of(result.mode()));
-    values.add(String.valueOf(result.connections()));
-    values.add(exact(result.targetRate()));
-    values.add(EnumNames.of(result.delay()));
-    values.add(String.valueOf(result.quorum()));
-    values.add(EnumNames.of(result.operation()));
-    values.add(String.valueOf(result.count()));
-    values.add(String.valueOf(result.errors()));
-    values.add(exact(result.seconds()));
-    values.add(rounded(result.perSecond()));
-    values.add(result.rateReached() == null ? "" : String.valueOf(result.rateReached()));
-    Sweep.Late late = result.late();
-    values.add(late == null ? "" : rounded(late.p99()));
-    values.add(late == null ? "" : rounded(late.max()));
-    Sweep.Latency latency = result.latency();
-    for (Statistic statistic : Statistic.REQUIRED) {
-      values.addAll(cells(latency == null ? null : latency.of(statistic)));
-    }
-    for (Statistic statistic : Statistic.PREDICTED) {
-      Residual residual = residuals.get(statistic);
-      values.add(residual == null ? "" : rounded(residual.predicted()));
-      values.add(residual == null ? "" : rounded(residual.raw()));
-      values.add(residual == null ? "" : rounded(residual.beyondBaseline()));
-    }
-    values.add(String.valueOf(result.rounds()));
-    values.add(String.valueOf(result.complete()));
-    values.add(result.histogramFile());
-    values.add(result.hlogTag());
-    values.add(String.valueOf(result.blocks()));
-    values.addAll(bounds(result.perSecondInterval()));
-    for (Statistic statistic : Statistic.PREDICTED) {
-      values.addAll(bounds(latency == null ? null : latency.of(statistic).interval()));
-    }
-    Sweep.Figure p95 = latency == null ? null : latency.p95();
-    values.addAll(cells(p95));
-    values.addAll(bounds(p95 == null ? null : p95.interval()));
-    return values;
+  private void figureColumns(Statistic statistic) {
+    String name = EnumNames.of(statistic);
+    Function<Residuals, Optional<Sweep.Figure>> figure = row -> figure(row, statistic);
+    rounded(name + "_us", figure, Sweep.Figure::us);
+    rounded(name + "_beyond", figure, one -> (double) one.beyond());
+    rounded(name + "_low_us", figure, Sweep.Figure::low);
+    rounded(name + "_high_us", figure, Sweep.Figure::high);
   }
 
-  private static List<String> cells(Sweep.@Nullable Figure figure) {
-    return figure == null
-        ? List.of("", "", "", "")
-        : List.of(
-            rounded(figure.us()),
-            String.valueOf(figure.beyond()),
-            rounded(figure.low()),
-            rounded(figure.high()));
+  private void residualColumns(Statistic statistic) {
+    String name = EnumNames.of(statistic);
+    rounded(name + "_predicted_us", row -> row.at(statistic), Residual::predicted);
+    rounded(name + "_residual_us", row -> row.at(statistic), Residual::raw);
+    rounded(name + "_beyond_baseline_us", row -> row.at(statistic), Residual::beyondBaseline);
   }
 
-  private static List<String> bounds(@Nullable Interval interval) {
-    return interval == null
-        ? List.of("", "")
-        : List.of(rounded(interval.low()), rounded(interval.high()));
+  private void intervalColumns(Statistic statistic) {
+    intervalColumns(
+        EnumNames.of(statistic), "_us", row -> figure(row, statistic).map(Sweep.Figure::interval));
   }
 
-  private static String rounded(@Nullable Double number) {
-    return number == null ? "" : String.valueOf(Math.round(number));
+  private void intervalColumns(
+      String name, String unit, Function<Residuals, Optional<Interval>> interval) {
+    rounded(name + "_interval_low" + unit, interval, Interval::low);
+    rounded(name + "_interval_high" + unit, interval, Interval::high);
+  }
+
+  private static Optional<Sweep.Figure> figure(Residuals row, Statistic statistic) {
+    return Optional.ofNullable(row.result().latency())
+        .filter(latency -> latency.has(statistic))
+        .map(latency -> latency.of(statistic));
+  }
+
+  private void text(String name, Function<Sweep.Result, Object> value) {
+    table.column(name, row -> value.apply(row.result()).toString());
+  }
+
+  /** A column of integers, empty where a result lacks the part or the part lacks the number. */
+  private <P> void rounded(
+      String name, Function<Residuals, Optional<P>> part, Function<P, @Nullable Double> number) {
+    table.column(
+        name, row -> part.apply(row).map(number).map(one -> Long.toString(Math.round(one))).orElse(""));
   }
 
   /** Exact to a millionth: 2 as {@code 2}, 2.5 as {@code 25E-1}. */
@@ -153,14 +123,5 @@ final class SummaryCsv {
     return rounded.scale() <= 0
         ? rounded.toPlainString()
         : rounded.unscaledValue() + "E-" + rounded.scale();
-  }
-
-  private static String line(List<String> values) {
-    return values.stream().map(SummaryCsv::quoted).collect(Collectors.joining(",", "", "\r\n"));
-  }
-
-  private static String quoted(String value) {
-    boolean plain = value.chars().noneMatch(one -> ",\"\r\n".indexOf(one) >= 0);
-    return plain ? value : '"' + value.replace("\"", "\"\"") + '"';
   }
 }

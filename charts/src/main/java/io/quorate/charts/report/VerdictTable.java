@@ -1,5 +1,7 @@
 package io.quorate.charts.report;
 
+import java.util.function.Function;
+import io.quorate.charts.table.Table;
 import io.quorate.charts.AtomicFile;
 import io.quorate.charts.Audit;
 import io.quorate.charts.EnumNames;
@@ -86,30 +88,26 @@ public record VerdictTable(List<Row> rows) {
   }
 
   private String csv() {
-    List<String> header = new ArrayList<>(List.of("store", "outcome"));
+    Table<Row> table =
+        new Table<>(rows).column("store", row -> inert(row.name())).column("outcome", Row::outcome);
     for (Audit.Question question : Audit.Question.values()) {
-      header.addAll(List.of(EnumNames.of(question), EnumNames.of(question) + "_finding"));
+      String name = EnumNames.of(question);
+      table.column(name, field(question, verdict -> EnumNames.of(verdict.outcome())));
+      table.column(name + "_finding", field(question, Audit.Verdict::finding));
     }
-    header.add("note");
-    StringBuilder csv = new StringBuilder(line(header));
-    for (Row row : rows) {
-      List<String> cells = new ArrayList<>(List.of(row.name(), row.outcome()));
-      for (Audit.Question question : Audit.Question.values()) {
-        Audit.Verdict verdict = row.verdicts().get(question);
-        cells.add(verdict == null ? "" : EnumNames.of(verdict.outcome()));
-        cells.add(verdict == null ? "" : verdict.finding());
-      }
-      cells.add(row.note());
-      csv.append(line(cells));
-    }
-    return csv.toString();
+    return table.column("note", row -> inert(row.note())).csv(field -> !field.matches("\\w*"));
   }
 
-  private static String line(List<String> cells) {
-    return cells.stream()
-        .map(cell -> FORMULA.matcher(printable(cell)).replaceAll("$1'"))
-        .map(cell -> cell.matches("\\w*") ? cell : '"' + cell.replace("\"", "\"\"") + '"')
-        .collect(Collectors.joining(",", "", "\r\n"));
+  private static Function<Row, String> field(
+      Audit.Question question, Function<Audit.Verdict, String> text) {
+    return row -> {
+      Audit.Verdict verdict = row.verdicts().get(question);
+      return verdict == null ? "" : inert(text.apply(verdict));
+    };
+  }
+
+  private static String inert(String text) {
+    return FORMULA.matcher(printable(text)).replaceAll("$1'");
   }
 
   private String page(Path directory) {
@@ -121,8 +119,7 @@ public record VerdictTable(List<Row> rows) {
     Html html = ReportPage.begin(title, "");
     html.element("h1", title).element("p", totals(), "class", "lead");
     html.open("div", "class", "wide").open("table", "class", "stores");
-    html.row(
-        "th",
+    html.headings(
         Stream.concat(Stream.of("store", "outcome"), questions.stream().map(VerdictTable::heading))
             .toList());
     rows.forEach(row -> row(html, row, questions, directory));

@@ -1,5 +1,6 @@
 package io.quorate.charts.summary;
 
+import io.quorate.charts.table.Table;
 import io.quorate.charts.Numbers;
 import io.quorate.charts.Staleness;
 import io.quorate.charts.Sweep;
@@ -167,19 +168,16 @@ public final class QuorumAdvisor {
     String measured =
         sweep.settings().topology().hasRealDelay() ? "measured or predicted" : "measured";
     String stale = sweep.staleness().isEmpty() ? "predicted" : measured;
-    List<String> lines = new ArrayList<>();
-    lines.add(" w    p99 ms   nodes that may be lost   local reads stale at once, " + stale);
-    for (Sweep.Result result : results) {
-      lines.add(
-          String.format(
-              Locale.ROOT,
-              "%2d %9s   %22d   %s",
-              result.quorum(),
-              Numbers.ms(p99(result)),
-              Math.min(result.quorum(), (followers + 1) - ((followers + 1) / 2 + 1)),
-              Numbers.percent(stale(result.quorum()))));
-    }
-    return lines;
+    int minority = (followers + 1) - ((followers + 1) / 2 + 1);
+    return new Table<>(results)
+        .column("w", 2, result -> String.valueOf(result.quorum()))
+        .column("p99 ms", 7, result -> Numbers.ms(p99(result)))
+        .column("nodes that may be lost", result -> String.valueOf(Math.min(result.quorum(), minority)))
+        .column(
+            "local reads stale at once, " + stale,
+            Table.LEFT,
+            result -> Numbers.percent(stale(result.quorum())))
+        .text(3);
   }
 
   private List<String> reasons(Sweep.Result chosen, boolean local) {

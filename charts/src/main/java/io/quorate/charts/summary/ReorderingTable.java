@@ -1,5 +1,6 @@
 package io.quorate.charts.summary;
 
+import io.quorate.charts.table.Table;
 import io.quorate.charts.Numbers;
 import io.quorate.charts.Reordering;
 import io.quorate.charts.Sweep;
@@ -12,12 +13,6 @@ import java.util.Locale;
  * versions.
  */
 public final class ReorderingTable {
-
-  public static final List<String> HEADER =
-      List.of("w", "arrivals", "out of order", "skipped as older", "keys wrong without versions");
-
-  private static final String ROW = "%2s %12s %20s %18s %29s";
-
   private ReorderingTable() {}
 
   /** The table and its conclusion, for a terminal; empty if the leader reported no arrivals. */
@@ -27,26 +22,24 @@ public final class ReorderingTable {
     if (reordering != null) {
       lines.add(
           "writes that arrived at the followers under load; keys: mean over the ends of the blocks");
-      lines.add(String.format(Locale.ROOT, ROW, HEADER.toArray()));
-      reordering
-          .quorums()
-          .forEach(quorum -> lines.add(String.format(Locale.ROOT, ROW, cells(quorum).toArray())));
+      lines.addAll(of(reordering).text(1));
       lines.add(conclusion(reordering));
     }
     return lines;
   }
 
-  /** The cells under {@link #HEADER}. */
-  public static List<String> cells(Reordering.AtQuorum quorum) {
-    return List.of(
-        String.valueOf(quorum.quorum()),
-        Numbers.grouped((double) quorum.received()),
-        Numbers.grouped((double) quorum.outOfOrder())
-            + " ("
-            + Numbers.percent(quorum.outOfOrderShare())
-            + ")",
-        Numbers.grouped((double) quorum.skipped()),
-        Numbers.fixed(quorum.meanOvertakenKeys(), 1));
+  public static Table<Reordering.AtQuorum> of(Reordering reordering) {
+    return new Table<>(reordering.quorums())
+        .column("w", 2, at -> String.valueOf(at.quorum()))
+        .column("arrivals", 12, at -> Numbers.grouped((double) at.received()))
+        .column("out of order", 20, ReorderingTable::outOfOrder)
+        .column("skipped as older", 18, at -> Numbers.grouped((double) at.skipped()))
+        .column("keys wrong without versions", 29, at -> Numbers.fixed(at.meanOvertakenKeys(), 1));
+  }
+
+  private static String outOfOrder(Reordering.AtQuorum at) {
+    String share = Numbers.percent(at.outOfOrderShare());
+    return Numbers.grouped((double) at.outOfOrder()) + " (" + share + ")";
   }
 
   public static String conclusion(Reordering reordering) {

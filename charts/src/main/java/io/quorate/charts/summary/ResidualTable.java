@@ -1,5 +1,9 @@
 package io.quorate.charts.summary;
 
+import java.util.function.Function;
+import io.quorate.charts.model.Residuals;
+import io.quorate.charts.table.Cell;
+import io.quorate.charts.table.Table;
 import io.quorate.charts.EnumNames;
 import io.quorate.charts.Numbers;
 import io.quorate.charts.Statistic;
@@ -25,49 +29,29 @@ public final class ResidualTable {
    * one.
    */
   public static List<String> lines(Sweep sweep) {
-    Map<String, List<Residual>> rows = new LinkedHashMap<>();
-    for (Residual residual : Residual.of(sweep)) {
-      if (SHOWN.contains(residual.statistic())) {
-        String load = EnumNames.of(residual.load());
-        String row = String.format(Locale.ROOT, "%-8s %2d", load, residual.quorum());
-        rows.computeIfAbsent(row, first -> new ArrayList<>()).add(residual);
-      }
+    List<Residuals> rows = Residuals.of(sweep);
+    if (rows.isEmpty()) {
+      return List.of();
+    }
+    Table<Residuals> table =
+        new Table<>(rows)
+            .column("load", -8, row -> EnumNames.of(row.result().load()))
+            .column("w", 2, row -> String.valueOf(row.result().quorum()));
+    for (Statistic statistic : SHOWN) {
+      Function<Residuals, Residual> at = row -> row.at(statistic).orElseThrow();
+      table
+          .column("pred " + statistic.label(), 10, at.andThen(one -> Numbers.ms(one.predicted())))
+          .cells("residual", 8, at.andThen(one -> cell(one, one.raw())))
+          .cells("beyond", 8, at.andThen(one -> cell(one, one.beyondBaseline())));
     }
     List<String> lines = new ArrayList<>();
-    if (rows.isEmpty()) {
-      return lines;
-    }
     lines.add(
         "residual, ms: measured minus predicted; beyond: also minus the baseline without delay");
-    StringBuilder head = new StringBuilder("load      w");
-    SHOWN.forEach(
-        statistic ->
-            head.append(
-                String.format(
-                    Locale.ROOT,
-                    "  %9s %8s %8s",
-                    "pred " + statistic.label(),
-                    "residual",
-                    "beyond")));
-    lines.add(head.toString());
-    rows.forEach(
-        (row, residuals) -> {
-          StringBuilder line = new StringBuilder(row);
-          for (Residual residual : residuals) {
-            line.append(
-                String.format(
-                    Locale.ROOT,
-                    "  %9s %8s %8s",
-                    milliseconds(residual.predicted(), false),
-                    milliseconds(residual.raw(), residual.unreliable()),
-                    milliseconds(residual.beyondBaseline(), residual.unreliable())));
-          }
-          lines.add(line.toString());
-        });
+    lines.addAll(table.text(1));
     return lines;
   }
 
-  private static String milliseconds(@Nullable Double micros, boolean few) {
-    return micros == null ? "-" : (few ? "~" : "") + Numbers.ms(micros);
+  private static Cell cell(Residual residual, @Nullable Double us) {
+    return us == null ? Cell.of("-") : Cell.of(Numbers.ms(us)).unreliableIf(residual.unreliable());
   }
 }

@@ -1,5 +1,7 @@
 package io.quorate.charts.summary;
 
+import java.util.function.Function;
+import io.quorate.charts.table.Table;
 import io.quorate.charts.Numbers;
 import io.quorate.charts.Staleness;
 import io.quorate.charts.Statistic;
@@ -25,31 +27,19 @@ public final class StalenessTable {
     }
     lines.add(
         "staleness: reads at a random follower that miss an acknowledged write, and ms until visible");
-    StringBuilder head = new StringBuilder(" w   stale at once     pred");
-    SHOWN.forEach(
-        statistic ->
-            head.append(String.format(Locale.ROOT, "  %9s %8s", statistic.label(), "pred")));
-    lines.add(head.toString());
-    for (Staleness measured : sweep.staleness()) {
-      StalenessPrediction predicted = StalenessPrediction.of(sweep.settings(), measured.quorum());
-      StringBuilder line =
-          new StringBuilder(
-              String.format(
-                  Locale.ROOT,
-                  "%2d   %11.1f %% %6.1f %%",
-                  measured.quorum(),
-                  100 * measured.staleShare(),
-                  100 * predicted.staleShare()));
-      for (Statistic statistic : SHOWN) {
-        line.append(
-            String.format(
-                Locale.ROOT,
-                "  %9s %8s",
-                Numbers.ms(measured.timeToVisible().of(statistic).us()),
-                Numbers.ms(predicted.at(statistic))));
-      }
-      lines.add(line.toString());
+    Function<Staleness, StalenessPrediction> predicted =
+        row -> StalenessPrediction.of(sweep.settings(), row.quorum());
+    Table<Staleness> table =
+        new Table<>(sweep.staleness())
+            .column("w", 2, row -> String.valueOf(row.quorum()))
+            .column("stale at once", 15, row -> Numbers.percent(row.staleShare()))
+            .column("pred", 8, row -> Numbers.percent(predicted.apply(row).staleShare()));
+    for (Statistic statistic : SHOWN) {
+      table
+          .column(statistic.label(), 10, row -> Numbers.ms(row.timeToVisible().of(statistic).us()))
+          .column("pred", 8, row -> Numbers.ms(predicted.apply(row).at(statistic)));
     }
+    lines.addAll(table.text(1));
     caveat(sweep).ifPresent(lines::add);
     return lines;
   }

@@ -1,5 +1,8 @@
 package io.quorate.charts.summary;
 
+import org.jspecify.annotations.Nullable;
+import io.quorate.charts.table.Cell;
+import io.quorate.charts.table.Table;
 import io.quorate.charts.EnumNames;
 import io.quorate.charts.Numbers;
 import io.quorate.charts.Statistic;
@@ -14,55 +17,37 @@ import java.util.function.UnaryOperator;
 
 /** What {@code zones=2} adds to each quorum, in milliseconds, for a terminal and for the page. */
 public final class ZoneTable {
-  public static final List<String> HEADER =
-      List.of(
-          "load",
-          "w",
-          "p50",
-          "zones=2",
-          "cost",
-          "predicted",
-          "p99",
-          "zones=2",
-          "cost",
-          "predicted");
-
-  private static final String ROW = "%-8s %2s  %9s %9s %9s %9s    %9s %9s %9s %9s";
-
   private ZoneTable() {}
 
   /** Empty if the sweep did not measure zones. */
   public static List<String> lines(Sweep sweep) {
     List<String> lines = new ArrayList<>();
-    List<List<String>> rows = rows(sweep, figure -> "~" + figure);
-    if (!rows.isEmpty()) {
+    if (!ZoneCost.of(sweep).isEmpty()) {
       lines.add("cost of a second zone, ms: each quorum alone, and with zones=2");
-      lines.add(String.format(Locale.ROOT, ROW, HEADER.toArray()));
-      rows.forEach(row -> lines.add(String.format(Locale.ROOT, ROW, row.toArray())));
+      lines.addAll(of(sweep).text(1));
       lines.add(conclusion(sweep));
     }
     return lines;
   }
 
-  /** The cells under {@link #HEADER}. Unreliable figures are marked. */
-  public static List<List<String>> rows(Sweep sweep, UnaryOperator<String> mark) {
-    return ZoneCost.of(sweep).stream().map(cost -> cells(sweep, cost, mark)).toList();
+  public static Table<ZoneCost> of(Sweep sweep) {
+    Table<ZoneCost> table =
+        new Table<>(ZoneCost.of(sweep))
+            .column("load", -8, cost -> EnumNames.of(cost.plain().load()))
+            .column("w", 2, cost -> String.valueOf(cost.plain().quorum()));
+    for (Statistic statistic : List.of(Statistic.P50, Statistic.P99)) {
+      int width = statistic == Statistic.P50 ? 10 : 12;
+      table
+          .cells(statistic.label(), width, cost -> Cell.ms(cost.plainLatency(), statistic))
+          .cells("zones=2", 9, cost -> Cell.ms(cost.zonedLatency(), statistic))
+          .column("cost", 9, cost -> Numbers.signedMs(cost.measured(statistic)))
+          .column("predicted", 9, cost -> signedMs(cost.predicted(sweep, statistic)));
+    }
+    return table;
   }
 
-  private static List<String> cells(Sweep sweep, ZoneCost cost, UnaryOperator<String> mark) {
-    List<String> cells = new ArrayList<>();
-    cells.add(EnumNames.of(cost.plain().load()));
-    cells.add(String.valueOf(cost.plain().quorum()));
-    for (Statistic statistic : List.of(Statistic.P50, Statistic.P99)) {
-      for (Sweep.Latency latency : List.of(cost.plainLatency(), cost.zonedLatency())) {
-        String figure = Numbers.ms(latency.of(statistic).us());
-        cells.add(latency.isUnreliable(statistic) ? mark.apply(figure) : figure);
-      }
-      Double predicted = cost.predicted(sweep, statistic);
-      cells.add(Numbers.signedMs(cost.measured(statistic)));
-      cells.add(predicted == null ? "-" : Numbers.signedMs(predicted));
-    }
-    return cells;
+  private static String signedMs(@Nullable Double us) {
+    return us == null ? "-" : Numbers.signedMs(us);
   }
 
   /** The cost at the smallest quorum, and where it ends. The table must have a row. */

@@ -1,5 +1,6 @@
 package io.quorate.loadgen.sweep;
 
+import io.quorate.charts.table.Table;
 import io.quorate.charts.EnumNames;
 import io.quorate.charts.Interval;
 import io.quorate.charts.Mismatches;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The one table on a terminal: a row for each quorum, and as many columns as fit. */
 final class BriefTable {
-  private static final String GAP = "  ";
+  private static final int GAP = 2;
   private static final String NONE = "-";
 
   /** In the order in which a narrow terminal loses the columns. */
@@ -37,15 +38,7 @@ final class BriefTable {
    * @param cells by quorum
    */
   private record Column(
-      String heading, String note, Priority priority, Map<Integer, String> cells) {
-    int width() {
-      return cells.values().stream().mapToInt(String::length).reduce(heading.length(), Math::max);
-    }
-
-    String pad(String text) {
-      return " ".repeat(width() - text.length()) + text;
-    }
-  }
+      String heading, String note, Priority priority, Map<Integer, String> cells) {}
 
   private final Sweep sweep;
   private final List<Column> columns = new ArrayList<>();
@@ -74,8 +67,7 @@ final class BriefTable {
         "keys that differ from the leader, summed over the followers, right after the writes -> after settling",
         Priority.MEDIUM,
         cells(sweep.mismatches(), Mismatches::quorum, BriefTable::mismatches));
-    table.fit(width);
-    return table.format(results);
+    return table.format(results, width);
   }
 
   private void addLatencies(List<Sweep.Result> results) {
@@ -126,9 +118,9 @@ final class BriefTable {
     }
   }
 
-  /** Removes the least important columns, from the right. */
-  private void fit(int width) {
-    while (columns.size() > 2 && row(Column::heading).length() > width) {
+  /** The headings and rows, after removing the least important columns, from the right. */
+  private List<String> fit(List<Sweep.Result> results, int width) {
+    while (columns.size() > 2 && text(results).get(0).length() > width) {
       columns.remove(
           columns.stream()
               .min(
@@ -136,32 +128,32 @@ final class BriefTable {
                       .thenComparingInt(each -> -columns.indexOf(each)))
               .orElseThrow());
     }
+    return text(results);
   }
 
-  private List<String> format(List<Sweep.Result> results) {
+  private List<String> text(List<Sweep.Result> results) {
+    Table<Sweep.Result> table = new Table<>(results);
+    for (Column column : columns) {
+      table.column(column.heading(), result -> column.cells().getOrDefault(result.quorum(), NONE));
+    }
+    return table.text(GAP);
+  }
+
+  private List<String> format(List<Sweep.Result> results, int width) {
     Sweep.Result first = results.get(0);
     List<String> lines = new ArrayList<>();
     lines.add(EnumNames.of(first.operation()) + " latency in ms, " + Caption.load(first));
     lines.add("injected delay " + Caption.network(sweep.settings().topology()));
     lines.add("");
-    lines.add(row(Column::heading));
-    for (Sweep.Result result : results) {
-      lines.add(row(column -> column.cells().getOrDefault(result.quorum(), NONE)));
-    }
+    lines.addAll(fit(results, width));
     lines.add("");
     if (lines.stream().anyMatch(line -> line.contains("~"))) {
-      lines.add(ResultTable.FEW);
+      lines.add(Table.FEW);
     }
     columns.stream()
         .filter(column -> !column.note().isEmpty())
         .forEach(column -> lines.add(column.heading() + ": " + column.note()));
     return lines;
-  }
-
-  private String row(Function<Column, String> cell) {
-    return columns.stream()
-        .map(column -> column.pad(cell.apply(column)))
-        .collect(Collectors.joining(GAP));
   }
 
   private static Map<Integer, String> cells(

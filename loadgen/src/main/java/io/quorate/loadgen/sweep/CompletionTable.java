@@ -1,5 +1,6 @@
 package io.quorate.loadgen.sweep;
 
+import io.quorate.charts.table.Table;
 import io.quorate.charts.Sweep;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +46,7 @@ final class CompletionTable {
       }
     }
     if (lines.stream().anyMatch(line -> line.contains("~"))) {
-      lines.add(ResultTable.FEW);
+      lines.add(Table.FEW);
     }
     return lines;
   }

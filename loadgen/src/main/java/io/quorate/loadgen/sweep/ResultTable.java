@@ -1,5 +1,9 @@
 package io.quorate.loadgen.sweep;
 
+import java.util.stream.Stream;
+import io.quorate.charts.Numbers;
+import io.quorate.charts.table.Cell;
+import io.quorate.charts.table.Table;
 import io.quorate.charts.EnumNames;
 import io.quorate.charts.Statistic;
 import io.quorate.charts.Sweep;
@@ -16,59 +20,52 @@ import org.jspecify.annotations.Nullable;
 public final class ResultTable {
   static final int WIDTH = 100;
 
-  private static final String ROW = "%-15s %2s %-5s%9s %9s %9s %9s %9s %8s %8s %8s";
-
   /** Printed under the table if a result is marked. */
   public static final String CUT_SHORT =
       "* cut short: the figures cover only a part of its requests";
 
-  /** Printed under the table if a percentile is marked. */
-  public static final String FEW =
-      "~ fewer than "
-          + Sweep.MIN_SAMPLES_BEYOND
-          + " samples lie beyond this percentile: unreliable";
-
   /** Printed under the table if the rounds have figures of their own. */
   public static final String ROUNDS = "min, max: over the individual rounds";
 
-  /** Shown if there is no latency. */
-  private static final String NONE = "-";
+  private static final Cell NONE = Cell.of("-");
+
+  /** A result has a row for all its rounds together, and may have two for their range. */
+  private enum Rounds {
+    ALL,
+    MIN,
+    MAX
+  }
+
+  private record Row(Sweep.Result result, Rounds rounds) {}
 
   private ResultTable() {}
 
   /** The lines of the table, headings first, and what its marks mean last. */
   static List<String> lines(Sweep sweep) {
-    List<String> lines = new ArrayList<>();
-    lines.add(
-        String.format(
-            Locale.ROOT,
-            ROW,
-            "load",
-            "w",
-            "",
-            "mean ms",
-            "p50 ms",
-            "p90 ms",
-            "p99 ms",
-            "p99.9 ms",
-            "max ms",
-            "per sec",
-            "errors"));
-    for (Sweep.Result result : sweep.allResults()) {
-      lines.add(row(result));
-      lines.addAll(spread(result));
+    Table<Row> table =
+        new Table<>(sweep.allResults().stream().flatMap(ResultTable::rows).toList())
+            .column("load", -15, once(ResultTable::load))
+            .column("w", 2, once(result -> Integer.toString(result.quorum())))
+            .column("", -5, ResultTable::operation);
+    for (Statistic statistic : Statistic.REQUIRED) {
+      int width = statistic.isPercentile() ? 9 : 8;
+      table.cells(statistic.label() + " ms", width, row -> latency(row, statistic));
     }
-    lines.addAll(footnotes(sweep.allResults(), lines));
+    table
+        .column("per sec", 8, once(result -> Numbers.fixed(result.perSecond(), 0)))
+        .column("errors", 8, once(result -> Long.toString(result.errors())));
+    List<String> lines = new ArrayList<>(table.text(1));
+    lines.addAll(footnotes(sweep.allResults(), table.hasUnreliableCell()));
     return lines;
   }
 
-  private static List<String> footnotes(List<Sweep.Result> results, List<String> rows) {
+  private static List<String> footnotes(List<Sweep.Result> results, boolean unreliable) {
     List<String> footnotes = new ArrayList<>();
     if (!results.stream().allMatch(Sweep.Result::complete)) {
       footnotes.add(CUT_SHORT);
     }
-    if (rows.stream().anyMatch(row -> row.contains("~"))) {
-      footnotes.add(FEW);
+    if (unreliable) {
+      footnotes.add(Table.FEW);
     }
     if (results.stream().anyMatch(result -> result.rounds() > 1)) {
       footnotes.add(ROUNDS);
@@ -97,61 +94,47 @@ public final class ResultTable {
     return footnotes;
   }
 
-  private static String row(Sweep.Result result) {
-    String delay = result.delay() == Sweep.Delay.NONE ? " no delay" : "";
-    return format(
-        EnumNames.of(result.load()) + delay + result.zonesSuffix() + (result.complete() ? "" : "*"),
-        Integer.toString(result.quorum()),
-        EnumNames.of(result.operation()),
-        result.latency(),
-        Sweep.Figure::us,
-        1,
-        String.format(Locale.ROOT, "%.0f", result.perSecond()),
-        Long.toString(result.errors()));
-  }
-
-  private static List<String> spread(Sweep.Result result) {
+  private static Stream<Row> rows(Sweep.Result result) {
     Sweep.Latency latency = result.latency();
     return latency == null || latency.mean().low() == null
-        ? List.of()
-        : List.of(
-            format("", "", "min", latency, Sweep.Figure::low, result.rounds(), "", ""),
-            format("", "", "max", latency, Sweep.Figure::high, result.rounds(), "", ""));
+        ? Stream.of(new Row(result, Rounds.ALL))
+        : Stream.of(Rounds.values()).map(rounds -> new Row(result, rounds));
   }
 
-  /**
-   * @param rounds how many rounds share the samples beyond a percentile
-   */
-  private static String format(
-      String load,
-      String quorum,
-      String operation,
-      Sweep.@Nullable Latency latency,
-      Function<Sweep.Figure, @Nullable Double> value,
-      int rounds,
-      String perSecond,
-      String errors) {
-    List<Object> cells = new ArrayList<>(List.of(load, quorum, operation));
-    for (Statistic statistic : Statistic.REQUIRED) {
-      Sweep.Figure figure = latency == null ? null : latency.of(statistic);
-      boolean few =
-          statistic.isPercentile()
-              && figure != null
-              && figure.beyond() < (long) rounds * Sweep.MIN_SAMPLES_BEYOND;
-      cells.add(figure == null ? NONE : cell(value.apply(figure), few));
-    }
-    cells.add(perSecond);
-    cells.add(errors);
-    return String.format(Locale.ROOT, ROW, cells.toArray()).stripTrailing();
+  /** A column that is filled only in the first row of a result. */
+  private static Function<Row, String> once(Function<Sweep.Result, String> text) {
+    return row -> row.rounds() == Rounds.ALL ? text.apply(row.result()) : "";
   }
 
-  /** Microseconds as milliseconds, to the microsecond as long as that fits its column. */
-  private static String cell(@Nullable Double micros, boolean few) {
-    if (micros == null) {
+  private static String load(Sweep.Result result) {
+    String delay = result.delay() == Sweep.Delay.NONE ? " no delay" : "";
+    return EnumNames.of(result.load()) + delay + result.zonesSuffix() + (result.complete() ? "" : "*");
+  }
+
+  private static String operation(Row row) {
+    return EnumNames.of(row.rounds() == Rounds.ALL ? row.result().operation() : row.rounds());
+  }
+
+  private static Cell latency(Row row, Statistic statistic) {
+    Sweep.Result result = row.result();
+    Sweep.Latency latency = result.latency();
+    if (latency == null) {
       return NONE;
     }
-    double millis = micros / 1_000;
-    String shown = String.format(Locale.ROOT, millis < 9_999 ? "%.3f" : "%.0f", millis);
-    return few ? "~" + shown : shown;
+    Sweep.Figure figure = latency.of(statistic);
+    return switch (row.rounds()) {
+      case ALL -> ms(figure.us(), latency.isUnreliable(statistic));
+      case MIN -> ms(figure.low(), result.isSpreadUnreliable(statistic));
+      case MAX -> ms(figure.high(), result.isSpreadUnreliable(statistic));
+    };
+  }
+
+  /** Milliseconds, to the microsecond as long as that fits the column. */
+  private static Cell ms(@Nullable Double us, boolean unreliable) {
+    if (us == null) {
+      return NONE;
+    }
+    double ms = Numbers.toMs(us);
+    return Cell.of(Numbers.fixed(ms, ms < 9_999 ? 3 : 0)).unreliableIf(unreliable);
   }
 }

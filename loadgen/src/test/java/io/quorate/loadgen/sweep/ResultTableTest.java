@@ -1,5 +1,6 @@
 package io.quorate.loadgen.sweep;
 
+import io.quorate.charts.table.Table;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.charts.Sweep;
@@ -58,7 +59,7 @@ final class ResultTableTest {
         .containsExactly(
             "light", "3", "write", "0.001", "0.001", "~0.001", "~0.001", "~0.001", "0.001", "1",
             "0");
-    assertThat(lines.get(2)).isEqualTo(ResultTable.FEW);
+    assertThat(lines.get(2)).isEqualTo(Table.FEW);
   }
 
   @Test

@@ -28,15 +28,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Measures the rows of the table, one experiment after the other. */
-public final class Table {
-  private Table() {}
+public final class Experiments {
+  private Experiments() {}
 
   /**
    * In the order in which they run: those that load the disk or fill memory run last.
    *
    * @param root of the source tree
    */
-  public static List<Experiment> experiments(Path root) {
+  public static List<Experiment> all(Path root) {
     return List.of(
         new ReadRows(),
         new TlsRows(root.resolve("docker/certificates")),

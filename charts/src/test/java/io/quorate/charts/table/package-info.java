@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.charts.table;
+
+import org.jspecify.annotations.NullMarked;
