@@ -1,5 +1,6 @@
 package io.quorate.bench;
 
+import io.quorate.loadgen.cluster.ScratchDirectory;
 import io.quorate.bench.peers.RealDisk;
 import io.quorate.bench.results.Machine;
 import io.quorate.bench.results.Results;
@@ -7,7 +8,6 @@ import io.quorate.bench.results.Row;
 import io.quorate.bench.results.Versions;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Plan;
-import io.quorate.bench.tools.Scratch;
 import io.quorate.charts.AtomicFile;
 import io.quorate.command.CommandException;
 import io.quorate.command.ExitStatus;
@@ -102,10 +102,10 @@ final class BenchCommand extends LoadCommand {
             .format(DateTimeFormatter.ISO_OFFSET_DATE_TIME);
     String typed = String.join(" ", commandLine(terminal));
     createDirectory(directory);
-    try (Scratch scratch = Scratch.create();
+    try (ScratchDirectory scratch = new ScratchDirectory(ScratchDirectory.temporary("quorate-bench-", "output"));
         HttpClient client = new HttpClient()) {
       Bench bench =
-          new Bench(plan, client, context(), scratch.directory(), directory).withHeap(Bench.HEAP);
+          new Bench(plan, client, context(), scratch.path(), directory).withHeap(Bench.HEAP);
       return scaling
           ? curves(bench, directory, date, typed)
           : table(bench, requested, directory, date, typed);

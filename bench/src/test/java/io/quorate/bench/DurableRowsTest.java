@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.bench.peers.KeyLoader;
 import io.quorate.bench.peers.RealDisk;
 import io.quorate.bench.rows.RestartRows;
-import io.quorate.bench.tools.Scratch;
 import io.quorate.command.CommandException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,19 +35,6 @@ final class DurableRowsTest {
   void fsyncTakesMeasurableTimeAndLeavesNoFiles() throws Exception {
     assertThat(RealDisk.fsyncMillis(directory)).isPositive();
     assertThat(directory).isEmptyDirectory();
-  }
-
-  @Test
-  void closedScratchDeletesOnlyItsOwnDirectory() throws Exception {
-    Path other = Files.createFile(directory.resolve("other"));
-    try (Scratch scratch = Scratch.below(directory)) {
-      assertThat(scratch.directory()).hasParent(directory.toAbsolutePath());
-      Files.createFile(scratch.directory().resolve("file"));
-    }
-    assertThat(directory).isDirectoryContaining(other::equals);
-    try (var left = Files.list(directory)) {
-      assertThat(left).hasSize(1);
-    }
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.quorate.cli;
 
+import io.quorate.command.LoopbackPort;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -43,18 +44,8 @@ final class OperatorTest {
   private record Run(int status, String out, String err) {}
 
   @TempDir Path files;
-  private final List<Integer> ports = new ArrayList<>();
+  private final List<Integer> ports = Stream.generate(LoopbackPort::next).limit(3).toList();
   private final Map<Integer, EmbeddedNode> nodes = new HashMap<>();
-
-  @BeforeEach
-  void choosePorts() throws IOException {
-    InetAddress loopback = InetAddress.getLoopbackAddress();
-    try (var first = new ServerSocket(0, 1, loopback);
-        var second = new ServerSocket(0, 1, loopback);
-        var third = new ServerSocket(0, 1, loopback)) {
-      ports.addAll(List.of(first.getLocalPort(), second.getLocalPort(), third.getLocalPort()));
-    }
-  }
 
   @AfterEach
   void killNodes() {

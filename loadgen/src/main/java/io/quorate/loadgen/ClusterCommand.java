@@ -1,5 +1,6 @@
 package io.quorate.loadgen;
 
+import io.quorate.command.LoopbackPort;
 import io.quorate.charts.Topology;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Request;
@@ -156,9 +157,7 @@ final class ClusterCommand extends LoadCommand {
     }
     for (int node = 0; node <= config.followers(); node++) {
       int wanted = config.leaderPort() + node;
-      try (ServerSocket free = new ServerSocket(wanted, 1, InetAddress.getLoopbackAddress())) {
-        assert free.isBound();
-      } catch (IOException inUse) {
+      if (!LoopbackPort.isFree(wanted)) {
         throw CommandException.failed(
             "port "
                 + wanted

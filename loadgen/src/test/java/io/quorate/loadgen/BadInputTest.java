@@ -1,5 +1,6 @@
 package io.quorate.loadgen;
 
+import io.quorate.command.LoopbackPort;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -95,11 +96,8 @@ final class BadInputTest {
   }
 
   @Test
-  void unreachableLeaderIsBadInput() throws IOException {
-    int port;
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = free.getLocalPort();
-    }
+  void unreachableLeaderIsBadInput() {
+    int port = LoopbackPort.next();
     assertThat(run(List.of("sweep", "--leader", "http://127.0.0.1:" + port))).isEqualTo(2);
     assertError("--leader: http://127.0.0.1:" + port + " does not respond");
   }

@@ -1,5 +1,6 @@
 package io.quorate.testkit;
 
+import io.quorate.command.LoopbackPort;
 import io.quorate.client.http.Credentials;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -60,14 +61,14 @@ public final class ClusterBuilder {
     return QuorateCluster.start(this);
   }
 
-  String url(ReservedPort port) {
+  String url(LoopbackPort port) {
     boolean encrypted = variables.containsKey("TLS_CERT") && !"off".equals(variables.get("TLS"));
-    return (encrypted ? "https://" : "http://") + ReservedPort.HOST + ":" + port.number();
+    return (encrypted ? "https://" : "http://") + LoopbackPort.HOST + ":" + port.number();
   }
 
-  Map<String, String> variablesOfNode(ReservedPort port, String clusterUrls, Path directory) {
+  Map<String, String> variablesOfNode(LoopbackPort port, String clusterUrls, Path directory) {
     Map<String, String> all = new HashMap<>();
-    all.put("BIND_ADDRESS", ReservedPort.HOST);
+    all.put("BIND_ADDRESS", LoopbackPort.HOST);
     all.put("PORT", Integer.toString(port.number()));
     all.put("NODE_URL", url(port));
     if (nodes == 1) {

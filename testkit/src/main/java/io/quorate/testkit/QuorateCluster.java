@@ -1,5 +1,6 @@
 package io.quorate.testkit;
 
+import io.quorate.command.LoopbackPort;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.http.Credentials;
 import io.quorate.client.http.NodeUrl;
@@ -43,7 +44,7 @@ public final class QuorateCluster implements AutoCloseable {
   private static final Duration MAX_WAIT = Duration.ofSeconds(30);
   private static final long POLL_MILLIS = 20;
 
-  private final List<ReservedPort> ports;
+  private final List<LoopbackPort> ports;
   private final Path directory;
   private final String urls;
   private final Transport probes;
@@ -51,7 +52,7 @@ public final class QuorateCluster implements AutoCloseable {
   private final List<QuorateNode> nodes = new CopyOnWriteArrayList<>();
   private final AtomicBoolean closed = new AtomicBoolean();
 
-  private QuorateCluster(ClusterBuilder settings, List<ReservedPort> ports) throws IOException {
+  private QuorateCluster(ClusterBuilder settings, List<LoopbackPort> ports) throws IOException {
     this.ports = ports;
     this.directory = Files.createTempDirectory("quorate-testkit-");
     this.urls = ports.stream().map(settings::url).collect(Collectors.joining(","));
@@ -69,7 +70,7 @@ public final class QuorateCluster implements AutoCloseable {
     try {
       // The first node leads. Started last, it reaches its followers at the first attempt.
       for (int index = settings.nodes - 1; index >= 0; index--) {
-        ReservedPort port = cluster.ports.get(index);
+        LoopbackPort port = cluster.ports.get(index);
         Path data = cluster.directory.resolve("node-" + index);
         cluster.nodes.add(
             0,
@@ -86,14 +87,14 @@ public final class QuorateCluster implements AutoCloseable {
   }
 
   private static QuorateCluster allocate(ClusterBuilder settings) {
-    List<ReservedPort> ports = new ArrayList<>();
+    List<LoopbackPort> ports = new ArrayList<>();
     try {
       while (ports.size() < settings.nodes) {
-        ports.add(ReservedPort.find());
+        ports.add(LoopbackPort.reserve());
       }
       return new QuorateCluster(settings, ports);
     } catch (IOException failed) {
-      ports.forEach(ReservedPort::close);
+      ports.forEach(LoopbackPort::close);
       throw new UncheckedIOException(failed);
     }
   }
@@ -244,7 +245,7 @@ public final class QuorateCluster implements AutoCloseable {
     } finally {
       probes.close();
       nodes.forEach(QuorateNode::close);
-      ports.forEach(ReservedPort::close);
+      ports.forEach(LoopbackPort::close);
       deleteDirectory();
     }
     nodes.forEach(QuorateNode::checkNotFailed);

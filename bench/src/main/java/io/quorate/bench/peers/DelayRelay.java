@@ -1,5 +1,6 @@
 package io.quorate.bench.peers;
 
+import io.quorate.command.LoopbackPort;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -9,7 +10,6 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoopGroup;
-import io.quorate.bench.tools.Ports;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
 import io.quorate.loadgen.cluster.LocalCluster;
@@ -39,10 +39,9 @@ public final class DelayRelay implements Network, AutoCloseable {
 
   @Override
   public List<Endpoint> endpoints(int count) throws CommandException {
-    List<Integer> ports = Ports.free(2 * count);
     List<Endpoint> endpoints = new ArrayList<>();
     for (int at = 0; at < count; at++) {
-      Endpoint endpoint = Endpoint.of(ports.get(at), ports.get(count + at));
+      Endpoint endpoint = Endpoint.of(LoopbackPort.next(), LoopbackPort.next());
       SingleEventLoop.listen(loop, endpoint.advertised().port(), new Acceptor(endpoint.bound()));
       endpoints.add(endpoint);
     }

@@ -1,6 +1,7 @@
 package io.quorate.bench.peers;
 
-import io.quorate.bench.tools.Ports;
+import io.quorate.command.LoopbackPort;
+import java.util.stream.Stream;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
 import io.quorate.loadgen.cluster.LocalCluster;
@@ -9,7 +10,7 @@ import java.util.List;
 /** How the servers of a cluster reach each other. Clients always connect directly. */
 public interface Network {
   Network LOOPBACK =
-      count -> Ports.free(count).stream().map(port -> Endpoint.of(port, port)).toList();
+      count -> Stream.generate(LoopbackPort::next).limit(count).map(port -> Endpoint.of(port, port)).toList();
 
   /** Where a server listens, and where its peers connect to reach it. */
   record Endpoint(NodeUrl bound, NodeUrl advertised) {

@@ -1,7 +1,7 @@
 package io.quorate.bench.peers;
 
+import io.quorate.command.LoopbackPort;
 import io.quorate.bench.tools.Bench;
-import io.quorate.bench.tools.Ports;
 import io.quorate.bench.tools.Tool;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
@@ -17,7 +17,7 @@ import java.util.Locale;
 public record Nginx(NodeProcess server, NodeUrl url) implements AutoCloseable {
 
   public static Nginx start(Bench bench) throws CommandException {
-    int port = Ports.free(1).get(0);
+    int port = LoopbackPort.next();
     Path prefix = bench.scratch().resolve("nginx");
     Path file = prefix.resolve("nginx.conf");
     try {

@@ -1,8 +1,9 @@
 package io.quorate.bench.peers;
 
+import io.quorate.loadgen.cluster.ScratchDirectory;
+import io.quorate.command.LoopbackPort;
+import java.util.stream.Stream;
 import io.quorate.bench.tools.Bench;
-import io.quorate.bench.tools.Ports;
-import io.quorate.bench.tools.Scratch;
 import io.quorate.bench.tools.Tool;
 import io.quorate.command.CommandException;
 import io.quorate.loadgen.cluster.LocalCluster;
@@ -37,12 +38,11 @@ public final class ValkeyReplicas implements AutoCloseable {
    * connected.
    */
   public static ValkeyReplicas start(Bench bench, int replicas, Path data) throws CommandException {
-    List<Integer> ports = Ports.free(replicas + 1);
+    List<Integer> ports = Stream.generate(LoopbackPort::next).limit(replicas + 1L).toList();
     ValkeyReplicas started = new ValkeyReplicas(ports.get(0));
     try {
       for (int at = 0; at <= replicas; at++) {
-        List<String> command = command(Scratch.below(data).directory(), ports, at);
-
+        List<String> command = command(ScratchDirectory.in(data, "--out", "valkey-").path(), ports, at);
         NodeProcess server = bench.server(Tool.VALKEY.command() + "-" + at, command);
         started.servers.add(server);
         bench.awaitAccepting(server, ports.get(at));

@@ -1,5 +1,6 @@
 package io.quorate.bench.rows;
 
+import io.quorate.loadgen.cluster.ScratchDirectory;
 import io.quorate.bench.app.Application.Load;
 import io.quorate.bench.app.Application.Store;
 import io.quorate.bench.app.ApplicationProcess;
@@ -13,7 +14,6 @@ import io.quorate.bench.results.Results;
 import io.quorate.bench.results.Row;
 import io.quorate.bench.results.Series;
 import io.quorate.bench.tools.Bench;
-import io.quorate.bench.tools.Scratch;
 import io.quorate.bench.tools.Tool;
 import io.quorate.command.CommandException;
 import java.time.Duration;
@@ -67,22 +67,22 @@ public final class ApplicationRows implements Experiment {
       return;
     }
     Map<Store, ApplicationProcess> clients = new EnumMap<>(Store.class);
-    try (Scratch data = Scratch.below(bench.disk());
-        KillableNodes nodes = KillableNodes.start(bench, FOLLOWERS, data.directory());
+    try (ScratchDirectory data = bench.dataDirectory();
+        KillableNodes nodes = KillableNodes.start(bench, FOLLOWERS, data.path());
         ValkeyReplicas valkey =
             Peer.start(
                 Tool.VALKEY,
                 wanted,
                 bench,
                 results,
-                () -> ValkeyReplicas.start(bench, FOLLOWERS, data.directory()));
+                () -> ValkeyReplicas.start(bench, FOLLOWERS, data.path()));
         EtcdCluster etcd =
             Peer.start(
                 Tool.ETCD,
                 wanted,
                 bench,
                 results,
-                () -> EtcdCluster.start(bench, FOLLOWERS + 1, data.directory()))) {
+                () -> EtcdCluster.start(bench, FOLLOWERS + 1, data.path()))) {
       clients.put(
           Store.QUORATE,
           new ApplicationProcess(bench, Store.QUORATE, nodes.awaitLeader(bench).port()));

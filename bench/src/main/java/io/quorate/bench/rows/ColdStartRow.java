@@ -1,11 +1,11 @@
 package io.quorate.bench.rows;
 
+import io.quorate.command.LoopbackPort;
 import io.quorate.bench.results.Result;
 import io.quorate.bench.results.Results;
 import io.quorate.bench.results.Row;
 import io.quorate.bench.results.Series;
 import io.quorate.bench.tools.Bench;
-import io.quorate.bench.tools.Ports;
 import io.quorate.bench.tools.Samples;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
@@ -38,7 +38,7 @@ public final class ColdStartRow implements Experiment {
     Series seconds = new Series();
     for (int round = 1; round <= bench.plan().rounds(); round++) {
       bench.printRound("cold start", round);
-      int port = Ports.free(1).get(0);
+      int port = LoopbackPort.next();
       NodeUrl url = new NodeUrl(LocalCluster.HOST, port);
       long startNanos = System.nanoTime();
       try (NodeProcess leader = bench.loneLeader("leader", port, Map.of())) {

@@ -1,5 +1,6 @@
 package io.quorate.bench.rows;
 
+import io.quorate.loadgen.cluster.ScratchDirectory;
 import io.quorate.bench.peers.EtcdCluster;
 import io.quorate.bench.peers.Fault;
 import io.quorate.bench.peers.KillableNodes;
@@ -10,7 +11,6 @@ import io.quorate.bench.results.Row;
 import io.quorate.bench.results.Series;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Plan;
-import io.quorate.bench.tools.Scratch;
 import io.quorate.command.CommandException;
 import java.util.Set;
 
@@ -39,9 +39,9 @@ public final class FailoverRatioRows implements Experiment {
 
   private static Result compare(Row row, Bench bench, int size, Fault fault)
       throws CommandException {
-    try (Scratch files = Scratch.below(bench.disk());
-        KillableNodes nodes = KillableNodes.start(bench, size - 1, files.directory());
-        EtcdCluster members = EtcdCluster.start(bench, size, files.directory())) {
+    try (ScratchDirectory files = bench.dataDirectory();
+        KillableNodes nodes = KillableNodes.start(bench, size - 1, files.path());
+        EtcdCluster members = EtcdCluster.start(bench, size, files.path())) {
       FailoverTrials ours = new FailoverTrials(bench, nodes, fault);
       FailoverTrials etcd = new FailoverTrials(bench, members, fault);
       int rounds = rounds(bench.plan());

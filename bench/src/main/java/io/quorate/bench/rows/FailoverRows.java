@@ -1,5 +1,6 @@
 package io.quorate.bench.rows;
 
+import io.quorate.loadgen.cluster.ScratchDirectory;
 import io.quorate.bench.peers.EtcdCluster;
 import io.quorate.bench.peers.Fault;
 import io.quorate.bench.peers.KillableCluster;
@@ -9,7 +10,6 @@ import io.quorate.bench.results.Results;
 import io.quorate.bench.results.Row;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Samples;
-import io.quorate.bench.tools.Scratch;
 import io.quorate.command.CommandException;
 import java.util.Locale;
 import java.util.Set;
@@ -28,15 +28,15 @@ public final class FailoverRows implements Experiment {
   @Override
   public void measure(Bench bench, Set<Row> wanted, Results results) throws CommandException {
     if (wanted.contains(Row.FAILOVER)) {
-      try (Scratch files = Scratch.below(bench.disk());
-          KillableNodes nodes = KillableNodes.start(bench, Bench.FOLLOWERS, files.directory())) {
+      try (ScratchDirectory files = bench.dataDirectory();
+          KillableNodes nodes = KillableNodes.start(bench, Bench.FOLLOWERS, files.path())) {
         results.add(measureKills(Row.FAILOVER, bench, nodes));
       }
     }
 
     if (wanted.contains(Row.FAILOVER_ETCD)) {
-      try (Scratch files = Scratch.below(bench.disk());
-          EtcdCluster members = EtcdCluster.start(bench, ETCD_MEMBERS, files.directory())) {
+      try (ScratchDirectory files = bench.dataDirectory();
+          EtcdCluster members = EtcdCluster.start(bench, ETCD_MEMBERS, files.path())) {
         results.add(measureKills(Row.FAILOVER_ETCD, bench, members));
       }
     }

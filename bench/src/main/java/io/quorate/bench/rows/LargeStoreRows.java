@@ -1,5 +1,6 @@
 package io.quorate.bench.rows;
 
+import io.quorate.loadgen.cluster.ScratchDirectory;
 import io.quorate.bench.peers.HttpWrites;
 import io.quorate.bench.peers.KeyLoader;
 import io.quorate.bench.peers.LargeLoad;
@@ -14,7 +15,6 @@ import io.quorate.bench.results.Row;
 import io.quorate.bench.results.Series;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.ProcFile;
-import io.quorate.bench.tools.Scratch;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
 import io.quorate.loadgen.cluster.LocalCluster;
@@ -82,9 +82,9 @@ public final class LargeStoreRows implements Experiment {
   }
 
   private static void quorate(Bench bench, Rounds rounds) throws CommandException {
-    try (Scratch data = Scratch.below(bench.disk());
+    try (ScratchDirectory data = bench.dataDirectory();
         LocalCluster cluster =
-            bench.withHeap(HEAP).clusterOnDisk(FOLLOWERS, data.directory(), "always")) {
+            bench.withHeap(HEAP).clusterOnDisk(FOLLOWERS, data.path(), "always")) {
       long epoch = bench.statusNumber(cluster.leader(), "epoch");
       ReplicatedStore store = ReplicatedStore.of(cluster);
       load(bench, store, HttpWrites.dialect(store.port()), rounds);
@@ -99,8 +99,8 @@ public final class LargeStoreRows implements Experiment {
   }
 
   private static void valkey(Bench bench, Rounds rounds) throws CommandException {
-    try (Scratch data = Scratch.below(bench.disk());
-        ValkeyReplicas valkey = ValkeyReplicas.start(bench, FOLLOWERS, data.directory())) {
+    try (ScratchDirectory data = bench.dataDirectory();
+        ValkeyReplicas valkey = ValkeyReplicas.start(bench, FOLLOWERS, data.path())) {
       load(bench, valkey.store(), ValkeySets.DIALECT, rounds);
     }
   }

@@ -1,5 +1,7 @@
 package io.quorate.bench.rows;
 
+import io.quorate.loadgen.cluster.ScratchDirectory;
+import io.quorate.command.LoopbackPort;
 import io.quorate.bench.peers.KeyLoader;
 import io.quorate.bench.peers.RestartableNode;
 import io.quorate.bench.results.Result;
@@ -7,9 +9,7 @@ import io.quorate.bench.results.Results;
 import io.quorate.bench.results.Row;
 import io.quorate.bench.results.Series;
 import io.quorate.bench.tools.Bench;
-import io.quorate.bench.tools.Ports;
 import io.quorate.bench.tools.Samples;
-import io.quorate.bench.tools.Scratch;
 import io.quorate.command.CommandException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,8 +46,8 @@ public final class RestartRows implements Experiment {
 
   @Override
   public void measure(Bench bench, Set<Row> wanted, Results results) throws CommandException {
-    try (Scratch data = Scratch.below(bench.disk());
-        RestartableNode leader = leader(bench, data.directory().resolve("leader"))) {
+    try (ScratchDirectory data = bench.dataDirectory();
+        RestartableNode leader = leader(bench, data.path().resolve("leader"))) {
       leader.startReady(NO_SNAPSHOT);
       Measurement empty = measureRestarts(bench, leader);
       bench.printProgress("filling a leader's log with " + bench.plan().keys() + " keys");
@@ -67,7 +67,7 @@ public final class RestartRows implements Experiment {
     return new RestartableNode(
         bench,
         "lasting-leader",
-        Ports.free(1).get(0),
+        LoopbackPort.next(),
         data,
         Map.of("ROLE", "leader", "FSYNC", "never", "SEGMENT_BYTES", SEGMENT_BYTES));
   }

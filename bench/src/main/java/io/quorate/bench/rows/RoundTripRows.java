@@ -1,5 +1,6 @@
 package io.quorate.bench.rows;
 
+import io.quorate.loadgen.cluster.ScratchDirectory;
 import io.quorate.bench.peers.DelayRelay;
 import io.quorate.bench.peers.EtcdCluster;
 import io.quorate.bench.peers.KillableCluster;
@@ -9,7 +10,6 @@ import io.quorate.bench.results.Result;
 import io.quorate.bench.results.Results;
 import io.quorate.bench.results.Row;
 import io.quorate.bench.tools.Bench;
-import io.quorate.bench.tools.Scratch;
 import io.quorate.bench.tools.Tool;
 import io.quorate.command.CommandException;
 import java.time.Duration;
@@ -58,16 +58,16 @@ public final class RoundTripRows implements Experiment {
     if (RealDisk.skipIfUnsuitable(bench.disk(), wanted, results)) {
       return;
     }
-    try (Scratch data = Scratch.below(bench.disk());
+    try (ScratchDirectory data = bench.dataDirectory();
         DelayRelay relay = new DelayRelay();
-        KillableNodes ours = KillableNodes.start(bench, FOLLOWERS, data.directory(), relay);
+        KillableNodes ours = KillableNodes.start(bench, FOLLOWERS, data.path(), relay);
         EtcdCluster etcd =
             Peer.start(
                 Tool.ETCD,
                 wanted,
                 bench,
                 results,
-                () -> EtcdCluster.start(bench, FOLLOWERS + 1, data.directory(), relay))) {
+                () -> EtcdCluster.start(bench, FOLLOWERS + 1, data.path(), relay))) {
       bench.printProgress("real delays, warm-up");
       Duration warmUp = bench.plan().warmup();
       ours.timePuts(WARM_UP_CLIENTS, Duration.ZERO, warmUp.multipliedBy(2));

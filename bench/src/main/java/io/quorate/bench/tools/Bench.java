@@ -1,5 +1,10 @@
 package io.quorate.bench.tools;
 
+import io.quorate.loadgen.cluster.ScratchDirectory;
+import java.net.InetSocketAddress;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.io.IOException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.client.http.NodeUrl;
@@ -41,6 +46,7 @@ public record Bench(Plan plan, HttpClient client, CommandContext context, Path s
   private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration READY_POLL = Duration.ofMillis(5);
   private static final Duration ACCEPT_POLL = Duration.ofMillis(50);
+  private static final int CONNECT_TIMEOUT_MILLIS = 200;
 
   static {
     NodeStatus.preload();
@@ -55,6 +61,11 @@ public record Bench(Plan plan, HttpClient client, CommandContext context, Path s
         new CommandContext(context.out(), context.terminal(), context.stop(), command),
         scratch,
         disk);
+  }
+
+  /** A new directory on the measured disk. */
+  public ScratchDirectory dataDirectory() throws CommandException {
+    return ScratchDirectory.in(disk, "--out", "quorate-bench-");
   }
 
   /** A leader with this many followers and no injected delay, which stops when it is closed. */
@@ -162,7 +173,17 @@ public record Bench(Plan plan, HttpClient client, CommandContext context, Path s
   /** Waits until something accepts connections there. */
   public void awaitAccepting(NodeProcess server, int port) throws CommandException {
     String late = server.name() + " does not listen after " + START_TIMEOUT.toSeconds() + " s";
-    await(() -> Ports.accepts(port), server::exitMessage, START_TIMEOUT, ACCEPT_POLL, late);
+    await(() -> accepts(port), server::exitMessage, START_TIMEOUT, ACCEPT_POLL, late);
+  }
+
+  private static boolean accepts(int port) {
+    try (Socket socket = new Socket()) {
+      socket.connect(
+          new InetSocketAddress(InetAddress.getLoopbackAddress(), port), CONNECT_TIMEOUT_MILLIS);
+      return true;
+    } catch (IOException refused) {
+      return false;
+    }
   }
 
   /** A state that is polled for. */

@@ -1,9 +1,9 @@
 package io.quorate.bench.peers;
 
+import io.quorate.command.LoopbackPort;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.bench.tools.Ports;
 import io.quorate.command.CommandException;
 import io.quorate.loadgen.client.StopSignal;
 import java.io.IOException;
@@ -54,7 +54,7 @@ final class ClosedLoopClientTest {
 
   @Test
   void missingServerIsAnError() throws Exception {
-    int port = Ports.free(1).get(0);
+    int port = LoopbackPort.next();
     assertThatThrownBy(() -> load(port)).hasMessageStartingWith("the server: ");
   }
 

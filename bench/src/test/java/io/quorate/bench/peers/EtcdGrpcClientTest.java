@@ -1,5 +1,6 @@
 package io.quorate.bench.peers;
 
+import io.quorate.command.LoopbackPort;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,7 +20,6 @@ import io.netty.handler.codec.http2.DefaultHttp2HeadersFrame;
 import io.netty.handler.codec.http2.Http2DataFrame;
 import io.netty.handler.codec.http2.Http2Frame;
 import io.netty.handler.codec.http2.Http2FrameCodecBuilder;
-import io.quorate.bench.tools.Ports;
 import io.quorate.command.CommandException;
 import io.quorate.loadgen.cluster.LocalCluster;
 import java.net.InetSocketAddress;
@@ -56,7 +56,7 @@ final class EtcdGrpcClientTest {
 
   @Test
   void missingServerIsAnError() throws Exception {
-    int port = Ports.free(1).get(0);
+    int port = LoopbackPort.next();
     try (TestBench bench = new TestBench(directory)) {
       assertThatThrownBy(() -> EtcdGrpcClient.time(bench.bench(), port, 1, Duration.ZERO, SHORT))
           .isInstanceOf(CommandException.class)

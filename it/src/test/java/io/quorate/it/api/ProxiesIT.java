@@ -1,5 +1,6 @@
 package io.quorate.it.api;
 
+import io.quorate.command.LoopbackPort;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -12,7 +13,6 @@ import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.cluster.NodeHandle;
 import io.quorate.it.support.util.Command;
 import io.quorate.it.support.util.Eventually;
-import io.quorate.it.support.util.FreePorts;
 import java.io.File;
 import java.io.IOException;
 import java.net.Socket;
@@ -65,7 +65,7 @@ final class ProxiesIT {
 
   @RegisterExtension private final Nodes nodes = new Nodes();
   private final List<Process> proxies = new ArrayList<>();
-  private final int port = FreePorts.next();
+  private final int port = LoopbackPort.next();
   private final String url = "http://127.0.0.1:" + port;
 
   @AfterEach

@@ -1,5 +1,6 @@
 package io.quorate.it.cli;
 
+import io.quorate.command.LoopbackPort;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.it.Nodes;
@@ -8,7 +9,6 @@ import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.cluster.NodeHandle;
 import io.quorate.it.support.util.Command;
 import io.quorate.it.support.util.Eventually;
-import io.quorate.it.support.util.FreePorts;
 import io.quorate.it.support.util.Jars;
 import io.quorate.loadgen.process.Launcher;
 import java.io.IOException;
@@ -87,7 +87,7 @@ final class ArchiveIT {
   @Test
   @Tag("smoke")
   void archiveRunsAClusterAndItsKeysAreBytes() {
-    int port = Integer.parseInt(FreePorts.blockOfTen() + "0");
+    int port = LoopbackPort.nextBlock(10);
     start("exec quorate cluster --followers 2 --port " + port, "cluster.log");
     quorate.set("QUORATE_URL", "http://127.0.0.1:" + (port + 1));
     quorate.output(

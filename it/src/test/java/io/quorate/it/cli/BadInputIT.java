@@ -1,8 +1,8 @@
 package io.quorate.it.cli;
 
+import io.quorate.command.LoopbackPort;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.it.support.util.FreePorts;
 import io.quorate.it.support.util.JarRun;
 import io.quorate.it.support.util.Jars;
 import java.net.InetAddress;
@@ -50,7 +50,7 @@ final class BadInputIT {
 
   @Test
   void leaderListedAsItsOwnFollowerExitsWithStatus2() throws Exception {
-    String itself = "http://127.0.0.1:" + FreePorts.next();
+    String itself = "http://127.0.0.1:" + LoopbackPort.next();
 
     JarRun run =
         JarRun.of(

@@ -1,9 +1,9 @@
 package io.quorate.it.cli;
 
+import io.quorate.command.LoopbackPort;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.it.support.util.Command;
-import io.quorate.it.support.util.FreePorts;
 import io.quorate.it.support.util.Jars;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
@@ -51,7 +51,7 @@ final class ClusterWithoutLeaderIT {
   @Timeout(120)
   void clusterWithDisksReportsTheElectedLeader(@TempDir Path data) throws Exception {
     withCluster(
-        List.of("--port=" + FreePorts.blockOfTen() + "0", "--data-dir=" + data.resolve("nodes")),
+        List.of("--port=" + LoopbackPort.nextBlock(10), "--data-dir=" + data.resolve("nodes")),
         (cluster, lines) -> {
           awaitLine("failover    automatic", lines);
           awaitLine("Ctrl-C", lines);

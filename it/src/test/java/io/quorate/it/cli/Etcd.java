@@ -1,12 +1,12 @@
 package io.quorate.it.cli;
 
+import io.quorate.command.LoopbackPort;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.it.support.util.Command;
 import io.quorate.it.support.util.Eventually;
-import io.quorate.it.support.util.FreePorts;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -21,11 +21,11 @@ import java.util.Map;
 
 /** A single etcd on loopback, from the PATH. */
 final class Etcd implements AutoCloseable {
-  private final String url = "http://127.0.0.1:" + FreePorts.next();
+  private final String url = "http://127.0.0.1:" + LoopbackPort.next();
   private final Process process;
 
   Etcd(Path directory) throws IOException {
-    String peer = "http://127.0.0.1:" + FreePorts.next();
+    String peer = "http://127.0.0.1:" + LoopbackPort.next();
     process =
         Command.start(
             new ProcessBuilder(

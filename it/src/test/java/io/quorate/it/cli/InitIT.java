@@ -1,11 +1,11 @@
 package io.quorate.it.cli;
 
+import io.quorate.command.LoopbackPort;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.it.support.util.Command;
 import io.quorate.it.support.util.Eventually;
-import io.quorate.it.support.util.FreePorts;
 import io.quorate.loadgen.process.Launcher;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,7 +36,7 @@ final class InitIT {
 
   @TempDir private Path directory;
   private Installation quorate;
-  private final String hostPrefix = "127.0.0.1:" + FreePorts.blockOfTen();
+  private final String hostPrefix = "127.0.0.1:" + (LoopbackPort.nextBlock(10) / 10);
   private final List<Process> nodes = new ArrayList<>();
 
   @BeforeEach

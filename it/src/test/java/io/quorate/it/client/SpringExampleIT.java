@@ -1,5 +1,6 @@
 package io.quorate.it.client;
 
+import io.quorate.command.LoopbackPort;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -14,7 +15,6 @@ import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.cluster.NodeHandle;
 import io.quorate.it.support.util.Command;
-import io.quorate.it.support.util.FreePorts;
 import io.quorate.it.support.util.Jars;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,7 +33,7 @@ final class SpringExampleIT {
 
   @RegisterExtension private final Nodes nodes = new Nodes();
 
-  private final int port = FreePorts.next();
+  private final int port = LoopbackPort.next();
 
   @Test
   @Timeout(600)

@@ -1,5 +1,6 @@
 package io.quorate.it.deployment;
 
+import io.quorate.command.LoopbackPort;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.dockerjava.api.command.InspectContainerResponse;
@@ -9,7 +10,6 @@ import io.quorate.it.support.client.ClientCredentials;
 import io.quorate.it.support.client.NodeClient;
 import io.quorate.it.support.container.ContainerEngine;
 import io.quorate.it.support.util.Command;
-import io.quorate.it.support.util.FreePorts;
 import io.quorate.it.support.util.Unchecked;
 import io.quorate.loadgen.process.Launcher;
 import java.io.IOException;
@@ -56,7 +56,7 @@ final class ComposeProject implements AutoCloseable {
   private final Path directory;
   private final List<String> compose;
   private final Map<String, String> variables = new HashMap<>();
-  private final String ports = FreePorts.blockOfTen();
+  private final String ports = Integer.toString(LoopbackPort.nextBlock(10) / 10);
   private final Instant startedAt = Instant.now();
 
   /**

@@ -1,7 +1,7 @@
 package io.quorate.it.deployment;
 
+import io.quorate.command.LoopbackPort;
 import io.quorate.it.support.util.Command;
-import io.quorate.it.support.util.FreePorts;
 import io.quorate.loadgen.process.Launcher;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -20,7 +20,7 @@ final class PortForward implements AutoCloseable {
   private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final ProcessBuilder command;
-  private final int port = FreePorts.next();
+  private final int port = LoopbackPort.next();
   private @Nullable Process running;
   private boolean closed;
 

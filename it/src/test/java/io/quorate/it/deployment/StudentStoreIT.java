@@ -1,5 +1,6 @@
 package io.quorate.it.deployment;
 
+import io.quorate.command.LoopbackPort;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -9,7 +10,6 @@ import io.quorate.it.support.container.ContainerEngine;
 import io.quorate.it.support.container.EngineCondition;
 import io.quorate.it.support.util.Command;
 import io.quorate.it.support.util.Eventually;
-import io.quorate.it.support.util.FreePorts;
 import io.quorate.it.support.util.JarRun;
 import io.quorate.it.support.util.Jars;
 import java.nio.file.Files;
@@ -56,7 +56,7 @@ final class StudentStoreIT {
     variables.put("COMPOSE_PROJECT_NAME", PROJECT);
     Files.copy(SOURCES.resolve(COMPOSE_FILE), directory.resolve(COMPOSE_FILE));
     Files.writeString(
-        directory.resolve(".env"), "IMAGE=" + IMAGE + "\nLEADER_PORT=" + FreePorts.next() + "\n");
+        directory.resolve(".env"), "IMAGE=" + IMAGE + "\nLEADER_PORT=" + LoopbackPort.next() + "\n");
     String label = ContainerEngine.LABEL + "=" + ContainerEngine.RUN;
     run(
         SOURCES,

@@ -1,5 +1,6 @@
 package io.quorate.loadgen.cluster;
 
+import io.quorate.command.LoopbackPort;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
 import io.quorate.loadgen.client.CommandContext;
@@ -26,7 +27,7 @@ public final class LocalCluster implements AutoCloseable {
   public static final int ANY_PORT = 0;
 
   /** The address that the nodes bind to. */
-  public static final String HOST = "127.0.0.1";
+  public static final String HOST = LoopbackPort.HOST;
 
   private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
   private static final Duration EXIT_DETECTION_TIMEOUT = Duration.ofSeconds(1);

@@ -1,5 +1,6 @@
 package io.quorate.loadgen.compose;
 
+import io.quorate.command.LoopbackPort;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -80,21 +81,13 @@ final class OverrideFile {
   /** Publishes a node's port at a free one, which it returns. */
   int publish(Service node, int innerPort) {
     int port = FIRST_PORT;
-    while (!taken.add(port) || !(previous.contains(HOST + ":" + port + ":") || isFree(port))) {
+    while (!taken.add(port) || !(previous.contains(HOST + ":" + port + ":") || LoopbackPort.isFree(port))) {
       port++;
     }
     List<String> ports = mappings.computeIfAbsent(node.name(), first -> new ArrayList<>());
     ports.add(HOST + ":" + port + ":" + innerPort);
     of(node).put("ports", ports);
     return port;
-  }
-
-  private static boolean isFree(int port) {
-    try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-      return socket.isBound();
-    } catch (IOException inUse) {
-      return false;
-    }
   }
 
   /** Replaces a node's quorum with the sweep's. Without a sweep, the node keeps its own. */

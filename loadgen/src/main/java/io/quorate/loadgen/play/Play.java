@@ -1,5 +1,7 @@
 package io.quorate.loadgen.play;
 
+import java.util.stream.IntStream;
+import io.quorate.command.LoopbackPort;
 import io.quorate.charts.Topology;
 import io.quorate.command.CommandException;
 import io.quorate.loadgen.client.CommandContext;
@@ -87,23 +89,12 @@ public final class Play {
   /** The first of {@code count} consecutive free ports: nodes must restart on the same ports. */
   private static int firstOfFree(int count) throws CommandException {
     for (int first = 8_080; first < 9_000; first += count) {
-      if (areFree(first, count)) {
+      if (IntStream.range(first, first + count).allMatch(LoopbackPort::isFree)) {
         return first;
       }
     }
     throw CommandException.failed(
         "there are no " + count + " free ports in a row from 8080 to 9000");
-  }
-
-  private static boolean areFree(int first, int count) {
-    for (int port = first; port < first + count; port++) {
-      try (ServerSocket free = new ServerSocket(port)) {
-        assert free.isBound();
-      } catch (IOException inUse) {
-        return false;
-      }
-    }
-    return true;
   }
 
   /** Opens the page in a browser, if the system has a command for that. */

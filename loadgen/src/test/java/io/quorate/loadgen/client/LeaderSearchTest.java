@@ -1,5 +1,6 @@
 package io.quorate.loadgen.client;
 
+import io.quorate.command.LoopbackPort;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.loadgen.Commands;
@@ -35,18 +36,18 @@ final class LeaderSearchTest {
   }
 
   @Test
-  void sweepSkipsAnUnreachableNodeForTheNextInTheList() throws IOException {
+  void sweepSkipsAnUnreachableNodeForTheNextInTheList() {
     first.status = followerStatus("n", leader.url().toString());
-    assertThat(sweep("http://127.0.0.1:" + freePort() + "," + first.url()))
+    assertThat(sweep("http://127.0.0.1:" + LoopbackPort.next() + "," + first.url()))
         .as(commands.errors())
         .isZero();
     assertThat(leader.writes.get()).isPositive();
   }
 
   @Test
-  void searchTriesTheLeadersNodeAddressWhenItsClientUrlIsUnreachable() throws IOException {
+  void searchTriesTheLeadersNodeAddressWhenItsClientUrlIsUnreachable() {
     String id = leader.url().authority();
-    first.status = followerStatus(id, "http://127.0.0.1:" + freePort());
+    first.status = followerStatus(id, "http://127.0.0.1:" + LoopbackPort.next());
     leader.status = leaderStatus(id, "1");
     assertThat(drive(first)).as(commands.errors()).isZero();
     assertThat(commands.printed()).startsWith("leader " + leader.url());
@@ -97,12 +98,6 @@ final class LeaderSearchTest {
   private int drive(FakeNode node) {
     return commands.run(
         List.of("drive", "--put", "--url=" + node.url(), "--duration=50ms", "--warmup=0s"));
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return free.getLocalPort();
-    }
   }
 
   private static String followerStatus(String leaderId, String leaderUrl) {

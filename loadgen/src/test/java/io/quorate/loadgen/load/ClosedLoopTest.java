@@ -1,5 +1,6 @@
 package io.quorate.loadgen.load;
 
+import io.quorate.command.LoopbackPort;
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
@@ -166,9 +167,7 @@ final class ClosedLoopTest {
     return traffic.closedLoop(Quota.ofWrites(writes), recording);
   }
 
-  private static NodeUrl freeUrl() throws IOException {
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return new NodeUrl("127.0.0.1", free.getLocalPort());
-    }
+  private static NodeUrl freeUrl() {
+    return new NodeUrl(LoopbackPort.HOST, LoopbackPort.next());
   }
 }

@@ -1,9 +1,9 @@
 package io.quorate.it.support.container;
 
+import io.quorate.command.LoopbackPort;
 import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.cluster.NodeHandle;
-import io.quorate.it.support.util.FreePorts;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,7 +58,7 @@ public final class ContainerCluster implements Cluster {
     }
     List<String> urls = followers.stream().map(ContainerNode::url).toList();
     ContainerEndpoint endpoint =
-        new ContainerEndpoint("leader", FIRST_PORT, FreePorts.next(), clientNetwork, peerNetworks);
+        new ContainerEndpoint("leader", FIRST_PORT, LoopbackPort.next(), clientNetwork, peerNetworks);
     ContainerNode leader =
         new ContainerNode(
             endpoint,
@@ -82,7 +82,7 @@ public final class ContainerCluster implements Cluster {
     String name = "follower-" + number;
     return new ContainerNode(
         new ContainerEndpoint(
-            name, FIRST_PORT + number, FreePorts.next(), clientNetwork, peerNetworks),
+            name, FIRST_PORT + number, LoopbackPort.next(), clientNetwork, peerNetworks),
         plan.variablesOfFollower(),
         plan.heapMegabytes() * MEMORY_PER_HEAP,
         logs.resolve(name + ".log"),

@@ -1,5 +1,6 @@
 package io.quorate.it.support.process;
 
+import io.quorate.command.LoopbackPort;
 import io.quorate.it.support.client.Access;
 import io.quorate.it.support.client.NodeClient;
 import io.quorate.it.support.cluster.ClusterPlan;
@@ -7,7 +8,6 @@ import io.quorate.it.support.cluster.NodeHandle;
 import io.quorate.it.support.util.ClassCache;
 import io.quorate.it.support.util.Command;
 import io.quorate.it.support.util.Eventually;
-import io.quorate.it.support.util.FreePorts;
 import io.quorate.it.support.util.Jars;
 import io.quorate.it.support.util.Unchecked;
 import io.quorate.loadgen.process.Launcher;
@@ -48,7 +48,7 @@ public final class ProcessNode implements NodeHandle {
   /** Length of the log when that process started. */
   private int logStart;
 
-  private String url = Access.scheme() + "127.0.0.1:" + FreePorts.next();
+  private String url = Access.scheme() + "127.0.0.1:" + LoopbackPort.next();
 
   /**
    * @param variables the node's variables, except its address; the port is stable across restarts
