@@ -185,7 +185,7 @@ final class ClusterCommand extends LoadCommand {
     if (!topology.zones().isEmpty()) {
       out.println(
           leaderFirst(cluster)
-              .map(node -> cluster.variables(node).get("ZONE"))
+              .map(node -> node.variables().get("ZONE"))
               .collect(Collectors.joining(" ", "zones       ", "")));
     }
     Path data = config.data();
@@ -275,15 +275,15 @@ final class ClusterCommand extends LoadCommand {
       NodeProcess ended =
           cluster.nodes().stream()
               .filter(node -> node.exitMessage() != null)
-              .filter(node -> "leader".equals(cluster.variables(node).get("ROLE")))
+              .filter(node -> "leader".equals(node.variables().get("ROLE")))
               .findFirst()
               .orElse(exitedNode);
-      advice.withoutLeader(reachable, cluster.variables(ended)).forEach(context().out()::println);
+      advice.withoutLeader(reachable, ended.variables()).forEach(context().out()::println);
       return;
     }
     long followers = reachable.stream().filter(node -> !node.equals(leader.url())).count();
     advice
-        .withoutFollower(leader.url(), followers, cluster.variables(exitedNode))
+        .withoutFollower(leader.url(), followers, exitedNode.variables())
         .forEach(context().out()::println);
   }
 }

@@ -1,5 +1,6 @@
 package io.quorate.bench.peers;
 
+import io.quorate.loadgen.cluster.NodeProcess;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.bench.tools.Bench;
 import io.quorate.client.http.NodeUrl;
@@ -26,10 +27,12 @@ public final class KillableNodes implements KillableCluster {
   private static final byte[] VALUE = "x".repeat(64).getBytes(StandardCharsets.US_ASCII);
 
   private final Bench bench;
-  private final List<RestartableNode> nodes = new ArrayList<>();
+  private final List<NodeUrl> urls;
+  private final List<NodeProcess> nodes = new ArrayList<>();
 
-  private KillableNodes(Bench bench) {
+  private KillableNodes(Bench bench, List<NodeUrl> urls) {
     this.bench = bench;
+    this.urls = urls;
   }
 
   /**
@@ -49,7 +52,7 @@ public final class KillableNodes implements KillableCluster {
         endpoints.stream()
             .map(endpoint -> endpoint.advertised().toString())
             .collect(Collectors.joining(","));
-    KillableNodes started = new KillableNodes(bench);
+    KillableNodes started = new KillableNodes(bench, endpoints.stream().map(Network.Endpoint::bound).toList());
     try {
       for (int at = 0; at <= followers; at++) {
         Map<String, String> all = new HashMap<>();
@@ -58,11 +61,11 @@ public final class KillableNodes implements KillableCluster {
         all.put("NODE_URL", endpoints.get(at).advertised().toString());
         all.put("ADVERTISE_URL", bound.toString());
         String name = "killable-" + at;
-        started.nodes.add(new RestartableNode(bench, name, bound.port(), data.resolve(name), all));
-        started.restart(at);
+        all.put("DATA_DIR", data.resolve(name).toString());
+        started.nodes.add(bench.node(name, bound.port(), all));
       }
-      for (RestartableNode node : started.nodes) {
-        node.awaitAccepting();
+      for (int at = 0; at <= followers; at++) {
+        bench.awaitAccepting(started.nodes.get(at), started.urls.get(at).port());
       }
       return started;
     } catch (CommandException failure) {
@@ -73,7 +76,7 @@ public final class KillableNodes implements KillableCluster {
 
   @Override
   public List<NodeUrl> urls() {
-    return nodes.stream().map(RestartableNode::url).toList();
+    return urls;
   }
 
   /** Names no {@code w}: a small one would lower the automatic minimum write quorum. */
@@ -118,26 +121,26 @@ public final class KillableNodes implements KillableCluster {
 
   private JsonNode status(int at) {
     Request request = Request.get("/v1/status");
-    return bench.client().execute(nodes.get(at).url(), request, RESPONSE_TIMEOUT).json();
+    return bench.client().execute(urls.get(at), request, RESPONSE_TIMEOUT).json();
   }
 
   @Override
   public List<ProcessHandle> processes(int server) {
-    return nodes.get(server).process().stream().toList();
+    return List.of(nodes.get(server).process().toHandle());
   }
 
   @Override
-  public void kill(int server) throws CommandException {
+  public void kill(int server) {
     nodes.get(server).kill();
   }
 
   @Override
   public void restart(int server) throws CommandException {
-    nodes.get(server).start(Map.of());
+    nodes.get(server).restart();
   }
 
   @Override
   public void close() {
-    nodes.forEach(RestartableNode::close);
+    nodes.forEach(NodeProcess::close);
   }
 }

@@ -1,9 +1,11 @@
 package io.quorate.bench.rows;
 
+import java.util.HashMap;
+import io.quorate.client.http.NodeUrl;
+import io.quorate.loadgen.cluster.NodeProcess;
 import io.quorate.loadgen.cluster.ScratchDirectory;
 import io.quorate.command.LoopbackPort;
 import io.quorate.bench.peers.KeyLoader;
-import io.quorate.bench.peers.RestartableNode;
 import io.quorate.bench.results.Result;
 import io.quorate.bench.results.Results;
 import io.quorate.bench.results.Row;
@@ -24,6 +26,7 @@ import java.util.Set;
 public final class RestartRows implements Experiment {
   private static final double MILLION = 1e6;
 
+  private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
   private static final Duration SNAPSHOT_TIMEOUT = Duration.ofSeconds(60);
   private static final Duration OLD_LOG_TIMEOUT = Duration.ofSeconds(3);
   private static final Duration POLL = Duration.ofMillis(50);
@@ -32,9 +35,9 @@ public final class RestartRows implements Experiment {
   private static final String SEGMENT_BYTES = "4194304";
 
   /** Takes no snapshot: more bytes than this experiment writes. */
-  private static final Map<String, String> NO_SNAPSHOT = Map.of("SNAPSHOT_BYTES", "1099511627776");
+  private static final String NO_SNAPSHOT = "1099511627776";
 
-  private static final Map<String, String> SNAPSHOT = Map.of("SNAPSHOT_BYTES", "4096");
+  private static final String SNAPSHOT = "4096";
 
   /** The node's entries and restart times at one stage. */
   private record Measurement(long keys, long versions, Samples restartSeconds) {}
@@ -46,45 +49,56 @@ public final class RestartRows implements Experiment {
 
   @Override
   public void measure(Bench bench, Set<Row> wanted, Results results) throws CommandException {
+    NodeUrl url = new NodeUrl(LoopbackPort.HOST, LoopbackPort.next());
     try (ScratchDirectory data = bench.dataDirectory();
-        RestartableNode leader = leader(bench, data.path().resolve("leader"))) {
-      leader.startReady(NO_SNAPSHOT);
-      Measurement empty = measureRestarts(bench, leader);
+        NodeProcess leader = bench.loneLeader("lasting-leader", url.port(), variables(data.path().resolve("leader")))) {
+      bench.awaitReady(leader, url, System.nanoTime(), READY_TIMEOUT);
+      Measurement empty = measureRestarts(bench, leader, url);
       bench.printProgress("filling a leader's log with " + bench.plan().keys() + " keys");
-      KeyLoader.fill(bench, leader.url(), 0, bench.plan().keys());
-      Measurement log = measureRestarts(bench, leader);
+      KeyLoader.fill(bench, url, 0, bench.plan().keys());
+      Measurement log = measureRestarts(bench, leader, url);
       report(Row.RESTART_LOG, log, log.versions(), empty, wanted, results);
       if (wanted.contains(Row.RESTART_SNAPSHOT)) {
-        awaitSnapshot(bench, leader);
-        Measurement snapshot = measureRestarts(bench, leader);
+        awaitSnapshot(bench, leader, url);
+        Measurement snapshot = measureRestarts(bench, leader, url);
         report(Row.RESTART_SNAPSHOT, snapshot, snapshot.keys(), empty, wanted, results);
       }
     }
   }
 
   /** The leader never fsyncs: a killed process loses nothing that it has written. */
-  private static RestartableNode leader(Bench bench, Path data) throws CommandException {
-    return new RestartableNode(
-        bench,
-        "lasting-leader",
-        LoopbackPort.next(),
-        data,
-        Map.of("ROLE", "leader", "FSYNC", "never", "SEGMENT_BYTES", SEGMENT_BYTES));
+  private static Map<String, String> variables(Path data) {
+    Map<String, String> variables = new HashMap<>();
+    variables.put("DATA_DIR", data.toString());
+    variables.put("FSYNC", "never");
+    variables.put("SEGMENT_BYTES", SEGMENT_BYTES);
+    variables.put("SNAPSHOT_BYTES", NO_SNAPSHOT);
+    return variables;
+  }
+
+  /** Kills the leader as the OOM killer would, and returns the seconds from its start to ready. */
+  private static double restart(Bench bench, NodeProcess leader, NodeUrl url, String snapshotBytes)
+      throws CommandException {
+    leader.kill();
+    Map<String, String> variables = leader.variables();
+    variables.put("SNAPSHOT_BYTES", snapshotBytes);
+    long startNanos = System.nanoTime();
+    leader.restart(bench.context().nodeCommand(), variables);
+    return bench.awaitReady(leader, url, startNanos, READY_TIMEOUT);
   }
 
   /** Kills and restarts the leader once per round, and leaves it running. */
-  private static Measurement measureRestarts(Bench bench, RestartableNode leader)
+  private static Measurement measureRestarts(Bench bench, NodeProcess leader, NodeUrl url)
       throws CommandException {
-    long keys = bench.keys(leader.url());
+    long keys = bench.keys(url);
     Series seconds = new Series();
     for (int round = 1; round <= bench.plan().rounds(); round++) {
       bench.printRound("restart with " + keys + " keys", round);
-      leader.kill();
-      seconds.add(leader.startReady(NO_SNAPSHOT));
-      requireKeys(bench.keys(leader.url()), keys);
+      seconds.add(restart(bench, leader, url, NO_SNAPSHOT));
+      requireKeys(bench.keys(url), keys);
     }
     return new Measurement(
-        keys, bench.statusNumber(leader.url(), "last_version"), seconds.samples());
+        keys, bench.statusNumber(url, "last_version"), seconds.samples());
   }
 
   /** Fails if a restart lost keys. */
@@ -95,17 +109,16 @@ public final class RestartRows implements Experiment {
   }
 
   /** Makes the leader snapshot all its data and delete the obsolete log. */
-  private static void awaitSnapshot(Bench bench, RestartableNode leader) throws CommandException {
-    leader.kill();
-    leader.startReady(SNAPSHOT);
-    long logBytes = bench.statusNumber(leader.url(), "log_bytes");
+  private static void awaitSnapshot(Bench bench, NodeProcess leader, NodeUrl url) throws CommandException {
+    restart(bench, leader, url, SNAPSHOT);
+    long logBytes = bench.statusNumber(url, "log_bytes");
     bench.await(
-        () -> bench.statusNumber(leader.url(), "snapshot_version") != 0,
+        () -> bench.statusNumber(url, "snapshot_version") != 0,
         SNAPSHOT_TIMEOUT,
         POLL,
         "no snapshot after " + SNAPSHOT_TIMEOUT.toSeconds() + " s");
     long startNanos = System.nanoTime();
-    while (bench.statusNumber(leader.url(), "log_bytes") >= logBytes
+    while (bench.statusNumber(url, "log_bytes") >= logBytes
         && System.nanoTime() - startNanos < OLD_LOG_TIMEOUT.toNanos()) {
       bench.pause(POLL);
     }

@@ -107,13 +107,13 @@ public record Bench(Plan plan, HttpClient client, CommandContext context, Path s
       throws CommandException {
     List<String> command = new ArrayList<>(NodeCommand.withHeap(main.getName(), HEAP));
     command.addAll(arguments);
-    return NodeProcess.start(name, command, NodeProcess.inheritedVariables(), log(name));
+    return NodeProcess.start(name, command, Map.of(), log(name));
   }
 
   /** Starts a third-party server under a {@link ProcessGuard}. */
   public NodeProcess server(String name, List<String> command) throws CommandException {
     return NodeProcess.start(
-        name, ProcessGuard.wrap(command), NodeProcess.inheritedVariables(), log(name));
+        name, ProcessGuard.wrap(command), Map.of(), log(name));
   }
 
   /** Runs a {@link Command} to its end and returns what it printed. */
@@ -121,8 +121,9 @@ public record Bench(Plan plan, HttpClient client, CommandContext context, Path s
     return Command.run(name, command, scratch, limit, context.stop());
   }
 
-  Path log(String name) {
-    return scratch.resolve(name + ".log");
+  /** Names recur, and each process needs a log of its own. */
+  private Path log(String name) {
+    return scratch.resolve(name + "-" + System.nanoTime() + ".log");
   }
 
   /** Starts a leader without followers. */
@@ -140,12 +141,9 @@ public record Bench(Plan plan, HttpClient client, CommandContext context, Path s
    */
   public NodeProcess node(String name, int port, Map<String, String> variables)
       throws CommandException {
-    Map<String, String> all = new HashMap<>(NodeProcess.inheritedVariables());
-    all.put("BIND_ADDRESS", LocalCluster.HOST);
+    Map<String, String> all = new HashMap<>(variables);
     all.put("PORT", Integer.toString(port));
-    all.put("EXIT_ON_STDIN_CLOSE", "true");
-    all.putAll(variables);
-    return NodeProcess.start(name, context.nodeCommand(), all, log(name + "-" + port));
+    return NodeProcess.start(name, context.nodeCommand(), all, log(name));
   }
 
   /**

@@ -36,6 +36,8 @@ final class InitIT {
 
   @TempDir private Path directory;
   private Installation quorate;
+
+  /** A last digit completes it to the address of a free port. */
   private final String hostPrefix = "127.0.0.1:" + (LoopbackPort.nextBlock(10) / 10);
   private final List<Process> nodes = new ArrayList<>();
 

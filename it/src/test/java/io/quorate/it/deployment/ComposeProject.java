@@ -56,6 +56,8 @@ final class ComposeProject implements AutoCloseable {
   private final Path directory;
   private final List<String> compose;
   private final Map<String, String> variables = new HashMap<>();
+
+  /** All digits but the last of ten free ports. */
   private final String ports = Integer.toString(LoopbackPort.nextBlock(10) / 10);
   private final Instant startedAt = Instant.now();
 

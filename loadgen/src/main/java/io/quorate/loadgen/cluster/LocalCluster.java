@@ -80,10 +80,6 @@ public final class LocalCluster implements AutoCloseable {
   private final List<String> command;
   private final StopSignal stop;
   private final List<NodeProcess> nodes = new ArrayList<>();
-
-  /** Environment variables of each node, except those that tie it to our process. */
-  private final Map<NodeProcess, Map<String, String>> environments = new HashMap<>();
-
   private final List<NodeUrl> followers = new ArrayList<>();
   private @Nullable NodeUrl leader;
 
@@ -164,20 +160,9 @@ public final class LocalCluster implements AutoCloseable {
     if (config.data() != null) {
       environment.put("DATA_DIR", config.data().resolve(name).toString());
     }
-    environment.put("BIND_ADDRESS", HOST);
     environment.put("PORT", Integer.toString(config.port(number)));
-    NodeProcess node = spawn(name, environment);
+    NodeProcess node = NodeProcess.start(name, command, environment, config.logs().resolve(name + ".log"));
     nodes.add(node);
-    return node;
-  }
-
-  private NodeProcess spawn(String name, Map<String, String> environment) throws CommandException {
-    Map<String, String> variables = new HashMap<>(NodeProcess.inheritedVariables());
-    variables.putAll(environment);
-    variables.put("EXIT_ON_STDIN_CLOSE", "true");
-    NodeProcess node =
-        NodeProcess.start(name, command, variables, config.logs().resolve(name + ".log"));
-    environments.put(node, environment);
     return node;
   }
 
@@ -236,28 +221,6 @@ public final class LocalCluster implements AutoCloseable {
   /** The nodes, followers first. */
   public List<NodeProcess> nodes() {
     return List.copyOf(nodes);
-  }
-
-  /** The environment variables that restart this node on the same port. */
-  public Map<String, String> variables(NodeProcess node) {
-    Map<String, String> variables = new HashMap<>(environments.getOrDefault(node, Map.of()));
-    NodeUrl url = node.url();
-    if (url != null) {
-      variables.put("PORT", Integer.toString(url.port()));
-    }
-    return variables;
-  }
-
-  /**
-   * Restarts an exited node with its data, on the same port.
-   *
-   * @throws CommandException when the command cannot be run
-   */
-  public NodeProcess restart(NodeProcess ended) throws CommandException {
-    Map<String, String> environment = variables(ended);
-    NodeProcess node = spawn(ended.name(), environment);
-    nodes.set(nodes.indexOf(ended), node);
-    return node;
   }
 
   /** A one-line description of the first exited node; null while all are running. */

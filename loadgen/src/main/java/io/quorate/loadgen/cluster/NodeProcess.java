@@ -1,5 +1,9 @@
 package io.quorate.loadgen.cluster;
 
+import java.io.File;
+import java.lang.ProcessBuilder.Redirect;
+import java.io.InputStream;
+import io.quorate.command.LoopbackPort;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
 import io.quorate.loadgen.client.StopSignal;
@@ -22,11 +26,15 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node that runs as our child process. Its output goes to a file. Its standard input stays open
- * as long as our process runs; the node exits when the pipe closes, even if this process is killed.
+ * A node, or another server, that runs as our child process and can be restarted. Its output goes
+ * to a file. Its standard input stays open as long as our process runs; a node exits when the pipe
+ * closes, even if this process is killed.
+ *
+ * <p>One thread at a time may start or stop it, and any may observe it.
  */
 public final class NodeProcess implements AutoCloseable {
-  private static final Pattern LISTENING = Pattern.compile("listening on (https?://\\S+)");
+  private static final Pattern LISTENING = Pattern.compile("listening on (https?://\\S+)\\s");
+  private static final int MAX_LAST_LINE_BYTES = 16 << 10;
   private static final Duration POLL = Duration.ofMillis(50);
   private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(5);
 
@@ -47,14 +55,29 @@ public final class NodeProcess implements AutoCloseable {
           "LOCALE_ARCHIVE",
           "SystemRoot");
 
-  private final String name;
-  private final Process child;
-  private final Path log;
-  private final Thread drain;
-  private final CompletableFuture<Optional<NodeUrl>> listening = new CompletableFuture<>();
+  /** One start of the process. */
+  private static final class Run {
+    final List<String> command;
+    final Map<String, String> variables;
+    final Process child;
 
-  /** The last line of the node's output. */
-  private volatile String lastLine = "(it printed nothing)";
+    /** Where its output begins in the log. */
+    final long logStart;
+
+    /** Null until the output has been found to name it. */
+    volatile @Nullable NodeUrl url;
+
+    Run(List<String> command, Map<String, String> variables, Process child, long logStart) {
+      this.command = List.copyOf(command);
+      this.variables = Map.copyOf(variables);
+      this.child = child;
+      this.logStart = logStart;
+    }
+  }
+
+  private final String name;
+  private final Path log;
+  private volatile Run run;
 
   /** The part of our environment that a node inherits, without variables meant for another node. */
   public static Map<String, String> inheritedVariables() {
@@ -67,66 +90,108 @@ public final class NodeProcess implements AutoCloseable {
     return variables;
   }
 
-  private NodeProcess(String name, Process child, Path log) {
+  private NodeProcess(String name, Path log, Run run) {
     this.name = name;
-    this.child = child;
     this.log = log;
-    drain = new Thread(this::drain, name + "-output");
-    drain.setDaemon(true);
-    drain.start();
+    this.run = run;
   }
 
   /**
-   * Starts a node.
+   * Starts the process, and does not wait. A node binds to loopback unless a variable says
+   * otherwise.
    *
-   * @param command what to run, with its arguments
-   * @param variables the node's complete environment
-   * @param log where its output goes
+   * @param variables its environment, beside the {@link #inheritedVariables()}
+   * @param log receives the output of all its runs; no other process may write there
    * @throws CommandException when the command cannot be run
    */
   public static NodeProcess start(
       String name, List<String> command, Map<String, String> variables, Path log)
       throws CommandException {
-    ProcessBuilder builder = Launcher.builder(command, variables).redirectErrorStream(true);
+    return new NodeProcess(name, log, spawn(name, command, variables, Redirect.to(log.toFile()), 0));
+  }
+
+  private static Run spawn(
+      String name, List<String> command, Map<String, String> variables, Redirect log, long logStart)
+      throws CommandException {
+    Map<String, String> own = new HashMap<>(variables);
+    own.putIfAbsent("BIND_ADDRESS", LoopbackPort.HOST);
+    Map<String, String> all = new HashMap<>(inheritedVariables());
+    all.put("EXIT_ON_STDIN_CLOSE", "true");
+    all.putAll(own);
+    ProcessBuilder builder = Launcher.builder(command, all);
     try {
-      return new NodeProcess(name, builder.start(), log);
+      return new Run(command, own, builder.redirectErrorStream(true).redirectOutput(log).start(), logStart);
     } catch (IOException failed) {
       throw CommandException.failed(name + " cannot be started: " + failed.getMessage());
     }
   }
 
-  private void drain() {
-    try (BufferedReader lines = child.inputReader(StandardCharsets.UTF_8);
-        PrintWriter file =
-            new PrintWriter(Files.newBufferedWriter(log, StandardCharsets.UTF_8), true)) {
-      for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-        file.println(line);
-        lastLine = line;
-        Matcher matcher = LISTENING.matcher(line);
-        if (matcher.find()) {
-          listening.complete(Optional.ofNullable(NodeUrl.parse(matcher.group(1))));
-        }
-      }
-    } catch (IOException | UncheckedIOException cutOff) {
-      lastLine = "(output lost: " + cutOff.getMessage() + ")";
-    } finally {
-      listening.complete(Optional.empty());
-    }
+  /** Starts the process again after its exit, on the same port and with the same data. */
+  public void restart() throws CommandException {
+    restart(run.command, variables());
   }
 
-  /** The node's name in messages. */
+  /** Starts the process again after its exit, with another command or environment. */
+  public void restart(List<String> command, Map<String, String> variables) throws CommandException {
+    awaitExitOrKill();
+    File file = log.toFile();
+    run = spawn(name, command, variables, Redirect.appendTo(file), file.length());
+  }
+
+  /** The name in messages. */
   public String name() {
     return name;
   }
 
-  /** The node's URL; null if it is not listening yet, or exited before it did. */
-  public @Nullable NodeUrl url() {
-    return listening.getNow(Optional.empty()).orElse(null);
+  /** The variables with which a user can start this node again, on the same port. */
+  public Map<String, String> variables() {
+    Map<String, String> variables = new HashMap<>(run.variables);
+    NodeUrl url = url();
+    if (url != null) {
+      variables.put("PORT", Integer.toString(url.port()));
+    }
+    return variables;
   }
 
-  /** The node's process id. */
+  /** The URL; null if the latest run is not listening yet, or exited before it did. */
+  public @Nullable NodeUrl url() {
+    Run latest = run;
+    if (latest.url == null) {
+      Matcher listening = LISTENING.matcher(readLog(latest.logStart));
+      if (listening.find()) {
+        latest.url = NodeUrl.parse(listening.group(1));
+      }
+    }
+    return latest.url;
+  }
+
+  /** The process of the latest run. */
+  public Process process() {
+    return run.child;
+  }
+
   public long pid() {
-    return child.pid();
+    return process().pid();
+  }
+
+  /** What the latest run has printed. */
+  public String output() {
+    return readLog(run.logStart);
+  }
+
+  private String lastLine() {
+    return readLog(Math.max(run.logStart, log.toFile().length() - MAX_LAST_LINE_BYTES))
+        .lines()
+        .reduce("(it printed nothing)", (earlier, later) -> later);
+  }
+
+  private String readLog(long from) {
+    try (InputStream file = Files.newInputStream(log)) {
+      file.skipNBytes(from);
+      return new String(file.readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException unreadable) {
+      return "(output lost: " + unreadable + ")";
+    }
   }
 
   /**
@@ -137,45 +202,46 @@ public final class NodeProcess implements AutoCloseable {
    */
   public NodeUrl awaitListening(Duration limit, StopSignal stop) throws CommandException {
     long deadlineNanos = System.nanoTime() + limit.toNanos();
-    while (!listening.isDone()) {
-      if (stop.await(POLL)) {
-        throw CommandException.failed("stopped before the cluster had started");
+    while (true) {
+      boolean exited = !process().isAlive(); // read first: the output is complete after the exit
+      NodeUrl url = url();
+      if (url != null) {
+        return url;
+      }
+      if (exited) {
+        throw CommandException.failed(name + " did not start: " + lastLine());
       }
       if (System.nanoTime() > deadlineNanos) {
         throw CommandException.failed(
             name + " does not listen after " + limit.toSeconds() + " s: see " + log);
       }
+      if (stop.await(POLL)) {
+        throw CommandException.failed("stopped before the cluster had started");
+      }
     }
-    Optional<NodeUrl> url = listening.join();
-    if (url.isEmpty()) {
-      awaitExit(Duration.ofSeconds(1));
-      throw CommandException.failed(name + " did not start: " + lastLine);
-    }
-    return url.get();
   }
 
-  /** The exit status and last output line; null while the node is running. */
+  /** The exit status and last output line; null while the process is running. */
   public @Nullable String exitMessage() {
+    Process child = process();
     return child.isAlive()
         ? null
-        : name + " ended with status " + child.exitValue() + ", its last line: " + lastLine;
+        : name + " ended with status " + child.exitValue() + ", its last line: " + lastLine();
   }
 
-  /** Kills the node (SIGKILL), and waits for it to exit. */
+  /** Kills the process (SIGKILL), and waits for it to exit. */
   public void kill() {
-    child.destroyForcibly();
-    awaitExit(EXIT_TIMEOUT);
+    Launcher.awaitExit(process().destroyForcibly(), EXIT_TIMEOUT);
   }
 
   /** Sends SIGTERM, without waiting. */
   void terminate() {
-    child.destroy();
+    process().destroy();
   }
 
-  /** Waits a bounded time for the node to exit, then kills it and its descendants. */
+  /** Waits a bounded time for the process to exit, then kills it and its descendants. */
   void awaitExitOrKill() {
-    Launcher.awaitExitOrKill(child, EXIT_TIMEOUT);
-    awaitOutput();
+    Launcher.awaitExitOrKill(process(), EXIT_TIMEOUT);
   }
 
   /** Sends SIGTERM, then SIGKILL after a timeout. */
@@ -183,18 +249,5 @@ public final class NodeProcess implements AutoCloseable {
   public void close() {
     terminate();
     awaitExitOrKill();
-  }
-
-  private void awaitExit(Duration limit) {
-    Launcher.awaitExit(child, limit);
-    awaitOutput();
-  }
-
-  private void awaitOutput() {
-    try {
-      drain.join(POLL.toMillis());
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-    }
   }
 }

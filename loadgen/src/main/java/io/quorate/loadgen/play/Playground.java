@@ -92,9 +92,9 @@ final class Playground {
         .toList();
   }
 
-  private NodeUrl url(NodeProcess node) {
+  private static NodeUrl url(NodeProcess node) {
     return Objects.requireNonNull(
-        NodeUrl.parse("http://127.0.0.1:" + cluster.variables(node).get("PORT")));
+        NodeUrl.parse("http://127.0.0.1:" + node.variables().get("PORT")));
   }
 
   private State state(NodeProcess node) {
@@ -163,12 +163,12 @@ final class Playground {
         if (state != State.STOPPED) {
           return id + " is already running";
         }
-        cluster.restart(node);
+        node.restart();
       }
       case "empty" -> {
         damaged = true;
         wipe(node);
-        cluster.restart(node);
+        node.restart();
       }
       default -> {
         return "unknown action " + action + "; use pause, resume, kill, start or empty";
@@ -189,7 +189,7 @@ final class Playground {
     node.kill();
     paused.remove(node.name());
     ScratchDirectory.delete(
-        Path.of(Objects.requireNonNull(cluster.variables(node).get("DATA_DIR"))));
+        Path.of(Objects.requireNonNull(node.variables().get("DATA_DIR"))));
   }
 
   /** Makes the next {@link #undoFaults} start a new cluster. */
@@ -208,7 +208,7 @@ final class Playground {
     resumeAll();
     for (NodeProcess node : cluster.nodes()) {
       if (state(node) == State.STOPPED) {
-        cluster.restart(node);
+        node.restart();
       }
     }
     repairs.addAll(cuts);

@@ -64,6 +64,22 @@ final class LocalClusterTest {
   }
 
   @Test
+  void restartedNodeGetsItsPortAndContinuesItsLog() throws CommandException {
+    try (LocalCluster cluster = start(null)) {
+      NodeProcess node = cluster.nodes().get(0);
+      String port = Integer.toString(cluster.followers().get(0).port());
+      node.kill();
+      String before = node.output();
+      node.restart();
+      assertThat(node.variables()).containsEntry("PORT", port);
+      node.awaitListening(LIMIT, stop);
+      assertThat(node.exitMessage()).isNull();
+      assertThat(node.output()).containsOnlyOnce("listening on");
+      assertThat(directory.resolve("follower-1.log")).content().startsWith(before).isNotEqualTo(before);
+    }
+  }
+
+  @Test
   void failedStartNamesItsReasonAndLeavesNoNodeRunning() {
     long before = ProcessHandle.current().children().count();
     assertThatThrownBy(() -> start(FakeNodeMain.REFUSING))

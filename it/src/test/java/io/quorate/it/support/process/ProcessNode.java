@@ -1,5 +1,8 @@
 package io.quorate.it.support.process;
 
+import io.quorate.loadgen.client.StopSignal;
+import io.quorate.command.CommandException;
+import io.quorate.loadgen.cluster.NodeProcess;
 import io.quorate.command.LoopbackPort;
 import io.quorate.it.support.client.Access;
 import io.quorate.it.support.client.NodeClient;
@@ -25,10 +28,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** A node in a process of its own on loopback, run from the packaged jar. */
+/** A {@link NodeProcess} of the packaged jar, with the settings and faults of tests. */
 public final class ProcessNode implements NodeHandle {
 
-  private static final Pattern LISTENING = Pattern.compile("listening on (https?://\\S+)");
   private static final Duration EXIT_LIMIT = Duration.ofSeconds(20);
 
   private final String name;
@@ -42,11 +44,8 @@ public final class ProcessNode implements NodeHandle {
   /** The jar for its next start. */
   private Path jar = Jars.SERVER;
 
-  /** The current or latest process. */
-  private @Nullable Process process;
-
-  /** Length of the log when that process started. */
-  private int logStart;
+  /** Null until the first start. */
+  private @Nullable NodeProcess process;
 
   private String url = Access.scheme() + "127.0.0.1:" + LoopbackPort.next();
 
@@ -87,11 +86,9 @@ public final class ProcessNode implements NodeHandle {
   /** Starts the process, on the node's fixed port, and does not wait. */
   public void spawn() {
     Map<String, String> settings = new LinkedHashMap<>();
-    settings.put("BIND_ADDRESS", "127.0.0.1");
     settings.put("PORT", url.substring(url.lastIndexOf(':') + 1));
     settings.put("TEST_DOOR", "true");
     settings.put("EVENT_LOOPS", ClusterPlan.EVENT_LOOPS);
-    settings.put("EXIT_ON_STDIN_CLOSE", "true");
     settings.putAll(Access.variables(Access.HOST_DIR.toString()));
     settings.putAll(variables);
     if (disk != null) {
@@ -100,41 +97,30 @@ public final class ProcessNode implements NodeHandle {
     List<String> command = new ArrayList<>(List.of(Jars.java(), "-Xmx" + heapMegabytes + "m"));
     command.addAll(ClassCache.options(jar));
     command.addAll(List.of("-jar", jar.toString()));
-    ProcessBuilder builder =
-        Jars.builder(command, settings)
-            .redirectErrorStream(true)
-            .redirectOutput(
-                process == null
-                    ? ProcessBuilder.Redirect.to(log.toFile())
-                    : ProcessBuilder.Redirect.appendTo(log.toFile()));
+    Unchecked.run(() -> Files.createDirectories(log.toAbsolutePath().getParent()));
     try {
-      Files.createDirectories(log.toAbsolutePath().getParent());
-      logStart = process == null ? 0 : printed().length();
-    } catch (IOException failed) {
-      throw new UncheckedIOException(failed);
+      if (process == null) {
+        process = NodeProcess.start(name, command, settings, log);
+      } else {
+        process.restart(command, settings);
+      }
+    } catch (CommandException failed) {
+      throw new AssertionError(failed);
     }
-    process = Command.start(builder);
+    Command.killAtExit(startedProcess());
   }
 
   public void awaitListening() {
-    url =
-        Eventually.present(
-            name + " listens",
-            () -> {
-              Matcher listening = LISTENING.matcher(printedSinceStart());
-              if (listening.find()) {
-                return listening.group(1);
-              }
-              if (!startedProcess().isAlive()) {
-                throw new AssertionError(name + " exited during startup:\n" + printed());
-              }
-              return null;
-            });
+    try {
+      url = started().awaitListening(Eventually.LIMIT, new StopSignal()).toString();
+    } catch (CommandException failed) {
+      throw new AssertionError(failed.getMessage() + "\n" + printed(), failed);
+    }
   }
 
   /** What the current or latest process has printed. */
   public String printedSinceStart() {
-    return printed().substring(logStart);
+    return started().output();
   }
 
   @Override
@@ -194,6 +180,10 @@ public final class ProcessNode implements NodeHandle {
   }
 
   private Process startedProcess() {
+    return started().process();
+  }
+
+  private NodeProcess started() {
     if (process == null) {
       throw new IllegalStateException(name + " was never started");
     }
@@ -224,7 +214,7 @@ public final class ProcessNode implements NodeHandle {
 
   @Override
   public boolean isRunning() {
-    return process != null && process.isAlive();
+    return process != null && process.process().isAlive();
   }
 
   @Override

@@ -56,13 +56,13 @@ public record Command(int status, String printed) {
 
   /** Starts a command that is killed when this JVM exits. */
   public static Process start(ProcessBuilder command) {
-    try {
-      Process process = command.start();
-      RUNNING.removeIf(known -> !known.isAlive());
-      RUNNING.add(process);
-      return process;
-    } catch (IOException cannotRun) {
-      throw new UncheckedIOException(cannotRun);
-    }
+    Process process = Unchecked.get(command::start);
+    killAtExit(process);
+    return process;
+  }
+
+  public static void killAtExit(Process process) {
+    RUNNING.removeIf(known -> !known.isAlive());
+    RUNNING.add(process);
   }
 }
