@@ -500,7 +500,6 @@
         </property>
       </activation>
       <modules>
-        <module>jmh</module>
         <module>bench</module>
       </modules>
     </profile>
@@ -558,7 +557,6 @@
       -->
       <id>ci</id>
       <modules>
-        <module>jmh</module>
         <module>bench</module>
       </modules>
       <properties>
@@ -592,7 +590,6 @@
       <!-- Runs for hours: every test and mutant, with more seeds and rounds. Values set with -D take precedence. -->
       <id>soak</id>
       <modules>
-        <module>jmh</module>
         <module>bench</module>
       </modules>
       <properties>

@@ -10,7 +10,7 @@
 
   <artifactId>bench</artifactId>
   <name>Quorate bench</name>
-  <description>Benchmarks Quorate side by side with alternative systems.</description>
+  <description>Benchmarks Quorate side by side with alternative systems, and its hot code with JMH.</description>
 
   <properties>
     <main.class>io.quorate.bench.Main</main.class>
@@ -49,6 +49,11 @@
       <artifactId>loadgen</artifactId>
     </dependency>
     <dependency>
+      <!-- Only for the JMH benchmarks. They are in the packages that they measure, to reach what is package-private. -->
+      <groupId>io.quorate</groupId>
+      <artifactId>server</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-all</artifactId>
     </dependency>
@@ -65,6 +70,11 @@
       <artifactId>command</artifactId>
     </dependency>
     <!-- Optional, so that these stay off the class path of the integration tests. -->
+    <dependency>
+      <groupId>org.openjdk.jmh</groupId>
+      <artifactId>jmh-core</artifactId>
+      <optional>true</optional>
+    </dependency>
     <dependency>
       <groupId>io.etcd</groupId>
       <artifactId>jetcd-core</artifactId>
@@ -104,6 +114,19 @@
   </dependencies>
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <annotationProcessorPaths combine.children="append">
+            <path>
+              <groupId>org.openjdk.jmh</groupId>
+              <artifactId>jmh-generator-annprocess</artifactId>
+              <version>${jmh.version}</version>
+            </path>
+          </annotationProcessorPaths>
+        </configuration>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-shade-plugin</artifactId>
