@@ -1,6 +1,5 @@
 package io.quorate.bench;
 
-import io.quorate.loadgen.cluster.ScratchDirectory;
 import io.quorate.bench.peers.RealDisk;
 import io.quorate.bench.results.Machine;
 import io.quorate.bench.results.Results;
@@ -14,6 +13,7 @@ import io.quorate.command.ExitStatus;
 import io.quorate.command.Terminal;
 import io.quorate.loadgen.LoadCommand;
 import io.quorate.loadgen.client.HttpClient;
+import io.quorate.loadgen.cluster.ScratchDirectory;
 import io.quorate.loadgen.load.Flags;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -102,7 +102,8 @@ final class BenchCommand extends LoadCommand {
             .format(DateTimeFormatter.ISO_OFFSET_DATE_TIME);
     String typed = String.join(" ", commandLine(terminal));
     createDirectory(directory);
-    try (ScratchDirectory scratch = new ScratchDirectory(ScratchDirectory.temporary("quorate-bench-", "output"));
+    try (ScratchDirectory scratch =
+            new ScratchDirectory(ScratchDirectory.temporary("quorate-bench-", "output"));
         HttpClient client = new HttpClient()) {
       Bench bench =
           new Bench(plan, client, context(), scratch.path(), directory).withHeap(Bench.HEAP);

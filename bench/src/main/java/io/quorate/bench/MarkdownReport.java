@@ -1,10 +1,8 @@
 package io.quorate.bench;
 
-import io.quorate.charts.table.Table;
 import io.quorate.bench.results.Result;
-import io.quorate.bench.results.Row;
 import io.quorate.bench.results.TableText;
-import java.util.List;
+import io.quorate.charts.table.Table;
 import java.util.Locale;
 import java.util.stream.Collectors;
 

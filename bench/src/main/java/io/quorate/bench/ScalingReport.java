@@ -1,15 +1,14 @@
 package io.quorate.bench;
 
-import io.quorate.charts.Numbers;
-import io.quorate.charts.table.Table;
 import io.quorate.bench.tools.WrkReport;
+import io.quorate.charts.Numbers;
 import io.quorate.charts.json.Json;
 import io.quorate.charts.plot.GrowthPicture;
+import io.quorate.charts.table.Table;
 import io.quorate.command.CommandException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 

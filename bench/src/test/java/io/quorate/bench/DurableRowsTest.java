@@ -7,7 +7,6 @@ import io.quorate.bench.peers.KeyLoader;
 import io.quorate.bench.peers.RealDisk;
 import io.quorate.bench.rows.RestartRows;
 import io.quorate.command.CommandException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -1,8 +1,7 @@
 package io.quorate.cli;
 
-import java.util.function.Function;
-import io.quorate.charts.table.Table;
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.quorate.charts.table.Table;
 import io.quorate.client.ClusterStatus;
 import io.quorate.client.QuorateClient;
 import io.quorate.command.ClientCommand;
@@ -10,9 +9,8 @@ import io.quorate.command.CommandException;
 import io.quorate.command.ExitStatus;
 import io.quorate.command.Terminal;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

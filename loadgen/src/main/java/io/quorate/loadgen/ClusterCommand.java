@@ -1,12 +1,12 @@
 package io.quorate.loadgen;
 
-import io.quorate.command.LoopbackPort;
 import io.quorate.charts.Topology;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Request;
 import io.quorate.command.CommandException;
 import io.quorate.command.Durations;
 import io.quorate.command.ExitStatus;
+import io.quorate.command.LoopbackPort;
 import io.quorate.command.Terminal;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.LeaderSearch;
@@ -17,10 +17,7 @@ import io.quorate.loadgen.cluster.NodeProcess;
 import io.quorate.loadgen.cluster.ScratchDirectory;
 import io.quorate.loadgen.cluster.TopologyKeeper;
 import io.quorate.loadgen.load.Flags;
-import java.io.IOException;
 import java.io.PrintStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

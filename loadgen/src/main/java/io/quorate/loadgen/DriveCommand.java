@@ -1,8 +1,8 @@
 package io.quorate.loadgen;
 
-import io.quorate.charts.table.Table;
 import io.quorate.charts.Sweep;
 import io.quorate.charts.json.Json;
+import io.quorate.charts.table.Table;
 import io.quorate.client.Quorum;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.ClusterOptions;
@@ -29,7 +29,6 @@ import io.quorate.loadgen.load.Traffic;
 import io.quorate.loadgen.load.Workload;
 import io.quorate.loadgen.load.WriteLog;
 import io.quorate.loadgen.sweep.Figures;
-import io.quorate.loadgen.sweep.ResultTable;
 import io.quorate.loadgen.sweep.RunLine;
 import java.io.PrintStream;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.quorate.loadgen;
 
-import io.quorate.command.LoopbackPort;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.command.LoopbackPort;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -1,7 +1,7 @@
 package io.quorate.testkit;
 
-import io.quorate.command.LoopbackPort;
 import io.quorate.client.http.Credentials;
+import io.quorate.command.LoopbackPort;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;

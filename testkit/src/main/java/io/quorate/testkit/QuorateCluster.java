@@ -1,12 +1,12 @@
 package io.quorate.testkit;
 
-import io.quorate.command.LoopbackPort;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.http.Credentials;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Request;
 import io.quorate.client.http.Response;
 import io.quorate.client.http.Transport;
+import io.quorate.command.LoopbackPort;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

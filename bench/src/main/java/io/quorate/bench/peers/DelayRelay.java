@@ -1,6 +1,5 @@
 package io.quorate.bench.peers;
 
-import io.quorate.command.LoopbackPort;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -12,6 +11,7 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoopGroup;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
+import io.quorate.command.LoopbackPort;
 import io.quorate.loadgen.cluster.LocalCluster;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -1,12 +1,12 @@
 package io.quorate.bench.peers;
 
-import io.quorate.loadgen.cluster.NodeProcess;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.bench.tools.Bench;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Request;
 import io.quorate.command.CommandException;
 import io.quorate.loadgen.client.LoadRequest;
+import io.quorate.loadgen.cluster.NodeProcess;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -52,7 +52,8 @@ public final class KillableNodes implements KillableCluster {
         endpoints.stream()
             .map(endpoint -> endpoint.advertised().toString())
             .collect(Collectors.joining(","));
-    KillableNodes started = new KillableNodes(bench, endpoints.stream().map(Network.Endpoint::bound).toList());
+    KillableNodes started =
+        new KillableNodes(bench, endpoints.stream().map(Network.Endpoint::bound).toList());
     try {
       for (int at = 0; at <= followers; at++) {
         Map<String, String> all = new HashMap<>();

@@ -1,16 +1,20 @@
 package io.quorate.bench.peers;
 
-import io.quorate.command.LoopbackPort;
-import java.util.stream.Stream;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
+import io.quorate.command.LoopbackPort;
 import io.quorate.loadgen.cluster.LocalCluster;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** How the servers of a cluster reach each other. Clients always connect directly. */
 public interface Network {
   Network LOOPBACK =
-      count -> Stream.generate(LoopbackPort::next).limit(count).map(port -> Endpoint.of(port, port)).toList();
+      count ->
+          Stream.generate(LoopbackPort::next)
+              .limit(count)
+              .map(port -> Endpoint.of(port, port))
+              .toList();
 
   /** Where a server listens, and where its peers connect to reach it. */
   record Endpoint(NodeUrl bound, NodeUrl advertised) {

@@ -1,10 +1,10 @@
 package io.quorate.bench.peers;
 
-import io.quorate.command.LoopbackPort;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Tool;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
+import io.quorate.command.LoopbackPort;
 import io.quorate.loadgen.cluster.LocalCluster;
 import io.quorate.loadgen.cluster.NodeProcess;
 import java.io.IOException;

@@ -1,13 +1,12 @@
 package io.quorate.bench.peers;
 
-import io.quorate.loadgen.cluster.ScratchDirectory;
-import io.quorate.command.LoopbackPort;
-import java.util.stream.Stream;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Tool;
 import io.quorate.command.CommandException;
+import io.quorate.command.LoopbackPort;
 import io.quorate.loadgen.cluster.LocalCluster;
 import io.quorate.loadgen.cluster.NodeProcess;
+import io.quorate.loadgen.cluster.ScratchDirectory;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -19,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** A primary of Valkey and its replicas, each of which fsyncs every write. */
 public final class ValkeyReplicas implements AutoCloseable {
@@ -42,7 +42,8 @@ public final class ValkeyReplicas implements AutoCloseable {
     ValkeyReplicas started = new ValkeyReplicas(ports.get(0));
     try {
       for (int at = 0; at <= replicas; at++) {
-        List<String> command = command(ScratchDirectory.in(data, "--out", "valkey-").path(), ports, at);
+        List<String> command =
+            command(ScratchDirectory.in(data, "--out", "valkey-").path(), ports, at);
         NodeProcess server = bench.server(Tool.VALKEY.command() + "-" + at, command);
         started.servers.add(server);
         bench.awaitAccepting(server, ports.get(at));

@@ -1,6 +1,5 @@
 package io.quorate.bench.rows;
 
-import io.quorate.loadgen.cluster.ScratchDirectory;
 import io.quorate.bench.app.Application.Load;
 import io.quorate.bench.app.Application.Store;
 import io.quorate.bench.app.ApplicationProcess;
@@ -16,6 +15,7 @@ import io.quorate.bench.results.Series;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Tool;
 import io.quorate.command.CommandException;
+import io.quorate.loadgen.cluster.ScratchDirectory;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.EnumMap;

@@ -1,6 +1,5 @@
 package io.quorate.bench.rows;
 
-import io.quorate.command.LoopbackPort;
 import io.quorate.bench.results.Result;
 import io.quorate.bench.results.Results;
 import io.quorate.bench.results.Row;
@@ -9,6 +8,7 @@ import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Samples;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
+import io.quorate.command.LoopbackPort;
 import io.quorate.loadgen.cluster.LocalCluster;
 import io.quorate.loadgen.cluster.NodeProcess;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package io.quorate.bench.rows;
 
-import io.quorate.loadgen.cluster.ScratchDirectory;
 import io.quorate.bench.peers.EtcdCluster;
 import io.quorate.bench.peers.Fault;
 import io.quorate.bench.peers.KillableNodes;
@@ -12,6 +11,7 @@ import io.quorate.bench.results.Series;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Plan;
 import io.quorate.command.CommandException;
+import io.quorate.loadgen.cluster.ScratchDirectory;
 import java.util.Set;
 
 /**

@@ -1,6 +1,5 @@
 package io.quorate.bench.rows;
 
-import io.quorate.loadgen.cluster.ScratchDirectory;
 import io.quorate.bench.peers.EtcdCluster;
 import io.quorate.bench.peers.Fault;
 import io.quorate.bench.peers.KillableCluster;
@@ -11,6 +10,7 @@ import io.quorate.bench.results.Row;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Samples;
 import io.quorate.command.CommandException;
+import io.quorate.loadgen.cluster.ScratchDirectory;
 import java.util.Locale;
 import java.util.Set;
 

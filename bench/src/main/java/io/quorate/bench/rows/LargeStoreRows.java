@@ -1,6 +1,5 @@
 package io.quorate.bench.rows;
 
-import io.quorate.loadgen.cluster.ScratchDirectory;
 import io.quorate.bench.peers.HttpWrites;
 import io.quorate.bench.peers.KeyLoader;
 import io.quorate.bench.peers.LargeLoad;
@@ -18,6 +17,7 @@ import io.quorate.bench.tools.ProcFile;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
 import io.quorate.loadgen.cluster.LocalCluster;
+import io.quorate.loadgen.cluster.ScratchDirectory;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

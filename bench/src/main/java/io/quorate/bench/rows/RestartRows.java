@@ -1,10 +1,5 @@
 package io.quorate.bench.rows;
 
-import java.util.HashMap;
-import io.quorate.client.http.NodeUrl;
-import io.quorate.loadgen.cluster.NodeProcess;
-import io.quorate.loadgen.cluster.ScratchDirectory;
-import io.quorate.command.LoopbackPort;
 import io.quorate.bench.peers.KeyLoader;
 import io.quorate.bench.results.Result;
 import io.quorate.bench.results.Results;
@@ -12,9 +7,14 @@ import io.quorate.bench.results.Row;
 import io.quorate.bench.results.Series;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Samples;
+import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
+import io.quorate.command.LoopbackPort;
+import io.quorate.loadgen.cluster.NodeProcess;
+import io.quorate.loadgen.cluster.ScratchDirectory;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -51,7 +51,9 @@ public final class RestartRows implements Experiment {
   public void measure(Bench bench, Set<Row> wanted, Results results) throws CommandException {
     NodeUrl url = new NodeUrl(LoopbackPort.HOST, LoopbackPort.next());
     try (ScratchDirectory data = bench.dataDirectory();
-        NodeProcess leader = bench.loneLeader("lasting-leader", url.port(), variables(data.path().resolve("leader")))) {
+        NodeProcess leader =
+            bench.loneLeader(
+                "lasting-leader", url.port(), variables(data.path().resolve("leader")))) {
       bench.awaitReady(leader, url, System.nanoTime(), READY_TIMEOUT);
       Measurement empty = measureRestarts(bench, leader, url);
       bench.printProgress("filling a leader's log with " + bench.plan().keys() + " keys");
@@ -97,8 +99,7 @@ public final class RestartRows implements Experiment {
       seconds.add(restart(bench, leader, url, NO_SNAPSHOT));
       requireKeys(bench.keys(url), keys);
     }
-    return new Measurement(
-        keys, bench.statusNumber(url, "last_version"), seconds.samples());
+    return new Measurement(keys, bench.statusNumber(url, "last_version"), seconds.samples());
   }
 
   /** Fails if a restart lost keys. */
@@ -109,7 +110,8 @@ public final class RestartRows implements Experiment {
   }
 
   /** Makes the leader snapshot all its data and delete the obsolete log. */
-  private static void awaitSnapshot(Bench bench, NodeProcess leader, NodeUrl url) throws CommandException {
+  private static void awaitSnapshot(Bench bench, NodeProcess leader, NodeUrl url)
+      throws CommandException {
     restart(bench, leader, url, SNAPSHOT);
     long logBytes = bench.statusNumber(url, "log_bytes");
     bench.await(

@@ -1,6 +1,5 @@
 package io.quorate.bench.rows;
 
-import io.quorate.loadgen.cluster.ScratchDirectory;
 import io.quorate.bench.peers.DelayRelay;
 import io.quorate.bench.peers.EtcdCluster;
 import io.quorate.bench.peers.KillableCluster;
@@ -12,6 +11,7 @@ import io.quorate.bench.results.Row;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Tool;
 import io.quorate.command.CommandException;
+import io.quorate.loadgen.cluster.ScratchDirectory;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

@@ -1,10 +1,5 @@
 package io.quorate.bench.tools;
 
-import io.quorate.loadgen.cluster.ScratchDirectory;
-import java.net.InetSocketAddress;
-import java.net.InetAddress;
-import java.net.Socket;
-import java.io.IOException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.client.http.NodeUrl;
@@ -20,6 +15,11 @@ import io.quorate.loadgen.client.StopSignal;
 import io.quorate.loadgen.cluster.DelayRange;
 import io.quorate.loadgen.cluster.LocalCluster;
 import io.quorate.loadgen.cluster.NodeProcess;
+import io.quorate.loadgen.cluster.ScratchDirectory;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -112,8 +112,7 @@ public record Bench(Plan plan, HttpClient client, CommandContext context, Path s
 
   /** Starts a third-party server under a {@link ProcessGuard}. */
   public NodeProcess server(String name, List<String> command) throws CommandException {
-    return NodeProcess.start(
-        name, ProcessGuard.wrap(command), Map.of(), log(name));
+    return NodeProcess.start(name, ProcessGuard.wrap(command), Map.of(), log(name));
   }
 
   /** Runs a {@link Command} to its end and returns what it printed. */

@@ -1,10 +1,10 @@
 package io.quorate.bench.peers;
 
-import io.quorate.command.LoopbackPort;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.command.CommandException;
+import io.quorate.command.LoopbackPort;
 import io.quorate.loadgen.client.StopSignal;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,6 +1,5 @@
 package io.quorate.bench.peers;
 
-import io.quorate.command.LoopbackPort;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -21,6 +20,7 @@ import io.netty.handler.codec.http2.Http2DataFrame;
 import io.netty.handler.codec.http2.Http2Frame;
 import io.netty.handler.codec.http2.Http2FrameCodecBuilder;
 import io.quorate.command.CommandException;
+import io.quorate.command.LoopbackPort;
 import io.quorate.loadgen.cluster.LocalCluster;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;

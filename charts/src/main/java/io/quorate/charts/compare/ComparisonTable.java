@@ -1,14 +1,13 @@
 package io.quorate.charts.compare;
 
-import java.util.function.Function;
-import io.quorate.charts.table.Table;
 import io.quorate.charts.EnumNames;
 import io.quorate.charts.Numbers;
 import io.quorate.charts.Statistic;
 import io.quorate.charts.Sweep;
+import io.quorate.charts.table.Table;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.function.Function;
 
 /** Pairs of results as text: A, B and the ratio under each other. */
 final class ComparisonTable {

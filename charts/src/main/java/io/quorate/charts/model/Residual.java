@@ -4,9 +4,7 @@ import io.quorate.charts.Statistic;
 import io.quorate.charts.Sweep;
 import io.quorate.charts.Topology;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

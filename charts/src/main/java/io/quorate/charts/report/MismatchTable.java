@@ -1,10 +1,9 @@
 package io.quorate.charts.report;
 
-import io.quorate.charts.table.Cell;
-import io.quorate.charts.table.Table;
 import io.quorate.charts.Mismatches;
 import io.quorate.charts.Numbers;
-import java.util.ArrayList;
+import io.quorate.charts.table.Cell;
+import io.quorate.charts.table.Table;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,5 @@
 package io.quorate.charts.report;
 
-import io.quorate.charts.model.ZoneCost;
-import io.quorate.charts.table.Cell;
-import io.quorate.charts.table.Table;
 import io.quorate.charts.Audit;
 import io.quorate.charts.Numbers;
 import io.quorate.charts.Reordering;
@@ -10,16 +7,18 @@ import io.quorate.charts.Statistic;
 import io.quorate.charts.Sweep;
 import io.quorate.charts.draw.Picture;
 import io.quorate.charts.draw.Style;
+import io.quorate.charts.model.ZoneCost;
 import io.quorate.charts.plot.Caption;
 import io.quorate.charts.plot.CompletionPicture;
 import io.quorate.charts.plot.ZonePicture;
 import io.quorate.charts.summary.ReorderingTable;
 import io.quorate.charts.summary.ZoneTable;
+import io.quorate.charts.table.Cell;
+import io.quorate.charts.table.Table;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 

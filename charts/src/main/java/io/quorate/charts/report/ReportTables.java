@@ -1,10 +1,5 @@
 package io.quorate.charts.report;
 
-import java.util.function.DoubleFunction;
-import java.util.function.Function;
-import io.quorate.charts.model.Residuals;
-import io.quorate.charts.table.Cell;
-import io.quorate.charts.table.Table;
 import io.quorate.charts.EnumNames;
 import io.quorate.charts.Interval;
 import io.quorate.charts.Numbers;
@@ -12,14 +7,17 @@ import io.quorate.charts.Staleness;
 import io.quorate.charts.Statistic;
 import io.quorate.charts.Sweep;
 import io.quorate.charts.model.Residual;
+import io.quorate.charts.model.Residuals;
 import io.quorate.charts.model.StalenessPrediction;
 import io.quorate.charts.plot.Caption;
 import io.quorate.charts.summary.StalenessTable;
+import io.quorate.charts.table.Cell;
+import io.quorate.charts.table.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.function.DoubleFunction;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The tables of the page: one of results for each load, and one of residuals. */
@@ -79,7 +77,8 @@ final class ReportTables {
             .column("reads", row -> Numbers.grouped((double) row.reads()))
             .column("stale at once", row -> Numbers.percent(row.staleShare()))
             .column("predicted", row -> Numbers.percent(predicted.apply(row).staleShare()))
-            .column("residual", row -> points(row.staleShare() - predicted.apply(row).staleShare()));
+            .column(
+                "residual", row -> points(row.staleShare() - predicted.apply(row).staleShare()));
     for (Statistic statistic : StalenessTable.SHOWN) {
       Function<Staleness, Double> measured = row -> row.timeToVisible().of(statistic).us();
       Function<Staleness, Double> expected = row -> predicted.apply(row).at(statistic);
@@ -183,7 +182,8 @@ final class ReportTables {
     return Cell.ms(latency, statistic).withNotes(notes);
   }
 
-  private static List<String> bracketed(@Nullable Interval interval, DoubleFunction<String> format) {
+  private static List<String> bracketed(
+      @Nullable Interval interval, DoubleFunction<String> format) {
     return interval == null
         ? List.of()
         : List.of("[" + format.apply(interval.low()) + ", " + format.apply(interval.high()) + "]");
@@ -216,7 +216,9 @@ final class ReportTables {
     Table<Residuals> table =
         new Table<>(rows)
             .column("w", row -> String.valueOf(row.result().quorum()))
-            .column("load", row -> row.result().load() == Sweep.Load.OPEN ? "open loop" : "light, closed loop");
+            .column(
+                "load",
+                row -> row.result().load() == Sweep.Load.OPEN ? "open loop" : "light, closed loop");
     for (Statistic statistic : Statistic.PREDICTED) {
       Function<Residuals, Residual> at = row -> row.at(statistic).orElseThrow();
       table

@@ -1,22 +1,17 @@
 package io.quorate.charts.report;
 
-import java.util.Objects;
-import java.util.function.Function;
-import java.util.Optional;
-import io.quorate.charts.model.Residuals;
-import io.quorate.charts.table.Table;
 import io.quorate.charts.EnumNames;
 import io.quorate.charts.Interval;
 import io.quorate.charts.Statistic;
 import io.quorate.charts.Sweep;
 import io.quorate.charts.model.Residual;
+import io.quorate.charts.model.Residuals;
+import io.quorate.charts.table.Table;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
-import java.util.ArrayList;
-import java.util.EnumMap;
-import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -110,7 +105,8 @@ final class SummaryCsv {
   private <P> void rounded(
       String name, Function<Residuals, Optional<P>> part, Function<P, @Nullable Double> number) {
     table.column(
-        name, row -> part.apply(row).map(number).map(one -> Long.toString(Math.round(one))).orElse(""));
+        name,
+        row -> part.apply(row).map(number).map(one -> Long.toString(Math.round(one))).orElse(""));
   }
 
   /** Exact to a millionth: 2 as {@code 2}, 2.5 as {@code 25E-1}. */

@@ -1,6 +1,5 @@
 package io.quorate.charts.summary;
 
-import io.quorate.charts.table.Table;
 import io.quorate.charts.Numbers;
 import io.quorate.charts.Staleness;
 import io.quorate.charts.Sweep;
@@ -8,9 +7,9 @@ import io.quorate.charts.Topology;
 import io.quorate.charts.model.StalenessPrediction;
 import io.quorate.charts.model.ZoneCost;
 import io.quorate.charts.plot.Pictures;
+import io.quorate.charts.table.Table;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -172,7 +171,8 @@ public final class QuorumAdvisor {
     return new Table<>(results)
         .column("w", 2, result -> String.valueOf(result.quorum()))
         .column("p99 ms", 7, result -> Numbers.ms(p99(result)))
-        .column("nodes that may be lost", result -> String.valueOf(Math.min(result.quorum(), minority)))
+        .column(
+            "nodes that may be lost", result -> String.valueOf(Math.min(result.quorum(), minority)))
         .column(
             "local reads stale at once, " + stale,
             Table.LEFT,

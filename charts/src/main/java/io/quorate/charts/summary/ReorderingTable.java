@@ -1,12 +1,11 @@
 package io.quorate.charts.summary;
 
-import io.quorate.charts.table.Table;
 import io.quorate.charts.Numbers;
 import io.quorate.charts.Reordering;
 import io.quorate.charts.Sweep;
+import io.quorate.charts.table.Table;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * How many writes reached the followers out of order, and what that would have done without

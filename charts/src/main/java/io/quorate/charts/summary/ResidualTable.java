@@ -1,19 +1,16 @@
 package io.quorate.charts.summary;
 
-import java.util.function.Function;
-import io.quorate.charts.model.Residuals;
-import io.quorate.charts.table.Cell;
-import io.quorate.charts.table.Table;
 import io.quorate.charts.EnumNames;
 import io.quorate.charts.Numbers;
 import io.quorate.charts.Statistic;
 import io.quorate.charts.Sweep;
 import io.quorate.charts.model.Residual;
+import io.quorate.charts.model.Residuals;
+import io.quorate.charts.table.Cell;
+import io.quorate.charts.table.Table;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Measured and predicted latencies side by side, for a terminal: milliseconds, in 100 columns. */

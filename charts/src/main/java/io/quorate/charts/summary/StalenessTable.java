@@ -1,16 +1,15 @@
 package io.quorate.charts.summary;
 
-import java.util.function.Function;
-import io.quorate.charts.table.Table;
 import io.quorate.charts.Numbers;
 import io.quorate.charts.Staleness;
 import io.quorate.charts.Statistic;
 import io.quorate.charts.Sweep;
 import io.quorate.charts.model.StalenessPrediction;
+import io.quorate.charts.table.Table;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Measured and predicted staleness side by side, for a terminal, in 100 columns. */
 public final class StalenessTable {

@@ -1,19 +1,17 @@
 package io.quorate.charts.summary;
 
-import org.jspecify.annotations.Nullable;
-import io.quorate.charts.table.Cell;
-import io.quorate.charts.table.Table;
 import io.quorate.charts.EnumNames;
 import io.quorate.charts.Numbers;
 import io.quorate.charts.Statistic;
 import io.quorate.charts.Sweep;
 import io.quorate.charts.Topology;
 import io.quorate.charts.model.ZoneCost;
+import io.quorate.charts.table.Cell;
+import io.quorate.charts.table.Table;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
-import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** What {@code zones=2} adds to each quorum, in milliseconds, for a terminal and for the page. */
 public final class ZoneTable {

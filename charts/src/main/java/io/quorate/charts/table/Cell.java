@@ -1,8 +1,8 @@
 package io.quorate.charts.table;
 
-import io.quorate.charts.Sweep;
-import io.quorate.charts.Statistic;
 import io.quorate.charts.Numbers;
+import io.quorate.charts.Statistic;
+import io.quorate.charts.Sweep;
 import java.util.List;
 
 /**

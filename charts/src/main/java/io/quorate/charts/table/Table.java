@@ -12,8 +12,8 @@ import java.util.stream.Stream;
  * A table with a row for each item. A column is declared once, with its heading and the function
  * that fills it.
  *
- * <p>Widths apply only to {@link #text}. As in a format string, a width is a minimum, and a negative
- * one aligns to the left. A column grows to its longest cell.
+ * <p>Widths apply only to {@link #text}. As in a format string, a width is a minimum, and a
+ * negative one aligns to the left. A column grows to its longest cell.
  *
  * @param <T> the items
  */

@@ -1,11 +1,11 @@
 package io.quorate.it.api;
 
-import io.quorate.command.LoopbackPort;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.client.Event;
 import io.quorate.client.QuorateClient;
+import io.quorate.command.LoopbackPort;
 import io.quorate.it.Nodes;
 import io.quorate.it.support.client.Access;
 import io.quorate.it.support.client.NodeClient;

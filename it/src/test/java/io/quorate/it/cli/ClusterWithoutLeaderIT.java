@@ -1,8 +1,8 @@
 package io.quorate.it.cli;
 
-import io.quorate.command.LoopbackPort;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.command.LoopbackPort;
 import io.quorate.it.support.util.Command;
 import io.quorate.it.support.util.Jars;
 import java.io.BufferedReader;

@@ -1,10 +1,10 @@
 package io.quorate.it.cli;
 
-import io.quorate.command.LoopbackPort;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.command.LoopbackPort;
 import io.quorate.it.support.util.Command;
 import io.quorate.it.support.util.Eventually;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.quorate.it.cli;
 
-import io.quorate.command.LoopbackPort;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.command.LoopbackPort;
 import io.quorate.it.support.util.Command;
 import io.quorate.it.support.util.Eventually;
 import io.quorate.loadgen.process.Launcher;
@@ -39,6 +39,7 @@ final class InitIT {
 
   /** A last digit completes it to the address of a free port. */
   private final String hostPrefix = "127.0.0.1:" + (LoopbackPort.nextBlock(10) / 10);
+
   private final List<Process> nodes = new ArrayList<>();
 
   @BeforeEach

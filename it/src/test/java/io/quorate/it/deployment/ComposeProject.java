@@ -1,10 +1,10 @@
 package io.quorate.it.deployment;
 
-import io.quorate.command.LoopbackPort;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.model.Image;
+import io.quorate.command.LoopbackPort;
 import io.quorate.it.support.client.Access;
 import io.quorate.it.support.client.ClientCredentials;
 import io.quorate.it.support.client.NodeClient;
@@ -59,6 +59,7 @@ final class ComposeProject implements AutoCloseable {
 
   /** All digits but the last of ten free ports. */
   private final String ports = Integer.toString(LoopbackPort.nextBlock(10) / 10);
+
   private final Instant startedAt = Instant.now();
 
   /**

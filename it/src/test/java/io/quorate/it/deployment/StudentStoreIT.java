@@ -1,11 +1,11 @@
 package io.quorate.it.deployment;
 
-import io.quorate.command.LoopbackPort;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quorate.command.LoopbackPort;
 import io.quorate.it.support.container.ContainerEngine;
 import io.quorate.it.support.container.EngineCondition;
 import io.quorate.it.support.util.Command;
@@ -56,7 +56,8 @@ final class StudentStoreIT {
     variables.put("COMPOSE_PROJECT_NAME", PROJECT);
     Files.copy(SOURCES.resolve(COMPOSE_FILE), directory.resolve(COMPOSE_FILE));
     Files.writeString(
-        directory.resolve(".env"), "IMAGE=" + IMAGE + "\nLEADER_PORT=" + LoopbackPort.next() + "\n");
+        directory.resolve(".env"),
+        "IMAGE=" + IMAGE + "\nLEADER_PORT=" + LoopbackPort.next() + "\n");
     String label = ContainerEngine.LABEL + "=" + ContainerEngine.RUN;
     run(
         SOURCES,

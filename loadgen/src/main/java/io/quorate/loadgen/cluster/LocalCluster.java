@@ -1,8 +1,8 @@
 package io.quorate.loadgen.cluster;
 
-import io.quorate.command.LoopbackPort;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
+import io.quorate.command.LoopbackPort;
 import io.quorate.loadgen.client.CommandContext;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.StatusReader;
@@ -161,7 +161,8 @@ public final class LocalCluster implements AutoCloseable {
       environment.put("DATA_DIR", config.data().resolve(name).toString());
     }
     environment.put("PORT", Integer.toString(config.port(number)));
-    NodeProcess node = NodeProcess.start(name, command, environment, config.logs().resolve(name + ".log"));
+    NodeProcess node =
+        NodeProcess.start(name, command, environment, config.logs().resolve(name + ".log"));
     nodes.add(node);
     return node;
   }

@@ -1,17 +1,14 @@
 package io.quorate.loadgen.cluster;
 
-import java.io.File;
-import java.lang.ProcessBuilder.Redirect;
-import java.io.InputStream;
-import io.quorate.command.LoopbackPort;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
+import io.quorate.command.LoopbackPort;
 import io.quorate.loadgen.client.StopSignal;
 import io.quorate.loadgen.process.Launcher;
-import java.io.BufferedReader;
+import java.io.File;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.UncheckedIOException;
+import java.io.InputStream;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,8 +16,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -107,7 +102,8 @@ public final class NodeProcess implements AutoCloseable {
   public static NodeProcess start(
       String name, List<String> command, Map<String, String> variables, Path log)
       throws CommandException {
-    return new NodeProcess(name, log, spawn(name, command, variables, Redirect.to(log.toFile()), 0));
+    return new NodeProcess(
+        name, log, spawn(name, command, variables, Redirect.to(log.toFile()), 0));
   }
 
   private static Run spawn(
@@ -120,7 +116,8 @@ public final class NodeProcess implements AutoCloseable {
     all.putAll(own);
     ProcessBuilder builder = Launcher.builder(command, all);
     try {
-      return new Run(command, own, builder.redirectErrorStream(true).redirectOutput(log).start(), logStart);
+      return new Run(
+          command, own, builder.redirectErrorStream(true).redirectOutput(log).start(), logStart);
     } catch (IOException failed) {
       throw CommandException.failed(name + " cannot be started: " + failed.getMessage());
     }

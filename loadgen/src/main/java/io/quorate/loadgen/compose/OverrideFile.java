@@ -1,9 +1,6 @@
 package io.quorate.loadgen.compose;
 
 import io.quorate.command.LoopbackPort;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -81,7 +78,8 @@ final class OverrideFile {
   /** Publishes a node's port at a free one, which it returns. */
   int publish(Service node, int innerPort) {
     int port = FIRST_PORT;
-    while (!taken.add(port) || !(previous.contains(HOST + ":" + port + ":") || LoopbackPort.isFree(port))) {
+    while (!taken.add(port)
+        || !(previous.contains(HOST + ":" + port + ":") || LoopbackPort.isFree(port))) {
       port++;
     }
     List<String> ports = mappings.computeIfAbsent(node.name(), first -> new ArrayList<>());

@@ -1,9 +1,8 @@
 package io.quorate.loadgen.play;
 
-import java.util.stream.IntStream;
-import io.quorate.command.LoopbackPort;
 import io.quorate.charts.Topology;
 import io.quorate.command.CommandException;
+import io.quorate.command.LoopbackPort;
 import io.quorate.loadgen.client.CommandContext;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.cluster.DelayRange;
@@ -11,12 +10,12 @@ import io.quorate.loadgen.cluster.LocalCluster;
 import io.quorate.loadgen.cluster.ScratchDirectory;
 import io.quorate.loadgen.cluster.TopologyKeeper;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /** A cluster to play with, its clients, its checker and its page. */
 public final class Play {

@@ -188,8 +188,7 @@ final class Playground {
   private void wipe(NodeProcess node) throws CommandException {
     node.kill();
     paused.remove(node.name());
-    ScratchDirectory.delete(
-        Path.of(Objects.requireNonNull(node.variables().get("DATA_DIR"))));
+    ScratchDirectory.delete(Path.of(Objects.requireNonNull(node.variables().get("DATA_DIR"))));
   }
 
   /** Makes the next {@link #undoFaults} start a new cluster. */

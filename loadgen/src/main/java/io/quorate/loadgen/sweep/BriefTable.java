@@ -1,6 +1,5 @@
 package io.quorate.loadgen.sweep;
 
-import io.quorate.charts.table.Table;
 import io.quorate.charts.EnumNames;
 import io.quorate.charts.Interval;
 import io.quorate.charts.Mismatches;
@@ -12,6 +11,7 @@ import io.quorate.charts.model.Prediction;
 import io.quorate.charts.model.Residual;
 import io.quorate.charts.plot.Caption;
 import io.quorate.charts.plot.Pictures;
+import io.quorate.charts.table.Table;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.quorate.loadgen.sweep;
 
-import io.quorate.charts.table.Table;
 import io.quorate.charts.Sweep;
+import io.quorate.charts.table.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,17 +1,17 @@
 package io.quorate.loadgen.sweep;
 
-import java.util.stream.Stream;
-import io.quorate.charts.Numbers;
-import io.quorate.charts.table.Cell;
-import io.quorate.charts.table.Table;
 import io.quorate.charts.EnumNames;
+import io.quorate.charts.Numbers;
 import io.quorate.charts.Statistic;
 import io.quorate.charts.Sweep;
+import io.quorate.charts.table.Cell;
+import io.quorate.charts.table.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -108,7 +108,10 @@ public final class ResultTable {
 
   private static String load(Sweep.Result result) {
     String delay = result.delay() == Sweep.Delay.NONE ? " no delay" : "";
-    return EnumNames.of(result.load()) + delay + result.zonesSuffix() + (result.complete() ? "" : "*");
+    return EnumNames.of(result.load())
+        + delay
+        + result.zonesSuffix()
+        + (result.complete() ? "" : "*");
   }
 
   private static String operation(Row row) {

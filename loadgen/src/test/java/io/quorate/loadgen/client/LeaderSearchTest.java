@@ -1,13 +1,11 @@
 package io.quorate.loadgen.client;
 
-import io.quorate.command.LoopbackPort;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.command.LoopbackPort;
 import io.quorate.loadgen.Commands;
 import io.quorate.loadgen.FakeNode;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -75,7 +75,10 @@ final class LocalClusterTest {
       node.awaitListening(LIMIT, stop);
       assertThat(node.exitMessage()).isNull();
       assertThat(node.output()).containsOnlyOnce("listening on");
-      assertThat(directory.resolve("follower-1.log")).content().startsWith(before).isNotEqualTo(before);
+      assertThat(directory.resolve("follower-1.log"))
+          .content()
+          .startsWith(before)
+          .isNotEqualTo(before);
     }
   }
 

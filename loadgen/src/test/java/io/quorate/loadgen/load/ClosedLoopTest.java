@@ -1,6 +1,5 @@
 package io.quorate.loadgen.load;
 
-import io.quorate.command.LoopbackPort;
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
@@ -8,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.quorate.charts.Sweep;
 import io.quorate.client.http.NodeUrl;
+import io.quorate.command.LoopbackPort;
 import io.quorate.loadgen.FakeNode;
 import io.quorate.loadgen.client.HttpClient;
 import java.io.IOException;

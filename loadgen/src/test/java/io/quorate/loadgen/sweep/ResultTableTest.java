@@ -1,10 +1,10 @@
 package io.quorate.loadgen.sweep;
 
-import io.quorate.charts.table.Table;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.charts.Sweep;
 import io.quorate.charts.Topology;
+import io.quorate.charts.table.Table;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

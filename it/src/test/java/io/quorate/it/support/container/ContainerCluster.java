@@ -58,7 +58,8 @@ public final class ContainerCluster implements Cluster {
     }
     List<String> urls = followers.stream().map(ContainerNode::url).toList();
     ContainerEndpoint endpoint =
-        new ContainerEndpoint("leader", FIRST_PORT, LoopbackPort.next(), clientNetwork, peerNetworks);
+        new ContainerEndpoint(
+            "leader", FIRST_PORT, LoopbackPort.next(), clientNetwork, peerNetworks);
     ContainerNode leader =
         new ContainerNode(
             endpoint,

@@ -1,8 +1,6 @@
 package io.quorate.it.support.process;
 
-import io.quorate.loadgen.client.StopSignal;
 import io.quorate.command.CommandException;
-import io.quorate.loadgen.cluster.NodeProcess;
 import io.quorate.command.LoopbackPort;
 import io.quorate.it.support.client.Access;
 import io.quorate.it.support.client.NodeClient;
@@ -13,9 +11,9 @@ import io.quorate.it.support.util.Command;
 import io.quorate.it.support.util.Eventually;
 import io.quorate.it.support.util.Jars;
 import io.quorate.it.support.util.Unchecked;
+import io.quorate.loadgen.client.StopSignal;
+import io.quorate.loadgen.cluster.NodeProcess;
 import io.quorate.loadgen.process.Launcher;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,8 +22,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** A {@link NodeProcess} of the packaged jar, with the settings and faults of tests. */
