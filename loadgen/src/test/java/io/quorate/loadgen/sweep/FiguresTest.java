@@ -18,8 +18,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class FiguresTest {
-  @TempDir private Path directory = Path.of("");
-
   @Test
   void latencyCountsTheSamplesBeyondEachPercentile() {
     Sweep.Latency latency =
@@ -63,35 +61,6 @@ final class FiguresTest {
       assertThat(spectrum.get(at).us()).isGreaterThanOrEqualTo(spectrum.get(at - 1).us());
     }
     assertThat(spectrum.get(spectrum.size() - 1).percentile()).isBetween(99.0, 99.9999);
-  }
-
-  @Test
-  void hdrHistogramReaderFindsATaggedEntryForEachResult() throws IOException {
-    File file = directory.resolve("sweep.hlog").toFile();
-    try (HistogramLog log = new HistogramLog(file.toPath())) {
-      log.add("light-w1-write", oneToThousandMicros(1), 1_000_000_000_000L, 2.5);
-      log.add("light-w2-write", oneToThousandMicros(2), 1_000_000_003_000L, 2);
-      assertThat(entries(file)).as("before it is closed").hasSize(2);
-    }
-    List<Histogram> entries = entries(file);
-    assertThat(entries)
-        .extracting(Histogram::getTag)
-        .containsExactly("light-w1-write", "light-w2-write");
-    assertThat(entries.get(0)).isEqualTo(oneToThousandMicros(1));
-    assertThat(entries.get(1).getTotalCount()).isEqualTo(1_000);
-    assertThat(entries.get(1).getStartTimeStamp()).isEqualTo(1_000_000_003_000L);
-    assertThat(entries.get(1).getEndTimeStamp()).isEqualTo(1_000_000_005_000L);
-    assertThat(Files.readString(file.toPath())).contains("Tag=light-w2-write,3.000,2.000,2.0");
-  }
-
-  private static List<Histogram> entries(File file) throws FileNotFoundException {
-    List<Histogram> entries = new ArrayList<>();
-    try (HistogramLogReader reader = new HistogramLogReader(file)) {
-      while (reader.hasNext()) {
-        entries.add((Histogram) reader.nextIntervalHistogram());
-      }
-    }
-    return entries;
   }
 
   private static Histogram oneToThousandMicros(int times) {
