@@ -14,7 +14,7 @@ import io.quorate.command.Terminal;
 import io.quorate.loadgen.LoadCommand;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.cluster.ScratchDirectory;
-import io.quorate.loadgen.load.Flags;
+import io.quorate.loadgen.flags.Flags;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

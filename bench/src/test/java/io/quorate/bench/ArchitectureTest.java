@@ -32,9 +32,18 @@ final class ArchitectureTest {
               "io.quorate.loadgen",
               "io.quorate.loadgen.external",
               "io.quorate.loadgen.sweep",
+              "io.quorate.loadgen.sweep.quorate",
+              "io.quorate.loadgen.sweep.report",
+              "io.quorate.loadgen.sweep.progress",
+              "io.quorate.loadgen.sweep.target",
+              "io.quorate.loadgen.sweep.plan",
+              "io.quorate.loadgen.sweep.statistics",
               "io.quorate.loadgen.cluster",
+              "io.quorate.loadgen.monitor",
               "io.quorate.loadgen.load",
+              "io.quorate.loadgen.workload",
               "io.quorate.loadgen.client",
+              "io.quorate.loadgen.flags",
               "io.quorate.loadgen.process",
               "io.quorate.loadgen.verdict"));
 

@@ -9,7 +9,7 @@ import io.quorate.command.ExitStatus;
 import io.quorate.command.JsonOption;
 import io.quorate.command.Terminal;
 import io.quorate.loadgen.cluster.Topologies;
-import io.quorate.loadgen.load.Flags;
+import io.quorate.loadgen.flags.Flags;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -16,7 +16,7 @@ import io.quorate.loadgen.cluster.LocalCluster;
 import io.quorate.loadgen.cluster.NodeProcess;
 import io.quorate.loadgen.cluster.ScratchDirectory;
 import io.quorate.loadgen.cluster.TopologyKeeper;
-import io.quorate.loadgen.load.Flags;
+import io.quorate.loadgen.flags.Flags;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -10,7 +10,7 @@ import io.quorate.charts.report.VerdictTable;
 import io.quorate.command.CommandException;
 import io.quorate.command.JsonOption;
 import io.quorate.command.Terminal;
-import io.quorate.loadgen.load.Flags;
+import io.quorate.loadgen.flags.Flags;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;

@@ -8,7 +8,7 @@ import io.quorate.command.Subcommand;
 import io.quorate.command.Terminal;
 import io.quorate.loadgen.client.CommandContext;
 import io.quorate.loadgen.client.StopSignal;
-import io.quorate.loadgen.load.ProgressLine;
+import io.quorate.loadgen.monitor.ProgressLine;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

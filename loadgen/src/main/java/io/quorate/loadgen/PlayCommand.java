@@ -3,7 +3,7 @@ package io.quorate.loadgen;
 import io.quorate.command.CommandException;
 import io.quorate.command.Terminal;
 import io.quorate.loadgen.cluster.DelayRange;
-import io.quorate.loadgen.load.Flags;
+import io.quorate.loadgen.flags.Flags;
 import io.quorate.loadgen.play.Play;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

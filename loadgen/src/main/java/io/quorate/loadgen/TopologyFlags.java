@@ -4,7 +4,7 @@ import io.quorate.charts.Topology;
 import io.quorate.command.CommandException;
 import io.quorate.loadgen.cluster.DelayRange;
 import io.quorate.loadgen.cluster.Topologies;
-import io.quorate.loadgen.load.Flags;
+import io.quorate.loadgen.flags.Flags;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

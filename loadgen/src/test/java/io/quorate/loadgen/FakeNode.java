@@ -7,7 +7,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.quorate.charts.json.Json;
 import io.quorate.client.Revision;
 import io.quorate.client.http.NodeUrl;
-import io.quorate.loadgen.load.Workload;
+import io.quorate.loadgen.workload.Workload;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

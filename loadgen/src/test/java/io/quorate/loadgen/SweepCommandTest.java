@@ -9,7 +9,7 @@ import io.quorate.charts.file.SweepFile;
 import io.quorate.charts.json.Json;
 import io.quorate.client.Revision;
 import io.quorate.loadgen.client.StopSignal;
-import io.quorate.loadgen.sweep.ResultTable;
+import io.quorate.loadgen.sweep.report.ResultTable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package io.quorate.loadgen.cluster;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.quorate.charts.Topology;
 import io.quorate.command.CommandException;
-import io.quorate.loadgen.load.Flags;
+import io.quorate.loadgen.flags.Flags;
 import org.jspecify.annotations.Nullable;
 
 /** The minimum and maximum injected delay of a local cluster, milliseconds. */

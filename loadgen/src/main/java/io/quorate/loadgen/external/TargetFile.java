@@ -4,7 +4,7 @@ import io.quorate.charts.Topology;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
 import io.quorate.command.Durations;
-import io.quorate.loadgen.load.Flags;
+import io.quorate.loadgen.flags.Flags;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,6 +1,7 @@
 package io.quorate.loadgen.load;
 
 import io.netty.channel.EventLoop;
+import io.quorate.loadgen.workload.WriteLog;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -2,6 +2,7 @@ package io.quorate.loadgen.load;
 
 import io.netty.channel.EventLoop;
 import io.quorate.loadgen.client.StopSignal;
+import io.quorate.loadgen.workload.WriteLog;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;

@@ -6,6 +6,8 @@ import io.quorate.client.http.NodeUrl;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.HttpConnection;
 import io.quorate.loadgen.client.Response;
+import io.quorate.loadgen.workload.Workload;
+import io.quorate.loadgen.workload.WriteLog;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;

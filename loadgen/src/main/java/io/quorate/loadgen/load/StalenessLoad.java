@@ -7,6 +7,7 @@ import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.HttpConnection;
 import io.quorate.loadgen.client.LoadRequest;
 import io.quorate.loadgen.client.Response;
+import io.quorate.loadgen.workload.WriteLog;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;

@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.quorate.loadgen.client.HttpConnection;
 import io.quorate.loadgen.client.Response;
+import io.quorate.loadgen.workload.Workload;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 

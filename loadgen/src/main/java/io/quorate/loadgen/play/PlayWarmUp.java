@@ -9,12 +9,12 @@ import io.quorate.loadgen.client.StopSignal;
 import io.quorate.loadgen.cluster.DelayRange;
 import io.quorate.loadgen.cluster.LinkDelays;
 import io.quorate.loadgen.cluster.LocalCluster;
-import io.quorate.loadgen.load.Mix;
 import io.quorate.loadgen.load.PassRecording;
 import io.quorate.loadgen.load.Quota;
 import io.quorate.loadgen.load.Traffic;
-import io.quorate.loadgen.load.Workload;
-import io.quorate.loadgen.load.WriteLog;
+import io.quorate.loadgen.workload.Mix;
+import io.quorate.loadgen.workload.Workload;
+import io.quorate.loadgen.workload.WriteLog;
 import java.time.Duration;
 import java.util.Map;
 

@@ -1,7 +1,4 @@
-/**
- * A sweep over the write quorums: its passes, its results on the terminal and in files, and the
- * proof that all nodes hold the same data.
- */
+/** Runs a sweep over the write quorums: the warm-up, then the passes in interleaved blocks. */
 @NullMarked
 package io.quorate.loadgen.sweep;
 

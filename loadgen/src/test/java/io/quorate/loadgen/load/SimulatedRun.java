@@ -2,6 +2,9 @@ package io.quorate.loadgen.load;
 
 import io.quorate.charts.Sweep;
 import io.quorate.loadgen.client.SimulatedNode;
+import io.quorate.loadgen.workload.Mix;
+import io.quorate.loadgen.workload.Workload;
+import io.quorate.loadgen.workload.WriteLog;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

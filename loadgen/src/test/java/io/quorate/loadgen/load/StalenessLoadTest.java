@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.loadgen.FakeNode;
 import io.quorate.loadgen.client.HttpClient;
+import io.quorate.loadgen.workload.Workload;
+import io.quorate.loadgen.workload.WriteLog;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;

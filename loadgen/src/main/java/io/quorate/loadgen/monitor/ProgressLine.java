@@ -1,0 +1,79 @@
+package io.quorate.loadgen.monitor;
+
+import java.io.Console;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.function.Supplier;
+
+/**
+ * The progress of a command: on a terminal one line that changes in place, elsewhere a line every
+ * few seconds. Used by one thread.
+ */
+public final class ProgressLine {
+  private static final Duration LIVE_INTERVAL = Duration.ofMillis(200);
+  private static final Duration PLAIN_INTERVAL = Duration.ofSeconds(5);
+  public static final String ERASE_LINE = "\r\u001b[K";
+
+  private final PrintStream out;
+  private final boolean live;
+  private final int columns;
+  private long lastNanos = System.nanoTime();
+  private boolean lineVisible;
+
+  public ProgressLine(PrintStream out, boolean live) {
+    this(out, live, live ? TerminalWidth.columns() : Integer.MAX_VALUE);
+  }
+
+  /**
+   * @param columns how wide the terminal is: a line that wrapped could not be erased
+   */
+  ProgressLine(PrintStream out, boolean live, int columns) {
+    this.out = out;
+    this.live = live;
+    this.columns = columns;
+  }
+
+  /** Shows the line, unless the last one was shown only just before. */
+  void update(Supplier<String> line) {
+    long nowNanos = System.nanoTime();
+    Duration interval = live ? LIVE_INTERVAL : PLAIN_INTERVAL;
+    if (nowNanos - lastNanos < interval.toNanos()) {
+      return;
+    }
+    lastNanos = nowNanos;
+    if (live) {
+      String text = line.get();
+      out.print(ERASE_LINE + text.substring(0, Math.min(text.length(), columns - 1)));
+      out.flush();
+      lineVisible = true;
+    } else {
+      out.println(line.get());
+    }
+  }
+
+  /** Prints a permanent line. */
+  public void print(String line) {
+    if (lineVisible) {
+      out.print(ERASE_LINE);
+      lineVisible = false;
+    }
+    out.println(line);
+    lastNanos = System.nanoTime();
+  }
+
+  /** Whether output goes to a terminal: from JDK 22 on, a console alone does not prove that. */
+  @SuppressWarnings("SystemConsoleNull")
+  public static boolean onTerminal() {
+    Console console = System.console();
+    if (console == null || "dumb".equals(System.getenv("TERM"))) {
+      return false;
+    }
+    try {
+      return (Boolean) Console.class.getMethod("isTerminal").invoke(console);
+    } catch (NoSuchMethodException olderThan22) {
+      return true;
+    } catch (ReflectiveOperationException failed) {
+      throw new IllegalStateException(failed);
+    }
+  }
+}

@@ -1,0 +1,111 @@
+package io.quorate.loadgen.sweep.progress;
+
+import io.quorate.loadgen.client.CommandContext;
+import io.quorate.loadgen.monitor.ProgressLine;
+import io.quorate.loadgen.monitor.TerminalWidth;
+import io.quorate.loadgen.sweep.plan.SweepPlan;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where a sweep prints. Brief output has one progress bar instead of the details; verbose output is
+ * what programs parse.
+ */
+public final class SweepOutput implements AutoCloseable {
+  private final CommandContext context;
+  private final ProgressLine details;
+
+  /** Null if the output is verbose. */
+  private final @Nullable BarScreen screen;
+
+  private SweepOutput(CommandContext context, ProgressLine details, @Nullable BarScreen screen) {
+    this.context = context;
+    this.details = details;
+    this.screen = screen;
+  }
+
+  /** Brief on a terminal, unless the user wants it verbose. */
+  public static SweepOutput of(CommandContext context, boolean verbose) {
+    if (verbose || !context.terminal()) {
+      return new SweepOutput(context, new ProgressLine(context.out(), context.terminal()), null);
+    }
+    BarScreen screen = new BarScreen(context.out(), TerminalWidth.columns());
+    return new SweepOutput(
+        new CommandContext(printer(screen), true, context.stop(), context.nodeCommand()),
+        new ProgressLine(printer(OutputStream.nullOutputStream()), false),
+        screen);
+  }
+
+  private static PrintStream printer(OutputStream out) {
+    return new PrintStream(out, true, StandardCharsets.UTF_8);
+  }
+
+  /** The command's context, with an output that does not garble the bar. */
+  public CommandContext context() {
+    return context;
+  }
+
+  /** Prints only if the output is verbose. */
+  public ProgressLine details() {
+    return details;
+  }
+
+  public boolean isBrief() {
+    return screen != null;
+  }
+
+  public int columns() {
+    return screen == null ? Integer.MAX_VALUE : screen.columns();
+  }
+
+  /** Tells the user how long to wait. */
+  public void start(SweepPlan plan) {
+    if (screen == null || plan.canHurry()) {
+      print(plan.describeDuration());
+    }
+    if (screen != null) {
+      screen.start(plan.expectedSeconds());
+      screen.step("starting", SweepPlan.START_SECONDS);
+    }
+  }
+
+  /** Begins a part of the sweep that should take this long. */
+  public void step(String label, double seconds) {
+    if (screen != null) {
+      screen.step(label, seconds);
+    }
+  }
+
+  /** Prints a line in either mode and unbroken, as a command or a path must be. */
+  public void print(String line) {
+    if (screen == null) {
+      details.print(line);
+    } else {
+      context.out().println(line);
+    }
+  }
+
+  /** As {@link #print}, but brief output is wrapped between words. */
+  public void printWrapped(String text) {
+    String rest = text;
+    while (rest.length() > columns()) {
+      int space = rest.lastIndexOf(' ', columns());
+      if (space < 0 || rest.substring(0, space).isBlank()) {
+        break;
+      }
+      print(rest.substring(0, space));
+      rest = "  " + rest.substring(space + 1);
+    }
+    print(rest);
+  }
+
+  /** Removes the bar. Lines can still be printed. */
+  @Override
+  public void close() {
+    if (screen != null) {
+      screen.close();
+    }
+  }
+}

@@ -1,0 +1,44 @@
+package io.quorate.loadgen.sweep.quorate;
+
+import io.quorate.client.http.NodeUrl;
+import io.quorate.loadgen.client.HttpClient;
+import io.quorate.loadgen.client.LeaderSearch;
+import io.quorate.loadgen.client.NodeStatus;
+import io.quorate.loadgen.cluster.LinkDelays;
+import io.quorate.loadgen.cluster.LocalCluster;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The cluster that a sweep measures.
+ *
+ * @param leader with its status before the sweep
+ * @param delays the leader's own, which the sweep restores
+ * @param ownCluster null unless the sweep started the cluster
+ * @param unreachable the streaming followers that the sweep cannot read from
+ * @param roundTrips tracks no link of the sweep's own cluster
+ */
+public record QuorateCluster(
+    LeaderSearch.Found leader,
+    LinkDelays delays,
+    @Nullable LocalCluster ownCluster,
+    List<NodeUrl> unreachable,
+    RoundTripTracker roundTrips) {
+
+  /** The leader, then the followers whose keys can be read. */
+  List<ListedReplica> replicas(HttpClient client, String prefix) {
+    List<ListedReplica> replicas = new ArrayList<>();
+    replicas.add(new ListedReplica(client, leader.url(), "leader", prefix));
+    for (NodeStatus.Follower follower : leader.status().streamingFollowers()) {
+      if (!unreachable.contains(follower.url())) {
+        replicas.add(new ListedReplica(client, follower.url(), follower.id(), prefix));
+      }
+    }
+    return replicas;
+  }
+
+  List<NodeUrl> followers() {
+    return leader.status().followers().stream().map(NodeStatus.Follower::url).toList();
+  }
+}

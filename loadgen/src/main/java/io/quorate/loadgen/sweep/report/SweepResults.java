@@ -1,0 +1,109 @@
+package io.quorate.loadgen.sweep.report;
+
+import io.quorate.charts.EnumNames;
+import io.quorate.charts.Sweep;
+import io.quorate.loadgen.sweep.plan.Pass;
+import io.quorate.loadgen.sweep.plan.SweepSettings;
+import io.quorate.loadgen.sweep.statistics.Block;
+import io.quorate.loadgen.sweep.statistics.Confidence;
+import io.quorate.loadgen.sweep.statistics.Figures;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.HdrHistogram.Histogram;
+
+/**
+ * The results of a sweep so far: one for each load, delay, quorum and operation, over all rounds.
+ */
+final class SweepResults {
+
+  private final SweepSettings settings;
+
+  /** By the name of the pass, then by round. */
+  private final Map<String, Map<Integer, PassOutcome>> passes = new LinkedHashMap<>();
+
+  SweepResults(SweepSettings settings) {
+    this.settings = settings;
+  }
+
+  /** Adds a pass, or replaces what its earlier blocks had measured. */
+  void put(PassOutcome outcome) {
+    passes
+        .computeIfAbsent(outcome.pass().name(), first -> new TreeMap<>())
+        .put(outcome.pass().round(), outcome);
+  }
+
+  /** A result's name in files and in the log: no comma, no space. */
+  static String name(Pass pass, Sweep.Operation operation) {
+    return pass.name() + "-" + EnumNames.of(operation);
+  }
+
+  /** The latencies of all rounds of a pass, nanoseconds. */
+  Histogram total(Pass pass, Sweep.Operation operation) {
+    return Block.merge(blocks(passes.getOrDefault(pass.name(), Map.of()).values(), operation));
+  }
+
+  private static List<Block> blocks(Collection<PassOutcome> rounds, Sweep.Operation operation) {
+    return rounds.stream().flatMap(round -> round.of(operation).blocks().stream()).toList();
+  }
+
+  /** As the schema has them. */
+  List<Sweep.Result> results() {
+    List<Sweep.Result> results = new ArrayList<>();
+    for (Map<Integer, PassOutcome> byRound : passes.values()) {
+      for (Sweep.Operation operation : Sweep.Operation.values()) {
+        List<PassOutcome> rounds =
+            byRound.values().stream().filter(round -> !round.of(operation).isEmpty()).toList();
+        if (!rounds.isEmpty()) {
+          results.add(result(rounds, operation));
+        }
+      }
+    }
+    results.sort(
+        Comparator.comparing(Sweep.Result::load)
+            .thenComparing(Sweep.Result::delay)
+            .thenComparingInt(Sweep.Result::quorum));
+    return results;
+  }
+
+  private Sweep.Result result(List<PassOutcome> rounds, Sweep.Operation operation) {
+    Pass pass = rounds.get(0).pass();
+    boolean open = pass.isOpen();
+    List<Block> blocks = blocks(rounds, operation);
+    Histogram total = Block.merge(blocks);
+    Histogram late = Block.merge(rounds.stream().map(PassOutcome::late).toList());
+    List<Figures> figures =
+        rounds.stream()
+            .map(round -> Block.merge(round.of(operation).blocks()))
+            .filter(nanos -> nanos.getTotalCount() > 0)
+            .map(Figures::of)
+            .toList();
+    String name = name(pass, operation);
+    return new Sweep.Result(
+        pass.load(),
+        pass.mode(),
+        settings.connections(pass.load()),
+        open ? settings.rate() : null,
+        pass.delay(),
+        pass.quorum(),
+        pass.zones() > 1 ? pass.zones() : null,
+        operation,
+        total.getTotalCount(),
+        rounds.stream().mapToLong(round -> round.of(operation).errors()).sum(),
+        rounds.stream().mapToDouble(round -> round.of(operation).seconds()).sum(),
+        open ? rounds.stream().allMatch(round -> Boolean.TRUE.equals(round.rateReached())) : null,
+        open ? new Sweep.Late(late.getValueAtPercentile(99) / 1e3, late.getMaxValue() / 1e3) : null,
+        Figures.latency(total, figures, blocks),
+        Figures.spectrum(total),
+        rounds.size(),
+        blocks.size(),
+        open ? null : Confidence.ofThroughput(blocks),
+        rounds.size() == settings.rounds() && rounds.stream().allMatch(PassOutcome::complete),
+        SweepDirectory.histogramFile(name),
+        name);
+  }
+}

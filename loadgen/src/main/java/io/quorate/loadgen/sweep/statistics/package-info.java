@@ -1,0 +1,5 @@
+/** Percentiles and confidence intervals from the histograms of a pass. */
+@NullMarked
+package io.quorate.loadgen.sweep.statistics;
+
+import org.jspecify.annotations.NullMarked;

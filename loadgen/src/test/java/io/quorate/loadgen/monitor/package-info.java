@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.loadgen.monitor;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.quorate.loadgen.sweep;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.loadgen.sweep.progress;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.loadgen.sweep.statistics;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.loadgen.workload;
+
+import org.jspecify.annotations.NullMarked;
