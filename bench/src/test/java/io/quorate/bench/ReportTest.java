@@ -3,7 +3,6 @@ package io.quorate.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.bench.results.Machine;
 import io.quorate.bench.results.Result;
 import io.quorate.bench.results.Row;
 import io.quorate.bench.results.TableText;
@@ -11,21 +10,11 @@ import io.quorate.bench.tools.Samples;
 import io.quorate.charts.json.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 final class ReportTest {
   private static final Run RUN =
-      new Run(
-          "./quorate bench --rounds 3",
-          "2026-11-22T20:00:00Z",
-          "0123456789ab",
-          3,
-          5,
-          3_000_000,
-          0.2,
-          new Machine(2, "Linux 6.1", "a processor", "a virtual machine 17"),
-          Map.of("wrk", "4.1.0"),
+      SyntheticRun.of(
           List.of(),
           List.of(
               Result.measured(Row.GET, Samples.of(0.9, 0.99, 1.2), "99,000 / 100,000 requests/s"),

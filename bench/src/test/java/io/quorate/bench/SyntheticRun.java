@@ -23,19 +23,25 @@ public final class SyntheticRun {
    */
   public static ObjectNode json() {
     Run run =
-        new Run(
-            "./quorate bench --rounds 3",
-            "2026-11-22T20:00:00Z",
-            "0123456789ab",
-            3,
-            5,
-            3_000_000,
-            0.2,
-            new Machine(2, "Linux 6.1", "a processor", "a virtual machine 17"),
-            Map.of("wrk", "4.1.0"),
+        of(
             List.of(new WarmUpTime("PUT", "Quorate", 44), new WarmUpTime("PUT", "bare Netty", 12)),
             Arrays.stream(Row.values()).map(SyntheticRun::result).toList());
     return (ObjectNode) Json.parse(JsonReport.of(run).getBytes(StandardCharsets.UTF_8));
+  }
+
+  static Run of(List<WarmUpTime> warmUps, List<Result> results) {
+    return new Run(
+        "./quorate bench --rounds 3",
+        "2026-11-22T20:00:00Z",
+        "0123456789ab",
+        3,
+        5,
+        3_000_000,
+        0.2,
+        new Machine(2, "Linux 6.1", "a processor", "a virtual machine 17"),
+        Map.of("wrk", "4.1.0"),
+        warmUps,
+        results);
   }
 
   private static Result result(Row row) {

@@ -5,31 +5,21 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Counters and transactions with older nodes, lost responses and endless conflicts. */
-final class BatchOutcomeTest {
+final class BatchOutcomeTest extends AgainstFakeNode {
   private static final String VALUE = "{'key':'n','value':'4','epoch':1,'version':6}";
   private static final String REPLAYED =
       "{'epoch':1,'version':7,'acks':1,'required':1,'results':[{'key':'n','revision':'1.7','sum':5},{'key':'k','unknown':true}]}";
   private static final String OLD_LEADER =
       "{'detail':'item 1: op=add: op takes put or delete','outcome':'not_applied'}";
 
-  private final FakeNode node = new FakeNode();
-  private final QuorateClient client = QuorateClient.connect(node.url());
-
   BatchOutcomeTest() {
     node.status = "'role':'leader','sequenced_writes':true,'transactions':true";
-  }
-
-  @AfterEach
-  void close() {
-    client.close();
-    node.close();
   }
 
   private long increment(boolean async) {

@@ -7,26 +7,16 @@ import io.quorate.client.http.Credentials;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A lock whose cluster misbehaves. */
-final class FencedLockTest {
+final class FencedLockTest extends AgainstFakeNode {
   private static final String ABSENT = "{'detail':'no such key'}";
 
   private static final Duration HOUR = Duration.ofHours(1);
-
-  private final FakeNode node = new FakeNode();
-  private final QuorateClient client = QuorateClient.connect(node.url());
-
-  @AfterEach
-  void close() {
-    client.close();
-    node.close();
-  }
 
   @ParameterizedTest
   @ValueSource(ints = {200, 503})

@@ -5,27 +5,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Responses that come from a proxy instead of a node. */
-final class ForeignResponseTest {
+final class ForeignResponseTest extends AgainstFakeNode {
   private static final String JSON = "application/json";
   private static final String PROBLEM = "application/problem+json";
   private static final String ENTRY = "{'key':'k','value_base64':'dg==','epoch':1,'version':7}";
 
   record Foreign(int status, String type, String body) {}
-
-  private final FakeNode node = new FakeNode();
-  private final QuorateClient client = QuorateClient.connect(node.url());
-
-  @AfterEach
-  void close() {
-    client.close();
-    node.close();
-  }
 
   static List<Foreign> responses() {
     return List.of(

@@ -6,25 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Writes and leases with a grace period. */
 @Timeout(60)
-final class GraceTest {
+final class GraceTest extends AgainstFakeNode {
   private static final Duration SECOND = Duration.ofSeconds(1);
   private static final Duration MINUTE = Duration.ofMinutes(1);
   private static final Operation PUT = Operation.put("k", "v").ttl(SECOND).grace(MINUTE);
-
-  private final FakeNode node = new FakeNode();
-  private final QuorateClient client = QuorateClient.connect(node.url());
-
-  @AfterEach
-  void close() {
-    client.close();
-    node.close();
-  }
 
   private static void await(BooleanSupplier condition) throws InterruptedException {
     while (!condition.getAsBoolean()) {

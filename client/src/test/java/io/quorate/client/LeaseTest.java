@@ -4,23 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A lease whose cluster misbehaves. */
 @Timeout(60)
-final class LeaseTest {
-  private final FakeNode node = new FakeNode();
-  private final QuorateClient client = QuorateClient.connect(node.url());
-
-  @AfterEach
-  void close() {
-    client.close();
-    node.close();
-  }
-
+final class LeaseTest extends AgainstFakeNode {
   @Test
   @Tag("slow")
   void leaseEndsByTheClientsClockWhenItIsCutOff() {

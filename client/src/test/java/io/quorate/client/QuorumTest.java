@@ -3,21 +3,11 @@ package io.quorate.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** How {@link Quorum#AUTO} reaches a leader. */
-final class QuorumTest {
+final class QuorumTest extends AgainstFakeNode {
   private static final Operation PUT = Operation.put("k", "v");
-
-  private final FakeNode node = new FakeNode();
-  private final QuorateClient client = QuorateClient.connect(node.url());
-
-  @AfterEach
-  void close() {
-    client.close();
-    node.close();
-  }
 
   @Test
   void autoIsSentByName() {

@@ -9,19 +9,16 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
  * Refusals of shared streams. Each scripted stream ends at once, so all watches resume together.
  */
-final class SharedStreamTest {
+final class SharedStreamTest extends AgainstFakeNode {
   private static final Predicate<FakeNode.Received> LIST = target("/v1/watch?heartbeat");
   private static final String REFUSED = "{'detail':'refused'}";
 
-  private final FakeNode node = new FakeNode();
-  private final QuorateClient client = QuorateClient.connect(node.url());
   private final List<Watch> watches = new ArrayList<>();
   private final List<String> seen = new CopyOnWriteArrayList<>();
 
@@ -43,12 +40,6 @@ final class SharedStreamTest {
 
   private boolean listsEveryKey(FakeNode.Received request) {
     return IntStream.range(0, watches.size()).allMatch(n -> request.body().contains("k/" + n));
-  }
-
-  @AfterEach
-  void close() {
-    client.close();
-    node.close();
   }
 
   private static Predicate<FakeNode.Received> target(String part) {

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -15,21 +14,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the client repeats, and what it reports about a write. */
-final class WriteOutcomeTest {
+final class WriteOutcomeTest extends AgainstFakeNode {
   private static final String OLD_LEADER =
       "{'detail':'Idempotency-Key: has a space','outcome':'not_applied'}";
 
-  private final FakeNode node = new FakeNode();
-  private final QuorateClient client = QuorateClient.connect(node.url());
-
   WriteOutcomeTest() {
     node.status = "'role':'leader','sequenced_writes':true";
-  }
-
-  @AfterEach
-  void close() {
-    client.close();
-    node.close();
   }
 
   private List<String> idempotencyKeys() {

@@ -3,21 +3,10 @@ package io.quorate.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** A write with zones never succeeds at a leader that would ignore them. */
-final class ZonesOptionTest {
-
-  private final FakeNode node = new FakeNode();
-  private final QuorateClient client = QuorateClient.connect(node.url());
-
-  @AfterEach
-  void close() {
-    client.close();
-    node.close();
-  }
-
+final class ZonesOptionTest extends AgainstFakeNode {
   private void write() {
     client.write(Operation.put("k", "v"), Quorum.ALL.inZones(2));
   }

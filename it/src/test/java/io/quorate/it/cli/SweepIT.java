@@ -9,11 +9,11 @@ import io.quorate.it.Nodes;
 import io.quorate.it.support.client.NodeClient;
 import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.ClusterPlan;
-import io.quorate.it.support.util.Command;
 import io.quorate.it.support.util.Eventually;
 import io.quorate.it.support.util.JarRun;
 import io.quorate.it.support.util.Jars;
 import java.io.UncheckedIOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -145,17 +145,13 @@ final class SweepIT {
   @Test
   void loadedPassIsExtendedUnlessItsLengthIsGiven() throws Exception {
     Process sweep =
-        Command.start(
-            new ProcessBuilder(
-                    Jars.java(),
-                    "-jar",
-                    Jars.LOADGEN.toString(),
-                    "--followers=1",
-                    "--max-delay-ms=0",
-                    "--warmup-limit=1s",
-                    "--out=" + out)
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD));
+        JarRun.start(
+            Jars.LOADGEN,
+            Redirect.DISCARD,
+            "--followers=1",
+            "--max-delay-ms=0",
+            "--warmup-limit=1s",
+            "--out=" + out);
 
     assertThat(sweep.waitFor(3, TimeUnit.MINUTES)).as("the sweep exits").isTrue();
     assertThat(sweep.exitValue()).isZero();
@@ -168,12 +164,7 @@ final class SweepIT {
 
   @Test
   void nodesExitWhenTheirSweepIsKilled() throws Exception {
-    Process sweep =
-        Command.start(
-            new ProcessBuilder(
-                    Jars.java(), "-jar", Jars.LOADGEN.toString(), "--followers=2", "--out=" + out)
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD));
+    Process sweep = JarRun.start(Jars.LOADGEN, Redirect.DISCARD, "--followers=2", "--out=" + out);
     Eventually.asserted(() -> assertThat(sweep.descendants()).hasSize(3));
     List<ProcessHandle> children = sweep.descendants().toList();
 
@@ -187,18 +178,14 @@ final class SweepIT {
     Path printed = out.resolve("printed.txt");
     Path results = out.resolve("results");
     Process sweep =
-        Command.start(
-            new ProcessBuilder(
-                    Jars.java(),
-                    "-jar",
-                    Jars.LOADGEN.toString(),
-                    "--followers=2",
-                    "--quorums=1",
-                    "--duration=60s",
-                    "--warmup-limit=0s",
-                    "--out=" + results)
-                .redirectErrorStream(true)
-                .redirectOutput(printed.toFile()));
+        JarRun.start(
+            Jars.LOADGEN,
+            Redirect.to(printed.toFile()),
+            "--followers=2",
+            "--quorums=1",
+            "--duration=60s",
+            "--warmup-limit=0s",
+            "--out=" + results);
     Eventually.asserted(() -> assertThat(Files.readString(printed)).contains("light: block"));
     List<ProcessHandle> children = sweep.descendants().toList();
     assertThat(children).hasSize(3);

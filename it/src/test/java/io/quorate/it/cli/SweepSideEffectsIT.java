@@ -7,10 +7,10 @@ import io.quorate.it.Nodes;
 import io.quorate.it.support.client.NodeClient;
 import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.ClusterPlan;
-import io.quorate.it.support.util.Command;
 import io.quorate.it.support.util.Eventually;
 import io.quorate.it.support.util.JarRun;
 import io.quorate.it.support.util.Jars;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -44,19 +44,15 @@ final class SweepSideEffectsIT {
     JsonNode before = leader.request("/v1/config").json();
     Path printed = out.resolve("printed.txt");
     Process sweep =
-        Command.start(
-            new ProcessBuilder(
-                    Jars.java(),
-                    "-jar",
-                    Jars.LOADGEN.toString(),
-                    "--leader=" + leader.url(),
-                    "--baseline",
-                    "--quorums=1",
-                    "--duration=100s",
-                    "--warmup-limit=0s",
-                    "--out=" + out.resolve("results"))
-                .redirectErrorStream(true)
-                .redirectOutput(printed.toFile()));
+        JarRun.start(
+            Jars.LOADGEN,
+            Redirect.to(printed.toFile()),
+            "--leader=" + leader.url(),
+            "--baseline",
+            "--quorums=1",
+            "--duration=100s",
+            "--warmup-limit=0s",
+            "--out=" + out.resolve("results"));
     try {
       Eventually.asserted(
           () -> {

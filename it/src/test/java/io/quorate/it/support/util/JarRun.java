@@ -3,6 +3,7 @@ package io.quorate.it.support.util;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,13 +38,24 @@ public record JarRun(int exitStatus, String out, String err) {
     return run(ClassCache.options(Jars.SERVER), Jars.SERVER, variables, arguments);
   }
 
-  private static JarRun run(
-      List<String> options, Path jar, Map<String, String> variables, String... arguments)
-      throws IOException, InterruptedException {
+  /** Starts the jar without waiting. Standard error joins standard output. */
+  public static Process start(Path jar, Redirect output, String... arguments) {
+    ProcessBuilder builder = Jars.builder(command(List.of(), jar, arguments), Map.of());
+    return Command.start(builder.redirectErrorStream(true).redirectOutput(output));
+  }
+
+  private static List<String> command(List<String> options, Path jar, String... arguments) {
     List<String> command = new ArrayList<>(List.of(Jars.java()));
     command.addAll(options);
     command.addAll(List.of("-jar", jar.toString()));
     command.addAll(List.of(arguments));
+    return command;
+  }
+
+  private static JarRun run(
+      List<String> options, Path jar, Map<String, String> variables, String... arguments)
+      throws IOException, InterruptedException {
+    List<String> command = command(options, jar, arguments);
     Path out = Files.createTempFile("quorate", ".out");
     Path err = Files.createTempFile("quorate", ".err");
     try {

@@ -16,12 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
@@ -38,22 +32,18 @@ public final class ReadLoad implements AutoCloseable {
 
   private static final int KEYS_PER_BATCH = 10;
   private static final long PAUSE_NANOS = 50_000_000;
-  private static final long STOP_TIMEOUT_SECONDS = 20;
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
 
   private final WriteLoad.Shape shape;
   private final History history;
-  private final ExecutorService clients;
-  private final List<Future<?>> running = new ArrayList<>();
+  private final LoadThreads clients = new LoadThreads();
 
   /** Local reads recorded, by the node's name. */
   private final Map<String, AtomicInteger> readCounts = new LinkedHashMap<>();
 
-  private volatile boolean stopping;
-
-  private ReadLoad(int nodes, WriteLoad.Shape shape, History history) {
+  private ReadLoad(WriteLoad.Shape shape, History history) {
     this.shape = shape;
     this.history = history;
-    this.clients = Executors.newFixedThreadPool(nodes);
   }
 
   /**
@@ -81,12 +71,12 @@ public final class ReadLoad implements AutoCloseable {
       WriteLoad.Shape shape,
       History history,
       Predicate<NodeAddress> mayLead) {
-    ReadLoad readers = new ReadLoad(nodes.size(), shape, history);
+    ReadLoad readers = new ReadLoad(shape, history);
     nodes.forEach(node -> readers.readCounts.put(node.name(), new AtomicInteger()));
     for (NodeAddress node : nodes) {
       boolean leads = mayLead.test(node);
-      SplittableRandom random = new SplittableRandom(shape.seed() - 1 - readers.running.size());
-      readers.running.add(readers.clients.submit(() -> readers.poll(node, leads, random)));
+      SplittableRandom random = new SplittableRandom(shape.seed() - 1 - readers.clients.count());
+      readers.clients.start(() -> readers.poll(node, leads, random));
     }
     return readers;
   }
@@ -95,7 +85,7 @@ public final class ReadLoad implements AutoCloseable {
     Batch batch = new Batch("", new ArrayList<>());
     boolean last;
     do {
-      last = stopping;
+      last = clients.isStopping();
       try {
         batch = next(batch, node, leads, random, last);
       } catch (UncheckedIOException noResponse) {
@@ -138,7 +128,7 @@ public final class ReadLoad implements AutoCloseable {
   }
 
   private void read(Batch batch, RecordingReader reader, boolean leads, SplittableRandom random) {
-    for (int count = 0; count < KEYS_PER_BATCH && !stopping; count++) {
+    for (int count = 0; count < KEYS_PER_BATCH && !clients.isStopping(); count++) {
       String key = shape.key(random);
       reader.read(key, Kind.LOCAL_READ, batch.incarnation()).ifPresent(batch.local()::add);
       if (leads) {
@@ -167,24 +157,14 @@ public final class ReadLoad implements AutoCloseable {
    * read.
    */
   public void stop() {
-    stopping = true;
-    for (Future<?> client : running) {
-      try {
-        client.get(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
-      } catch (ExecutionException | TimeoutException failed) {
-        throw new AssertionError("a reader failed or timed out", failed);
-      } catch (InterruptedException interrupted) {
-        Thread.currentThread().interrupt();
-        throw new AssertionError("interrupted while waiting for the readers to stop", interrupted);
-      }
-    }
+    clients.requestStop();
+    clients.await(STOP_TIMEOUT);
     readCounts.forEach(
         (node, reads) -> assertThat(reads.get()).as("reads of %s", node).isPositive());
   }
 
   @Override
   public void close() {
-    stopping = true;
-    clients.shutdownNow();
+    clients.close();
   }
 }

@@ -6,7 +6,7 @@ import io.quorate.it.support.client.WriteResult;
 import io.quorate.it.support.client.WriteTarget;
 import io.quorate.it.support.util.Eventually;
 import io.quorate.loadgen.history.History;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,12 +14,6 @@ import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
@@ -30,7 +24,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class WriteLoad implements AutoCloseable {
 
-  private static final long FINISH_TIMEOUT_SECONDS = 100;
+  private static final Duration FINISH_TIMEOUT = Duration.ofSeconds(100);
   private static final long PAUSE_NANOS = 20_000_000;
 
   /**
@@ -81,18 +75,15 @@ public final class WriteLoad implements AutoCloseable {
 
   private final RecordingWriter leader;
   private final Shape shape;
-  private final ExecutorService clients;
-  private final List<Future<?>> running = new ArrayList<>();
+  private final LoadThreads clients = new LoadThreads();
   private final AtomicLong issued = new AtomicLong();
   private final Queue<Long> versions = new ConcurrentLinkedQueue<>();
   private final Queue<WriteResult> failures = new ConcurrentLinkedQueue<>();
   private final Map<String, Confirmed> newest = new ConcurrentHashMap<>();
-  private volatile boolean stopping;
 
   private WriteLoad(RecordingWriter leader, Shape shape) {
     this.leader = leader;
     this.shape = shape;
-    this.clients = Executors.newFixedThreadPool(shape.clients());
   }
 
   public static WriteLoad start(WriteTarget leader, Shape shape, History history) {
@@ -103,13 +94,13 @@ public final class WriteLoad implements AutoCloseable {
     WriteLoad load = new WriteLoad(writer, shape);
     for (int client = 0; client < shape.clients(); client++) {
       SplittableRandom random = new SplittableRandom(shape.seed() + client);
-      load.running.add(load.clients.submit(() -> load.write(random)));
+      load.clients.start(() -> load.write(random));
     }
     return load;
   }
 
   private void write(SplittableRandom random) {
-    while (!stopping) {
+    while (!clients.isStopping()) {
       long number = issued.getAndIncrement();
       if (number >= shape.writes()) {
         return;
@@ -170,27 +161,17 @@ public final class WriteLoad implements AutoCloseable {
 
   /** Waits until all clients have finished. */
   public void awaitCompletion() {
-    for (Future<?> client : running) {
-      try {
-        client.get(FINISH_TIMEOUT_SECONDS, TimeUnit.SECONDS);
-      } catch (ExecutionException | TimeoutException failed) {
-        throw new AssertionError("a client failed or timed out", failed);
-      } catch (InterruptedException interrupted) {
-        Thread.currentThread().interrupt();
-        throw new AssertionError("interrupted under load", interrupted);
-      }
-    }
+    clients.await(FINISH_TIMEOUT);
   }
 
   /** Stops the clients after their current writes. */
   public void stop() {
-    stopping = true;
+    clients.requestStop();
     awaitCompletion();
   }
 
   @Override
   public void close() {
-    stopping = true;
-    clients.shutdownNow();
+    clients.close();
   }
 }
