@@ -506,7 +506,6 @@
         </property>
       </activation>
       <modules>
-        <module>jmh</module>
         <module>bench</module>
       </modules>
     </profile>
@@ -564,7 +563,6 @@
       -->
       <id>ci</id>
       <modules>
-        <module>jmh</module>
         <module>bench</module>
       </modules>
       <properties>
@@ -598,7 +596,6 @@
       <!-- Runs for hours: every test and mutant, with more seeds and rounds. Values set with -D take precedence. -->
       <id>soak</id>
       <modules>
-        <module>jmh</module>
         <module>bench</module>
       </modules>
       <properties>

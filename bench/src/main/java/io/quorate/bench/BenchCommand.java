@@ -7,14 +7,14 @@ import io.quorate.bench.results.Row;
 import io.quorate.bench.results.Versions;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Plan;
-import io.quorate.bench.tools.Scratch;
 import io.quorate.charts.AtomicFile;
 import io.quorate.command.CommandException;
 import io.quorate.command.ExitStatus;
 import io.quorate.command.Terminal;
 import io.quorate.loadgen.LoadCommand;
 import io.quorate.loadgen.client.HttpClient;
-import io.quorate.loadgen.load.Flags;
+import io.quorate.loadgen.cluster.ScratchDirectory;
+import io.quorate.loadgen.flags.Flags;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -102,10 +102,11 @@ final class BenchCommand extends LoadCommand {
             .format(DateTimeFormatter.ISO_OFFSET_DATE_TIME);
     String typed = String.join(" ", commandLine(terminal));
     createDirectory(directory);
-    try (Scratch scratch = Scratch.create();
+    try (ScratchDirectory scratch =
+            new ScratchDirectory(ScratchDirectory.temporary("quorate-bench-", "output"));
         HttpClient client = new HttpClient()) {
       Bench bench =
-          new Bench(plan, client, context(), scratch.directory(), directory).withHeap(Bench.HEAP);
+          new Bench(plan, client, context(), scratch.path(), directory).withHeap(Bench.HEAP);
       return scaling
           ? curves(bench, directory, date, typed)
           : table(bench, requested, directory, date, typed);
@@ -121,7 +122,7 @@ final class BenchCommand extends LoadCommand {
     }
     double fsyncMillis = RealDisk.fsyncMillis(directory);
     Results results = new Results(context().out());
-    Table.measure(Table.experiments(sources()), bench, requested, results);
+    Experiments.measure(Experiments.all(sources()), bench, requested, results);
     Run run =
         new Run(
             typed,

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.command.CommandRunner;
+import io.quorate.command.LoopbackPort;
 import io.quorate.command.Terminal;
 import io.quorate.node.EmbeddedNode;
 import io.quorate.replication.api.HealthProblem.Kind;
@@ -13,8 +14,6 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -22,7 +21,6 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +31,6 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,18 +44,8 @@ final class OperatorTest {
   private record Run(int status, String out, String err) {}
 
   @TempDir Path files;
-  private final List<Integer> ports = new ArrayList<>();
+  private final List<Integer> ports = Stream.generate(LoopbackPort::next).limit(3).toList();
   private final Map<Integer, EmbeddedNode> nodes = new HashMap<>();
-
-  @BeforeEach
-  void choosePorts() throws IOException {
-    InetAddress loopback = InetAddress.getLoopbackAddress();
-    try (var first = new ServerSocket(0, 1, loopback);
-        var second = new ServerSocket(0, 1, loopback);
-        var third = new ServerSocket(0, 1, loopback)) {
-      ports.addAll(List.of(first.getLocalPort(), second.getLocalPort(), third.getLocalPort()));
-    }
-  }
 
   @AfterEach
   void killNodes() {

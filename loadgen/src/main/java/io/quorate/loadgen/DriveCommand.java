@@ -2,6 +2,7 @@ package io.quorate.loadgen;
 
 import io.quorate.charts.Sweep;
 import io.quorate.charts.json.Json;
+import io.quorate.charts.table.Table;
 import io.quorate.client.Quorum;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.ClusterOptions;
@@ -16,20 +17,19 @@ import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.LeaderChangeDetector;
 import io.quorate.loadgen.client.LeaderSearch;
 import io.quorate.loadgen.client.LoweredMinimum;
-import io.quorate.loadgen.load.Flags;
-import io.quorate.loadgen.load.FreeKeys;
-import io.quorate.loadgen.load.KeyChooser;
-import io.quorate.loadgen.load.Mix;
+import io.quorate.loadgen.flags.Flags;
 import io.quorate.loadgen.load.PassRecording;
-import io.quorate.loadgen.load.ProgressLine;
 import io.quorate.loadgen.load.Quota;
-import io.quorate.loadgen.load.RunMonitor;
 import io.quorate.loadgen.load.Traffic;
-import io.quorate.loadgen.load.Workload;
-import io.quorate.loadgen.load.WriteLog;
-import io.quorate.loadgen.sweep.Figures;
-import io.quorate.loadgen.sweep.ResultTable;
-import io.quorate.loadgen.sweep.RunLine;
+import io.quorate.loadgen.monitor.ProgressLine;
+import io.quorate.loadgen.monitor.RunMonitor;
+import io.quorate.loadgen.sweep.progress.RunLine;
+import io.quorate.loadgen.sweep.statistics.Figures;
+import io.quorate.loadgen.workload.FreeKeys;
+import io.quorate.loadgen.workload.KeyChooser;
+import io.quorate.loadgen.workload.Mix;
+import io.quorate.loadgen.workload.Workload;
+import io.quorate.loadgen.workload.WriteLog;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Collections;
@@ -247,7 +247,7 @@ final class DriveCommand extends LoadCommand {
         nanos.getMaxValue() / 1e6,
         recording.failed());
     if (few) {
-      out.println(ResultTable.FEW);
+      out.println(Table.FEW);
     }
     recording.failures().forEach(line -> out.println("failed: " + line));
     return recording.failed() == 0 ? 0 : ExitStatus.FAILED;

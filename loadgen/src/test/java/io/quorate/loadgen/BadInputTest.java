@@ -2,6 +2,7 @@ package io.quorate.loadgen;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.command.LoopbackPort;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -95,11 +96,8 @@ final class BadInputTest {
   }
 
   @Test
-  void unreachableLeaderIsBadInput() throws IOException {
-    int port;
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = free.getLocalPort();
-    }
+  void unreachableLeaderIsBadInput() {
+    int port = LoopbackPort.next();
     assertThat(run(List.of("sweep", "--leader", "http://127.0.0.1:" + port))).isEqualTo(2);
     assertError("--leader: http://127.0.0.1:" + port + " does not respond");
   }

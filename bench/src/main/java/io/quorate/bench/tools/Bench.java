@@ -15,6 +15,11 @@ import io.quorate.loadgen.client.StopSignal;
 import io.quorate.loadgen.cluster.DelayRange;
 import io.quorate.loadgen.cluster.LocalCluster;
 import io.quorate.loadgen.cluster.NodeProcess;
+import io.quorate.loadgen.cluster.ScratchDirectory;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,6 +46,7 @@ public record Bench(Plan plan, HttpClient client, CommandContext context, Path s
   private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration READY_POLL = Duration.ofMillis(5);
   private static final Duration ACCEPT_POLL = Duration.ofMillis(50);
+  private static final int CONNECT_TIMEOUT_MILLIS = 200;
 
   static {
     NodeStatus.preload();
@@ -55,6 +61,11 @@ public record Bench(Plan plan, HttpClient client, CommandContext context, Path s
         new CommandContext(context.out(), context.terminal(), context.stop(), command),
         scratch,
         disk);
+  }
+
+  /** A new directory on the measured disk. */
+  public ScratchDirectory dataDirectory() throws CommandException {
+    return ScratchDirectory.in(disk, "--out", "quorate-bench-");
   }
 
   /** A leader with this many followers and no injected delay, which stops when it is closed. */
@@ -96,13 +107,12 @@ public record Bench(Plan plan, HttpClient client, CommandContext context, Path s
       throws CommandException {
     List<String> command = new ArrayList<>(NodeCommand.withHeap(main.getName(), HEAP));
     command.addAll(arguments);
-    return NodeProcess.start(name, command, NodeProcess.inheritedVariables(), log(name));
+    return NodeProcess.start(name, command, Map.of(), log(name));
   }
 
   /** Starts a third-party server under a {@link ProcessGuard}. */
   public NodeProcess server(String name, List<String> command) throws CommandException {
-    return NodeProcess.start(
-        name, ProcessGuard.wrap(command), NodeProcess.inheritedVariables(), log(name));
+    return NodeProcess.start(name, ProcessGuard.wrap(command), Map.of(), log(name));
   }
 
   /** Runs a {@link Command} to its end and returns what it printed. */
@@ -110,8 +120,9 @@ public record Bench(Plan plan, HttpClient client, CommandContext context, Path s
     return Command.run(name, command, scratch, limit, context.stop());
   }
 
-  Path log(String name) {
-    return scratch.resolve(name + ".log");
+  /** Names recur, and each process needs a log of its own. */
+  private Path log(String name) {
+    return scratch.resolve(name + "-" + System.nanoTime() + ".log");
   }
 
   /** Starts a leader without followers. */
@@ -129,12 +140,9 @@ public record Bench(Plan plan, HttpClient client, CommandContext context, Path s
    */
   public NodeProcess node(String name, int port, Map<String, String> variables)
       throws CommandException {
-    Map<String, String> all = new HashMap<>(NodeProcess.inheritedVariables());
-    all.put("BIND_ADDRESS", LocalCluster.HOST);
+    Map<String, String> all = new HashMap<>(variables);
     all.put("PORT", Integer.toString(port));
-    all.put("EXIT_ON_STDIN_CLOSE", "true");
-    all.putAll(variables);
-    return NodeProcess.start(name, context.nodeCommand(), all, log(name + "-" + port));
+    return NodeProcess.start(name, context.nodeCommand(), all, log(name));
   }
 
   /**
@@ -162,7 +170,17 @@ public record Bench(Plan plan, HttpClient client, CommandContext context, Path s
   /** Waits until something accepts connections there. */
   public void awaitAccepting(NodeProcess server, int port) throws CommandException {
     String late = server.name() + " does not listen after " + START_TIMEOUT.toSeconds() + " s";
-    await(() -> Ports.accepts(port), server::exitMessage, START_TIMEOUT, ACCEPT_POLL, late);
+    await(() -> accepts(port), server::exitMessage, START_TIMEOUT, ACCEPT_POLL, late);
+  }
+
+  private static boolean accepts(int port) {
+    try (Socket socket = new Socket()) {
+      socket.connect(
+          new InetSocketAddress(InetAddress.getLoopbackAddress(), port), CONNECT_TIMEOUT_MILLIS);
+      return true;
+    } catch (IOException refused) {
+      return false;
+    }
   }
 
   /** A state that is polled for. */

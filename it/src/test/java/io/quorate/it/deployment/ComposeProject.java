@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.model.Image;
+import io.quorate.command.LoopbackPort;
 import io.quorate.it.support.client.Access;
 import io.quorate.it.support.client.ClientCredentials;
 import io.quorate.it.support.client.NodeClient;
 import io.quorate.it.support.container.ContainerEngine;
 import io.quorate.it.support.util.Command;
-import io.quorate.it.support.util.FreePorts;
 import io.quorate.it.support.util.Unchecked;
 import io.quorate.loadgen.process.Launcher;
 import java.io.IOException;
@@ -56,7 +56,10 @@ final class ComposeProject implements AutoCloseable {
   private final Path directory;
   private final List<String> compose;
   private final Map<String, String> variables = new HashMap<>();
-  private final String ports = FreePorts.blockOfTen();
+
+  /** All digits but the last of ten free ports. */
+  private final String ports = Integer.toString(LoopbackPort.nextBlock(10) / 10);
+
   private final Instant startedAt = Instant.now();
 
   /**

@@ -7,8 +7,12 @@ import static org.awaitility.Awaitility.await;
 
 import io.quorate.charts.Sweep;
 import io.quorate.client.http.NodeUrl;
+import io.quorate.command.LoopbackPort;
 import io.quorate.loadgen.FakeNode;
 import io.quorate.loadgen.client.HttpClient;
+import io.quorate.loadgen.workload.Mix;
+import io.quorate.loadgen.workload.Workload;
+import io.quorate.loadgen.workload.WriteLog;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -166,9 +170,7 @@ final class ClosedLoopTest {
     return traffic.closedLoop(Quota.ofWrites(writes), recording);
   }
 
-  private static NodeUrl freeUrl() throws IOException {
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return new NodeUrl("127.0.0.1", free.getLocalPort());
-    }
+  private static NodeUrl freeUrl() {
+    return new NodeUrl(LoopbackPort.HOST, LoopbackPort.next());
   }
 }

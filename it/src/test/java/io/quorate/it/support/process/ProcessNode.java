@@ -1,5 +1,7 @@
 package io.quorate.it.support.process;
 
+import io.quorate.command.CommandException;
+import io.quorate.command.LoopbackPort;
 import io.quorate.it.support.client.Access;
 import io.quorate.it.support.client.NodeClient;
 import io.quorate.it.support.cluster.ClusterPlan;
@@ -7,12 +9,11 @@ import io.quorate.it.support.cluster.NodeHandle;
 import io.quorate.it.support.util.ClassCache;
 import io.quorate.it.support.util.Command;
 import io.quorate.it.support.util.Eventually;
-import io.quorate.it.support.util.FreePorts;
 import io.quorate.it.support.util.Jars;
 import io.quorate.it.support.util.Unchecked;
+import io.quorate.loadgen.client.StopSignal;
+import io.quorate.loadgen.cluster.NodeProcess;
 import io.quorate.loadgen.process.Launcher;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,14 +22,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** A node in a process of its own on loopback, run from the packaged jar. */
+/** A {@link NodeProcess} of the packaged jar, with the settings and faults of tests. */
 public final class ProcessNode implements NodeHandle {
 
-  private static final Pattern LISTENING = Pattern.compile("listening on (https?://\\S+)");
   private static final Duration EXIT_LIMIT = Duration.ofSeconds(20);
 
   private final String name;
@@ -42,13 +40,10 @@ public final class ProcessNode implements NodeHandle {
   /** The jar for its next start. */
   private Path jar = Jars.SERVER;
 
-  /** The current or latest process. */
-  private @Nullable Process process;
+  /** Null until the first start. */
+  private @Nullable NodeProcess process;
 
-  /** Length of the log when that process started. */
-  private int logStart;
-
-  private String url = Access.scheme() + "127.0.0.1:" + FreePorts.next();
+  private String url = Access.scheme() + "127.0.0.1:" + LoopbackPort.next();
 
   /**
    * @param variables the node's variables, except its address; the port is stable across restarts
@@ -87,11 +82,9 @@ public final class ProcessNode implements NodeHandle {
   /** Starts the process, on the node's fixed port, and does not wait. */
   public void spawn() {
     Map<String, String> settings = new LinkedHashMap<>();
-    settings.put("BIND_ADDRESS", "127.0.0.1");
     settings.put("PORT", url.substring(url.lastIndexOf(':') + 1));
     settings.put("TEST_DOOR", "true");
     settings.put("EVENT_LOOPS", ClusterPlan.EVENT_LOOPS);
-    settings.put("EXIT_ON_STDIN_CLOSE", "true");
     settings.putAll(Access.variables(Access.HOST_DIR.toString()));
     settings.putAll(variables);
     if (disk != null) {
@@ -100,41 +93,30 @@ public final class ProcessNode implements NodeHandle {
     List<String> command = new ArrayList<>(List.of(Jars.java(), "-Xmx" + heapMegabytes + "m"));
     command.addAll(ClassCache.options(jar));
     command.addAll(List.of("-jar", jar.toString()));
-    ProcessBuilder builder =
-        Jars.builder(command, settings)
-            .redirectErrorStream(true)
-            .redirectOutput(
-                process == null
-                    ? ProcessBuilder.Redirect.to(log.toFile())
-                    : ProcessBuilder.Redirect.appendTo(log.toFile()));
+    Unchecked.run(() -> Files.createDirectories(log.toAbsolutePath().getParent()));
     try {
-      Files.createDirectories(log.toAbsolutePath().getParent());
-      logStart = process == null ? 0 : printed().length();
-    } catch (IOException failed) {
-      throw new UncheckedIOException(failed);
+      if (process == null) {
+        process = NodeProcess.start(name, command, settings, log);
+      } else {
+        process.restart(command, settings);
+      }
+    } catch (CommandException failed) {
+      throw new AssertionError(failed);
     }
-    process = Command.start(builder);
+    Command.killAtExit(startedProcess());
   }
 
   public void awaitListening() {
-    url =
-        Eventually.present(
-            name + " listens",
-            () -> {
-              Matcher listening = LISTENING.matcher(printedSinceStart());
-              if (listening.find()) {
-                return listening.group(1);
-              }
-              if (!startedProcess().isAlive()) {
-                throw new AssertionError(name + " exited during startup:\n" + printed());
-              }
-              return null;
-            });
+    try {
+      url = started().awaitListening(Eventually.LIMIT, new StopSignal()).toString();
+    } catch (CommandException failed) {
+      throw new AssertionError(failed.getMessage() + "\n" + printed(), failed);
+    }
   }
 
   /** What the current or latest process has printed. */
   public String printedSinceStart() {
-    return printed().substring(logStart);
+    return started().output();
   }
 
   @Override
@@ -194,6 +176,10 @@ public final class ProcessNode implements NodeHandle {
   }
 
   private Process startedProcess() {
+    return started().process();
+  }
+
+  private NodeProcess started() {
     if (process == null) {
       throw new IllegalStateException(name + " was never started");
     }
@@ -224,7 +210,7 @@ public final class ProcessNode implements NodeHandle {
 
   @Override
   public boolean isRunning() {
-    return process != null && process.isAlive();
+    return process != null && process.process().isAlive();
   }
 
   @Override
