@@ -11,6 +11,7 @@
 
   <modules>
     <module>core</module>
+    <module>storage</module>
     <module>server</module>
     <module>client</module>
     <module>command</module>
@@ -71,6 +72,11 @@
       <dependency>
         <groupId>io.quorate</groupId>
         <artifactId>core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>storage</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -500,7 +506,6 @@
         </property>
       </activation>
       <modules>
-        <module>jmh</module>
         <module>bench</module>
       </modules>
     </profile>
@@ -558,7 +563,6 @@
       -->
       <id>ci</id>
       <modules>
-        <module>jmh</module>
         <module>bench</module>
       </modules>
       <properties>
@@ -592,7 +596,6 @@
       <!-- Runs for hours: every test and mutant, with more seeds and rounds. Values set with -D take precedence. -->
       <id>soak</id>
       <modules>
-        <module>jmh</module>
         <module>bench</module>
       </modules>
       <properties>

@@ -6,6 +6,7 @@ import io.quorate.client.http.Request;
 import io.quorate.command.CommandException;
 import io.quorate.command.Durations;
 import io.quorate.command.ExitStatus;
+import io.quorate.command.LoopbackPort;
 import io.quorate.command.Terminal;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.LeaderSearch;
@@ -15,11 +16,8 @@ import io.quorate.loadgen.cluster.LocalCluster;
 import io.quorate.loadgen.cluster.NodeProcess;
 import io.quorate.loadgen.cluster.ScratchDirectory;
 import io.quorate.loadgen.cluster.TopologyKeeper;
-import io.quorate.loadgen.load.Flags;
-import java.io.IOException;
+import io.quorate.loadgen.flags.Flags;
 import java.io.PrintStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -156,9 +154,7 @@ final class ClusterCommand extends LoadCommand {
     }
     for (int node = 0; node <= config.followers(); node++) {
       int wanted = config.leaderPort() + node;
-      try (ServerSocket free = new ServerSocket(wanted, 1, InetAddress.getLoopbackAddress())) {
-        assert free.isBound();
-      } catch (IOException inUse) {
+      if (!LoopbackPort.isFree(wanted)) {
         throw CommandException.failed(
             "port "
                 + wanted
@@ -186,7 +182,7 @@ final class ClusterCommand extends LoadCommand {
     if (!topology.zones().isEmpty()) {
       out.println(
           leaderFirst(cluster)
-              .map(node -> cluster.variables(node).get("ZONE"))
+              .map(node -> node.variables().get("ZONE"))
               .collect(Collectors.joining(" ", "zones       ", "")));
     }
     Path data = config.data();
@@ -276,15 +272,15 @@ final class ClusterCommand extends LoadCommand {
       NodeProcess ended =
           cluster.nodes().stream()
               .filter(node -> node.exitMessage() != null)
-              .filter(node -> "leader".equals(cluster.variables(node).get("ROLE")))
+              .filter(node -> "leader".equals(node.variables().get("ROLE")))
               .findFirst()
               .orElse(exitedNode);
-      advice.withoutLeader(reachable, cluster.variables(ended)).forEach(context().out()::println);
+      advice.withoutLeader(reachable, ended.variables()).forEach(context().out()::println);
       return;
     }
     long followers = reachable.stream().filter(node -> !node.equals(leader.url())).count();
     advice
-        .withoutFollower(leader.url(), followers, cluster.variables(exitedNode))
+        .withoutFollower(leader.url(), followers, exitedNode.variables())
         .forEach(context().out()::println);
   }
 }

@@ -5,26 +5,25 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.EventLoop;
 import io.netty.handler.codec.CorruptedFrameException;
+import io.quorate.cluster.Failover;
+import io.quorate.cluster.Identity;
 import io.quorate.core.Node;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.identity.ClusterHeader;
 import io.quorate.core.message.Reply;
 import io.quorate.core.message.SnapshotChunk;
-import io.quorate.replication.api.Failover;
-import io.quorate.replication.api.Fatal;
-import io.quorate.replication.api.Identity;
-import io.quorate.replication.api.NodeServices;
-import io.quorate.replication.api.NodeServices.ReplicationResponse;
-import io.quorate.replication.convergence.DigestFormat;
-import io.quorate.replication.convergence.Digests;
-import io.quorate.replication.format.ArrivalsFormat;
-import io.quorate.replication.format.Bytes;
-import io.quorate.replication.format.Formats;
-import io.quorate.replication.format.LeaderInfo;
-import io.quorate.replication.format.ReplicationFormat;
-import io.quorate.replication.format.ReplicationFormat.HeartbeatMessage;
-import io.quorate.replication.format.ReplyFormat;
-import io.quorate.replication.format.ReplyFormat.SentReply;
+import io.quorate.peer.convergence.DigestFormat;
+import io.quorate.peer.convergence.Digests;
+import io.quorate.peer.format.ArrivalsFormat;
+import io.quorate.peer.format.Bytes;
+import io.quorate.peer.format.Formats;
+import io.quorate.peer.format.LeaderInfo;
+import io.quorate.peer.format.ReplicationFormat;
+import io.quorate.peer.format.ReplicationFormat.HeartbeatMessage;
+import io.quorate.peer.format.ReplicationResponse;
+import io.quorate.peer.format.ReplyFormat;
+import io.quorate.peer.format.ReplyFormat.SentReply;
+import io.quorate.process.Fatal;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -218,7 +217,8 @@ final class PeerRequestDispatcher {
     problems.report("rejected a peer's request, because this node " + conflict, now);
     return CompletableFuture.completedStage(
         new ReplicationResponse(
-            NodeServices.MISDIRECTED, Unpooled.copiedBuffer(conflict, StandardCharsets.UTF_8)));
+            ReplicationResponse.MISDIRECTED,
+            Unpooled.copiedBuffer(conflict, StandardCharsets.UTF_8)));
   }
 
   private CompletionStage<ReplicationResponse> arrivals() {

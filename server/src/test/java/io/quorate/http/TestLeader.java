@@ -1,5 +1,7 @@
 package io.quorate.http;
 
+import io.quorate.cluster.HttpUrl;
+import io.quorate.cluster.Settings;
 import io.quorate.core.Cores;
 import io.quorate.core.NoOpOutbox;
 import io.quorate.core.Node;
@@ -31,16 +33,16 @@ import io.quorate.core.view.WriteView;
 import io.quorate.core.view.ZoneStatus;
 import io.quorate.http.text.QuorumRange;
 import io.quorate.metrics.Durations;
+import io.quorate.peer.convergence.Convergence;
+import io.quorate.peer.link.DelayError;
+import io.quorate.peer.link.RoundTrip;
 import io.quorate.replication.api.ClusterChangeResult;
-import io.quorate.replication.api.Convergence;
 import io.quorate.replication.api.HealthProblem;
-import io.quorate.replication.api.HttpUrl;
 import io.quorate.replication.api.LeaderReplica;
 import io.quorate.replication.api.Measures;
 import io.quorate.replication.api.NodeServices;
 import io.quorate.replication.api.NodeStatus;
 import io.quorate.replication.api.Role;
-import io.quorate.replication.api.Settings;
 import io.quorate.replication.api.WriteReport;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -558,8 +560,8 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
                   null,
                   null,
                   "is out of reach",
-                  new NodeStatus.DelayError(2, 10.5, 20.0, 30.0),
-                  new NodeStatus.RoundTrip(3, 40.5, 50.0, 60.0, 70.0),
+                  new DelayError(2, 10.5, 20.0, 30.0),
+                  new RoundTrip(3, 40.5, 50.0, 60.0, 70.0),
                   30_500,
                   4321,
                   7,

@@ -18,6 +18,9 @@ import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.quorate.access.Credentials;
+import io.quorate.cluster.Failover;
+import io.quorate.cluster.Identity;
+import io.quorate.cluster.Settings;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.state.AvailabilitySettings;
@@ -25,14 +28,12 @@ import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.TestLimits;
-import io.quorate.replication.api.Failover;
+import io.quorate.peer.format.ReplicationResponse;
 import io.quorate.replication.api.FollowerReplica;
-import io.quorate.replication.api.Identity;
 import io.quorate.replication.api.LeaderReplica;
 import io.quorate.replication.api.NodeServices;
 import io.quorate.replication.api.NodeStatus;
 import io.quorate.replication.api.Replica;
-import io.quorate.replication.api.Settings;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -249,7 +250,7 @@ final class LoopbackNode {
     }
   }
 
-  private static FullHttpResponse response(NodeServices.ReplicationResponse result) {
+  private static FullHttpResponse response(ReplicationResponse result) {
     FullHttpResponse response =
         new DefaultFullHttpResponse(
             HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(result.status()), result.body());

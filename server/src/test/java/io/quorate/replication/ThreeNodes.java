@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.quorate.cluster.Settings;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.kv.Condition;
@@ -11,7 +12,6 @@ import io.quorate.core.kv.Waiter;
 import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.kv.WriteResult;
 import io.quorate.core.store.Entry;
-import io.quorate.replication.api.Settings;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -24,9 +24,9 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * Three nodes without disks over real sockets, each on a loop of its own. The first leads the other
  * two when a test begins.
  */
-final class ThreeNodes implements BeforeEachCallback, AfterEachCallback {
+public final class ThreeNodes implements BeforeEachCallback, AfterEachCallback {
 
-  static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(20);
+  public static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(20);
 
   private final Settings settings;
   private final TestLoops loops = new TestLoops(3);
@@ -86,7 +86,7 @@ final class ThreeNodes implements BeforeEachCallback, AfterEachCallback {
     return text.getBytes(UTF_8);
   }
 
-  static <T> T join(CompletionStage<T> stage) {
+  public static <T> T join(CompletionStage<T> stage) {
     return stage.toCompletableFuture().orTimeout(2 * TIMEOUT_NANOS, TimeUnit.NANOSECONDS).join();
   }
 

@@ -10,8 +10,8 @@ import io.quorate.bench.results.Row;
 import io.quorate.bench.results.Series;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Plan;
-import io.quorate.bench.tools.Scratch;
 import io.quorate.command.CommandException;
+import io.quorate.loadgen.cluster.ScratchDirectory;
 import java.util.Set;
 
 /**
@@ -39,9 +39,9 @@ public final class FailoverRatioRows implements Experiment {
 
   private static Result compare(Row row, Bench bench, int size, Fault fault)
       throws CommandException {
-    try (Scratch files = Scratch.below(bench.disk());
-        KillableNodes nodes = KillableNodes.start(bench, size - 1, files.directory());
-        EtcdCluster members = EtcdCluster.start(bench, size, files.directory())) {
+    try (ScratchDirectory files = bench.dataDirectory();
+        KillableNodes nodes = KillableNodes.start(bench, size - 1, files.path());
+        EtcdCluster members = EtcdCluster.start(bench, size, files.path())) {
       FailoverTrials ours = new FailoverTrials(bench, nodes, fault);
       FailoverTrials etcd = new FailoverTrials(bench, members, fault);
       int rounds = rounds(bench.plan());

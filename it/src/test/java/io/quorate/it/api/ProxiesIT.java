@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.client.Event;
 import io.quorate.client.QuorateClient;
+import io.quorate.command.LoopbackPort;
 import io.quorate.it.Nodes;
 import io.quorate.it.support.client.Access;
 import io.quorate.it.support.client.NodeClient;
@@ -12,7 +13,6 @@ import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.cluster.NodeHandle;
 import io.quorate.it.support.util.Command;
 import io.quorate.it.support.util.Eventually;
-import io.quorate.it.support.util.FreePorts;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -66,7 +66,7 @@ final class ProxiesIT {
 
   @RegisterExtension private final Nodes nodes = new Nodes();
   private final List<Process> proxies = new ArrayList<>();
-  private final int port = FreePorts.next();
+  private final int port = LoopbackPort.next();
   private final String url = "http://127.0.0.1:" + port;
 
   @AfterEach

@@ -9,12 +9,12 @@ import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Request;
 import io.quorate.client.http.Response;
 import io.quorate.client.http.Transport;
+import io.quorate.command.LoopbackPort;
 import io.quorate.it.Nodes;
 import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.cluster.NodeHandle;
 import io.quorate.it.support.util.Command;
-import io.quorate.it.support.util.FreePorts;
 import io.quorate.it.support.util.Jars;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,7 +33,7 @@ final class SpringExampleIT {
 
   @RegisterExtension private final Nodes nodes = new Nodes();
 
-  private final int port = FreePorts.next();
+  private final int port = LoopbackPort.next();
 
   @Test
   @Timeout(600)

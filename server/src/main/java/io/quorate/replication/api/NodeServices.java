@@ -1,14 +1,16 @@
 package io.quorate.replication.api;
 
 import io.netty.buffer.ByteBuf;
+import io.quorate.cluster.HttpUrl;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
 import io.quorate.core.feed.WatchedKeys;
 import io.quorate.core.identity.ClusterHeader;
 import io.quorate.core.response.VersionWaitOutcome;
 import io.quorate.core.store.Store;
-import io.quorate.replication.format.Formats;
-import io.quorate.replication.format.ReplicationFormat;
+import io.quorate.peer.convergence.StoreDigest;
+import io.quorate.peer.format.Formats;
+import io.quorate.peer.format.ReplicationResponse;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -25,15 +27,6 @@ public interface NodeServices {
 
   /** The HTTP header in which a node names its cluster. */
   String CLUSTER = ClusterHeader.NAME;
-
-  /**
-   * The value of Connection with which a node requests a 100 Continue whenever more of its body has
-   * arrived. Proxies drop that header.
-   */
-  String PROGRESS = "quorate-progress";
-
-  /** Status of a refusal by {@code ClusterIdGuard}; the body is the reason, in UTF-8. */
-  int MISDIRECTED = 421;
 
   /**
    * Reads the store on the node's loop, so that no write interleaves. The function must be brief.
@@ -107,22 +100,6 @@ public interface NodeServices {
 
   /** Cuts or restores the link from this node to another one, for tests and demonstrations. */
   CompletionStage<Void> cut(HttpUrl to, boolean nowCut);
-
-  /**
-   * A response to another node.
-   *
-   * @param status HTTP status
-   * @param body in the format of {@link ReplicationFormat}; empty if the status is sufficient
-   * @param cluster value of the {@link #CLUSTER} header; null for none
-   * @param onDisconnect to run when the request's connection closes, instead of any earlier one;
-   *     null for none
-   */
-  record ReplicationResponse(
-      int status, ByteBuf body, @Nullable String cluster, @Nullable Runnable onDisconnect) {
-    public ReplicationResponse(int status, ByteBuf body) {
-      this(status, body, null, null);
-    }
-  }
 
   /** What {@link #alter} does. */
   enum Alteration {

@@ -1,0 +1,270 @@
+package io.quorate.log;
+
+import io.quorate.log.directory.LogSeal;
+import io.quorate.log.recovery.TailRepair;
+import io.quorate.log.storage.NoSpaceException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Group commit: all records appended during the last fsync share one write and one fsync. This
+ * class has no thread; only one thread at a time may call {@link #drain}.
+ */
+final class GroupCommit {
+
+  /** Result of {@link #drain} when there is nothing to do until more is appended. */
+  static final long NOTHING_TO_DO = Long.MAX_VALUE;
+
+  /** The log is sealed once nothing was written for this long. */
+  private static final long SEAL_AFTER_NANOS = 1_000_000_000;
+
+  private static final long DISK_FULL_RETRY_NANOS = 1_000_000_000;
+
+  /**
+   * Each drain preallocates at least this much of the spare segment, so that no drain has to wait
+   * for all of it.
+   */
+  private static final int MIN_PREALLOCATION_BYTES = 1 << 20;
+
+  private static final ByteBuffer NO_RECORDS = ByteBuffer.allocate(0);
+
+  private final SegmentWriter segments;
+  private final LogSeal seal;
+  private final Fsync fsync;
+  private final LongSupplier nanoTime;
+  private final Log.Listener listener;
+  private final Supplier<ByteBuffer> records;
+  private final BooleanSupplier formatUpgraded;
+  private final AtomicReference<@Nullable IOException> failure = new AtomicReference<>();
+
+  /** Records taken from the queue but not yet written, for lack of disk space. */
+  private ByteBuffer unwritten = NO_RECORDS;
+
+  /** Whether records are waiting for a directory format upgrade that failed for lack of space. */
+  private volatile boolean awaitsFormatUpgrade;
+
+  /** The pending tail repair; null once it is done. */
+  private @Nullable TailRepair pendingRepair;
+
+  /** When records were last written, or a seal was last attempted. */
+  private long idleSinceNanos;
+
+  private boolean closing;
+
+  private volatile long persisted;
+
+  /** Position through which a caller wants the log fsynced. */
+  private volatile long fsyncRequestedThrough;
+
+  /**
+   * Position through which a drain fsyncs before it reports records as persisted, whatever the
+   * fsync policy.
+   */
+  private volatile long fsyncBarrier;
+
+  GroupCommit(
+      SegmentWriter segments,
+      LogSeal seal,
+      Fsync fsync,
+      LongSupplier nanoTime,
+      Log.Listener listener,
+      Supplier<ByteBuffer> records,
+      BooleanSupplier formatAllows) {
+    this.segments = segments;
+    this.seal = seal;
+    this.fsync = fsync;
+    this.nanoTime = nanoTime;
+    this.listener = listener;
+    this.records = records;
+    this.formatUpgraded = formatAllows;
+  }
+
+  /**
+   * Resumes a log. All of it is persisted once its tail is repaired, which happens at once unless
+   * the disk is full.
+   */
+  void resume(TailRepair repair) throws IOException {
+    pendingRepair = repair;
+    if (tryRepair()) {
+      persisted = repair.position();
+    }
+  }
+
+  private boolean tryRepair() throws IOException {
+    TailRepair repair = pendingRepair;
+    if (repair == null) {
+      return true;
+    }
+    try {
+      segments.resume(repair.repair(), repair.position());
+      pendingRepair = null;
+      sealWritten(nanoTime.getAsLong());
+      return true;
+    } catch (NoSpaceException full) {
+      if (!repair.hasLog()) {
+        throw full;
+      }
+      return false;
+    }
+  }
+
+  /**
+   * Writes all appended records, fsyncs them if that is due, and reports what is persisted.
+   *
+   * @return nanoseconds until the next call is due, unless more is appended
+   */
+  long drain() {
+    if (failure.get() != null) {
+      return NOTHING_TO_DO;
+    }
+    try {
+      if (!tryRepair()) {
+        return DISK_FULL_RETRY_NANOS;
+      }
+      long before = segments.written();
+      awaitsFormatUpgrade = !formatUpgraded.getAsBoolean();
+      if (!awaitsFormatUpgrade && !unwritten.hasRemaining()) {
+        unwritten = records.get();
+        awaitsFormatUpgrade =
+            !formatUpgraded.getAsBoolean(); // for a record that was appended just now
+      }
+      if (!awaitsFormatUpgrade) {
+        segments.write(unwritten);
+      }
+      long now = nanoTime.getAsLong();
+      if (segments.written() > before) {
+        idleSinceNanos = now;
+      }
+      if (closing || nanosUntilSeal(now) == 0) {
+        sealWritten(now);
+      }
+      if (isFsyncDue(now)) {
+        segments.fsync();
+      }
+      reportPersisted();
+      segments.prepareSpare(
+          Math.max(MIN_PREALLOCATION_BYTES, 2 * (segments.written() - before)), now);
+      segments.publishCapacity();
+      return Math.min(
+          awaitsFormatUpgrade ? DISK_FULL_RETRY_NANOS : nextNanos(now), nanosUntilSeal(now));
+    } catch (IOException error) {
+      fail(error);
+      return NOTHING_TO_DO;
+    }
+  }
+
+  /**
+   * Whether the last {@link #drain} ran out of disk space. If so, new records are no reason to
+   * drain earlier.
+   */
+  boolean isDiskFull() {
+    return awaitsFormatUpgrade
+        || pendingRepair != null
+        || unwritten.hasRemaining()
+        || segments.backoffNanos() > 0;
+  }
+
+  /** Whether the disk has no space for a format upgrade that records wait for. Any thread. */
+  boolean awaitsFormatUpgrade() {
+    return awaitsFormatUpgrade;
+  }
+
+  private long nanosUntilSeal(long now) {
+    return seal.covers(segments.written())
+        ? NOTHING_TO_DO
+        : Math.max(0, SEAL_AFTER_NANOS - (now - idleSinceNanos));
+  }
+
+  /** Fsyncs and seals the log whatever the fsync policy, as far as the free disk space allows. */
+  private void sealWritten(long now) throws IOException {
+    idleSinceNanos = now;
+    segments.fsync();
+    seal.advance(segments.fsynced());
+  }
+
+  private boolean isFsyncDue(long now) {
+    if (segments.fsynced() < Math.max(fsyncRequestedThrough, fsyncBarrier)) {
+      return true;
+    }
+    if (segments.hasFailedFsync()) {
+      return true; // nothing more is reported as persisted until one succeeds
+    }
+    return switch (fsync.kind()) {
+      case ALWAYS -> true;
+      case INTERVAL -> now - segments.unsyncedSinceNanos() >= fsync.intervalNanos();
+      case NEVER -> false;
+    };
+  }
+
+  private void reportPersisted() {
+    boolean onDisk = fsync.kind() == Fsync.Kind.ALWAYS || segments.hasFailedFsync();
+    long through = onDisk ? segments.fsynced() : segments.written();
+    if (through > persisted && failure.get() == null) {
+      persisted = through;
+      listener.persisted(through);
+    }
+  }
+
+  private long nextNanos(long now) {
+    long backoffNanos = segments.backoffNanos();
+    if (backoffNanos > 0) {
+      return backoffNanos;
+    }
+    boolean canContinue = unwritten.hasRemaining() && segments.hasSpare();
+    if (canContinue
+        || segments.fsynced()
+            < Math.min(Math.max(fsyncRequestedThrough, fsyncBarrier), segments.written())) {
+      return 0;
+    }
+    long next = segments.hasSpare() ? NOTHING_TO_DO : segments.spareWaitNanos(now);
+    if (segments.capacity().full()) {
+      // A copy-on-write disk can be full although the spare segment is ready.
+      next = Math.min(next, DISK_FULL_RETRY_NANOS);
+    }
+    if (fsync.kind() == Fsync.Kind.INTERVAL && segments.written() > segments.fsynced()) {
+      long due = segments.unsyncedSinceNanos() + fsync.intervalNanos() - now;
+      next = Math.min(next, Math.max(0, due));
+    }
+    return next;
+  }
+
+  /** Fails the log: from now on nothing is reported as persisted. Any thread. */
+  void fail(IOException cause) {
+    if (failure.compareAndSet(null, cause)) {
+      listener.failed(cause);
+    }
+  }
+
+  boolean hasFailed() {
+    return failure.get() != null;
+  }
+
+  /** Makes the next drain fsync the log through the position, whatever the fsync policy. */
+  void requestFsync(long position) {
+    fsyncRequestedThrough = position;
+  }
+
+  /**
+   * Marks the next record, which starts at this position, as a promise to other nodes: it counts as
+   * persisted only after an fsync, whatever the fsync policy. Called on the appending thread.
+   */
+  void requireFsync(long position) {
+    fsyncBarrier = position + 1;
+  }
+
+  /** Writes, fsyncs and seals as much as the free disk space allows. */
+  void close() {
+    closing = true;
+    segments.resetBackoff();
+    drain();
+  }
+
+  long persisted() {
+    return persisted;
+  }
+}

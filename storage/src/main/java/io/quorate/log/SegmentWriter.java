@@ -1,0 +1,313 @@
+package io.quorate.log;
+
+import io.quorate.log.directory.DataDirectory;
+import io.quorate.log.record.RecordFormat;
+import io.quorate.log.recovery.TailRepair;
+import io.quorate.log.segment.ActiveSegment;
+import io.quorate.log.segment.GroupFormat;
+import io.quorate.log.segment.PreallocatedSegment;
+import io.quorate.log.segment.SealedSegments;
+import io.quorate.log.segment.SegmentFormat;
+import io.quorate.log.segment.SegmentReader;
+import io.quorate.log.storage.NoSpaceException;
+import io.quorate.log.storage.StorageFile;
+import io.quorate.metrics.DurationCounts;
+import io.quorate.metrics.Durations;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes records to segments, and fsyncs them on request. One thread; others may read volatile
+ * fields. Every exception is fatal to the log.
+ *
+ * <p>On a copy-on-write file system, overwriting a preallocated segment allocates new space. If the
+ * disk is full, the spare segment is deleted to free space, and the write is retried until it
+ * succeeds.
+ */
+final class SegmentWriter {
+
+  /**
+   * How many more bytes are certain to fit.
+   *
+   * @param written position through which records were written at that time
+   * @param bytes capacity for groups after that position
+   * @param full whether the file system has refused the space for more
+   */
+  record Capacity(long written, long bytes, boolean full) {}
+
+  private final int segmentBytes;
+  private final LongSupplier nanoTime;
+  private final SealedSegments segments;
+  private final PreallocatedSegment spare;
+  private final GroupFormat groups;
+  private final long incarnation;
+  private final Durations fsyncs = new Durations();
+  private final ByteBuffer output;
+
+  private volatile @Nullable ActiveSegment current;
+
+  /** When the oldest bytes that still await an fsync were written. */
+  private long unsyncedSinceNanos;
+
+  /** Position through which records are written. */
+  private volatile long written;
+
+  /** Position through which records are fsynced. Invariant: fsynced <= written. */
+  private volatile long fsynced;
+
+  /** Full until {@link #resume}, which only a full disk delays. */
+  private volatile Capacity capacity = new Capacity(0, 0, true);
+
+  /** Offset in the current segment after the last fsynced byte. */
+  private long fsyncedOffset;
+
+  /** Whether an fsync has begun and not succeeded: the page cache may differ from the disk. */
+  private boolean fsyncFailed;
+
+  private final DiskFullBackoff backoff;
+
+  SegmentWriter(DataDirectory directory, int segmentBytes, LongSupplier nanoTime) {
+    this.segmentBytes = segmentBytes;
+    this.nanoTime = nanoTime;
+    this.incarnation = directory.incarnation();
+    this.backoff = new DiskFullBackoff(nanoTime);
+    this.segments = new SealedSegments(directory.storage());
+    this.spare = new PreallocatedSegment(directory.storage());
+    this.groups = new GroupFormat(incarnation);
+    int maxGroupBytes = Math.min(GroupFormat.TARGET_BYTES, segmentBytes);
+    this.output = ByteBuffer.allocateDirect(GroupFormat.HEADER_BYTES + maxGroupBytes);
+  }
+
+  /**
+   * Resumes a log that is completely fsynced.
+   *
+   * @param last null when the log has no segment yet; then the first is created
+   */
+  void resume(@Nullable ActiveSegment last, long position) throws IOException {
+    written = position;
+    fsynced = position;
+    current = last;
+    fsyncedOffset = last == null ? 0 : last.offset();
+    if (last == null && !roll(0, 0)) {
+      throw new NoSpaceException(
+          "not enough free space for a segment of " + segmentBytes + " bytes");
+    }
+    if (segment().freeBytes() < segmentBytes / 2) {
+      spare.finish(segment().number() + 1, segmentBytes, nanoTime.getAsLong());
+    }
+    publishCapacity();
+  }
+
+  /** Writes as many of the records as the free disk space allows. */
+  void write(ByteBuffer records) throws IOException {
+    if (backoff.waitNanos() == 0 && tryUnlessDiskFull(() -> writeGroups(records))) {
+      backoff.reset();
+    }
+  }
+
+  /** Fsyncs all written records, unless the disk is too full for that. */
+  void fsync() throws IOException {
+    tryUnlessDiskFull(this::fsyncWritten);
+  }
+
+  private interface DiskOperation {
+    void run() throws IOException;
+  }
+
+  private boolean tryUnlessDiskFull(DiskOperation operation) throws IOException {
+    for (boolean retried = false; ; retried = true) {
+      try {
+        operation.run();
+        return true;
+      } catch (NoSpaceException full) {
+        backoff.start();
+        if (retried || !spare.release(nanoTime.getAsLong())) {
+          return false;
+        }
+      }
+    }
+  }
+
+  private void writeGroups(ByteBuffer records) throws IOException {
+    while (records.hasRemaining()) {
+      ActiveSegment segment = segment();
+      int bytes = fittingBytes(records, segment.freeBytes() - GroupFormat.HEADER_BYTES);
+      if (bytes > 0) {
+        writeGroup(segment, records, bytes);
+      } else if (!roll(segment.number(), RecordFormat.sizeBytes(records, records.position()))) {
+        return;
+      }
+    }
+  }
+
+  /** Size of the records that fit in the next group; 0 when not even the first does. */
+  private static int fittingBytes(ByteBuffer records, long maxBytes) {
+    int bytes = 0;
+    while (records.position() + bytes < records.limit()) {
+      int next = bytes + RecordFormat.sizeBytes(records, records.position() + bytes);
+      if (next > maxBytes || (bytes > 0 && next > GroupFormat.TARGET_BYTES)) {
+        break;
+      }
+      bytes = next;
+    }
+    return bytes;
+  }
+
+  @SuppressWarnings("NonAtomicVolatileUpdate") // one writer
+  private void writeGroup(ActiveSegment segment, ByteBuffer records, int bytes) throws IOException {
+    int size = GroupFormat.HEADER_BYTES + bytes;
+    ByteBuffer group = size <= output.capacity() ? output.clear() : ByteBuffer.allocate(size);
+    group.position(GroupFormat.HEADER_BYTES).limit(size);
+    group.put(records.slice(records.position(), bytes)).flip();
+    groups.seal(group, segment.number(), segment.offset(), written, fsynced);
+    if (written == fsynced) {
+      unsyncedSinceNanos = nanoTime.getAsLong();
+    }
+    segment.file().write(group, segment.offset());
+    records.position(records.position() + bytes);
+    current = segment.after(size);
+    written += bytes;
+  }
+
+  /** Rolls over to the next segment; false if the disk has no space for one. */
+  private boolean roll(long number, int recordBytes) throws IOException {
+    fsyncWritten();
+    long minBytes = (long) SegmentFormat.HEADER_BYTES + GroupFormat.HEADER_BYTES + recordBytes;
+    long next = number + 1;
+    if (spare.readyBytes() < minBytes
+        && !spare.finish(next, Math.max(segmentBytes, minBytes), nanoTime.getAsLong())) {
+      return false;
+    }
+    long sizeBytes = spare.readyBytes();
+    StorageFile file = spare.file();
+    file.write(SegmentFormat.header(next, written, incarnation), 0);
+    file.fsync();
+    spare.markTaken();
+    ActiveSegment full = current;
+    if (full != null) {
+      segments.add(new SealedSegments.Sealed(full.number(), written, full.sizeBytes()));
+      full.file().close();
+    }
+    current = new ActiveSegment(next, file, sizeBytes, SegmentFormat.HEADER_BYTES);
+    fsyncedOffset = SegmentFormat.HEADER_BYTES;
+    return true;
+  }
+
+  private void fsyncWritten() throws IOException {
+    if (written == fsynced) {
+      return;
+    }
+    if (fsyncFailed) {
+      rewriteUnsynced(segment());
+    }
+    fsyncFailed = true;
+    long startNanos = nanoTime.getAsLong();
+    segment().file().fsync();
+    fsyncs.add(nanoTime.getAsLong() - startNanos);
+    fsyncFailed = false;
+    fsyncedOffset = segment().offset();
+    fsynced = written;
+  }
+
+  /**
+   * Rewrites the groups that are not yet fsynced. After a failed fsync, the kernel may mark their
+   * pages clean and skip them in the next one.
+   */
+  private void rewriteUnsynced(ActiveSegment segment) throws IOException {
+    var reader =
+        new SegmentReader(segment.number(), segment.file(), groups, fsynced, fsyncedOffset);
+    if (reader.skip() < segment.offset()) {
+      throw new IOException("an fsync failed, and the pending data is no longer readable");
+    }
+    TailRepair.rewrite(segment.file(), fsyncedOffset, segment.offset());
+  }
+
+  /** Prepares more of the next segment. */
+  void prepareSpare(long maxBytes, long nowNanos) throws IOException {
+    if (!backoff.isActive()) {
+      spare.prepare(segment().number() + 1, segmentBytes, maxBytes, nowNanos);
+    }
+  }
+
+  /** Whether the next segment is ready. */
+  boolean hasSpare() {
+    return spare.isReady();
+  }
+
+  /** Nanoseconds until preallocation of the next segment can continue. */
+  long spareWaitNanos(long nowNanos) {
+    return spare.waitNanos(nowNanos);
+  }
+
+  /** Nanoseconds until a write that found the disk full is retried; 0 if there is no such write. */
+  long backoffNanos() {
+    return backoff.waitNanos();
+  }
+
+  /** Ends the backoff, so that the next write is attempted at once. */
+  void resetBackoff() {
+    backoff.reset();
+  }
+
+  /** Whether an fsync has failed, so that written records may not be on the disk. */
+  boolean hasFailedFsync() {
+    return fsyncFailed;
+  }
+
+  /** Updates {@link #capacity}. */
+  void publishCapacity() throws IOException {
+    long inSpare = spare.readyBytes() - SegmentFormat.HEADER_BYTES - GroupFormat.HEADER_BYTES;
+    long inCurrent = segment().freeBytes() - GroupFormat.HEADER_BYTES;
+    boolean writable = !backoff.isActive() && spare.canBeWritten(segmentBytes);
+    long bytes = writable ? Math.max(0, Math.max(inCurrent, inSpare)) : 0;
+    capacity = new Capacity(written, bytes, !writable || spare.wasRefused());
+  }
+
+  void close() throws IOException {
+    spare.close();
+    ActiveSegment segment = current;
+    if (segment != null) {
+      segment.file().close();
+    }
+  }
+
+  Capacity capacity() {
+    return capacity;
+  }
+
+  long written() {
+    return written;
+  }
+
+  long fsynced() {
+    return fsynced;
+  }
+
+  long unsyncedSinceNanos() {
+    return unsyncedSinceNanos;
+  }
+
+  SealedSegments segments() {
+    return segments;
+  }
+
+  /** Total size of the segments in use. */
+  long logBytes() {
+    ActiveSegment segment = current;
+    return segments.bytes() + (segment == null ? 0 : segment.sizeBytes());
+  }
+
+  DurationCounts fsyncs() {
+    return fsyncs.counts();
+  }
+
+  private ActiveSegment segment() {
+    ActiveSegment segment = current;
+    if (segment == null) {
+      throw new IllegalStateException("the log was not replayed yet");
+    }
+    return segment;
+  }
+}

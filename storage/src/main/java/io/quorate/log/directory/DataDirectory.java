@@ -1,0 +1,391 @@
+package io.quorate.log.directory;
+
+import io.quorate.core.data.Membership;
+import io.quorate.core.data.Mutation;
+import io.quorate.core.identity.ClusterIdentity;
+import io.quorate.log.legacy.LocalizedNames;
+import io.quorate.log.legacy.LogMerger;
+import io.quorate.log.segment.SegmentFormat;
+import io.quorate.log.storage.Checksum;
+import io.quorate.log.storage.CorruptionException;
+import io.quorate.log.storage.DirectoryIdentity;
+import io.quorate.log.storage.FileSystemStorage;
+import io.quorate.log.storage.RefusedException;
+import io.quorate.log.storage.Storage;
+import io.quorate.log.storage.StorageFile;
+import io.quorate.log.storage.StoredFiles;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The data directory of one node. Only one process can have it open. Besides segments, snapshots
+ * ({@code SnapshotFile}), the {@link LogSeal}, the {@link ClockRecord}, the {@link FailoverFile}
+ * and the {@link ClusterFile} it has the file {@code identity}, big-endian:
+ *
+ * <pre>
+ *  0            8            12              20           24           32           36
+ *  +------------+------------+---------------+------------+------------+------------+
+ *  | "QUORDATA" | format i32 | incarnation   | floor i32  | read lease | CRC32C of  |
+ *  |            |            | i64           |            | ns i64     | the rest   |
+ *  +------------+------------+---------------+------------+------------+------------+
+ * </pre>
+ *
+ * That is format 3. Format 4 is used if the cluster time, by which values expire, differs from the
+ * machine's wall clock: it adds that offset, ms i64, before the checksum. Format 5 has the same
+ * fields and is used after the first membership change, when the log defines the voters. Releases
+ * without membership changes refuse to open it. Format 6 does the same once the log has a quorum
+ * policy, and format 7 once it has a sequenced write, a leased value, a receipt with sums or a
+ * default of several zones. Format 8 has had a grace period or a list of writes.
+ */
+public final class DataDirectory implements AutoCloseable {
+
+  public static final String IDENTITY = "identity";
+
+  private static final long MAGIC = 0x51554f5244415441L; // QUORDATA
+  private static final int FORMAT = 3;
+  private static final int FORMAT_WITH_TIME = 4;
+  private static final int FORMAT_WITH_MEMBERSHIP = 5;
+  private static final int FORMAT_WITH_POLICY = 6;
+  private static final int FORMAT_WITH_SEQUENCES = 7;
+  private static final int FORMAT_WITH_ZONES = 7;
+  private static final int FORMAT_WITH_LEASES = 7;
+  private static final int FORMAT_WITH_SUMS = 7;
+  private static final int FORMAT_WITH_GRACE = 8;
+  private static final int FORMAT_WITH_LISTS = 8;
+  private static final int NEWEST_FORMAT = FORMAT_WITH_GRACE;
+  private static final int FORMAT_OFFSET = 8;
+  private static final int FORMAT_END = 12;
+  private static final int CLOCK_AHEAD_OFFSET = 32;
+  private static final int MAX_IDENTITY_BYTES = 44;
+
+  private final Storage storage;
+  private volatile DirectoryIdentity identity;
+  private boolean closed;
+
+  private DataDirectory(Storage storage, DirectoryIdentity identity) {
+    this.storage = storage;
+    this.identity = identity;
+  }
+
+  /** Opens a directory of the machine's file system as {@link #open(Storage, int, long)} does. */
+  public static DataDirectory open(Path path, int minWriteQuorum, long newIncarnation)
+      throws RefusedException, CorruptionException, IOException {
+    return open(FileSystemStorage.createDirectory(path), minWriteQuorum, newIncarnation);
+  }
+
+  /**
+   * Opens the directory, and initialises it if it is empty.
+   *
+   * @param minWriteQuorum {@code MIN_WRITE_QUORUM}
+   * @param newIncarnation the incarnation, if the directory is initialised now
+   * @throws RefusedException when another process has it open, when it was created with another
+   *     minimum write quorum, or when it has files but is not a data directory
+   * @throws CorruptionException when its identity cannot be read
+   */
+  public static DataDirectory open(Storage storage, int minWriteQuorum, long newIncarnation)
+      throws RefusedException, CorruptionException, IOException {
+    if (!storage.lock()) {
+      throw new RefusedException(storage.name() + " is in use by another process");
+    }
+    boolean opened = false;
+    try {
+      Quarantine.complete(storage);
+      DirectoryIdentity found = identity(storage);
+      DirectoryIdentity identity =
+          found == null ? new DirectoryIdentity(newIncarnation, minWriteQuorum) : found;
+      if (found == null) {
+        writeIdentity(storage, identity);
+      } else if (found.minWriteQuorum() != minWriteQuorum) {
+        throw new RefusedException(
+            String.format(
+                Locale.ROOT,
+                "%s was created with MIN_WRITE_QUORUM=%d, not %d; start with the original value, and"
+                    + " change min_write_quorum with PATCH /v1/config",
+                storage.name(),
+                found.minWriteQuorum(),
+                minWriteQuorum));
+      }
+      LogSeal.deleteIfStale(storage);
+      LogMerger.merge(storage, identity);
+      LocalizedNames.rename(storage);
+      opened = true;
+      return new DataDirectory(storage, identity);
+    } finally {
+      if (!opened) {
+        storage.close();
+      }
+    }
+  }
+
+  /** The random ID that the directory was given when it was created. */
+  public long incarnation() {
+    return identity.incarnation();
+  }
+
+  /** The {@code MIN_WRITE_QUORUM} with which the cluster was created. */
+  public int minWriteQuorum() {
+    return identity.minWriteQuorum();
+  }
+
+  /** How long a leader may rely on a response from the latest process; 0 if there was none. */
+  public long readLeaseNanos() {
+    return identity.readLeaseNanos();
+  }
+
+  /**
+   * Stores how long a leader may rely on a response from this process. Has no effect after {@link
+   * #close}. Any thread.
+   */
+  public synchronized void storeReadLease(long readLeaseNanos) throws IOException {
+    updateIdentity(readLeaseNanos, identity.clockOffsetMillis(), identity.logFormat());
+  }
+
+  /** Whether the format allows sequenced writes. */
+  public boolean hasSequences() {
+    return identity.logFormat() >= FORMAT_WITH_SEQUENCES;
+  }
+
+  /** The oldest format that can hold this mutation; 0 if every format can. */
+  public static int formatFor(Mutation mutation) {
+    if (mutation.attributes().graceMillis() != 0) {
+      return FORMAT_WITH_GRACE;
+    }
+    if (mutation.attributes().listed()) {
+      return FORMAT_WITH_LISTS;
+    }
+    if (mutation.attributes().lease() != null) {
+      return FORMAT_WITH_LEASES;
+    }
+    if (mutation.attributes().hasSums()) {
+      return FORMAT_WITH_SUMS;
+    }
+    return mutation.attributes().sequence() == null ? 0 : FORMAT_WITH_SEQUENCES;
+  }
+
+  /** The oldest format that can hold this membership; 0 if every format can. */
+  public static int formatFor(Membership membership) {
+    if (membership.zoning().settings().writeZones() > 1) {
+      return FORMAT_WITH_ZONES;
+    }
+    if (membership.policy().isSet()) {
+      return FORMAT_WITH_POLICY;
+    }
+    return membership.config().epoch() > 0 ? FORMAT_WITH_MEMBERSHIP : 0;
+  }
+
+  /**
+   * Raises the format to at least this one, so that releases that would misread the log refuse the
+   * directory. Has no effect after {@link #close}. Any thread.
+   */
+  public void requireFormat(int format) throws IOException {
+    if (format > identity.logFormat()) {
+      synchronized (this) {
+        updateIdentity(
+            identity.readLeaseNanos(),
+            identity.clockOffsetMillis(),
+            Math.max(format, identity.logFormat()));
+      }
+    }
+  }
+
+  private void updateIdentity(long readLeaseNanos, long clockOffsetMillis, int logFormat)
+      throws IOException {
+    DirectoryIdentity updated =
+        new DirectoryIdentity(
+            identity.incarnation(),
+            identity.minWriteQuorum(),
+            readLeaseNanos,
+            clockOffsetMillis,
+            logFormat);
+    if (!closed && !updated.equals(identity)) {
+      writeIdentity(storage, updated);
+      identity = updated;
+    }
+  }
+
+  /** The last stored offset of the cluster time from the machine's wall clock. */
+  public long clockOffsetMillis() {
+    return identity.clockOffsetMillis();
+  }
+
+  /** The last stored time; null where there is none or it is damaged. */
+  public @Nullable ClockRecord clockRecord() throws IOException {
+    return ClockRecord.read(storage);
+  }
+
+  /**
+   * Stores the clock record and the offset of the cluster time from the machine's wall clock. Has
+   * no effect after {@link #close}. Any thread.
+   */
+  public synchronized void storeClock(ClockRecord clock, long clockOffsetMillis)
+      throws IOException {
+    if (!closed) {
+      updateIdentity(identity.readLeaseNanos(), clockOffsetMillis, identity.logFormat());
+      clock.write(storage);
+    }
+  }
+
+  /** Whether the cluster uses automatic failover; null if the mode was never stored. */
+  public @Nullable Boolean automaticFailover() throws IOException {
+    return FailoverFile.read(storage);
+  }
+
+  /** Stores the cluster's failover mode. Has no effect after {@link #close}. */
+  public synchronized void storeFailover(boolean automatic) throws IOException {
+    if (!closed) {
+      FailoverFile.write(storage, automatic);
+    }
+  }
+
+  /** Replaces a small file. Has no effect after {@link #close}. */
+  synchronized void store(String name, ByteBuffer bytes) throws IOException {
+    if (!closed) {
+      replace(storage, name, bytes);
+    }
+  }
+
+  /** The cluster that the data belongs to. */
+  public ClusterIdentity cluster() throws CorruptionException, IOException {
+    return ClusterFile.read(storage);
+  }
+
+  /** Stores the cluster that the data belongs to. */
+  public synchronized void storeCluster(ClusterIdentity cluster) throws IOException {
+    if (closed) {
+      throw new ClosedChannelException();
+    }
+    ClusterFile.write(storage, cluster);
+  }
+
+  /** The directory's location, for messages. */
+  public String name() {
+    return storage.name();
+  }
+
+  public Storage storage() {
+    return storage;
+  }
+
+  /** Makes all further stores have no effect, but keeps the lock. */
+  public synchronized void stopStoring() {
+    closed = true;
+  }
+
+  /** Unlocks the directory. Closing the log does this too. */
+  @Override
+  public synchronized void close() throws IOException {
+    closed = true;
+    storage.close();
+  }
+
+  /**
+   * The first of these files, in quotes, that keeps a directory from counting as empty; null if
+   * none does.
+   */
+  public static @Nullable String firstFinished(List<String> files) {
+    return files.stream()
+        .filter(file -> !file.endsWith(Storage.UNFINISHED))
+        .sorted()
+        .findFirst()
+        .map(file -> '"' + file.replaceAll("\\p{Cntrl}", "?") + '"')
+        .orElse(null);
+  }
+
+  /** Reads the identity; null when the directory is empty. */
+  public static @Nullable DirectoryIdentity identity(StoredFiles storage)
+      throws RefusedException, CorruptionException, IOException {
+    List<String> files = storage.list();
+    if (!files.contains(IDENTITY)) {
+      String existing = firstFinished(files);
+      if (existing == null || Quarantine.hasEmptied(files)) {
+        return null;
+      }
+      if (files.contains(ClusterFile.FILE) && files.stream().anyMatch(SegmentFormat::isName)) {
+        throw new CorruptionException(IDENTITY, 0, "the file is missing");
+      }
+      throw new RefusedException(
+          storage.name()
+              + " is neither empty nor a data directory: it has "
+              + existing
+              + ", but no file named "
+              + IDENTITY
+              + "; move that away, or choose another directory");
+    }
+    ByteBuffer bytes = storage.read(IDENTITY, MAX_IDENTITY_BYTES + 1);
+    boolean hasMagic = bytes.remaining() >= FORMAT_END && bytes.getLong(0) == MAGIC;
+    int format = hasMagic ? bytes.getInt(FORMAT_OFFSET) : FORMAT;
+    if ((format < FORMAT || format > NEWEST_FORMAT) && !isOfKnownFormat(bytes)) {
+      throw new RefusedException(
+          String.format(
+              Locale.ROOT,
+              "%s has format %d, and this program reads %d to %d%s",
+              storage.name(),
+              format,
+              FORMAT,
+              NEWEST_FORMAT,
+              format > NEWEST_FORMAT
+                  ? ": a newer release wrote it; open it with that release or a later one"
+                  : ""));
+    }
+    int crcOffset = format == FORMAT ? CLOCK_AHEAD_OFFSET : CLOCK_AHEAD_OFFSET + Long.BYTES;
+    if (!hasMagic
+        || bytes.remaining() != crcOffset + Integer.BYTES
+        || bytes.getInt(crcOffset) != Checksum.of(bytes, 0, crcOffset)) {
+      throw new CorruptionException(IDENTITY, 0, "the file is damaged");
+    }
+    long clockOffsetMillis = format == FORMAT ? 0 : bytes.getLong(CLOCK_AHEAD_OFFSET);
+    return new DirectoryIdentity(
+        bytes.getLong(12),
+        bytes.getInt(20),
+        bytes.getLong(24),
+        clockOffsetMillis,
+        format >= FORMAT_WITH_MEMBERSHIP ? format : 0);
+  }
+
+  /** Whether the checksum matches with a known format number, whichever number the file has. */
+  private static boolean isOfKnownFormat(ByteBuffer identity) {
+    ByteBuffer copy = ByteBuffer.allocate(identity.limit()).put(0, identity, 0, identity.limit());
+    int crcOffset = identity.limit() - Integer.BYTES;
+    for (int format = FORMAT; format <= NEWEST_FORMAT; format++) {
+      if (identity.getInt(crcOffset)
+          == Checksum.of(copy.putInt(FORMAT_OFFSET, format), 0, crcOffset)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Writes the identity file, which makes the directory a data directory. */
+  public static void writeIdentity(Storage storage, DirectoryIdentity identity) throws IOException {
+    boolean hasClockOffset = identity.clockOffsetMillis() != 0 || identity.logFormat() > 0;
+    ByteBuffer bytes = ByteBuffer.allocate(MAX_IDENTITY_BYTES);
+    bytes
+        .putLong(MAGIC)
+        .putInt(Math.max(identity.logFormat(), hasClockOffset ? FORMAT_WITH_TIME : FORMAT));
+    bytes
+        .putLong(identity.incarnation())
+        .putInt(identity.minWriteQuorum())
+        .putLong(identity.readLeaseNanos());
+    if (hasClockOffset) {
+      bytes.putLong(identity.clockOffsetMillis());
+    }
+    bytes.putInt(Checksum.of(bytes, 0, bytes.position())).flip();
+    replace(storage, IDENTITY, bytes);
+  }
+
+  /** Replaces a small file atomically and durably. */
+  static void replace(Storage storage, String name, ByteBuffer bytes) throws IOException {
+    String unfinished = name + Storage.UNFINISHED;
+    try (StorageFile file = storage.create(unfinished)) {
+      file.write(bytes, 0);
+      file.fsync();
+    }
+    storage.rename(unfinished, name);
+    storage.fsyncDirectory();
+  }
+}
