@@ -83,7 +83,7 @@ final class RareMutantsTest {
               "a handover wakes all waiters",
               "queue.WriteQueueTest#handoverScansNoWaitersWithDifferentConditions",
               "Line.java",
-              "any ? Trigger.Kind.ABSENT : Trigger.Kind.CHANGED",
+              "mustBeAbsent ? Trigger.Kind.ABSENT : Trigger.Kind.CHANGED",
               "Trigger.Kind.CHANGED"),
           Mutant.of(
               "an abandoned lock is revoked with a quorum that is lost",
