@@ -285,7 +285,7 @@ class ReportTest {
     assertThat(ReportPage.of(sweep, List.of()))
         .containsSubsequence(
             ">late<",
-            "\"\">4 → 0<",
+            "<td>4 → 0<",
             ">wrong<",
             "\"bad\">3 → 2<",
             ">down<",

@@ -51,7 +51,7 @@ final class NodeResourcesTest {
                 + "\"access\":{\"tls\":\"off\",\"nodes_known\":false,\"clients_known\":false,"
                 + "\"certificate_days_left\":null,\"problems\":[]},"
                 + "\"health\":[{\"kind\":\"follower_unavailable\",\"detail\":\"f0 is out of reach\",\"remedy\":"
-                + "\"start or repair that node, or remove it if it is gone for good\"}],"
+                + "\"start or repair that node, or remove it if it is gone for good\",\"warning\":false}],"
                 + "\"completions\":[{\"w\":2,\"writes\":7,\"followers\":"
                 + "[{\"id\":\"f0\",\"count\":4},{\"id\":\"f1\",\"count\":3}]}],"
                 + "\"followers\":[{\"id\":\"f0\",\"url\":\"http://f0:8080\","

@@ -18,9 +18,7 @@ public record Figures(
   private static final int SPECTRUM_TICKS_PER_HALF_DISTANCE = 5;
   private static final double ALL = 100;
 
-  /**
-   * @param nanos not empty
-   */
+  /** The figures of a histogram of nanoseconds, which must not be empty. */
   public static Figures of(Histogram nanos) {
     return new Figures(
         nanos.getMean() / NANOS_PER_MICRO,
