@@ -35,7 +35,7 @@ final class ArchitectureTest {
               "io.quorate.loadgen.sweep.quorate",
               "io.quorate.loadgen.sweep.report",
               "io.quorate.loadgen.sweep.progress",
-              "io.quorate.loadgen.sweep.target",
+              "io.quorate.loadgen.sweep.store",
               "io.quorate.loadgen.sweep.plan",
               "io.quorate.loadgen.sweep.statistics",
               "io.quorate.loadgen.cluster",

@@ -3,7 +3,7 @@ package io.quorate.loadgen.external;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.loadgen.client.Response;
-import io.quorate.loadgen.sweep.target.MismatchCounter;
+import io.quorate.loadgen.sweep.store.MismatchCounter;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.HashMap;

@@ -13,7 +13,7 @@ import io.quorate.loadgen.sweep.plan.SweepPlan;
 import io.quorate.loadgen.sweep.plan.SweepSettings;
 import io.quorate.loadgen.sweep.report.PassOutcome;
 import io.quorate.loadgen.sweep.report.SweepReport;
-import io.quorate.loadgen.sweep.target.SweepTarget;
+import io.quorate.loadgen.sweep.store.SweepTarget;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;

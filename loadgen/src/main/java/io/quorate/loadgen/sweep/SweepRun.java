@@ -18,7 +18,7 @@ import io.quorate.loadgen.sweep.progress.SweepOutput;
 import io.quorate.loadgen.sweep.report.SweepDirectory;
 import io.quorate.loadgen.sweep.report.SweepReport;
 import io.quorate.loadgen.sweep.statistics.Figures;
-import io.quorate.loadgen.sweep.target.SweepTarget;
+import io.quorate.loadgen.sweep.store.SweepTarget;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

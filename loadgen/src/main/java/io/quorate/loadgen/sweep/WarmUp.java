@@ -11,7 +11,7 @@ import io.quorate.loadgen.sweep.plan.Pass;
 import io.quorate.loadgen.sweep.plan.SweepPlan;
 import io.quorate.loadgen.sweep.plan.SweepSettings;
 import io.quorate.loadgen.sweep.progress.RunLine;
-import io.quorate.loadgen.sweep.target.SweepTarget;
+import io.quorate.loadgen.sweep.store.SweepTarget;
 import io.quorate.loadgen.workload.Mix;
 import java.time.Duration;
 import java.util.Collections;

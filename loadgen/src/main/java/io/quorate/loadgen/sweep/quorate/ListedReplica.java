@@ -3,7 +3,7 @@ package io.quorate.loadgen.sweep.quorate;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Request;
 import io.quorate.loadgen.client.HttpClient;
-import io.quorate.loadgen.sweep.target.MismatchCounter;
+import io.quorate.loadgen.sweep.store.MismatchCounter;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

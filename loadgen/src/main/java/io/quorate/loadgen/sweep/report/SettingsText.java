@@ -5,7 +5,7 @@ import io.quorate.charts.Sweep;
 import io.quorate.loadgen.load.Quota;
 import io.quorate.loadgen.sweep.plan.SweepPlan;
 import io.quorate.loadgen.sweep.plan.SweepSettings;
-import io.quorate.loadgen.sweep.target.SweepTarget;
+import io.quorate.loadgen.sweep.store.SweepTarget;
 import io.quorate.loadgen.workload.Workload;
 import java.util.List;
 import java.util.Locale;

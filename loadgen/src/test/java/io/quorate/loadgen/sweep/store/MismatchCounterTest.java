@@ -1,4 +1,4 @@
-package io.quorate.loadgen.sweep.target;
+package io.quorate.loadgen.sweep.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

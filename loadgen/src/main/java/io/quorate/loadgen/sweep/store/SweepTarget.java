@@ -1,4 +1,4 @@
-package io.quorate.loadgen.sweep.target;
+package io.quorate.loadgen.sweep.store;
 
 import io.quorate.charts.Audit;
 import io.quorate.charts.Reordering;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.loadgen.sweep.store;
+
+import org.jspecify.annotations.NullMarked;
