@@ -30,6 +30,8 @@ final class OpenApiIT {
   private static final String DESCRIPTION = "/openapi.yaml";
   private static final String KEY = "/v1/kv/key";
   private static final String BATCH = "/v1/batch";
+  private static final String WRITES = "/v1/writes";
+  private static final String ONE_DELETE = "[{\"op\":\"delete\",\"key\":\"key\"}]";
   private static final byte[] NOTHING = new byte[0];
 
   private static final Map<String, String> REQUIRED_QUERIES =
@@ -43,12 +45,13 @@ final class OpenApiIT {
 
   /** The bodies of the requests that need one, by path. */
   private static final Map<String, String> BODIES =
-      Map.of("/v1/watch", "{}", BATCH, "[{\"op\":\"delete\",\"key\":\"key\"}]", "/v1/config", "{}");
+      Map.of("/v1/watch", "{}", BATCH, ONE_DELETE, WRITES, ONE_DELETE, "/v1/config", "{}");
 
   /** Described responses that no client can provoke at will. */
   private static final Set<String> NOT_PROVOKED =
       Set.of(
-          // a delete gets this status only when the disk is full
+          // a delete or a list gets this status only when the disk is full
+          "POST /v1/writes 507",
           "DELETE /v1/kv/{key} 507",
           "DELETE /v1/kv 507",
           // only after a restore: ClusterIdentityIT
@@ -153,6 +156,7 @@ final class OpenApiIT {
     expect(described, leader, "DELETE", KEY, new byte[(1 << 20) + 1], 413);
     expect(described, leader, "POST", "/v1/watch", new byte[(512 << 10) + 1], 413);
     expect(described, leader, "POST", BATCH, new byte[(1 << 20) + 1], 413);
+    expect(described, leader, "POST", WRITES, new byte[(1 << 20) + 1], 413);
     expect(described, leader, "PATCH", "/v1/config", new byte[(16 << 10) + 1], 413);
     byte[] binary = {(byte) 0xff, 0};
     expect(described, leader, "PUT", KEY, binary, 200);
@@ -200,7 +204,8 @@ final class OpenApiIT {
     expect(described, alone, "DELETE", KEY, NOTHING, 503);
     expect(described, alone, "PATCH", KEY + "?ttl=1h", NOTHING, 503);
     expect(described, alone, "DELETE", "/v1/kv?prefix=k", NOTHING, 503);
-    expect(described, batch(alone, "", "value"), 503);
+    expect(described, putItem(alone, BATCH, "value"), 503);
+    expect(described, putItem(alone, WRITES, "value"), 503);
     expect(described, alone, "POST", "/v1/switchover?to=nobody:1", NOTHING, 503);
     expect(described, alone, "POST", "/v1/members?remove=nobody:1", NOTHING, 503);
     expect(described, alone, "POST", "/v1/promote", NOTHING, 409);
@@ -229,12 +234,13 @@ final class OpenApiIT {
     Map<String, String> ifAbsent = Map.of("If-None-Match", "*");
     expect(described, DescribedExchange.send(leader, "PUT", KEY + soon, ifAbsent, NOTHING), 503);
     expect(described, leader, "DELETE", KEY + soon, NOTHING, 504);
-    expect(described, batch(leader, soon, "value"), 504);
+    expect(described, putItem(leader, BATCH + soon, "value"), 504);
+    expect(described, putItem(leader, WRITES + soon, "value"), 504);
     expect(described, leader, "PUT", "/v1/kv/lease?w=0", new byte[200], 200);
     expect(described, leader, "PATCH", "/v1/kv/lease" + soon + "&ttl=1h", NOTHING, 504);
     expect(described, leader, "PUT", "/v1/kv/old?w=0", NOTHING, 200);
     expect(described, leader, "DELETE", "/v1/kv" + soon + "&prefix=old", NOTHING, 504);
-    expect(described, batch(leader, "?w=0", "v".repeat(1 << 16)), 507);
+    expect(described, putItem(leader, BATCH + "?w=0", "v".repeat(1 << 16)), 507);
     expect(described, leader, "GET", "/v1/status", NOTHING, 200);
     expect(described, leader, "GET", "/v1/convergence?timeout=50ms", NOTHING, 200);
     String follower = cluster.follower(1).id();
@@ -250,7 +256,8 @@ final class OpenApiIT {
     untilStatus(described, leader, "PATCH", "-empty?w=0&ttl=1h", NOTHING, 507);
     untilStatus(described, leader, "DELETE", "?w=1&timeout=1ms", NOTHING, 429);
     untilStatus(described, leader, "PUT", "?w=1&timeout=1ms", new byte[100], 429);
-    expect(described, batch(leader, "?w=1&timeout=1ms", "value"), 429);
+    expect(described, putItem(leader, BATCH + "?w=1&timeout=1ms", "value"), 429);
+    expect(described, putItem(leader, WRITES + "?w=1&timeout=1ms", "value"), 429);
     expect(described, leader, "PATCH", "/v1/kv/lease" + soon + "&ttl=1h", NOTHING, 429);
     expect(described, leader, "DELETE", "/v1/kv" + soon + "&prefix=key", NOTHING, 429);
   }
@@ -281,12 +288,12 @@ final class OpenApiIT {
     }
   }
 
-  private static DescribedExchange batch(NodeHandle node, String query, String value) {
+  private static DescribedExchange putItem(NodeHandle node, String target, String value) {
     String item = "[{\"op\":\"put\",\"key\":\"key\",\"value\":\"" + value + "\"}]";
     return DescribedExchange.send(
         node,
         "POST",
-        BATCH + query,
+        target,
         Map.of("Content-Type", "application/json"),
         item.getBytes(StandardCharsets.US_ASCII));
   }
