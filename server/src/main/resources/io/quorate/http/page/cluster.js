@@ -13,7 +13,8 @@ const SCISSORS = 'M-3 2L5 -8M3 2L-5 -8M-2 4.5a2.5 2.5 0 1 0 0 .1M7 4.5a2.5 2.5 0
 const CUT_MARGIN = 22;
 
 function stateOf(follower) {
-  if (follower.state === 'streaming') return follower.behind ? `${follower.lag} behind` : 'up to date';
+  // No count, because each change of the text redraws the picture and ends the animation.
+  if (follower.state === 'streaming') return follower.behind ? 'behind' : 'up to date';
   return follower.last_contact_ms > 1500 || follower.problem ? 'unreachable' : follower.state.replace('probing', 'connecting').replace('_', ' ');
 }
 
