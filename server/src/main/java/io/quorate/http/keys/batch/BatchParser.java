@@ -55,36 +55,48 @@ final class BatchParser {
    *     together, because replication and the log are sized for one such write
    */
   static List<Change> read(byte[] body, int maxValueBytes, ValidationErrors errors) {
-    return read(new BatchParser(body, /* isList= */ false, errors), maxValueBytes);
+    var batch = new BatchParser(body, /* isList= */ false, errors);
+    batch.readJson();
+    return batch.checkSize(maxValueBytes);
   }
 
   /** As {@link #read(byte[], int, ValidationErrors)}, for a list of writes. */
   static List<Change> readList(byte[] body, int maxValueBytes, ValidationErrors errors) {
-    return read(new BatchParser(body, /* isList= */ true, errors), maxValueBytes);
+    var list = new BatchParser(body, /* isList= */ true, errors);
+    List<Change> puts = CompactPuts.tryRead(body, MAX_ITEMS);
+    if (puts == null) {
+      list.readJson();
+    } else {
+      puts.forEach(list::add);
+    }
+    return list.checkSize(maxValueBytes);
   }
 
-  private static List<Change> read(BatchParser batch, int maxValueBytes) {
-    try (JsonParser parser = JsonText.FACTORY.createParser(batch.body)) {
-      batch.read(parser);
+  private void readJson() {
+    try (JsonParser parser = JsonText.FACTORY.createParser(body)) {
+      read(parser);
     } catch (JsonProcessingException malformed) {
-      batch.itemError("the body is not a JSON list: " + JsonText.describe(malformed));
+      itemError("the body is not a JSON list: " + JsonText.describe(malformed));
     } catch (CharConversionException otherEncoding) {
-      batch.itemError("the body is not a JSON list: it is not UTF-8");
+      itemError("the body is not a JSON list: it is not UTF-8");
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
     }
+  }
+
+  private List<Change> checkSize(int maxValueBytes) {
     long maxBytes = (long) maxValueBytes + SLACK_BYTES;
-    if (batch.bytes > maxBytes) {
-      batch.errors.add(
+    if (bytes > maxBytes) {
+      errors.add(
           HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE,
           "the batch has "
-              + batch.bytes
+              + bytes
               + " bytes: keys, values and "
               + MutationCodec.BATCH_OVERHEAD_BYTES
               + " for each item; a batch may have up to "
               + maxBytes);
     }
-    return batch.changes;
+    return changes;
   }
 
   private void read(JsonParser parser) throws IOException {

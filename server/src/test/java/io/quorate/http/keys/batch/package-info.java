@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.http.keys.batch;
+
+import org.jspecify.annotations.NullMarked;
