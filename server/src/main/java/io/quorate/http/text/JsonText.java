@@ -53,6 +53,9 @@ public final class JsonText {
   }
 
   private static byte[] escapeLineBreaks(byte[] json) {
+    if (AsciiText.isAscii(json)) {
+      return json;
+    }
     for (int i = 0; i < json.length; i++) {
       if (json[i] < 0 && isLineEnd(json, i)) {
         return escapeLineBreaks(new String(json, StandardCharsets.UTF_8))

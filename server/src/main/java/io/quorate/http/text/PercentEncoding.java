@@ -99,12 +99,7 @@ public final class PercentEncoding {
   }
 
   public static boolean isUtf8(byte[] bytes) {
-    for (byte b : bytes) {
-      if (b < 0) {
-        return isUtf8BeyondAscii(bytes);
-      }
-    }
-    return true;
+    return AsciiText.isAscii(bytes) || isUtf8BeyondAscii(bytes);
   }
 
   private static boolean isUtf8BeyondAscii(byte[] bytes) {

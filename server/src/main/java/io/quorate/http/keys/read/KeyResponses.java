@@ -14,6 +14,7 @@ import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.Response;
 import io.quorate.http.keys.write.WriteResponses;
 import io.quorate.http.text.AcceptHeader;
+import io.quorate.http.text.AsciiText;
 import io.quorate.http.text.JsonText;
 import io.quorate.http.text.JsonValueEncoder;
 import io.quorate.http.text.LargeJsonObject;
@@ -134,7 +135,11 @@ public final class KeyResponses {
 
   /** Writes the value as {@code value} if it is UTF-8, otherwise as {@code value_base64}. */
   public static void value(JsonGenerator json, byte[] value) throws IOException {
-    if (PercentEncoding.isUtf8(value)) {
+    byte[] escaped = AsciiText.tryEscape(value);
+    if (escaped != null) {
+      json.writeFieldName("value");
+      json.writeRawUTF8String(escaped, 0, escaped.length);
+    } else if (PercentEncoding.isUtf8(value)) {
       json.writeFieldName("value");
       json.writeString(new String(value, StandardCharsets.UTF_8));
     } else {
