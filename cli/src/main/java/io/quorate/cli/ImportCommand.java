@@ -29,7 +29,7 @@ final class ImportCommand extends WriteCommand {
   @Parameters(
       arity = "0..1",
       paramLabel = "FILE",
-      description = "in UTF-8 or UTF-16 (default, or -: standard input)")
+      description = "in UTF-8, UTF-16 or UTF-32 (default, or -: standard input)")
   private String file = "-";
 
   @Option(names = "--dry-run", description = "check and count, but write nothing")
