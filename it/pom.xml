@@ -18,7 +18,7 @@
       "smoke" runs in every build, "soak" only with -Psoak unless it is also "smoke", and all others with -Pci.
     -->
     <tags.plain>smoke</tags.plain>
-    <tags.tls>tls &amp; (smoke | containers)</tags.tls>
+    <tags.tls>tls &amp; (smoke | (containers &amp; !soak))</tags.tls>
     <skipPlain>false</skipPlain>
     <skipTls>true</skipTls>
   </properties>

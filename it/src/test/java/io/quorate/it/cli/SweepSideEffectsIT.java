@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -71,6 +72,7 @@ final class SweepSideEffectsIT {
   }
 
   @Test
+  @Tag("soak")
   void quickSweepMeasuresATopologyOnDiskAndDeletesItsData() throws Exception {
     Path data = out.resolve("data");
     JarRun run =

@@ -34,6 +34,7 @@ final class ContainerPromotionIT {
   private final History history = new History();
 
   @Test
+  @Tag("soak")
   void killedLeaderReturnsInANewContainerAsAFollower() {
     ContainerCluster cluster = nodes.containers(ClusterPlan.withDisks(2), 1);
     ContainerNode old = cluster.leader();
@@ -98,6 +99,7 @@ final class ContainerPromotionIT {
   }
 
   @Test
+  @Tag("soak")
   void clusterKeepsItsDataWhenAllContainersAreKilledAtOnce() {
     ContainerCluster cluster = nodes.containers(ClusterPlan.withDisks(2), 1);
     WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 60, 4, 1, 2).withDeletes(20);

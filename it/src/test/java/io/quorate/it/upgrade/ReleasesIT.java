@@ -164,14 +164,13 @@ final class ReleasesIT {
 
   @ParameterizedTest
   @Tag("soak")
-  @CsvSource({"V0_2, THIS", "THIS, V0_2", "V1_0, THIS", "THIS, V1_0"})
-  void mixedClusterWithAnIntermediateReleaseSupportsAllOperations(
-      Release leading, Release following) {
+  @CsvSource({"V0_1, THIS", "THIS, V0_1", "V0_2, THIS", "THIS, V0_2", "V1_0, THIS", "THIS, V1_0"})
+  void mixedClusterWithAnOlderReleaseSupportsAllOperations(Release leading, Release following) {
     mixedClusterSupportsAllOperationsWhicheverReleaseLeads(leading, following);
   }
 
   @ParameterizedTest
-  @CsvSource({"V0_1, THIS", "THIS, V0_1", "V1_1, THIS", "THIS, V1_1"})
+  @CsvSource({"V1_1, THIS", "THIS, V1_1"})
   void mixedClusterSupportsAllOperationsWhicheverReleaseLeads(Release leading, Release following) {
     Cluster cluster = Releases.start(nodes, leading, following);
     NodeClient leader = cluster.leader().client();
