@@ -1,9 +1,8 @@
 package io.quorate.access;
 
 import io.quorate.access.Secrets.Hash;
+import io.quorate.command.Base64Text;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
-import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,20 +31,19 @@ record Authorization(@Nullable String name, Hash hash) {
       return null;
     }
     int start = skipSpaces(value, from + BASIC.length, to);
-    try {
-      byte[] pair = Base64.getDecoder().decode(Arrays.copyOfRange(value, start, to));
-      int colon = 0;
-      while (colon < pair.length && pair[colon] != ':') {
-        colon++;
-      }
-      return colon == pair.length
-          ? null
-          : new Authorization(
-              new String(pair, 0, colon, StandardCharsets.UTF_8),
-              Secrets.hash(pair, colon + 1, pair.length));
-    } catch (IllegalArgumentException notBase64) {
+    byte[] pair = Base64Text.tryDecode(value, start, to);
+    if (pair == null) {
       return null;
     }
+    int colon = 0;
+    while (colon < pair.length && pair[colon] != ':') {
+      colon++;
+    }
+    return colon == pair.length
+        ? null
+        : new Authorization(
+            new String(pair, 0, colon, StandardCharsets.UTF_8),
+            Secrets.hash(pair, colon + 1, pair.length));
   }
 
   private static int skipSpaces(byte[] value, int from, int to) {

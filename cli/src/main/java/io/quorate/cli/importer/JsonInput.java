@@ -9,11 +9,12 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import io.quorate.command.Base64Text;
 import io.quorate.command.CommandException;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringWriter;
-import java.util.Base64;
+import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
@@ -88,11 +89,11 @@ final class JsonInput {
   }
 
   byte[] base64() throws IOException, CommandException {
-    try {
-      return limited(Base64.getDecoder().decode(text()));
-    } catch (IllegalArgumentException invalid) {
+    byte[] value = Base64Text.tryDecode(text().getBytes(StandardCharsets.ISO_8859_1));
+    if (value == null) {
       throw error("'" + name() + "' is not Base64; encode it as in RFC 4648, section 4");
     }
+    return limited(value);
   }
 
   private byte[] limited(byte[] value) throws CommandException {

@@ -2,6 +2,7 @@ package io.quorate.http.keys.batch;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.quorate.command.Base64Text;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
 import io.quorate.core.kv.Change;
@@ -21,7 +22,6 @@ import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -207,9 +207,10 @@ final class BatchItemParser {
       case "ttl_if_new" -> ttlIfNewMillis = Parameters.ttlIfNewMillis(text, errors);
       case "if_value" -> setExpected(utf8(text), "if_" + UNPAIRED_SURROGATE);
       case "if_value_base64" ->
-          setExpected(base64(text.getBytes(StandardCharsets.UTF_8)), "if_" + NOT_BASE64);
+          setExpected(
+              Base64Text.tryDecode(text.getBytes(StandardCharsets.UTF_8)), "if_" + NOT_BASE64);
       case "value" -> setValue(utf8(text), UNPAIRED_SURROGATE);
-      default -> setValue(base64(text.getBytes(StandardCharsets.UTF_8)), NOT_BASE64);
+      default -> setValue(Base64Text.tryDecode(text.getBytes(StandardCharsets.UTF_8)), NOT_BASE64);
     }
   }
 
@@ -217,7 +218,7 @@ final class BatchItemParser {
     if (name.equals("value") || text == null) {
       setValue(text, UNPAIRED_SURROGATE);
     } else {
-      setValue(base64(text), NOT_BASE64);
+      setValue(Base64Text.tryDecode(text), NOT_BASE64);
     }
   }
 
@@ -282,14 +283,6 @@ final class BatchItemParser {
       }
     }
     return false;
-  }
-
-  private static byte @Nullable [] base64(byte[] text) {
-    try {
-      return Base64.getDecoder().decode(text);
-    } catch (IllegalArgumentException other) {
-      return null;
-    }
   }
 
   /** Null if the value is neither a tag nor a list of tags. */

@@ -2,14 +2,13 @@ package io.quorate.http.keys.batch;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.quorate.command.Base64Text;
 import io.quorate.core.data.Key;
 import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Condition;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -78,12 +77,7 @@ final class CompactPuts {
       return null;
     }
     position = end;
-    try {
-      ByteBuffer value = Base64.getDecoder().decode(ByteBuffer.wrap(body, start, end - start));
-      return value.remaining() == value.array().length ? value.array() : null;
-    } catch (IllegalArgumentException escapedOrInvalid) {
-      return null;
-    }
+    return Base64Text.tryDecode(body, start, end);
   }
 
   private boolean skip(char expected) {

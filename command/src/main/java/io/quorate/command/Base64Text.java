@@ -1,0 +1,33 @@
+package io.quorate.command;
+
+import java.util.Arrays;
+import java.util.Base64;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decodes Base64 that may be malformed. It avoids two faults of the JDK's decoder for AVX-512: with
+ * padding in an incomplete group, that writes past its output (JDK-8392044), and at an offset,
+ * earlier updates can drop bytes (JDK-8321599).
+ */
+public final class Base64Text {
+  private static final int GROUP_CHARACTERS = 4;
+
+  private Base64Text() {}
+
+  /** Returns null unless the text is Base64, with or without padding. */
+  public static byte @Nullable [] tryDecode(byte[] text) {
+    if (text.length % GROUP_CHARACTERS != 0 && text[text.length - 1] == '=') {
+      return null;
+    }
+    try {
+      return Base64.getDecoder().decode(text);
+    } catch (IllegalArgumentException malformed) {
+      return null;
+    }
+  }
+
+  /** As {@link #tryDecode(byte[])}, for a part of an array. */
+  public static byte @Nullable [] tryDecode(byte[] text, int from, int to) {
+    return tryDecode(Arrays.copyOfRange(text, from, to));
+  }
+}
