@@ -29,6 +29,13 @@ final class JavaOptionsTest {
         .containsSubsequence("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching");
   }
 
+  /** The same goes for an experimental option. */
+  @Test
+  void youngGenerationMayShrinkOnceThatIsUnlocked() throws IOException {
+    assertThat(options())
+        .containsSubsequence("-XX:+UnlockExperimentalVMOptions", "-XX:G1NewSizePercent=0");
+  }
+
   /** This lets every program that starts nodes read the file as the java command does. */
   @Test
   void everyLineIsACommentOrOneOptionWithoutQuotes() throws IOException {

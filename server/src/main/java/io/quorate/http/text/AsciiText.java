@@ -14,7 +14,7 @@ public final class AsciiText {
   /** Multiplied by a byte, this gives a word with that byte in every position. */
   private static final long EACH_BYTE = 0x0101010101010101L;
 
-  private static final long HIGH_BITS = EACH_BYTE * 0x80;
+  private static final long HIGH_BITS = 0x8080808080808080L;
 
   private AsciiText() {}
 
