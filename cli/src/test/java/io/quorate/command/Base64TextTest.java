@@ -28,6 +28,12 @@ final class Base64TextTest {
     assertThat(Base64Text.tryDecode(ascii("==YWJj=="), 2, 6)).isEqualTo(ascii("abc"));
   }
 
+  @Test
+  void decodesLinesWithAnyEnding() {
+    assertThat(Base64Text.tryDecodeLines("\n YWJj\r\nYW\nI=\r\n")).isEqualTo(ascii("abcab"));
+    assertThat(Base64Text.tryDecodeLines("YWJj\nYQ=\n")).isNull();
+  }
+
   private static byte[] ascii(String text) {
     return text.getBytes(StandardCharsets.US_ASCII);
   }

@@ -1,7 +1,9 @@
 package io.quorate.command;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Base64Text {
   private static final int GROUP_CHARACTERS = 4;
+  private static final Pattern OUTSIDE_ALPHABET = Pattern.compile("[^A-Za-z0-9+/=]+");
 
   private Base64Text() {}
 
@@ -29,5 +32,11 @@ public final class Base64Text {
   /** As {@link #tryDecode(byte[])}, for a part of an array. */
   public static byte @Nullable [] tryDecode(byte[] text, int from, int to) {
     return tryDecode(Arrays.copyOfRange(text, from, to));
+  }
+
+  /** As {@link #tryDecode(byte[])}, but ignores line breaks and other characters, as MIME does. */
+  public static byte @Nullable [] tryDecodeLines(String text) {
+    return tryDecode(
+        OUTSIDE_ALPHABET.matcher(text).replaceAll("").getBytes(StandardCharsets.US_ASCII));
   }
 }

@@ -1,12 +1,13 @@
 package io.quorate.cli.job;
 
+import io.quorate.command.Base64Text;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -52,9 +53,10 @@ final class CallerContext {
         Runtime.version().feature() <= 17
             ? Charset.defaultCharset()
             : Charset.forName(System.getProperty("sun.jnu.encoding"));
+    byte[] bytes = Objects.requireNonNull(Base64Text.tryDecodeLines(environ), SAVED_ENVIRON);
     Map<String, String> variables = new HashMap<>();
     VARIABLE
-        .matcher(new String(Base64.getMimeDecoder().decode(environ), charset))
+        .matcher(new String(bytes, charset))
         .results()
         .forEach(variable -> variables.putIfAbsent(variable.group(1), variable.group(2)));
     return variables;

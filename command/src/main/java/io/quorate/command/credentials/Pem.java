@@ -1,5 +1,6 @@
 package io.quorate.command.credentials;
 
+import io.quorate.command.Base64Text;
 import java.io.ByteArrayInputStream;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -57,11 +58,11 @@ public final class Pem {
   }
 
   private static byte[] bytes(MatchResult block) throws GeneralSecurityException {
-    try {
-      return Base64.getMimeDecoder().decode(block.group(2));
-    } catch (IllegalArgumentException broken) {
-      throw new GeneralSecurityException("invalid Base64", broken);
+    byte[] bytes = Base64Text.tryDecodeLines(block.group(2));
+    if (bytes == null) {
+      throw new GeneralSecurityException("invalid Base64");
     }
+    return bytes;
   }
 
   /** All certificates, in file order; may be empty. */
