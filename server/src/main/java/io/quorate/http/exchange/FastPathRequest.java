@@ -1,8 +1,8 @@
 package io.quorate.http.exchange;
 
-import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.ReadOnlyHttpHeaders;
 import io.quorate.access.Login;
 import io.quorate.http.text.Query;
 import io.quorate.http.text.RequestTarget;
@@ -35,6 +35,11 @@ public record FastPathRequest(
     @Nullable SequenceHeader sequence) {
 
   /**
+   * Not Netty's EmptyHttpHeaders, whose initialization can deadlock with that of its superclass.
+   */
+  public static final HttpHeaders NO_HEADERS = new ReadOnlyHttpHeaders(false);
+
+  /**
    * A method and path that the fast path recognizes, with their route.
    *
    * @param path the full path, or the part before the key
@@ -63,7 +68,7 @@ public record FastPathRequest(
           path.endsWith("/"),
           !path.startsWith(Paths.REPLICATION),
           method.equals(HttpMethod.PUT) || method.equals(HttpMethod.POST),
-          routes.find(method, path).of(EmptyHttpHeaders.INSTANCE));
+          routes.find(method, path).of(NO_HEADERS));
     }
 
     /** Reconstructs the target of the request line. */

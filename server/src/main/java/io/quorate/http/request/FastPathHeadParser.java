@@ -1,7 +1,6 @@
 package io.quorate.http.request;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.ReadOnlyHttpHeaders;
@@ -10,6 +9,7 @@ import io.netty.util.concurrent.FastThreadLocal;
 import io.quorate.access.Login;
 import io.quorate.core.data.Key;
 import io.quorate.http.exchange.Caller;
+import io.quorate.http.exchange.FastPathRequest;
 import io.quorate.http.exchange.FastPathRequest.Form;
 import io.quorate.http.text.AcceptHeader;
 import io.quorate.http.text.HostName;
@@ -101,7 +101,7 @@ public final class FastPathHeadParser {
   private int keyEnd;
   private int queryEnd;
   private boolean hostSeen;
-  private HttpHeaders headers = EmptyHttpHeaders.INSTANCE;
+  private HttpHeaders headers = FastPathRequest.NO_HEADERS;
   private int contentLength;
   private int loginStart;
 
@@ -236,7 +236,7 @@ public final class FastPathHeadParser {
     keyEnd = at;
     queryEnd = at;
     hostSeen = false;
-    headers = EmptyHttpHeaders.INSTANCE;
+    headers = FastPathRequest.NO_HEADERS;
     clusterSeen = false;
     sequence = null;
     contentLength = -1;
