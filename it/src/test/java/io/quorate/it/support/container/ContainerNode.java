@@ -3,8 +3,8 @@ package io.quorate.it.support.container;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.dockerjava.api.command.InspectContainerResponse;
-import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState;
 import com.github.dockerjava.api.command.WaitContainerResultCallback;
+import io.quorate.client.http.Transport;
 import io.quorate.it.support.client.Access;
 import io.quorate.it.support.client.NodeClient;
 import io.quorate.it.support.cluster.ClusterPlan;
@@ -16,9 +16,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.testcontainers.containers.Container.ExecResult;
 import org.testcontainers.containers.GenericContainer;
@@ -31,6 +34,11 @@ import org.testcontainers.containers.GenericContainer;
 public final class ContainerNode implements NodeHandle {
 
   private static final int EXIT_LIMIT_SECONDS = 20;
+
+  /** The engine's proxy accepts before the node does, so one probe must not take the whole wait. */
+  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(8);
+
+  private static final Duration THREAD_DUMP_TIME = Duration.ofSeconds(2);
 
   private final ContainerEndpoint endpoint;
   private final Map<String, String> variables;
@@ -94,14 +102,25 @@ public final class ContainerNode implements NodeHandle {
   }
 
   private void awaitListening() {
-    Eventually.asserted(
-        () -> {
-          ContainerState state = inspect().getState();
-          if (!Boolean.TRUE.equals(state.getRunning())) {
-            throw new IllegalStateException(name() + " exited during startup:\n" + printed());
-          }
-          assertThat(client().request("/livez").status()).isEqualTo(200);
-        });
+    try {
+      Eventually.asserted(this::assertListening);
+    } catch (ConditionTimeoutException silent) {
+      ContainerEngine.client().killContainerCmd(containerId()).withSignal("QUIT").exec();
+      LockSupport.parkNanos(THREAD_DUMP_TIME.toNanos());
+      throw new AssertionError(
+          name() + " did not start. Its log and threads:\n" + printed(), silent);
+    }
+  }
+
+  private void assertListening() {
+    if (!isRunning()) {
+      throw new IllegalStateException(name() + " exited during startup:\n" + printed());
+    }
+    try {
+      assertThat(client().withTimeout(PROBE_TIMEOUT).request("/livez").status()).isEqualTo(200);
+    } catch (UncheckedIOException noResponse) {
+      throw new AssertionError(Transport.reason(noResponse), noResponse);
+    }
   }
 
   @Override
