@@ -88,10 +88,18 @@ final class PlaygroundIT {
     page.awaitLabel(node(follower), "stopped");
   }
 
-  /** With two of three disks empty, the nodes cannot elect a leader by themselves. */
+  /**
+   * With two of three disks empty, the nodes cannot elect a leader by themselves. Both running
+   * nodes are restarted, because either may lead by now, and a leader would refill the others.
+   */
   private void resetWithoutEnoughData(String first, String stopped) {
-    page.choose(page.leader(), "empty");
+    String third = page.otherNode(first, stopped);
+    page.choose(first, "kill");
+    page.awaitLabel(node(first), "stopped");
+    page.choose(third, "empty");
     page.choose(stopped, "empty");
+    page.choose(first, "start");
+
     browser.awaitText("#outage", "2 of them have lost their data");
     page.reset();
     browser.awaitText("#summary", first + " leads, and both followers");

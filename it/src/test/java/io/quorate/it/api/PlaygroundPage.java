@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -85,7 +86,8 @@ final class PlaygroundPage implements AfterEachCallback {
 
   /**
    * Chooses an action from a node's menu. A menu keeps the actions with which it opened, so it is
-   * opened again until the page knows the state that allows this one.
+   * opened again until the page knows the state that allows this one. It is also opened again if
+   * the page has moved, so that the click has missed.
    */
   void choose(String id, String action) {
     Browser.activate(
@@ -93,7 +95,15 @@ final class PlaygroundPage implements AfterEachCallback {
           browser.evaluate(
               "document.dispatchEvent(new Event('pointerdown'))"); // closes an open menu
           browser.click(node(id));
-          browser.click("[data-act='" + action + "']");
+          String item = "[data-act='" + action + "']";
+          browser.evaluate(
+              "document.querySelector(\""
+                  + item
+                  + "\").addEventListener('click', () => { window.chosen = true; }), window.chosen = false");
+          browser.click(item);
+          assertThat(browser.evaluate("window.chosen"))
+              .as(action + " was clicked")
+              .isEqualTo("true");
         });
   }
 
@@ -128,6 +138,17 @@ final class PlaygroundPage implements AfterEachCallback {
           String id = browser.evaluate("document.querySelector('[data-link]')?.dataset.link ?? ''");
           return id.isEmpty() ? null : id;
         });
+  }
+
+  /** A node of the picture other than these. */
+  String otherNode(String... ids) {
+    String all =
+        browser.evaluate(
+            "[...document.querySelectorAll('[data-node]')].map(node => node.dataset.node).join()");
+    return Stream.of(all.split(",", -1))
+        .filter(id -> !List.of(ids).contains(id))
+        .findFirst()
+        .orElseThrow();
   }
 
   /** The leader's settings, as JSON. */

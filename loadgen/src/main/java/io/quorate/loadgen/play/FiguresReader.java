@@ -29,6 +29,7 @@ final class FiguresReader implements Runnable {
   private static final int MAX_EVENTS_WITHOUT_FOLLOWERS = 4;
 
   private static final String STREAMING_FOLLOWER = "\"state\":\"streaming\"";
+  private static final String ELECTION = "\"election\":{";
 
   private final Transport transport;
   private final Supplier<List<NodeUrl>> nodes;
@@ -50,7 +51,9 @@ final class FiguresReader implements Runnable {
     for (int attempt = 0; !ended; attempt++) {
       List<NodeUrl> running = nodes.get();
       if (!running.isEmpty()) {
-        read(running.get(attempt % running.size()));
+        NodeUrl node = running.get(attempt % running.size());
+        read(node);
+        preferCandidate(node, running);
       }
       LockSupport.parkNanos(PAUSE_NANOS);
     }
@@ -76,7 +79,24 @@ final class FiguresReader implements Runnable {
     }
   }
 
-  /** The node that sent the latest figures; null before the first. */
+  /** Only a candidate's status explains why there is no leader, and an empty node is none. */
+  private void preferCandidate(NodeUrl node, List<NodeUrl> running) {
+    NodeUrl current = source;
+    if (isCandidate(node)
+        && (current == null || !running.contains(current) || !isCandidate(current))) {
+      source = node;
+    }
+  }
+
+  private boolean isCandidate(NodeUrl node) {
+    try {
+      return transport.send(node, Request.get("/v1/status"), TIMEOUT).text().contains(ELECTION);
+    } catch (IOException noResponse) {
+      return false;
+    }
+  }
+
+  /** The node that sent the latest figures, or a candidate since they ended; null before either. */
   @Nullable NodeUrl source() {
     return source;
   }
