@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.openqa.selenium.By;
 import org.openqa.selenium.JavascriptExecutor;
 import org.openqa.selenium.OutputType;
@@ -37,6 +38,13 @@ import org.opentest4j.TestAbortedException;
  */
 final class Browser implements BeforeEachCallback, AfterEachCallback {
 
+  /**
+   * Why a test with a browser runs alone. When an address of the machine changes, as it does with
+   * each container, Chromium fails the requests that wait for a connection, even on loopback. A
+   * page then stays without some of its scripts.
+   */
+  static final String NEEDS_STABLE_NETWORK = "Chromium aborts requests when the network changes";
+
   private static final List<String> PROGRAMS =
       List.of("chromium", "chromium-browser", "google-chrome");
 
@@ -46,6 +54,9 @@ final class Browser implements BeforeEachCallback, AfterEachCallback {
 
   @Override
   public void beforeEach(ExtensionContext context) {
+    assertThat(context.getRequiredTestClass())
+        .as(NEEDS_STABLE_NETWORK)
+        .hasAnnotation(Isolated.class);
     Optional<File> browser = PROGRAMS.stream().flatMap(name -> onPath(name).stream()).findFirst();
     Optional<File> chromedriver = onPath("chromedriver");
     if (browser.isEmpty() || chromedriver.isEmpty()) {

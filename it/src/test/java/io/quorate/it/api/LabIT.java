@@ -12,13 +12,13 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Does the exercises of docs/learn/lab.md in a default playground. Each step quotes its
  * instruction, and commands are taken from the page, so the sheet cannot change without this test.
  */
-@ResourceLock(PlaygroundPage.PORTS)
+@Isolated(Browser.NEEDS_STABLE_NETWORK)
 final class LabIT {
 
   private static final Path SCREENSHOTS = Path.of("target", "pictures");

@@ -16,9 +16,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.openqa.selenium.Keys;
 
 /** A browser on the page of a node. */
+@Isolated(Browser.NEEDS_STABLE_NETWORK)
 final class PageIT {
 
   private static final Path SCREENSHOTS = Path.of("target", "pictures");

@@ -14,11 +14,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.openqa.selenium.Keys;
 
 /** A browser that breaks a playground through the cluster picture. */
-@ResourceLock(PlaygroundPage.PORTS)
+@Isolated(Browser.NEEDS_STABLE_NETWORK)
 final class PlaygroundIT {
 
   private static final Path SCREENSHOTS = Path.of("target", "pictures");

@@ -22,9 +22,6 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 /** Runs {@code quorate play} until the test ends, and operates its page. */
 final class PlaygroundPage implements AfterEachCallback {
 
-  /** A resource lock: two playgrounds that start together would choose the same ports. */
-  static final String PORTS = "playground ports";
-
   private static final Pattern URL = Pattern.compile("http://\\S+");
   private static final Pattern LEADER = Pattern.compile("(127\\.0\\.0\\.1:\\d+) leads");
   private static final Pattern CONFIRMED = Pattern.compile("of ([\\d,]+) confirmed writes?, 0 are");
