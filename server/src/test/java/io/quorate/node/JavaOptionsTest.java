@@ -33,7 +33,9 @@ final class JavaOptionsTest {
   @Test
   void youngGenerationMayShrinkOnceThatIsUnlocked() throws IOException {
     assertThat(options())
-        .containsSubsequence("-XX:+UnlockExperimentalVMOptions", "-XX:G1NewSizePercent=0");
+        .containsSubsequence("-XX:+UnlockExperimentalVMOptions", "-XX:G1NewSizePercent=0")
+        .containsSubsequence(
+            "-XX:+UnlockExperimentalVMOptions", "-XX:G1ExpandByPercentOfAvailable=1");
   }
 
   /** This lets every program that starts nodes read the file as the java command does. */
