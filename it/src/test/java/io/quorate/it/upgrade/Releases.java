@@ -27,6 +27,7 @@ final class Releases {
     V0_2("c5182e6"),
     V1_0("5defef1"),
     V1_1("18e2f06"),
+    V1_2("91f872a"),
     THIS("");
 
     final String commit;

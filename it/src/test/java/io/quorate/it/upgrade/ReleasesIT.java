@@ -44,10 +44,11 @@ final class ReleasesIT {
     rollingUpgradeAndDowngradeUnderLoadLoseNoConfirmedWrite(Release.V0_2, "automatic");
   }
 
-  @Test
+  @ParameterizedTest
   @Tag("soak")
-  void thirdReleaseIsUpgradedAndDowngradedUnderLoad() {
-    clusterWithDefaultSettingsIsUpgradedAndDowngradedUnderLoad(Release.V1_0);
+  @CsvSource({"V1_0", "V1_1"})
+  void olderClusterWithDefaultSettingsIsUpgradedAndDowngradedUnderLoad(Release earlier) {
+    clusterWithDefaultSettingsIsUpgradedAndDowngradedUnderLoad(earlier);
   }
 
   @ParameterizedTest
@@ -91,7 +92,7 @@ final class ReleasesIT {
 
   /** Default settings give the cluster a quorum policy and an ID, which both releases must keep. */
   @ParameterizedTest
-  @CsvSource({"V1_1"})
+  @CsvSource({"V1_2"})
   void clusterWithDefaultSettingsIsUpgradedAndDowngradedUnderLoad(Release earlier) {
     Cluster current = Releases.start(nodes, earlier, earlier, ClusterPlan.of(2));
     WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 100, 4).withDeletes(20);
@@ -164,13 +165,22 @@ final class ReleasesIT {
 
   @ParameterizedTest
   @Tag("soak")
-  @CsvSource({"V0_1, THIS", "THIS, V0_1", "V0_2, THIS", "THIS, V0_2", "V1_0, THIS", "THIS, V1_0"})
+  @CsvSource({
+    "V0_1, THIS",
+    "THIS, V0_1",
+    "V0_2, THIS",
+    "THIS, V0_2",
+    "V1_0, THIS",
+    "THIS, V1_0",
+    "V1_1, THIS",
+    "THIS, V1_1"
+  })
   void mixedClusterWithAnOlderReleaseSupportsAllOperations(Release leading, Release following) {
     mixedClusterSupportsAllOperationsWhicheverReleaseLeads(leading, following);
   }
 
   @ParameterizedTest
-  @CsvSource({"V1_1, THIS", "THIS, V1_1"})
+  @CsvSource({"V1_2, THIS", "THIS, V1_2"})
   void mixedClusterSupportsAllOperationsWhicheverReleaseLeads(Release leading, Release following) {
     Cluster cluster = Releases.start(nodes, leading, following);
     NodeClient leader = cluster.leader().client();
