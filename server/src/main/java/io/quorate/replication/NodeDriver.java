@@ -454,8 +454,8 @@ public final class NodeDriver {
             ? candidate.election().preVoteStatus()
             : null,
         clusterId(),
-        slots.limit() > 0 && state.membersAreCurrent(),
-        state.membersAreCurrent(),
+        slots.limit() > 0 && state.allowsSequences(),
+        state.allowsTransactions(),
         state.allowsLists());
   }
 

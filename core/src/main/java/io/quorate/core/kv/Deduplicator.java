@@ -43,7 +43,7 @@ public final class Deduplicator {
     if (slots.limit() == 0) {
       return unsupported("MAX_CLIENT_SLOTS is 0");
     }
-    if (!state.membersAreCurrent()) {
+    if (!state.allowsSequences()) {
       return unsupported("a node is of an earlier release, or has not responded yet");
     }
     ClientSlots.LastWrite last = slots.find(sequence.slot());

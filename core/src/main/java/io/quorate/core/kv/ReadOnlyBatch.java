@@ -24,7 +24,7 @@ public sealed interface ReadOnlyBatch {
 
   /** Reads all keys at this cluster time. Only the store's owner may call this method. */
   static ReadOnlyBatch read(NodeState state, List<Change> changes, long timeMillis) {
-    if (!state.membersAreCurrent()) {
+    if (!state.allowsTransactions()) {
       return new Refused(Results.UNSUPPORTED);
     }
     Store store = state.store();

@@ -92,7 +92,7 @@ public final class WriteQueue {
     write.listener.onQueued(write.ticket);
     queued.moveTo(write, State.IN_LINE);
     Leader leader = availability.openLeader();
-    if (leader != null && !state.membersAreCurrent()) {
+    if (leader != null && !state.allowsWaitingWrites()) {
       queued.refuse(write, Refusal.unsupported("waiting writes"));
     } else if (leader != null) {
       dispatcher.onJoined(write, leader, nowNanos);

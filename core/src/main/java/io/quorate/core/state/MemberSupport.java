@@ -4,11 +4,11 @@ package io.quorate.core.state;
  * The features that all members of a cluster are known to have, each including the earlier ones.
  */
 public enum MemberSupport {
-  /** A member is of release 1.0 or earlier, or has not responded yet. */
+  /** A member lacks all of the features below, or has not responded yet. */
   NONE,
-  /** Sequenced writes, and the other features of release 1.1. */
+  /** Sequenced writes, transactions, leases and waiting writes, since release 1.1. */
   SEQUENCES,
-  /** Grace periods and lists of writes, which came with release 1.2. */
+  /** Grace periods and lists of writes, since release 1.2. */
   GRACE;
 
   public boolean includes(MemberSupport other) {

@@ -475,32 +475,49 @@ public final class NodeState {
     onSupportChange = onChange;
   }
 
-  /** Whether the data includes something that release 1.0 and earlier ones would mishandle. */
-  public boolean excludesOlderReleases() {
-    return store.clientSlots().isInUse()
-        || store.leases().isInUse()
-        || store.receipts().hadSums()
-        || excludesRelease11();
+  /** What a node must support to hold this data. A node with less would mishandle it. */
+  public MemberSupport requiredSupport() {
+    if (store.expiries().hadGrace() || history.hadList()) {
+      return MemberSupport.GRACE;
+    }
+    return store.clientSlots().isInUse() || store.leases().isInUse() || store.receipts().hadSums()
+        ? MemberSupport.SEQUENCES
+        : MemberSupport.NONE;
   }
 
-  /** Whether the data includes something that release 1.1 would mishandle, too. */
-  public boolean excludesRelease11() {
-    return store.expiries().hadGrace() || history.hadList();
+  /** Data that already requires a feature keeps out every node that lacks the feature. */
+  private boolean membersSupport(MemberSupport features) {
+    return memberSupport.includes(features) || requiredSupport().includes(features);
   }
 
-  /** Whether the features that release 1.0 lacks may be used. */
-  public boolean membersAreCurrent() {
-    return memberSupport.includes(MemberSupport.SEQUENCES) || excludesOlderReleases();
+  /** Whether all members recognise the retry of a sequenced write. */
+  public boolean allowsSequences() {
+    return membersSupport(MemberSupport.SEQUENCES);
   }
 
-  /** Whether values may have a grace period, which release 1.1 and earlier ones cannot read. */
+  /** Whether all members support checks, gets and adds in a batch. */
+  public boolean allowsTransactions() {
+    return membersSupport(MemberSupport.SEQUENCES);
+  }
+
+  /** Whether all members delete the keys of a lease with the lease. */
+  public boolean allowsLeases() {
+    return membersSupport(MemberSupport.SEQUENCES);
+  }
+
+  /** Whether all members can queue a write until its conditions hold. */
+  public boolean allowsWaitingWrites() {
+    return membersSupport(MemberSupport.SEQUENCES);
+  }
+
+  /** Whether all members can read a value with a grace period. */
   public boolean allowsGrace() {
-    return memberSupport.includes(MemberSupport.GRACE) || excludesRelease11();
+    return membersSupport(MemberSupport.GRACE);
   }
 
-  /** Whether lists of writes may be used, which release 1.1 would take for batches. */
+  /** Whether all members can tell a list of writes from a batch. */
   public boolean allowsLists() {
-    return allowsGrace();
+    return membersSupport(MemberSupport.GRACE);
   }
 
   public QuorumEvidence quorumEvidence() {

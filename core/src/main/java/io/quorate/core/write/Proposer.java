@@ -86,14 +86,14 @@ final class Proposer {
       retries.respond(request, original);
       return Proposal.NOT_APPENDED;
     }
-    if (request.anyChange(Change::hasResult) && !state.membersAreCurrent()) {
+    if (request.anyChange(Change::hasResult) && !state.allowsTransactions()) {
       return refuse(request, Results.UNSUPPORTED, nowNanos);
     }
     if (request.isList() && !state.allowsLists()) {
       return refuse(request, Refusal.unsupported("lists of writes"), nowNanos);
     }
     boolean attaches = Leases.attaches(request);
-    if (attaches && !state.membersAreCurrent()) {
+    if (attaches && !state.allowsLeases()) {
       return refuse(request, Leases.UNSUPPORTED, nowNanos);
     }
     if (attaches || request.anyChange(change -> change.reads() || change.ttlMillis() != 0)) {

@@ -111,10 +111,11 @@ public record Formats(int oldest, int newest) {
 
   /** The oldest format that a peer must support to share this state. */
   public static int requiredBy(NodeState state) {
-    if (state.excludesRelease11()) {
+    MemberSupport required = state.requiredSupport();
+    if (required.includes(MemberSupport.GRACE)) {
       return FIRST_WITH_GRACE;
     }
-    if (state.excludesOlderReleases()) {
+    if (required.includes(MemberSupport.SEQUENCES)) {
       return FIRST_WITH_SEQUENCES;
     }
 

@@ -370,7 +370,8 @@ public final class FollowerLink {
   }
 
   private @Nullable String conflict(@Nullable String header, Reply reply) {
-    if (core.state().excludesOlderReleases() && format() < Formats.requiredBy(core.state())) {
+    if (core.state().requiredSupport() != MemberSupport.NONE
+        && format() < Formats.requiredBy(core.state())) {
       return "is of an earlier release: upgrade it";
     }
     if (header == null) {
