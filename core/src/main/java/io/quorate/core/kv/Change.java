@@ -53,8 +53,12 @@ public record Change(
 
   /** An operation that takes no value. An add keeps the time to live. */
   public static Change of(Operation operation, Key key, Condition condition) {
-    return new Change(
-        key, null, condition, operation instanceof Operation.Add ? KEEP_TTL : 0, null, operation);
+    long ttlMillis =
+        switch (operation.kind()) {
+          case ADD -> KEEP_TTL;
+          case WRITE, UPDATE, CHECK, GET, DEPEND, REQUIRE_LEASE -> 0;
+        };
+    return new Change(key, null, condition, ttlMillis, null, operation);
   }
 
   public static List<Change> dependingOn(Collection<Key> keys) {
@@ -72,28 +76,50 @@ public record Change(
     return new Change(key, value, condition, ttlMillis, lease, other, graceMillis);
   }
 
+  public Operation.Kind kind() {
+    return operation.kind();
+  }
+
+  /** The operation of a change whose {@link #kind} is {@code ADD}. */
+  public Operation.Add add() {
+    return (Operation.Add) operation;
+  }
+
   /** Whether the change results in a mutation. */
   public boolean writes() {
-    return operation == Operation.Basic.WRITE || operation == Operation.Basic.UPDATE || isAdd();
+    return switch (kind()) {
+      case WRITE, UPDATE, ADD -> true;
+      case CHECK, GET, DEPEND, REQUIRE_LEASE -> false;
+    };
   }
 
   /** Whether the outcome of the resolved change depends on its key's entry. */
   public boolean reads() {
-    return operation != Operation.Basic.WRITE || !condition.isNone();
+    return switch (kind()) {
+      case WRITE -> !condition.isNone();
+      case UPDATE, ADD, CHECK, GET, DEPEND, REQUIRE_LEASE -> true;
+    };
   }
 
-  public boolean isAdd() {
-    return operation instanceof Operation.Add;
+  /** Whether the change returns a number, which its receipt keeps for a retry. */
+  public boolean hasSum() {
+    return switch (kind()) {
+      case ADD -> true;
+      case WRITE, UPDATE, CHECK, GET, DEPEND, REQUIRE_LEASE -> false;
+    };
   }
 
-  /** Whether this is a check or a get. */
+  /** Whether the change returns what it has found. */
   public boolean isQuery() {
-    return operation == Operation.Basic.CHECK || operation == Operation.Basic.GET;
+    return switch (kind()) {
+      case CHECK, GET -> true;
+      case WRITE, UPDATE, ADD, DEPEND, REQUIRE_LEASE -> false;
+    };
   }
 
-  /** Whether this is a check, a get or an add, which earlier releases lack. */
+  /** Whether the change returns more than a revision. */
   public boolean hasResult() {
-    return isQuery() || isAdd();
+    return isQuery() || hasSum();
   }
 
   /** Why the change cannot be applied to this entry of its key; null if it can. */
@@ -101,43 +127,71 @@ public record Change(
     if (!condition.holds(entry)) {
       return condition.unmetAt(entry);
     }
-    if (operation instanceof Operation.RequireLease) {
-      return Leases.checkIsLease(key, entry);
-    }
-    return operation instanceof Operation.Add add ? add.refusal(entry) : null;
+    return switch (kind()) {
+      case REQUIRE_LEASE -> Leases.checkIsLease(key, entry);
+      case ADD -> add().refusal(entry);
+      case WRITE, UPDATE, CHECK, GET, DEPEND -> null;
+    };
   }
 
   /** The number of the client's change that a refusal of this one, at this position, names. */
   public int reportedNumber(int position) {
-    return operation instanceof Operation.RequireLease required
-        ? required.changeNumber()
-        : position;
+    return switch (kind()) {
+      case REQUIRE_LEASE -> ((Operation.RequireLease) operation).changeNumber();
+      case WRITE, UPDATE, ADD, CHECK, GET, DEPEND -> position;
+    };
   }
 
   /**
    * Whether the current value gets a new time to live. The condition must imply that there is one.
    */
   public boolean isRenewal() {
-    return value == null && ttlMillis > 0 && !isAdd();
+    return switch (kind()) {
+      case WRITE -> value == null && ttlMillis > 0;
+      case UPDATE, ADD, CHECK, GET, DEPEND, REQUIRE_LEASE -> false;
+    };
   }
 
   /** Whether the value or the time to live has to be taken from the key's entry. */
   boolean isRelative() {
-    return isRenewal() || ttlMillis == KEEP_TTL || isAdd();
+    return switch (kind()) {
+      case WRITE -> isRenewal() || ttlMillis == KEEP_TTL;
+      case ADD -> true;
+      case UPDATE, CHECK, GET, DEPEND, REQUIRE_LEASE -> false;
+    };
   }
 
-  /** The plain put that this change amounts to. An expired value has no time to live to keep. */
+  /** The plain put that this change amounts to. */
   Change resolve(@Nullable Entry newest, OutageHistory outages, long timeMillis) {
+    return switch (kind()) {
+      case WRITE -> resolveWrite(newest, outages, timeMillis);
+      case ADD -> resolveAdd(newest, outages, timeMillis);
+      case UPDATE, CHECK, GET, DEPEND, REQUIRE_LEASE -> this;
+    };
+  }
+
+  private Change resolveWrite(@Nullable Entry newest, OutageHistory outages, long timeMillis) {
     if (isRenewal()) {
       return newest == null ? this : resolved(newest.value(), ttlMillis, newest.lease());
     }
-    byte[] newValue = operation instanceof Operation.Add add ? add.applyTo(newest) : value;
+    return ttlMillis == KEEP_TTL ? keepingTtl(value, newest, outages, timeMillis) : this;
+  }
+
+  private Change resolveAdd(@Nullable Entry newest, OutageHistory outages, long timeMillis) {
+    Operation.Add add = add();
+    byte[] newValue = add.applyTo(newest);
     if (ttlMillis != KEEP_TTL) {
-      return isAdd() ? resolved(newValue, ttlMillis, lease) : this;
+      return resolved(newValue, ttlMillis, lease);
     }
-    if (operation instanceof Operation.Add add && (newest == null || newest.isTombstone())) {
+    if (newest == null || newest.isTombstone()) {
       return resolved(newValue, add.ttlIfNewMillis(), null);
     }
+    return keepingTtl(newValue, newest, outages, timeMillis);
+  }
+
+  /** An expired value has no time to live to keep. */
+  private Change keepingTtl(
+      byte @Nullable [] newValue, @Nullable Entry newest, OutageHistory outages, long timeMillis) {
     if (newest != null && newest.graceMillis() != 0 && !outages.hasExpired(newest, timeMillis)) {
       // Past outages do not extend the new value, so it takes over their extension. A time that has
       // passed stays in the past, or frequent writes would keep the value for ever.
@@ -157,7 +211,7 @@ public record Change(
         condition,
         newTtlMillis,
         newLease,
-        isAdd() ? operation : Operation.Basic.UPDATE,
+        kind() == Operation.Kind.WRITE ? Operation.Basic.UPDATE : operation,
         graceMillis);
   }
 

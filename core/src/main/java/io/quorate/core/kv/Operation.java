@@ -6,24 +6,51 @@ import java.nio.charset.StandardCharsets;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** What a {@link Change} does with its key. */
+/**
+ * What a {@link Change} does with its key. Dispatch with a switch expression over {@link #kind}
+ * that has no default, so that the compiler finds every place that a new operation must change.
+ */
 public sealed interface Operation {
+
+  /** One constant for each {@link Basic} operation and for each record. */
+  enum Kind {
+    WRITE,
+    UPDATE,
+    CHECK,
+    GET,
+    DEPEND,
+    REQUIRE_LEASE,
+    ADD
+  }
+
+  Kind kind();
 
   /** The operations without an argument. */
   enum Basic implements Operation {
     /** A put, delete or renewal. */
-    WRITE,
+    WRITE(Kind.WRITE),
     /**
      * A put that has taken its value or time to live from the key's entry, or a delete because of
      * its lease.
      */
-    UPDATE,
+    UPDATE(Kind.UPDATE),
     /** Only tests the condition. */
-    CHECK,
+    CHECK(Kind.CHECK),
     /** Tests the condition, and returns the value. */
-    GET,
+    GET(Kind.GET),
     /** Relies on the key's entry. Unlike after a check, later writes of the key do not wait. */
-    DEPEND
+    DEPEND(Kind.DEPEND);
+
+    private final Kind kind;
+
+    Basic(Kind kind) {
+      this.kind = kind;
+    }
+
+    @Override
+    public Kind kind() {
+      return kind;
+    }
   }
 
   /**
@@ -31,7 +58,12 @@ public sealed interface Operation {
    *
    * @param changeNumber of the first change that attaches a value to it, counted from 1
    */
-  record RequireLease(int changeNumber) implements Operation {}
+  record RequireLease(int changeNumber) implements Operation {
+    @Override
+    public Kind kind() {
+      return Kind.REQUIRE_LEASE;
+    }
+  }
 
   /**
    * Adds to a 64-bit counter, which is stored as decimal text. An absent key counts as 0.
@@ -46,6 +78,11 @@ public sealed interface Operation {
 
     public Add(long amount) {
       this(amount, 0);
+    }
+
+    @Override
+    public Kind kind() {
+      return Kind.ADD;
     }
 
     /** The counter's next value; null if the entry is not a number, or the sum overflows. */

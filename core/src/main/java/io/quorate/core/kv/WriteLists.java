@@ -41,10 +41,13 @@ public final class WriteLists {
 
   /** Whether a list may have this item: it has no condition, and only an add reads its key. */
   public static boolean accepts(Change item) {
-    return item.writes()
-        && item.condition().isNone()
-        && item.lease() == null
-        && (item.isAdd() || !item.isRelative());
+    boolean listable =
+        switch (item.kind()) {
+          case WRITE -> !item.isRelative();
+          case ADD -> true;
+          case UPDATE, CHECK, GET, DEPEND, REQUIRE_LEASE -> false;
+        };
+    return listable && item.condition().isNone() && item.lease() == null;
   }
 
   /**
@@ -56,7 +59,7 @@ public final class WriteLists {
     List<Change> applied = new ArrayList<>(items.size());
     List<Long> skipped = new ArrayList<>();
     Set<Key> skippedKeys = new HashSet<>();
-    Map<Key, Change> latest = list.anyChange(Change::isAdd) ? new HashMap<>() : null;
+    Map<Key, Change> latest = list.anyChange(Change::hasSum) ? new HashMap<>() : null;
     boolean fits = certainlyFits(list);
     for (int i = 0; i < items.size(); i++) {
       Change item = items.get(i);
@@ -92,9 +95,12 @@ public final class WriteLists {
       return item;
     }
     Change selected =
-        item.operation() instanceof Operation.Add add
-            ? accumulate(item, add.amount(), latest.get(item.key()))
-            : item;
+        switch (item.kind()) {
+          case WRITE -> item;
+          case ADD -> accumulate(item, item.add().amount(), latest.get(item.key()));
+          case UPDATE, CHECK, GET, DEPEND, REQUIRE_LEASE ->
+              throw new IllegalArgumentException("a list takes no " + item.kind());
+        };
     if (selected != null) {
       latest.put(item.key(), selected);
     }

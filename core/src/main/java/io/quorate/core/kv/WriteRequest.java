@@ -149,12 +149,12 @@ public record WriteRequest(
 
   /** The {@link Receipt#sums} of a resolved request. */
   public List<Long> sums() {
-    if (!anyChange(Change::isAdd)) {
+    if (!anyChange(Change::hasSum)) {
       return skipped == null ? List.of() : List.copyOf(skipped);
     }
     List<Long> sums = new ArrayList<>(changes.size());
     for (Change change : changes) {
-      if (change.isAdd()) {
+      if (change.hasSum()) {
         sums.add(Operation.Add.parse(change.value()).orElseThrow());
       }
     }

@@ -132,7 +132,7 @@ final class ClientRequest implements Waiter {
     for (int i = 0; i < writes.size(); i++) {
       Change change = writes.get(i);
       Mutation mutation = mutations.get(i);
-      boolean derivesValue = change.isAdd() || (change.value() == null && change.ttlMillis() > 0);
+      boolean derivesValue = change.hasSum() || (change.value() == null && change.ttlMillis() > 0);
       if (!change.key().equals(mutation.key())
           || (!derivesValue && !Arrays.equals(change.value(), mutation.value()))) {
         return false;

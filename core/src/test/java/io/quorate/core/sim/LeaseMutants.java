@@ -39,8 +39,8 @@ final class LeaseMutants {
             "leased keys need no lease",
             Invariant.LEASE_ENDS_KEYS,
             "Change.java",
-            "return Leases.checkIsLease(key, entry);",
-            "return null;"),
+            "Leases.checkIsLease(key, entry)",
+            "null"),
         Mutant.of(
             "leased keys do not wait for the creation of their lease",
             Invariant.LEASE_ENDS_KEYS,

@@ -118,7 +118,7 @@ final class ListCheck {
                         || other.ttlMillis() > 0);
     ClientWrite before =
         world.oracle.expiries.newest(ledger, world.oracle.keys.indexOf(item.key()));
-    return item.isAdd() && (unusual || !isSmallNumber(before == null ? null : before.value));
+    return item.hasSum() && (unusual || !isSmallNumber(before == null ? null : before.value));
   }
 
   private static boolean isSmallNumber(byte @Nullable [] value) {

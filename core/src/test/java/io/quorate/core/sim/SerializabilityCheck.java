@@ -152,7 +152,7 @@ final class SerializabilityCheck {
     Iterator<Results.Found> found = results.found().iterator();
     for (Change change : request.changes) {
       int key = oracle.keys.indexOf(change.key());
-      if (change.isAdd()) {
+      if (change.hasSum()) {
         sums.add(sumOf(last, key));
       } else if (change.isQuery() && (found.hasNext() || !request.replayed || owed)) {
         if (!found.hasNext()) {

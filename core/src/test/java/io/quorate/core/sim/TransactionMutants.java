@@ -27,7 +27,7 @@ final class TransactionMutants {
             Invariant.COUNTED_ONCE,
             "Barriers.java",
             "afterReading(entry, write));",
-            "changes.size() == 1 && change.isAdd() ? 0 : afterReading(entry, write));"),
+            "changes.size() == 1 && change.hasSum() ? 0 : afterReading(entry, write));"),
         Mutant.of(
             "transaction: a group skips a missing version",
             Invariant.SOURCES_SURVIVE,

@@ -24,7 +24,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +46,6 @@ final class BatchItemParser {
   private static final String EXPECTED_TAGS =
       ": it takes \"*\", a version such as \"1.42\", or a list of versions";
 
-  private static final Set<String> OPS = Set.of("put", "delete", "add", "get", "check");
   private static final String EXPECTED_OPS = "put, delete, add, get or check";
 
   private static final String UNPAIRED_SURROGATE = "value has half of a surrogate pair";
@@ -59,7 +57,7 @@ final class BatchItemParser {
   private final byte[] body;
   private final ValidationErrors errors;
 
-  private String op = "";
+  private @Nullable ItemOp op;
   private Key key = PercentEncoding.NO_KEY;
   private byte @Nullable [] value;
   private @Nullable EntityTags match;
@@ -89,19 +87,18 @@ final class BatchItemParser {
       parser.nextToken();
       item.readField(parser, name);
     }
-    item.validate();
-    return item.toChange();
+    return item.toChange(item.validate());
   }
 
-  private Change toChange() {
+  private Change toChange(ItemOp validated) {
     Operation operation =
-        switch (op) {
-          case "add" -> new Operation.Add(amount.orElse(0), ttlIfNewMillis);
-          case "get" -> Operation.Basic.GET;
-          case "check" -> Operation.Basic.CHECK;
-          default -> Operation.Basic.WRITE;
+        switch (validated) {
+          case PUT, DELETE -> Operation.Basic.WRITE;
+          case ADD -> new Operation.Add(amount.orElse(0), ttlIfNewMillis);
+          case GET -> Operation.Basic.GET;
+          case CHECK -> Operation.Basic.CHECK;
         };
-    boolean keepsTtl = op.equals("add") && ttlMillis == 0 && lease == null;
+    boolean keepsTtl = validated == ItemOp.ADD && ttlMillis == 0 && lease == null;
     return new Change(
         key,
         value,
@@ -112,39 +109,46 @@ final class BatchItemParser {
         graceMillis);
   }
 
-  private void validate() {
+  /** Returns the item's op, or any op after an error. */
+  private ItemOp validate() {
     if (key.equals(PercentEncoding.NO_KEY)) {
       errors.badRequest("key is missing");
     }
     LeaseParameter.validate(lease, key, ttlMillis, errors);
-    if (op.isEmpty()) {
-      errors.badRequest("op is missing; op takes " + EXPECTED_OPS);
-    } else if (op.equals("put") && value == null) {
-      errors.badRequest("a put takes value or value_base64");
-    } else if (!op.equals("put") && value != null) {
-      unexpected("value");
-    } else if (!op.equals("put") && !op.equals("add") && ttlMillis != 0) {
-      unexpected("ttl");
-    } else if (!op.equals("put") && !op.equals("add") && graceMillis != 0) {
-      unexpected("grace");
-    } else if (!op.equals("put") && !op.equals("add") && lease != null) {
-      unexpected("lease");
-    } else if (!op.equals("add") && amount.isPresent()) {
-      unexpected("amount");
-    } else if (op.equals("add") && amount.isEmpty()) {
-      errors.badRequest("an add takes amount");
-    } else if (op.equals("check") && match == null && noneMatch == null && expected == null) {
+    ItemOp named = op;
+    if (named == null) {
+      return errors.badRequest("op is missing; op takes " + EXPECTED_OPS, ItemOp.PUT);
+    }
+    String unexpected = unexpectedField(named);
+    if (named.takesValue() && value == null) {
+      errors.badRequest(named.withArticle() + " takes value or value_base64");
+    } else if (unexpected != null) {
+      errors.badRequest(named.withArticle() + " takes no " + unexpected);
+    } else if (named.takesAmount() && amount.isEmpty()) {
+      errors.badRequest(named.withArticle() + " takes amount");
+    } else if (named == ItemOp.CHECK && match == null && noneMatch == null && expected == null) {
       errors.badRequest("a check takes if_match, if_none_match or if_value");
-    } else if (!op.equals("add") && ttlIfNewMillis != 0) {
-      unexpected("ttl_if_new");
     } else if (ttlIfNewMillis != 0 && (ttlMillis > 0 || graceMillis != 0 || lease != null)) {
       errors.badRequest("ttl_if_new excludes ttl, grace and lease; leave those out");
     }
     GraceParameter.validate(graceMillis, ttlMillis, lease, errors);
+    return named;
   }
 
-  private void unexpected(String field) {
-    errors.badRequest((op.equals("add") ? "an " : "a ") + op + " takes no " + field);
+  /** The first field of the item that its op does not take; null if there is none. */
+  private @Nullable String unexpectedField(ItemOp named) {
+    if (!named.takesValue() && value != null) {
+      return "value";
+    } else if (!named.takesExpiry() && ttlMillis != 0) {
+      return "ttl";
+    } else if (!named.takesExpiry() && graceMillis != 0) {
+      return "grace";
+    } else if (!named.takesExpiry() && lease != null) {
+      return "lease";
+    } else if (!named.takesAmount() && amount.isPresent()) {
+      return "amount";
+    }
+    return !named.takesAmount() && ttlIfNewMillis != 0 ? "ttl_if_new" : null;
   }
 
   private void readAmount(JsonParser parser) throws IOException {
@@ -195,8 +199,8 @@ final class BatchItemParser {
   private void readField(String name, String text) {
     switch (name) {
       case "op" -> {
-        op = text;
-        if (!OPS.contains(text)) {
+        op = ItemOp.named(text);
+        if (op == null) {
           errors.invalid("op", text, EXPECTED_OPS);
         }
       }

@@ -152,7 +152,7 @@ final class BatchParser {
     byte[] value = change.value();
     bytes += MutationCodec.BATCH_OVERHEAD_BYTES + (long) change.key().bytes().length;
     bytes += value == null ? 0 : value.length;
-    bytes += change.isAdd() ? Operation.Add.MAX_VALUE_BYTES + Long.BYTES : 0;
+    bytes += change.hasSum() ? Operation.Add.MAX_VALUE_BYTES + Long.BYTES : 0;
     changes.add(change);
   }
 

@@ -59,10 +59,13 @@ final class BatchResponses implements WriteResponder.ResponseFormat {
   }
 
   private static Kind kindOf(Change change) {
-    if (change.hasResult()) {
-      return change.isAdd() ? Kind.ADD : Kind.QUERY;
-    }
-    return change.value() == null ? Kind.DELETE : Kind.PUT;
+    return switch (change.kind()) {
+      case WRITE -> change.value() == null ? Kind.DELETE : Kind.PUT;
+      case ADD -> Kind.ADD;
+      case CHECK, GET -> Kind.QUERY;
+      case UPDATE, DEPEND, REQUIRE_LEASE ->
+          throw new IllegalArgumentException("no client sends " + change.kind());
+    };
   }
 
   @Override

@@ -199,7 +199,7 @@ public final class IdempotencyKey {
       }
       byte[] value = change.value();
       digest.update((byte) kind(change));
-      if (change.isAdd()) {
+      if (change.hasSum()) {
         digest.update(ByteBuffer.allocate(Long.BYTES).putLong(0, amount(change)));
       }
       add(digest, value == null ? new byte[0] : value);
@@ -216,21 +216,22 @@ public final class IdempotencyKey {
 
   /** Stored receipts depend on these numbers. */
   private static int kind(Change change) {
-    if (change.isQuery()) {
-      return change.operation() == Operation.Basic.CHECK ? 3 : 4;
-    }
-    if (change.isAdd()) {
-      return 2;
-    }
-    return change.value() == null ? 0 : 1;
+    return switch (change.kind()) {
+      case WRITE -> change.value() == null ? 0 : 1;
+      case ADD -> 2;
+      case CHECK -> 3;
+      case GET -> 4;
+      case UPDATE, DEPEND, REQUIRE_LEASE ->
+          throw new IllegalArgumentException("no client sends " + change.kind());
+    };
   }
 
   private static long amount(Change change) {
-    return change.operation() instanceof Operation.Add add ? add.amount() : 0;
+    return change.kind() == Operation.Kind.ADD ? change.add().amount() : 0;
   }
 
   private static long ttlIfNewMillis(Change change) {
-    return change.operation() instanceof Operation.Add add ? add.ttlIfNewMillis() : 0;
+    return change.kind() == Operation.Kind.ADD ? change.add().ttlIfNewMillis() : 0;
   }
 
   private static void add(MessageDigest digest, byte[] bytes) {
