@@ -61,7 +61,7 @@ public final class ScriptedCluster extends NoOpOutbox {
     }
     limits.linkTimeoutNanos(LINK_TIMEOUT_NANOS).heartbeatNanos(10 * MILLI, 10 * MILLI);
     leader = Cores.leader(names, 1, limits.make(), this);
-    leader.state().setMemberSupport(MemberSupport.GRACE);
+    leader.state().setMemberSupport(MemberSupport.ITEM_DIGESTS);
     run(50 * MILLI);
   }
 

@@ -172,7 +172,7 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
     int majority = new QuorumRange(followers, 1).majority();
     core = Cores.leader(names, majority, limits, this);
     leader = Cores.leaderOf(core);
-    core.state().setMemberSupport(MemberSupport.GRACE);
+    core.state().setMemberSupport(MemberSupport.ITEM_DIGESTS);
     settings = new Settings(majority, 0, 0, 5_000_000_000L);
     for (int round = 0; round < ROUNDS_TO_CONNECT; round++) {
       passTime(LIMITS.heartbeatNanos());

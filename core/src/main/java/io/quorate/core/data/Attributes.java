@@ -88,9 +88,28 @@ public record Attributes(
     return receipt != null && receipt.id() instanceof Sequence sequence ? sequence : null;
   }
 
-  /** Whether there is a receipt with sums, which earlier releases cannot read. */
-  public boolean hasSums() {
-    return receipt != null && !receipt.sums().isEmpty();
+  /** Whether there is a receipt with sums or skipped items. */
+  public boolean hasResults() {
+    return receipt != null && !(receipt.sums().isEmpty() && receipt.skipped().isEmpty());
+  }
+
+  /** Whether there is a receipt with {@link ItemDigests}. */
+  public boolean hasItemDigests() {
+    return receipt != null && receipt.itemDigests() != null;
+  }
+
+  Attributes withoutItemDigests() {
+    Receipt plain = receipt == null ? null : receipt.withoutItemDigests();
+    return new Attributes(
+        required,
+        expiresAtMillis,
+        expiry,
+        mutationsAfter,
+        plain,
+        receiptOnly,
+        lease,
+        graceMillis,
+        listed);
   }
 
   public boolean isNone() {

@@ -20,7 +20,10 @@ public final class MutationCodec {
   /** The size of the fixed fields before the key. */
   public static final int HEADER_BYTES = 22;
 
-  /** The maximum encoded size of a mutation, excluding its key, value, lease and grace period. */
+  /**
+   * The maximum encoded size of a mutation, excluding its key, value, lease and grace period, and
+   * what its receipt has for each item.
+   */
   public static final int MAX_OVERHEAD_BYTES =
       HEADER_BYTES + Short.BYTES + AttributeCodec.MAX_BYTES;
 
@@ -125,15 +128,19 @@ public final class MutationCodec {
       in.get(at + HEADER_BYTES + key.bytes().length, value);
     }
     return new Mutation(
-        key, value, in.getLong(at), in.getLong(at + Long.BYTES), readAttributes(in, at));
+        key, value, in.getLong(at), in.getLong(at + Long.BYTES), readAttributes(in, at, key));
   }
 
   /** The attributes of the mutation at this index. */
   public static Attributes readAttributes(ByteBuffer in, int at) {
+    return hasAttributes(in, at) ? readAttributes(in, at, readKey(in, at)) : Attributes.NONE;
+  }
+
+  private static Attributes readAttributes(ByteBuffer in, int at, Key key) {
     if (!hasAttributes(in, at)) {
       return Attributes.NONE;
     }
     int attributesAt = at + plainBytes(in, at);
-    return AttributeCodec.read(in, attributesAt + Short.BYTES, in.getShort(attributesAt));
+    return AttributeCodec.read(in, attributesAt + Short.BYTES, in.getShort(attributesAt), key);
   }
 }

@@ -82,7 +82,7 @@ public final class Deduplicator {
   }
 
   /** The receipt of a request that is appended now; null if it needs none. */
-  public @Nullable Receipt receipt(WriteRequest request, long nowMillis) {
+  public @Nullable Receipt receipt(WriteRequest request, Results results, long nowMillis) {
     WriteRequest.Idempotency idempotency = request.idempotency();
     if (idempotency == null) {
       return null;
@@ -100,6 +100,8 @@ public final class Deduplicator {
         idempotency.fingerprint(),
         request.writes().size(),
         timeMillis,
-        request.sums());
+        results.sums(),
+        results.skipped(),
+        state.allowsItemDigests() ? idempotency.itemDigests() : null);
   }
 }

@@ -45,7 +45,7 @@ public sealed interface ReadOnlyBatch {
         return new Refused(unmet.forChange(i + 1));
       }
     }
-    Results results = Results.of(changes, store::confirmed, List.of());
+    Results results = Results.of(changes, store::confirmed);
     Refusal tooLarge = results.checkSize();
     return tooLarge == null ? new Done(results) : new Refused(tooLarge);
   }

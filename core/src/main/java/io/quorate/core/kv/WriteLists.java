@@ -57,7 +57,7 @@ public final class WriteLists {
   public WriteRequest select(WriteRequest list) {
     List<Change> items = list.changes();
     List<Change> applied = new ArrayList<>(items.size());
-    List<Long> skipped = new ArrayList<>();
+    List<Integer> skipped = new ArrayList<>();
     Set<Key> skippedKeys = new HashSet<>();
     Map<Key, Change> latest = list.anyChange(Change::hasSum) ? new HashMap<>() : null;
     boolean fits = certainlyFits(list);
@@ -67,13 +67,13 @@ public final class WriteLists {
       boolean follows = !skippedKeys.isEmpty() && skippedKeys.contains(item.key());
       Change selected = fits && !follows ? select(item, latest) : null;
       if (selected == null) {
-        skipped.add((long) i);
+        skipped.add(i);
         skippedKeys.add(item.key());
       } else {
         applied.add(selected);
       }
     }
-    return list.withSelected(applied.isEmpty() ? List.of(NOTHING) : applied, skipped);
+    return list.withSelected(applied.isEmpty() ? List.of(NOTHING) : applied, List.copyOf(skipped));
   }
 
   private boolean certainlyFits(WriteRequest list) {

@@ -1,5 +1,6 @@
 package io.quorate.core.kv;
 
+import io.quorate.core.data.ItemDigests;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Receipt;
 import io.quorate.core.data.RequestId;
@@ -35,7 +36,7 @@ public record WriteRequest(
     long deadlineNanos,
     Waiter waiter,
     int zones,
-    @Nullable List<Long> skipped) {
+    @Nullable List<Integer> skipped) {
 
   /** This record and its list. */
   private static final long BYTES = 80;
@@ -49,12 +50,33 @@ public record WriteRequest(
    * @param id the idempotency key, the same for every retry
    * @param fingerprint a digest of the request's content
    * @param timeMillis for a sequenced write, the client's time of its first attempt
+   * @param itemDigests null unless the request is a list
    */
-  public record Idempotency(RequestId id, Receipt.Fingerprint fingerprint, long timeMillis) {
+  public record Idempotency(
+      RequestId id,
+      Receipt.Fingerprint fingerprint,
+      long timeMillis,
+      @Nullable ItemDigests itemDigests) {
+
+    /** For a request that is not a list. */
+    public Idempotency(RequestId id, Receipt.Fingerprint fingerprint, long timeMillis) {
+      this(id, fingerprint, timeMillis, null);
+    }
 
     /** For an opaque key. */
     public Idempotency(String key, Receipt.Fingerprint fingerprint) {
       this(new RequestId.Text(key), fingerprint, 0);
+    }
+
+    /**
+     * Identifies the same changes as the items of a list.
+     *
+     * @param items as the client has sent them, also those that it may not write
+     * @param prefix the keys that the client may write; empty for all
+     */
+    public Idempotency ofList(List<Change> items, Key prefix) {
+      return new Idempotency(
+          id, fingerprint.asList(items.size()), timeMillis, ListDigests.of(items, prefix));
     }
   }
 
@@ -111,7 +133,7 @@ public record WriteRequest(
     return withSelected(changes, List.of());
   }
 
-  WriteRequest withSelected(List<Change> applied, List<Long> skippedItems) {
+  WriteRequest withSelected(List<Change> applied, List<Integer> skippedItems) {
     return new WriteRequest(
         applied, idempotency, writeQuorum, skipsLog, deadlineNanos, waiter, zones, skippedItems);
   }
@@ -126,18 +148,20 @@ public record WriteRequest(
 
   /** Whether the response has more than the revision. */
   public boolean hasResults() {
-    return anyChange(Change::hasResult) || (skipped != null && !skipped.isEmpty());
+    return anyChange(Change::hasResult) || !skippedItems().isEmpty();
   }
 
-  /**
-   * Whether this request repeats the one with that fingerprint. A retry of a list may have
-   * withdrawn items, and then only {@link Receipt.Fingerprint#low}, which depends on no item, can
-   * be compared.
-   */
-  public boolean repeats(Receipt.Fingerprint original) {
-    Receipt.Fingerprint own = Objects.requireNonNull(idempotency).fingerprint();
-    return own.equals(original)
-        || (isList() && own.low() == original.low() && changes.contains(WriteLists.NOTHING));
+  /** The indexes of the items that {@link WriteLists#select} has skipped. */
+  List<Integer> skippedItems() {
+    return skipped == null ? List.of() : skipped;
+  }
+
+  /** Whether this request, which has the receipt's idempotency key, has the same content. */
+  public boolean repeats(Receipt original) {
+    Idempotency own = Objects.requireNonNull(idempotency);
+    ItemDigests items = own.itemDigests();
+    return own.fingerprint().equals(original.fingerprint())
+        || (items != null && ListDigests.withdrawsFrom(items, original));
   }
 
   /** The changes that result in mutations. */
@@ -148,20 +172,26 @@ public record WriteRequest(
   }
 
   /** The {@link Receipt#sums} of a resolved request. */
-  public List<Long> sums() {
-    if (!anyChange(Change::hasSum)) {
-      return skipped == null ? List.of() : List.copyOf(skipped);
-    }
-    List<Long> sums = new ArrayList<>(changes.size());
+  List<Long> sums() {
+    List<Long> sums = new ArrayList<>();
     for (Change change : changes) {
       if (change.hasSum()) {
         sums.add(Operation.Add.parse(change.value()).orElseThrow());
       }
     }
-    if (skipped != null) {
-      sums.addAll(skipped);
-    }
     return List.copyOf(sums);
+  }
+
+  /** At least the {@link Receipt#itemBytes()} of a resolved request; 0 if it gets no receipt. */
+  public int receiptItemBytes() {
+    if (idempotency == null) {
+      return 0;
+    }
+    int sums = 0;
+    for (int i = 0; i < changes.size(); i++) {
+      sums += changes.get(i).hasSum() ? 1 : 0;
+    }
+    return Receipt.itemBytes(sums, skippedItems().size(), idempotency.itemDigests());
   }
 
   public boolean anyChange(Predicate<Change> test) {
@@ -184,7 +214,10 @@ public record WriteRequest(
 
   /** The heap that the request and its waiter retain. */
   public long heapBytes(Store store) {
-    long bytes = BYTES + (idempotency == null ? 0 : IDEMPOTENCY_BYTES) + waiter.heapBytes();
+    long bytes = BYTES + waiter.heapBytes();
+    if (idempotency != null) {
+      bytes += IDEMPOTENCY_BYTES + Receipt.itemBytes(0, 0, idempotency.itemDigests());
+    }
     for (Change change : changes) {
       bytes += change.heapBytes() + store.paddingBytes(change.value());
     }

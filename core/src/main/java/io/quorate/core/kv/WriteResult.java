@@ -12,7 +12,7 @@ import io.quorate.core.data.Revision;
  * @param writeQuorum the write's quorum, in follower acknowledgements
  * @param acknowledgements how many followers have had the write
  * @param reachedZones in how many zones the write is, if it requires several; else 1
- * @param results only the sums, if the leader no longer has what the write has read
+ * @param results only what the receipt keeps, if the leader no longer has what the write has read
  */
 public record WriteResult(
     Key key,

@@ -9,7 +9,9 @@ public enum MemberSupport {
   /** Sequenced writes, transactions, leases and waiting writes, since release 1.1. */
   SEQUENCES,
   /** Grace periods and lists of writes, since release 1.2. */
-  GRACE;
+  GRACE,
+  /** Receipts with a digest of each item of a list, since release 1.3. */
+  ITEM_DIGESTS;
 
   public boolean includes(MemberSupport other) {
     return compareTo(other) >= 0;

@@ -477,10 +477,15 @@ public final class NodeState {
 
   /** What a node must support to hold this data. A node with less would mishandle it. */
   public MemberSupport requiredSupport() {
+    if (store.receipts().hadItemDigests() || store.clientSlots().hadItemDigests()) {
+      return MemberSupport.ITEM_DIGESTS;
+    }
     if (store.expiries().hadGrace() || history.hadList()) {
       return MemberSupport.GRACE;
     }
-    return store.clientSlots().isInUse() || store.leases().isInUse() || store.receipts().hadSums()
+    return store.clientSlots().isInUse()
+            || store.leases().isInUse()
+            || store.receipts().hadResults()
         ? MemberSupport.SEQUENCES
         : MemberSupport.NONE;
   }
@@ -518,6 +523,11 @@ public final class NodeState {
   /** Whether all members can tell a list of writes from a batch. */
   public boolean allowsLists() {
     return membersSupport(MemberSupport.GRACE);
+  }
+
+  /** Whether all members can read a receipt with a digest of each item. */
+  public boolean allowsItemDigests() {
+    return membersSupport(MemberSupport.ITEM_DIGESTS);
   }
 
   public QuorumEvidence quorumEvidence() {

@@ -2,6 +2,7 @@ package io.quorate.core.store;
 
 import io.quorate.core.data.Attributes;
 import io.quorate.core.data.ClientSlot;
+import io.quorate.core.data.Invariants;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Receipt;
@@ -71,9 +72,9 @@ public final class ClientSlots {
       return Objects.requireNonNull(attributes.receipt()).appendedMillis();
     }
 
-    /** How many further slots the memory of the sums is worth. */
+    /** How many further slots the memory of the results and digests is worth. */
     private int extraSlots() {
-      return Objects.requireNonNull(attributes.receipt()).sumsBytes() / SLOT_BYTES;
+      return Objects.requireNonNull(attributes.receipt()).itemBytes() / SLOT_BYTES;
     }
 
     public Mutation toReceiptOnly() {
@@ -91,6 +92,8 @@ public final class ClientSlots {
 
   /** Counts towards the limit. Invariant: the sum of {@link LastWrite#extraSlots}. */
   private int extraSlots;
+
+  private boolean hadItemDigests;
 
   /** The latest time of a dropped receipt. */
   private long horizonMillis = Long.MIN_VALUE;
@@ -119,6 +122,7 @@ public final class ClientSlots {
     if (receipt == null || !(receipt.id() instanceof Sequence sequence)) {
       return;
     }
+    hadItemDigests |= receipt.itemDigests() != null;
     long timeMillis = receipt.appendedMillis();
     if (sequence.equals(Sequence.HORIZON)) {
       raiseHorizon(timeMillis, mutation.version());
@@ -135,6 +139,8 @@ public final class ClientSlots {
       merge(held, mutation, sequence.number(), timeMillis);
     }
     trim(timeMillis);
+    Invariants.check(
+        oldestFirst.size() == bySlot.size() && extraSlots >= 0, "each slot is queued and counted");
   }
 
   /**
@@ -221,6 +227,7 @@ public final class ClientSlots {
     oldestFirst.clear();
     size = 0;
     extraSlots = 0;
+    hadItemDigests = false;
     horizonMillis = Long.MIN_VALUE;
     horizonVersion = 0;
   }
@@ -228,6 +235,11 @@ public final class ClientSlots {
   /** Whether the store's data includes a sequenced write. */
   public boolean isInUse() {
     return !bySlot.isEmpty() || horizonVersion > 0;
+  }
+
+  /** Whether a receipt with item digests was added. The history may hold it for longer. */
+  public boolean hadItemDigests() {
+    return hadItemDigests;
   }
 
   /** The number of slots. Any thread may read it. */

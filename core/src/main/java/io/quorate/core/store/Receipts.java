@@ -1,6 +1,8 @@
 package io.quorate.core.store;
 
 import io.quorate.core.data.Attributes;
+import io.quorate.core.data.Invariants;
+import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Receipt;
 import io.quorate.core.data.RequestId;
@@ -48,7 +50,8 @@ public final class Receipts {
   /** Invariant: the same receipts as in {@link #byId}. */
   private final TreeMap<Position, Mutation> oldestFirst = new TreeMap<>(Position.ORDER);
 
-  private boolean hadSums;
+  private boolean hadResults;
+  private boolean hadItemDigests;
 
   /** Keeps the mutation's receipt, if it has one, unless a newer one with the same id is held. */
   public void add(Mutation mutation) {
@@ -76,7 +79,9 @@ public final class Receipts {
     }
     oldestFirst.put(new Position(kept, receipt), kept);
     count(receipt, kept, 1);
-    hadSums |= kept.attributes().hasSums();
+    Invariants.check(byId.size() == oldestFirst.size(), "both maps have the same receipts");
+    hadResults |= kept.attributes().hasResults();
+    hadItemDigests |= kept.attributes().hasItemDigests();
   }
 
   /** The last mutation of the write with this id; null if none is known. */
@@ -109,12 +114,16 @@ public final class Receipts {
 
   @SuppressWarnings("NonAtomicVolatileUpdate") // one writer
   private void count(Receipt receipt, Mutation kept, int change) {
-    sizeBytes +=
-        (long) change
-            * (OVERHEAD_BYTES
-                + receipt.id().toString().length()
-                + kept.key().bytes().length
-                + receipt.sumsBytes());
+    sizeBytes += change * sizeBytes(receipt.id(), kept.key(), receipt.itemBytes());
+  }
+
+  /**
+   * The approximate memory of a receipt.
+   *
+   * @param key of the write's last mutation
+   */
+  public static long sizeBytes(RequestId id, Key key, int itemBytes) {
+    return (long) OVERHEAD_BYTES + id.toString().length() + key.bytes().length + itemBytes;
   }
 
   /** Approximate memory of all receipts. Any thread may read it. */
@@ -138,10 +147,16 @@ public final class Receipts {
   }
 
   /**
-   * Whether a receipt with sums was ever added. The history may hold it for longer than this table.
+   * Whether a receipt with sums or skipped items was ever added. The history may hold it for longer
+   * than this table.
    */
-  public boolean hadSums() {
-    return hadSums;
+  public boolean hadResults() {
+    return hadResults;
+  }
+
+  /** As {@link #hadResults}, for a receipt with item digests. */
+  public boolean hadItemDigests() {
+    return hadItemDigests;
   }
 
   public int size() {

@@ -102,7 +102,8 @@ public final class StoreCopy implements Iterator<Mutation> {
         Map.Entry<Key, Entry> held = rest.next();
         next = held.getValue().toMutation(held.getKey());
       } else if (receipts.hasNext()) {
-        next = receipts.next();
+        // A backup is the way back to release 1.2, which cannot read the digests.
+        next = receipts.next().withoutItemDigests();
       }
     }
     return next != null;

@@ -48,7 +48,7 @@ final class Barriers {
         barrier = Math.max(barrier, afterReading(entry, write));
       }
     }
-    return reads == null && barrier == 0 && results.sums().isEmpty()
+    return reads == null && barrier == 0 && !results.hasNumbers()
         ? Reads.NONE
         : new Reads(reads == null ? List.of() : reads, barrier, results);
   }

@@ -181,7 +181,7 @@ final class Proposer {
   private Proposal append(WriteRequest resolved, long timeMillis, long nowNanos) {
     Results results = Results.NONE;
     if (resolved.hasResults()) {
-      results = Results.of(resolved.changes(), store::newest, resolved.sums());
+      results = Results.of(resolved, store::newest);
       Refusal tooLarge = results.checkSize();
       if (tooLarge != null) {
         return refuse(resolved, tooLarge, nowNanos);
@@ -189,7 +189,7 @@ final class Proposer {
     }
     resolved.waiter().onProposed(nowNanos);
     minimum.lowerFor(resolved.writeQuorum(), nowNanos);
-    Receipt receipt = deduplicator.receipt(resolved, timeMillis);
+    Receipt receipt = deduplicator.receipt(resolved, results, timeMillis);
     Write write = writes.append(resolved, receipt, results, timeMillis);
     replicate(write);
     responses.add(new FirstResponse(resolved, write, writes.pending()));

@@ -14,7 +14,6 @@ import io.quorate.core.response.Evidence;
 import io.quorate.core.response.PendingResponses;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.RequestBudget.Account;
-import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -56,7 +55,7 @@ final class Retries {
   void respond(WriteRequest request, Mutation original) {
     WriteRequest.Idempotency idempotency = Objects.requireNonNull(request.idempotency());
     Receipt receipt = Objects.requireNonNull(original.attributes().receipt());
-    if (!request.repeats(receipt.fingerprint())) {
+    if (!request.repeats(receipt)) {
       request.waiter().refused(Refusal.payloadMismatch(idempotency.id(), original.revision()));
       return;
     }
@@ -87,7 +86,7 @@ final class Retries {
             && responses.oldest(new Evidence.Quorum(write.version()))
                 instanceof WriteResponse earlier
         ? earlier.results
-        : new Results(List.of(), receipt.sums());
+        : Results.of(receipt);
   }
 
   private final class RetryResponse extends WriteResponse {

@@ -98,14 +98,14 @@ final class MutationCodecTest {
     ByteBuffer bytes = ByteBuffer.allocate(200);
     AttributeCodec.write(bytes, 0, ALL.get(4));
     int size = AttributeCodec.sizeBytes(ALL.get(4));
-    assertThat(AttributeCodec.read(bytes, 0, size)).isEqualTo(ALL.get(4));
+    assertThat(AttributeCodec.read(bytes, 0, size, Key.of("k"))).isEqualTo(ALL.get(4));
     for (int other = 0; other < size; other++) {
       int length = other;
-      assertThatThrownBy(() -> AttributeCodec.read(bytes, 0, length))
+      assertThatThrownBy(() -> AttributeCodec.read(bytes, 0, length, Key.of("k")))
           .as("%s bytes", length)
           .isInstanceOf(RuntimeException.class);
     }
-    assertThatThrownBy(() -> AttributeCodec.read(bytes, 0, size + 1))
+    assertThatThrownBy(() -> AttributeCodec.read(bytes, 0, size + 1, Key.of("k")))
         .isInstanceOf(IllegalArgumentException.class);
   }
 

@@ -57,7 +57,7 @@ final class ListMutants {
             "a list does not report what it has skipped",
             Invariant.LISTS,
             "WriteRequest.java",
-            " || (skipped != null && !skipped.isEmpty())",
+            " || !skippedItems().isEmpty()",
             ""),
         Mutant.of(
             "a watch takes a list for a batch",

@@ -33,7 +33,7 @@ final class SequenceClients {
   /** Gives each process its own limit, so that nodes drop different slots. */
   NodeState configure(NodeState state) {
     state.store().clientSlots().setLimit(minLimit * random.nextInt(1, 5));
-    state.setMemberSupport(MemberSupport.GRACE);
+    state.setMemberSupport(MemberSupport.ITEM_DIGESTS);
     return state;
   }
 

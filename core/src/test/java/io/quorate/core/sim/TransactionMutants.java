@@ -89,13 +89,13 @@ final class TransactionMutants {
             Invariant.RESULTS,
             "Retries.java",
             "? earlier.results",
-            "? new Results(List.of(), receipt.sums())"),
+            "? Results.of(receipt)"),
         Mutant.of(
             "transaction: a retry omits the reads of a pending write",
             Invariant.RESULTS,
             "Retries.java",
             "return write.reads().results();",
-            "return new Results(List.of(), receipt.sums());"),
+            "return Results.of(receipt);"),
         Mutant.of(
             "transaction: a read-only batch sees pending writes",
             Invariant.RESULTS,
@@ -117,9 +117,9 @@ final class TransactionMutants {
         Mutant.of(
             "transaction: the sums are not replicated",
             Invariant.RESULTS,
-            "AttributeCodec.java",
-            "sums == 0 ?",
-            "true ?"),
+            "ReceiptCodec.java",
+            "Arrays.setAll(sums, i -> in.getLong(from + Long.BYTES * i));",
+            "Arrays.fill(sums, 0L);"),
         Mutant.of(
             "transaction: a counter wraps around",
             Invariant.RESULTS,

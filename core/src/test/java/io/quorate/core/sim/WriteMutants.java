@@ -176,7 +176,7 @@ final class WriteMutants {
             "the payload of a retry is not compared",
             Invariant.IDEMPOTENCY,
             "Retries.java",
-            "if (!request.repeats(receipt.fingerprint())) {",
+            "if (!request.repeats(receipt)) {",
             "if (receipt.fingerprint() == null) {"),
         Mutant.of(
             "receipts are forgotten too early by followers",

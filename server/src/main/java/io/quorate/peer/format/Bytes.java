@@ -159,17 +159,17 @@ public final class Bytes {
     byte[] value = valueLength < 0 ? null : readBytes(in, valueLength);
     return keyField == keyLength
         ? new Mutation(key, value, epoch, version)
-        : new Mutation(key, value, epoch, version, readAttributes(in));
+        : new Mutation(key, value, epoch, version, readAttributes(in, key));
   }
 
-  private static Attributes readAttributes(ByteBuf in) {
+  private static Attributes readAttributes(ByteBuf in, Key key) {
     int length = need(in, Short.BYTES).readUnsignedShort();
     int at = need(in, length).readerIndex();
     ByteBuffer bytes =
         in.nioBufferCount() == 1 ? in.internalNioBuffer(at, length) : in.nioBuffer(at, length);
     in.skipBytes(length);
     try {
-      Attributes attributes = AttributeCodec.read(bytes, bytes.position(), length);
+      Attributes attributes = AttributeCodec.read(bytes, bytes.position(), length, key);
       checkQuorum(attributes.required());
       check(
           attributes.receipt() == null || attributes.mutationsAfter() == 0,

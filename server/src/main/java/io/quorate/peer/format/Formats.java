@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  * that both support, and agree on it without an extra message:
  *
  * <pre>
- *  sender    lists its formats in a header of every request but an append:  quorate-formats: 6-11
+ *  sender    lists its formats in a header of every request but an append:  quorate-formats: 6-12
  *  receiver  replies in the newest format that both support; to an append, in the append's
  *  sender    starts with its oldest format, and continues in the format of the reply
  * </pre>
@@ -33,7 +33,7 @@ import java.util.regex.Pattern;
 public record Formats(int oldest, int newest) {
 
   /** The formats that this release supports. */
-  public static final Formats SUPPORTED = new Formats(6, 11);
+  public static final Formats SUPPORTED = new Formats(6, 12);
 
   /** The first format that includes the voter configuration, which membership changes require. */
   public static final int FIRST_WITH_MEMBERSHIP_CHANGES = 8;
@@ -54,6 +54,9 @@ public record Formats(int oldest, int newest) {
 
   /** The first format whose mutations may have a grace period, or be items of a list. */
   public static final int FIRST_WITH_GRACE = 11;
+
+  /** The first format whose receipts may have a digest of each item of a list. */
+  public static final int FIRST_WITH_ITEM_DIGESTS = 12;
 
   /** The HTTP header of a request that lists the sender's formats. */
   public static final String HEADER = "quorate-formats";
@@ -112,6 +115,9 @@ public record Formats(int oldest, int newest) {
   /** The oldest format that a peer must support to share this state. */
   public static int requiredBy(NodeState state) {
     MemberSupport required = state.requiredSupport();
+    if (required.includes(MemberSupport.ITEM_DIGESTS)) {
+      return FIRST_WITH_ITEM_DIGESTS;
+    }
     if (required.includes(MemberSupport.GRACE)) {
       return FIRST_WITH_GRACE;
     }
@@ -136,6 +142,9 @@ public record Formats(int oldest, int newest) {
 
   /** The features of a node whose newest format is this one. */
   public static MemberSupport supportOf(int format) {
+    if (format >= FIRST_WITH_ITEM_DIGESTS) {
+      return MemberSupport.ITEM_DIGESTS;
+    }
     if (format >= FIRST_WITH_GRACE) {
       return MemberSupport.GRACE;
     }

@@ -106,7 +106,8 @@ public final class ReplicationFormat {
     out.writeByte(
         flags(heartbeat.elected(), heartbeat.unclean())
             | (message.memberSupport().includes(MemberSupport.SEQUENCES) ? 4 : 0)
-            | (message.memberSupport().includes(MemberSupport.GRACE) ? 8 : 0));
+            | (message.memberSupport().includes(MemberSupport.GRACE) ? 8 : 0)
+            | (message.memberSupport().includes(MemberSupport.ITEM_DIGESTS) ? 16 : 0));
     out.writeLong(heartbeat.lastVersion()).writeLong(heartbeat.confirmedVersion());
     out.writeLong(heartbeat.tombstoneFloor()).writeLong(heartbeat.receiptFloor());
     out.writeInt(heartbeat.initialMinimum());
@@ -180,7 +181,10 @@ public final class ReplicationFormat {
     if ((heartbeatFlags & 4) == 0) {
       return MemberSupport.NONE;
     }
-    return (heartbeatFlags & 8) == 0 ? MemberSupport.SEQUENCES : MemberSupport.GRACE;
+    if ((heartbeatFlags & 8) == 0) {
+      return MemberSupport.SEQUENCES;
+    }
+    return (heartbeatFlags & 16) == 0 ? MemberSupport.GRACE : MemberSupport.ITEM_DIGESTS;
   }
 
   /**
@@ -250,6 +254,9 @@ public final class ReplicationFormat {
 
   /** The oldest format in which a snapshot may have this mutation. */
   private static int formatFor(Mutation mutation) {
+    if (mutation.attributes().hasItemDigests()) {
+      return Formats.FIRST_WITH_ITEM_DIGESTS;
+    }
     if (mutation.attributes().graceMillis() != 0) {
       return Formats.FIRST_WITH_GRACE;
     }

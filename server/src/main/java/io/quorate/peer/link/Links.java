@@ -186,7 +186,7 @@ public final class Links implements Outbox {
                 .limit(members)
                 .map(link -> link.support(before))
                 .min(Comparator.naturalOrder())
-                .orElse(MemberSupport.GRACE));
+                .orElse(Formats.supportOf(Formats.SUPPORTED.newest())));
   }
 
   private LinkPool newPool(HttpUrl url) {

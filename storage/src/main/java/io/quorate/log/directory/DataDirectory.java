@@ -40,7 +40,8 @@ import org.jspecify.annotations.Nullable;
  * fields and is used after the first membership change, when the log defines the voters. Releases
  * without membership changes refuse to open it. Format 6 does the same once the log has a quorum
  * policy, and format 7 once it has a sequenced write, a leased value, a receipt with sums or a
- * default of several zones. Format 8 has had a grace period or a list of writes.
+ * default of several zones. Format 8 has had a grace period or a list of writes, and format 9 a
+ * receipt with a digest of each item of a list.
  */
 public final class DataDirectory implements AutoCloseable {
 
@@ -57,7 +58,8 @@ public final class DataDirectory implements AutoCloseable {
   private static final int FORMAT_WITH_SUMS = 7;
   private static final int FORMAT_WITH_GRACE = 8;
   private static final int FORMAT_WITH_LISTS = 8;
-  private static final int NEWEST_FORMAT = FORMAT_WITH_GRACE;
+  private static final int FORMAT_WITH_ITEM_DIGESTS = 9;
+  private static final int NEWEST_FORMAT = FORMAT_WITH_ITEM_DIGESTS;
   private static final int FORMAT_OFFSET = 8;
   private static final int FORMAT_END = 12;
   private static final int CLOCK_AHEAD_OFFSET = 32;
@@ -152,6 +154,9 @@ public final class DataDirectory implements AutoCloseable {
 
   /** The oldest format that can hold this mutation; 0 if every format can. */
   public static int formatFor(Mutation mutation) {
+    if (mutation.attributes().hasItemDigests()) {
+      return FORMAT_WITH_ITEM_DIGESTS;
+    }
     if (mutation.attributes().graceMillis() != 0) {
       return FORMAT_WITH_GRACE;
     }
@@ -161,7 +166,7 @@ public final class DataDirectory implements AutoCloseable {
     if (mutation.attributes().lease() != null) {
       return FORMAT_WITH_LEASES;
     }
-    if (mutation.attributes().hasSums()) {
+    if (mutation.attributes().hasResults()) {
       return FORMAT_WITH_SUMS;
     }
     return mutation.attributes().sequence() == null ? 0 : FORMAT_WITH_SEQUENCES;

@@ -9,8 +9,8 @@ import java.nio.charset.StandardCharsets;
 /**
  * What all members were last known to support: the file {@code releases} of a data directory. With
  * it, a cluster keeps its features when it restarts without one of its members. The file contains
- * {@code mixed}, {@code current} for release 1.1, or {@code current 1.2}. Release 1.1 reads only
- * the first word.
+ * {@code mixed}, {@code current} for release 1.1, {@code current 1.2} or {@code current 1.3}.
+ * Release 1.1 reads only the first word.
  */
 public final class ReleasesFile {
 
@@ -44,6 +44,7 @@ public final class ReleasesFile {
           case NONE -> "mixed";
           case SEQUENCES -> "current";
           case GRACE -> "current 1.2";
+          case ITEM_DIGESTS -> "current 1.3";
         });
   }
 }

@@ -25,18 +25,17 @@ record ListResponses(Exchange request, int items) implements WriteResponder.Resp
   }
 
   private void writeFields(JsonGenerator json, WriteResult write) throws IOException {
-    int applied = write.key().isInternal() ? 0 : write.mutationCount();
+    List<Integer> skipped = write.results().skipped();
+    int applied = items - skipped.size();
     request.countAs(applied);
-    List<Long> numbers = write.results().sums();
-    int sums = numbers.size() - (items - applied);
     json.writeNumberField("epoch", write.revision().epoch());
     json.writeNumberField("version", write.revision().version());
     json.writeNumberField("acks", write.acknowledgements());
     json.writeNumberField("required", write.writeQuorum());
     json.writeArrayFieldStart("versions");
     long version = write.revision().version() - applied;
-    for (int item = 0, nextSkipped = sums; item < items; item++) {
-      if (nextSkipped < numbers.size() && numbers.get(nextSkipped) == item) {
+    for (int item = 0, nextSkipped = 0; item < items; item++) {
+      if (nextSkipped < skipped.size() && skipped.get(nextSkipped) == item) {
         nextSkipped++;
         json.writeNull();
       } else {
@@ -45,7 +44,7 @@ record ListResponses(Exchange request, int items) implements WriteResponder.Resp
     }
     json.writeEndArray();
     json.writeArrayFieldStart("sums");
-    for (long sum : numbers.subList(0, sums)) {
+    for (long sum : write.results().sums()) {
       json.writeNumber(sum);
     }
     json.writeEndArray();

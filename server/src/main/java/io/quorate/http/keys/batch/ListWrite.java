@@ -1,7 +1,6 @@
 package io.quorate.http.keys.batch;
 
 import io.quorate.core.kv.Change;
-import io.quorate.core.kv.WriteLists;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpCounts;
@@ -12,7 +11,6 @@ import io.quorate.http.keys.write.WriteOptions;
 import io.quorate.http.keys.write.WriteResponder;
 import io.quorate.http.text.ValidationErrors;
 import io.quorate.replication.api.LeaderReplica;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -48,14 +46,7 @@ public final class ListWrite implements Action {
     WriteResponder.ResponseFormat format =
         options.responses(new ListResponses(exchange, items.size()));
     var responder = new WriteResponder(exchange, leader.store(), format, counts, now, redispatch);
-    leader.write(options.list(permitted(items, exchange), now, responder));
-  }
-
-  /** An item outside the token's prefix is skipped, so that it does not make the others fail. */
-  private static List<Change> permitted(List<Change> items, Exchange exchange) {
-    List<Change> permitted = new ArrayList<>(items);
-    permitted.replaceAll(item -> exchange.login().covers(item.key()) ? item : WriteLists.NOTHING);
-    return permitted;
+    leader.write(options.list(items, exchange.login(), now, responder));
   }
 
   @Override

@@ -115,22 +115,6 @@ public final class IdempotencyKey {
     return key.get().with(fingerprint(digest));
   }
 
-  /**
-   * As {@link #withDigest(Optional, List)}, in the form that {@link WriteRequest#repeats} needs.
-   */
-  static WriteRequest.@Nullable Idempotency withDigestOfList(
-      Optional<IdempotencyKey> key, List<Change> items) {
-    WriteRequest.Idempotency ofBatch = withDigest(key, items);
-    if (ofBatch == null) {
-      return null;
-    }
-    Receipt.Fingerprint content = ofBatch.fingerprint();
-    return key.orElseThrow()
-        .with(
-            new Receipt.Fingerprint(
-                content.high() * MULTIPLIER + content.low(), ~items.size() * MULTIPLIER));
-  }
-
   private WriteRequest.Idempotency with(Receipt.Fingerprint fingerprint) {
     return new WriteRequest.Idempotency(id, fingerprint, timeMillis);
   }

@@ -1,9 +1,11 @@
 package io.quorate.http.keys.write;
 
+import io.quorate.access.Login;
 import io.quorate.cluster.Settings;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Waiter;
+import io.quorate.core.kv.WriteLists;
 import io.quorate.core.kv.WriteRequest;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
@@ -91,11 +93,22 @@ public record WriteOptions(
         zones);
   }
 
-  /** As {@link #request}, for the items of a list. */
-  public WriteRequest list(List<Change> items, long startNanos, Waiter waiter) {
+  /**
+   * As {@link #request}, for the items of a list. An item outside the sender's prefix is skipped,
+   * so that it does not make the others fail.
+   */
+  public WriteRequest list(List<Change> items, Login sender, long startNanos, Waiter waiter) {
+    List<Change> permitted = items;
+    if (sender.isRestrictedToPrefix()) {
+      permitted =
+          items.stream()
+              .map(item -> sender.covers(item.key()) ? item : WriteLists.NOTHING)
+              .toList();
+    }
+    WriteRequest.Idempotency ofBatch = IdempotencyKey.withDigest(idempotencyKey, permitted);
     return new WriteRequest(
-            items,
-            IdempotencyKey.withDigestOfList(idempotencyKey, items),
+            permitted,
+            ofBatch == null ? null : ofBatch.ofList(items, sender.prefix()),
             required,
             skipsLog,
             startNanos + timeoutNanos,
