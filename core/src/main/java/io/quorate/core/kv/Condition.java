@@ -4,6 +4,7 @@ import io.quorate.core.data.Refusal;
 import io.quorate.core.data.Revision;
 import io.quorate.core.store.EntityTags;
 import io.quorate.core.store.Entry;
+import io.quorate.core.store.Store;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -65,9 +66,15 @@ public record Condition(
     return matches(entry) && matchesNone(entry) && hasValue(entry);
   }
 
-  private boolean hasValue(@Nullable Entry entry) {
+  /** Whether {@link #value} holds for the key's entry, which is null if it has none. */
+  public boolean hasValue(@Nullable Entry entry) {
     byte[] current = entry == null ? null : entry.value();
     return value == null || (current != null && value.equals(ByteBuffer.wrap(current)));
+  }
+
+  /** The heap that a large expected value wastes, beyond {@link #heapBytes()}. */
+  public long paddingBytes(Store store) {
+    return value == null ? 0 : store.paddingBytes(value.array());
   }
 
   public long heapBytes() {

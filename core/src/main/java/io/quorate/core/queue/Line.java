@@ -1,14 +1,9 @@
 package io.quorate.core.queue;
 
 import io.quorate.core.data.Key;
-import io.quorate.core.kv.Condition;
-import io.quorate.core.queue.QueuedWrite.Requirement;
-import io.quorate.core.store.EntityTags;
-import io.quorate.core.store.Entry;
 import io.quorate.core.store.Store;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -20,29 +15,24 @@ final class Line {
 
   static final Comparator<Line> ORDER = Comparator.comparing(Line::first, QueuedWrite.ORDER);
 
-  /** The event after which a requirement that fails may hold. */
-  record Trigger(Key key, Kind kind) {
-
-    enum Kind {
-      ABSENT,
-      PRESENT,
-      /** Any write of the key. */
-      CHANGED,
-      /** The condition names only revisions that are past. */
-      NEVER
-    }
-  }
-
   final List<Requirement> requirements;
 
   /** Invariant: not empty while the line is in any collection. */
   final TreeSet<QueuedWrite> writes = new TreeSet<>(QueuedWrite.ORDER);
 
-  /** The trigger that the line waits for; null if it is a candidate or stalled. */
+  /** The trigger that the line waits for; null unless the line is parked. */
   @Nullable Trigger parkedOn;
 
-  /** The trigger whose further lines are looked at after this one; else null. */
-  @Nullable Trigger wokenBy;
+  /**
+   * The key whose further lines are looked at after this one. Invariant: null unless a candidate.
+   */
+  @Nullable Key wokenBy;
+
+  /**
+   * The states that the line has had to wait for, in {@link Trigger#ORDER}. Lines with the same
+   * blockers form a group. Invariant: empty exactly while the line is in no group.
+   */
+  List<Trigger> blockers = List.of();
 
   Line(List<Requirement> requirements) {
     this.requirements = requirements;
@@ -52,31 +42,15 @@ final class Line {
     return writes.first();
   }
 
-  /** The trigger of a requirement that fails for the newest entries; null if all hold. */
+  /** The rarest trigger of the requirements that fail for the newest entries; null if all hold. */
   @Nullable Trigger unmet(Store store) {
+    Trigger rarest = null;
     for (Requirement required : requirements) {
-      Condition condition = required.condition();
-      Entry entry = condition.isNone() ? null : store.newest(required.key());
-      if (!condition.holds(entry)) {
-        return new Trigger(required.key(), kindOfTrigger(condition, entry));
+      Trigger trigger = required.unmet(store);
+      if (trigger != null && (rarest == null || Trigger.ORDER.compare(trigger, rarest) < 0)) {
+        rarest = trigger;
       }
     }
-    return null;
-  }
-
-  private static Trigger.Kind kindOfTrigger(Condition condition, @Nullable Entry entry) {
-    if (condition.matches(entry)) {
-      EntityTags noneMatch = condition.noneMatch();
-      boolean mustBeAbsent = noneMatch != null && noneMatch.any() && !condition.matchesNone(entry);
-      return mustBeAbsent ? Trigger.Kind.ABSENT : Trigger.Kind.CHANGED;
-    }
-    EntityTags match = Objects.requireNonNull(condition.match());
-    if (match.any()) {
-      return Trigger.Kind.PRESENT;
-    }
-    boolean past =
-        entry != null
-            && match.revisions().stream().allMatch(tag -> tag.compareTo(entry.revision()) <= 0);
-    return past ? Trigger.Kind.NEVER : Trigger.Kind.CHANGED;
+    return rarest;
   }
 }

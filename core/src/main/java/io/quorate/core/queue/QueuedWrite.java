@@ -24,6 +24,9 @@ public sealed class QueuedWrite permits WaitingWrite {
   /** This object and its places in the queue's indexes. */
   private static final long BYTES = 350;
 
+  /** A line and its places in the indexes of {@link WaitLines}. Each write may have its own. */
+  private static final long LINE_BYTES = 400;
+
   /** The place of one key in the lines. */
   private static final long LINE_KEY_BYTES = 160;
 
@@ -41,9 +44,6 @@ public sealed class QueuedWrite permits WaitingWrite {
     /** Proposed or refused. */
     ENDED
   }
-
-  /** What must hold for a key before the write's turn comes. */
-  record Requirement(Key key, Condition condition) {}
 
   final WriteRequest request;
   State state = State.NEW;
@@ -100,9 +100,19 @@ public sealed class QueuedWrite permits WaitingWrite {
     return request.withWaiter(waiter, request.deadlineNanos());
   }
 
-  /** The heap that the write retains in its current state. */
+  /**
+   * The heap that the write retains in its current state. Its conditions count twice, because a
+   * line keeps those of the write that began it, even after that write has left.
+   */
   long heapBytes(Store store) {
-    int lineKeys = line == null ? 0 : line.requirements.size();
-    return BYTES + request.heapBytes(store) + LINE_KEY_BYTES * lineKeys;
+    long bytes = BYTES + request.heapBytes(store);
+    if (line != null) {
+      bytes += LINE_BYTES;
+      for (Requirement required : line.requirements) {
+        Condition condition = required.condition();
+        bytes += LINE_KEY_BYTES + condition.heapBytes() + condition.paddingBytes(store);
+      }
+    }
+    return bytes;
   }
 }

@@ -1,5 +1,6 @@
 package io.quorate.core.queue;
 
+import io.quorate.core.data.Invariants;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.data.RequestId;
@@ -27,8 +28,14 @@ final class QueuedWrites {
   /** What a held write may wait for. */
   private record Quorum(int followers, int zones) {}
 
-  /** Tickets come from clients, so they may repeat. */
-  private record Reservation(long ticket, Key firstKey) {}
+  /** Tickets come from clients, so they may repeat. Comparable, in case hash codes collide. */
+  private record Reservation(long ticket, Key firstKey) implements Comparable<Reservation> {
+    @Override
+    public int compareTo(Reservation other) {
+      int byTicket = Long.compare(ticket, other.ticket);
+      return byTicket != 0 ? byTicket : firstKey.compareTo(other.firstKey);
+    }
+  }
 
   private static final int TICKETS_PER_MILLI = 1_000;
 
@@ -88,7 +95,10 @@ final class QueuedWrites {
     return lastTicket;
   }
 
-  /** Why a new write may not stay in the queue; null if it may. Call it before adding the write. */
+  /**
+   * Why a new write may not stay in the queue; null if it may. Call it before adding the write.
+   * Waiters have limits of their own, or they could keep out the write that releases their lock.
+   */
   @Nullable Refusal refusal(QueuedWrite write) {
     if (write instanceof WaitingWrite waiting
         && places + waiting.keys.size() > limits.queuedWrites()) {
@@ -154,6 +164,7 @@ final class QueuedWrites {
 
   /** Every change of a write's state or deadline goes through here. */
   void moveTo(QueuedWrite write, State next) {
+    Invariants.check(write.state != State.ENDED, "a write that has ended is not queued again");
     if (write.state == State.NEW) {
       write.arrival = ++arrivals;
     } else {
@@ -172,6 +183,7 @@ final class QueuedWrites {
   }
 
   private void enter(QueuedWrite write) {
+    Invariants.check(write.deadline == null, "a queued write has one deadline");
     write.deadline = deadlines.add(write.deadlineNanos(), write);
     write.chargedBytes = write.heapBytes(store);
     count(write, 1);
@@ -206,6 +218,7 @@ final class QueuedWrites {
     } else {
       others += sign;
     }
+    Invariants.check(places >= 0 && others >= 0, "a write frees only the places that it took");
   }
 
   private static Quorum quorumOf(QueuedWrite write) {
@@ -214,7 +227,8 @@ final class QueuedWrites {
 
   private static <K> void removeFrom(Map<K, Set<QueuedWrite>> index, K key, QueuedWrite write) {
     Set<QueuedWrite> same = Objects.requireNonNull(index.get(key));
-    same.remove(write);
+    boolean removed = same.remove(write);
+    Invariants.check(removed, "a queued write is in the index of its state");
     if (same.isEmpty()) {
       index.remove(key);
     }

@@ -1,28 +1,32 @@
 package io.quorate.core.queue;
 
+import io.quorate.core.data.Invariants;
 import io.quorate.core.data.Key;
-import io.quorate.core.queue.Line.Trigger;
-import io.quorate.core.queue.QueuedWrite.Requirement;
+import io.quorate.core.data.Revision;
 import io.quorate.core.store.Entry;
 import io.quorate.core.store.Store;
+import java.nio.ByteBuffer;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the earliest write whose requirements hold, without scanning the others. Each {@link Line}
- * is in one of three places:
+ * is in one of four places:
  *
  * <ul>
  *   <li><b>Parked</b> on the trigger of one requirement that fails. When a lock is released, only
  *       the first line that waits for its absence is woken.
+ *   <li><b>Behind the first line of its group</b>, which has the same {@link Line#blockers}. Only
+ *       the first moves from one blocker to another. Otherwise all lines that need two locks would
+ *       move whenever one of the locks is released while the other is held.
  *   <li><b>A candidate</b>, which {@link #next} has yet to look at.
  *   <li><b>Stalled</b>: its requirements hold, but its first write cannot be proposed now. It
  *       claims its keys, which stalls the later lines that share one.
@@ -32,20 +36,24 @@ final class WaitLines {
 
   private final Store store;
 
-  /** In order of creation. */
-  private final Map<List<Requirement>, Line> lines = new LinkedHashMap<>();
+  /** A tree, because clients can choose conditions whose hash codes collide. */
+  private final Map<List<Requirement>, Line> lines =
+      new TreeMap<>(new ListOrder<>(Requirement.ORDER));
 
   /** For each key, how many requirements of all lines name it. */
   private final Map<Key, Integer> uses = new HashMap<>();
 
-  /** Invariant: no set is empty. */
-  private final Map<Trigger, TreeSet<Line>> parked = new HashMap<>();
+  private final LineIndex<Trigger> parked = new LineIndex<>(Trigger.ORDER);
+
+  /** Invariant: the first line of a group is a candidate, or is parked on one of its blockers. */
+  private final LineIndex<List<Trigger>> groups = new LineIndex<>(new ListOrder<>(Trigger.ORDER));
 
   /**
-   * Invariant: a trigger that holds and has parked lines is in this set, or has woken a line that
-   * is still a candidate.
+   * Invariant: if a trigger holds and has parked lines, its key is in this set, or has woken an
+   * earlier line that is still a candidate. Otherwise a waiter would sleep while its lock is free,
+   * and later writes would pass it.
    */
-  private final Set<Trigger> toCheck = new LinkedHashSet<>();
+  private final Set<Key> toCheck = new LinkedHashSet<>();
 
   private final TreeSet<Line> candidates = new TreeSet<>(Line.ORDER);
   private final Set<Line> stalled = new LinkedHashSet<>();
@@ -105,29 +113,50 @@ final class WaitLines {
     for (Requirement required : line.requirements) {
       uses.computeIfPresent(required.key(), (key, count) -> count == 1 ? null : count - 1);
     }
+    Invariants.check(
+        !lines.isEmpty()
+            || (uses.isEmpty()
+                && parked.isEmpty()
+                && groups.isEmpty()
+                && candidates.isEmpty()
+                && stalled.isEmpty()
+                && claims.isEmpty()),
+        "no index outlasts the last line");
   }
 
-  /** Takes the line from its place, which must happen before its first write changes. */
+  /**
+   * Takes the line from its place and its group, which must happen before its first write changes.
+   */
   private void detach(Line line) {
-    Trigger trigger = line.parkedOn;
-    if (trigger != null) {
-      line.parkedOn = null;
-      TreeSet<Line> same = Objects.requireNonNull(parked.get(trigger));
-      same.remove(line);
-      if (same.isEmpty()) {
-        parked.remove(trigger);
-      }
-    } else if (stalled.remove(line)) {
-      releaseClaims(line);
-    } else {
-      candidates.remove(line);
-      if (line.wokenBy != null) {
-        toCheck.add(line.wokenBy);
-        line.wokenBy = null;
-      }
+    leavePlace(line);
+    List<Trigger> blockers = line.blockers;
+    if (blockers.isEmpty()) {
+      return;
+    }
+    line.blockers = List.of();
+    groups.remove(blockers, line);
+    Line successor = groups.first(blockers);
+    if (successor != null && Line.ORDER.compare(line, successor) < 0) {
+      Invariants.check(successor.parkedOn == null, "only the first line of a group is parked");
+      candidates.add(successor);
     }
   }
 
+  private void leavePlace(Line line) {
+    Trigger trigger = line.parkedOn;
+    if (trigger != null) {
+      line.parkedOn = null;
+      parked.remove(trigger, line);
+    } else if (stalled.remove(line)) {
+      releaseClaims(line);
+    } else if (candidates.remove(line) && line.wokenBy != null) {
+      toCheck.add(line.wokenBy);
+      line.wokenBy = null;
+    }
+    Invariants.check(line.wokenBy == null, "only a candidate has been woken");
+  }
+
+  /** A line that was stalled behind this one has no trigger, so nothing else would wake it. */
   private void releaseClaims(Line line) {
     boolean contested = false;
     for (Requirement required : line.requirements) {
@@ -143,17 +172,9 @@ final class WaitLines {
     if (claims.containsKey(key)) {
       retryStalled();
     }
-    TreeSet<Line> anyChange = parked.get(new Trigger(key, Trigger.Kind.CHANGED));
-    if (anyChange != null) {
-      List.copyOf(anyChange).forEach(this::makeCandidate);
-    }
-    toCheck.add(new Trigger(key, Trigger.Kind.ABSENT));
-    toCheck.add(new Trigger(key, Trigger.Kind.PRESENT));
-  }
-
-  private void makeCandidate(Line line) {
-    detach(line);
-    candidates.add(line);
+    Trigger changed = Trigger.of(Trigger.Kind.CHANGED, key);
+    wakeAll(changed, changed);
+    toCheck.add(key);
   }
 
   /** Looks at the stalled lines again. */
@@ -163,10 +184,16 @@ final class WaitLines {
     claims.clear();
   }
 
-  /** Looks at all lines again, because any key may have changed. */
+  /**
+   * Looks at all lines again. Under another leader any key may have changed, and may even have an
+   * older revision, so a line could stay parked although its requirements hold.
+   */
   void retryAll() {
     retryStalled();
-    lines.values().forEach(this::makeCandidate);
+    for (Line line : lines.values()) {
+      detach(line);
+      candidates.add(line);
+    }
   }
 
   /**
@@ -178,9 +205,7 @@ final class WaitLines {
       Line line = candidates.first();
       Trigger unmet = line.unmet(store);
       if (unmet != null) {
-        detach(line);
-        line.parkedOn = unmet;
-        parked.computeIfAbsent(unmet, first -> new TreeSet<>(Line.ORDER)).add(line);
+        park(line, unmet);
       } else if (claimedKey(line.first()) != null) {
         stall(line.first());
       } else {
@@ -190,28 +215,87 @@ final class WaitLines {
     return null;
   }
 
-  /** Wakes the first line of each trigger that holds. */
+  /** Parks a candidate on a trigger that does not hold, or puts it behind an earlier line. */
+  private void park(Line line, Trigger unmet) {
+    List<Trigger> blockers = unmet.isState() ? blockersWith(line, unmet) : List.of();
+    detach(line);
+    if (!blockers.isEmpty()) {
+      Line first = groups.first(blockers);
+      line.blockers = blockers;
+      groups.add(blockers, line);
+      if (first != null && Line.ORDER.compare(first, line) < 0) {
+        return;
+      }
+      if (first != null) {
+        leavePlace(first);
+      }
+    }
+    line.parkedOn = unmet;
+    parked.add(unmet, line);
+  }
+
+  /** Omits former blockers on keys that no other line names, which would keep the line alone. */
+  private List<Trigger> blockersWith(Line line, Trigger unmet) {
+    Set<Trigger> blockers = new TreeSet<>(Trigger.ORDER);
+    blockers.add(unmet);
+    for (Trigger former : line.blockers) {
+      if (uses.getOrDefault(former.key(), 0) > 1) {
+        blockers.add(former);
+      }
+    }
+    return List.copyOf(blockers);
+  }
+
+  /**
+   * Wakes the first line of each state that a key is in. A revision is reached only once, and so
+   * wakes all of its lines.
+   */
   private void wakeLines() {
     while (!toCheck.isEmpty()) {
-      Trigger trigger = toCheck.iterator().next();
-      toCheck.remove(trigger);
-      TreeSet<Line> same = parked.get(trigger);
-      if (same != null && holds(trigger)) {
-        Line line = same.first();
-        makeCandidate(line);
-        line.wokenBy = trigger;
+      Key key = toCheck.iterator().next();
+      toCheck.remove(key);
+      Entry entry = store.newest(key);
+      byte[] value = entry == null ? null : entry.value();
+      if (value == null) {
+        wakeFirst(Trigger.of(Trigger.Kind.ABSENT, key));
+      } else {
+        wakeFirst(Trigger.of(Trigger.Kind.PRESENT, key));
+        wakeFirst(Trigger.value(key, ByteBuffer.wrap(value)));
+      }
+      if (entry != null) {
+        wakeAll(Trigger.reached(key, Revision.NONE), Trigger.reached(key, entry.revision()));
       }
     }
   }
 
-  private boolean holds(Trigger trigger) {
-    Entry entry = store.newest(trigger.key());
-    return (entry == null || entry.isTombstone()) == (trigger.kind() == Trigger.Kind.ABSENT);
+  private void wakeFirst(Trigger trigger) {
+    Line line = parked.first(trigger);
+    if (line != null) {
+      wake(line);
+      line.wokenBy = trigger.key();
+    }
   }
 
-  /** Keeps the turn of the write that {@link #next} has returned. */
+  private void wakeAll(Trigger lowest, Trigger highest) {
+    for (Line line = parked.firstBetween(lowest, highest);
+        line != null;
+        line = parked.firstBetween(lowest, highest)) {
+      wake(line);
+    }
+  }
+
+  private void wake(Line line) {
+    leavePlace(line);
+    candidates.add(line);
+  }
+
+  /**
+   * Keeps the turn of the write that {@link #next} has returned. The line claims all of its keys,
+   * or a later write could take one of them, and a client that polls would never get its lock.
+   */
   void stall(QueuedWrite write) {
     Line line = Objects.requireNonNull(write.line);
+    Invariants.check(line.first().equals(write), "only the first write of a line has a turn");
     detach(line);
     stalled.add(line);
     for (Requirement required : line.requirements) {

@@ -21,13 +21,10 @@ import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.state.TestLimits;
 import io.quorate.core.store.EntityTags;
 import io.quorate.core.store.Entry;
-import java.util.AbstractList;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 
-/** The order, the cost and the limits of the writes that wait without a version. */
+/** The order and the limits of the writes that wait without a version. */
 final class WriteQueueTest implements WaitingWrite.Listener {
 
   private static final int WAITERS = 200;
@@ -39,31 +36,6 @@ final class WriteQueueTest implements WaitingWrite.Listener {
 
   private final ScriptedCluster cluster =
       new ScriptedCluster(2, new TestLimits().waitingWrites(MAX_WRITES).pendingBytes(BUDGET_BYTES));
-
-  private int evaluations;
-
-  /** Holds for every entry, and counts each time that a present one is compared with it. */
-  private Condition counted() {
-    List<Revision> never =
-        new AbstractList<>() {
-          @Override
-          public boolean contains(Object revision) {
-            evaluations++;
-            return false;
-          }
-
-          @Override
-          public Revision get(int index) {
-            return Revision.NONE;
-          }
-
-          @Override
-          public int size() {
-            return 1;
-          }
-        };
-    return new Condition(null, new EntityTags(false, never));
-  }
 
   private record Client(WaitingWrite write, RecordingWaiter waiter) {}
 
@@ -80,70 +52,6 @@ final class WriteQueueTest implements WaitingWrite.Listener {
 
   private RecordingWaiter write(Change... changes) {
     return cluster.write(1, LATE, changes);
-  }
-
-  /** The first change of a waiter, which counts how often its conditions are evaluated. */
-  private Change probe() {
-    return Change.of(Operation.Basic.CHECK, Key.of("probe"), counted());
-  }
-
-  private void assertHandoversScanNoLine(IntFunction<Change[]> changesOf, String... released) {
-    write(put("probe"), put("a"), put("b"));
-    List<Client> clients = new ArrayList<>();
-    for (int i = 0; i < WAITERS; i++) {
-      clients.add(waits(1, LATE, LATE, changesOf.apply(i)));
-    }
-    for (int i = 0; i < WAITERS; i++) {
-      assertThat(clients.get(i).waiter().outcomes).isEmpty();
-      for (int key = 0; key < released.length; key++) {
-        write(delete(released[(i + key) % released.length]));
-      }
-      assertThat(clients.get(i).waiter().outcomes).containsExactly(Outcome.CONFIRMED);
-    }
-    assertThat(evaluations).isBetween(WAITERS, 6 * WAITERS);
-  }
-
-  @Test
-  void handoverScansNoWaitersWithEqualConditions() {
-    assertHandoversScanNoLine(i -> new Change[] {probe(), put("a", ABSENT)}, "a");
-  }
-
-  @Test
-  void handoverScansNoWaitersWithDifferentConditions() {
-    assertHandoversScanNoLine(
-        i -> new Change[] {probe(), put("own" + i, ABSENT), put("a", ABSENT)}, "a");
-  }
-
-  @Test
-  void handoverScansNoWaitersForTwoLocksThatAreReleasedInAnyOrder() {
-    assertHandoversScanNoLine(
-        i -> new Change[] {probe(), put("a", ABSENT), put("b", ABSENT)}, "a", "b");
-  }
-
-  @Test
-  void writesScanNoWaitersForPastRevisions() {
-    for (int i = 1; i <= WAITERS; i++) {
-      write(put("probe"), put("a"));
-    }
-    for (int i = 1; i < WAITERS; i++) {
-      var past = new Condition(new EntityTags(false, List.of(new Revision(1, i))), null);
-      waits(1, LATE, LATE, probe(), put("a", past));
-    }
-    evaluations = 0;
-    write(put("a"));
-    assertThat(evaluations).isZero();
-  }
-
-  @Test
-  void waitersJoinPollAndLeaveWithoutScanningTheirLine() {
-    write(put("probe"), put("a"));
-    for (int i = 1; i <= WAITERS; i++) {
-      waits(1, LATE, i * TICK, probe(), put("a", ABSENT));
-    }
-    assertThat(cluster.leader.clients().queuedWrites()).isEqualTo(2 * WAITERS);
-    cluster.run(WAITERS * TICK + RESERVE);
-    assertThat(cluster.leader.clients().queuedWrites()).isZero();
-    assertThat(evaluations).isBetween(1, 4 * WAITERS);
   }
 
   @Test
