@@ -81,10 +81,34 @@ final class RareMutantsTest {
               "used(Account.WAITING)"),
           Mutant.of(
               "a handover wakes all waiters",
-              "queue.WriteQueueTest#handoverScansNoWaitersWithDifferentConditions",
-              "Line.java",
-              "mustBeAbsent ? Trigger.Kind.ABSENT : Trigger.Kind.CHANGED",
-              "Trigger.Kind.CHANGED"),
+              "queue.WaiterCostTest#handoverScansNoWaitersWithDifferentConditions",
+              "Requirement.java",
+              "noneMatch.any() ? Kind.ABSENT : Kind.CHANGED",
+              "Kind.CHANGED"),
+          Mutant.of(
+              "a write wakes all waiters for a value",
+              "queue.WaiterCostTest#handoverScansNoWaitersForOtherValues",
+              "Requirement.java",
+              "Trigger.value(key, value)",
+              "Trigger.of(Kind.CHANGED, key)"),
+          Mutant.of(
+              "a write wakes all waiters for a later revision",
+              "queue.WaiterCostTest#handoverScansNoWaitersForLaterRevisions",
+              "Requirement.java",
+              "Trigger.reached(key, revision)",
+              "Trigger.of(Kind.CHANGED, key)"),
+          Mutant.of(
+              "all waiters for two locks move from one to the other",
+              "queue.WaiterCostTest#writesScanNoWaitersForLocksThatAreNeverFreeTogether",
+              "WaitLines.java",
+              "unmet.isState() ? blockersWith(line, unmet) : List.of()",
+              "List.of()"),
+          Mutant.of(
+              "waiters are found by hash codes that clients choose",
+              "queue.WaiterCostTest#waiterIsComparedWithFewOthersAlthoughTheirHashCodesCollide",
+              "WaitLines.java",
+              "new TreeMap<>(new ListOrder<>(Requirement.ORDER))",
+              "new HashMap<>()"),
           Mutant.of(
               "an abandoned lock is revoked with a quorum that is lost",
               "queue.WriteQueueTest#abandonedLockIsReleasedAlthoughItsQuorumIsLost",

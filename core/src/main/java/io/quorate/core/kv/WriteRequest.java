@@ -187,6 +187,7 @@ public record WriteRequest(
     long bytes = BYTES + (idempotency == null ? 0 : IDEMPOTENCY_BYTES) + waiter.heapBytes();
     for (Change change : changes) {
       bytes += change.heapBytes() + store.paddingBytes(change.value());
+      bytes += change.condition().paddingBytes(store);
     }
     return bytes;
   }
