@@ -220,6 +220,7 @@ public record WriteRequest(
     }
     for (Change change : changes) {
       bytes += change.heapBytes() + store.paddingBytes(change.value());
+      bytes += change.condition().paddingBytes(store);
     }
     return bytes;
   }
