@@ -11,6 +11,7 @@ import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.kv.WriteResult;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.queue.QueuedWrite.State;
+import io.quorate.core.state.ClusterClock;
 import io.quorate.core.write.Proposal;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -26,6 +27,7 @@ final class Dispatcher {
 
   private final LeaderAvailability availability;
   private final Disk disk;
+  private final ClusterClock clock;
   private final QueuedWrites queued;
   private final WaitLines lines;
 
@@ -46,9 +48,10 @@ final class Dispatcher {
 
   private long freeBytesWhenBusy;
 
-  Dispatcher(LeaderAvailability availability, Disk disk, QueuedWrites queued) {
+  Dispatcher(LeaderAvailability availability, Disk disk, ClusterClock clock, QueuedWrites queued) {
     this.availability = availability;
     this.disk = disk;
+    this.clock = clock;
     this.queued = queued;
     this.lines = queued.lines();
   }
@@ -132,7 +135,8 @@ final class Dispatcher {
 
   /**
    * Whether a write that does not wait for its conditions would take a key whose turn is another's.
-   * First passes the keys that have just expired to their lines.
+   * First passes the keys that have just expired to their lines, or the write would take an expired
+   * lock ahead of the waiters.
    */
   private boolean isBehindClaim(WriteRequest request, Leader leader, long nowNanos) {
     if (lines.isEmpty() || logBusy) {
@@ -164,6 +168,7 @@ final class Dispatcher {
     if (leader.writes().isRetry(write.request)) {
       retries.add(write);
     }
+    clock.countSleep(nowNanos);
     write.keys.forEach(key -> leader.writes().expirer().deleteIfExpired(key, nowNanos));
     serveLines(leader, nowNanos);
   }
@@ -227,25 +232,50 @@ final class Dispatcher {
     } else if (availability.mustWait(write.request, nowNanos)) {
       awaitsFollowers = true;
       lines.stall(write);
-    } else if (!deleteExpired(write.request, leader, nowNanos)) {
-      propose(write, leader, nowNanos);
+    } else {
+      proposeUnlessExpired(write, leader, nowNanos);
     }
   }
 
   /**
-   * Whether a key or lease of the request had expired, so that it may be another write's turn. That
-   * includes keys for which nobody waits, because the end of their lease frees others.
+   * A waiter's conditions may hold only for a value that has expired. If the leader deleted that
+   * value while it checked the write, the client would get 412 before its wait is over.
    */
-  private static boolean deleteExpired(WriteRequest request, Leader leader, long nowNanos) {
+  private void proposeUnlessExpired(QueuedWrite write, Leader leader, long nowNanos) {
     long before = leader.lastVersion();
+    Refusal undeleted = deleteExpired(write.request, leader, nowNanos);
+    if (leader.lastVersion() != before) {
+      return; // it may be another write's turn now
+    }
+    if (undeleted == null || !(write instanceof WaitingWrite)) {
+      propose(write, leader, nowNanos);
+    } else if (undeleted.equals(Refusal.LOG_BUSY)) {
+      awaitLog();
+    } else {
+      queued.refuse(write, undeleted);
+    }
+  }
+
+  /**
+   * Deletes the request's expired keys and leases. That includes keys for which nobody waits,
+   * because the end of their lease frees others.
+   *
+   * @return why an expired key with a condition cannot be deleted now; null if none is left
+   */
+  private @Nullable Refusal deleteExpired(WriteRequest request, Leader leader, long nowNanos) {
+    clock.countSleep(nowNanos); // as the leader will, which must not find further values expired
+    Refusal undeleted = null;
     for (Change change : request.changes()) {
-      leader.writes().expirer().deleteIfExpired(change.key(), nowNanos);
+      Refusal refusal = leader.writes().expirer().deleteIfExpired(change.key(), nowNanos);
+      if (undeleted == null && !change.condition().isNone()) {
+        undeleted = refusal;
+      }
       Key lease = change.lease();
       if (lease != null) {
         leader.writes().expirer().deleteIfExpired(lease, nowNanos);
       }
     }
-    return leader.lastVersion() != before;
+    return undeleted;
   }
 
   /** Any key may have changed before this leadership, and any write may have become a retry. */
@@ -291,12 +321,16 @@ final class Dispatcher {
   private Proposal propose(WriteRequest request, Leader leader, long nowNanos) {
     Proposal proposal = leader.writes().propose(request, nowNanos);
     if (proposal == Proposal.DEFERRED) {
-      logBusy = true;
-      freeBytesWhenBusy = disk.freeBytes();
+      awaitLog();
     } else if (proposal == Proposal.APPENDED && !lines.isEmpty()) {
       retries.addAll(queued.copiesOf(request));
     }
     return proposal;
+  }
+
+  private void awaitLog() {
+    logBusy = true;
+    freeBytesWhenBusy = disk.freeBytes();
   }
 
   /** Takes a write from the queue as soon as the leader has not deferred it. */

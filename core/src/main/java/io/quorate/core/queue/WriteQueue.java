@@ -44,7 +44,7 @@ public final class WriteQueue {
     this.availability = availability;
     this.state = state;
     this.queued = new QueuedWrites(state.store(), clock, limits, responses);
-    this.dispatcher = new Dispatcher(availability, state.disk(), queued);
+    this.dispatcher = new Dispatcher(availability, state.disk(), clock, queued);
   }
 
   /** The places in use: one for each key with a condition, of each write that waits for it. */
