@@ -83,7 +83,8 @@ final class AppendedCheck {
     } else {
       oracle.serial.requested(last, request.changes);
     }
-    List<Change> changes = request.writesOf(mutations.get(mutations.size() - 1));
+    List<Change> changes =
+        conditions.withTtlIfNew(ledger, request.writesOf(mutations.get(mutations.size() - 1)));
     oracle.waits.appended(ledger, request);
     last.batch.forEach(write -> write.skipsLog = request.skipsLog);
     expiries.appended(ledger, changes, writes);
