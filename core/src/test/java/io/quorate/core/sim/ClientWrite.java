@@ -63,6 +63,9 @@ final class ClientWrite {
   /** When the leader appended the write, on its own clock. */
   final long appendedNanos;
 
+  /** The same in simulated time. */
+  final long appendedAtNanos;
+
   /** Whether the write was reported to a client as confirmed. */
   boolean reportedConfirmed;
 
@@ -92,6 +95,7 @@ final class ClientWrite {
     this.batch = together;
     this.receipt = mutation.attributes().receipt();
     this.appendedNanos = ledger.leader.nowNanos();
+    this.appendedAtNanos = ledger.leader.world().timeline.nowNanos();
   }
 
   /** The mutations of one write. */

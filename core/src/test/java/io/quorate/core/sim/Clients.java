@@ -6,6 +6,7 @@ import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.store.EntityTags;
 import io.quorate.core.store.Entry;
+import io.quorate.core.store.Store;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +27,8 @@ final class Clients {
   /** Whether some requests of this seed have a long timeout. */
   private final boolean longTimeouts;
 
+  private final ValueClients values;
+
   private long requests;
   private boolean stopped;
 
@@ -44,6 +47,7 @@ final class Clients {
     this.world = world;
     this.random = world.randomFor("clients");
     this.patience = world.randomFor("long timeouts");
+    this.values = new ValueClients(world);
     this.longTimeouts = patience.nextBoolean();
     world.timeline.after(Plan.MILLI, this::next);
     if (world.plan.availability().automaticMinimum() || world.plan.changesMinimum()) {
@@ -282,8 +286,9 @@ final class Clients {
     for (int i = 0; i < count; i++) {
       changes.add(drawChange(node, (first + i) % all, count == 1 ? 80 : 8));
     }
-    return world.graceClients.adapt(
-        world.transactionClients.adapt(node.node().store(), world.leaseClients.adapt(changes)));
+    Store store = node.node().store();
+    List<Change> adapted = world.transactionClients.adapt(store, world.leaseClients.adapt(changes));
+    return values.adapt(store, world.graceClients.adapt(adapted));
   }
 
   private Change drawChange(SimNode node, int key, int maxPadding) {

@@ -3,17 +3,36 @@ package io.quorate.core.sim;
 import io.quorate.core.data.Revision;
 import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Condition;
+import io.quorate.core.kv.Operation;
 import io.quorate.core.sim.InvariantViolation.Invariant;
 import io.quorate.core.store.EntityTags;
 import io.quorate.core.store.Entry;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Checks conditional writes. A write gets a version only if its condition holds for the newest
- * appended write of its key. A condition fails only once the write that violates it is confirmed,
- * or if the last attempt of a waiting write would overtake an earlier one.
+ * appended write of its key. A condition fails only once a write that violates it is visible, and
+ * not for a write that had been replaced before the request was sent. The last attempt of a waiting
+ * write may also fail because it would overtake an earlier one.
  */
 final class ConditionCheck {
+
+  /** What a key holds. An absent key is null. */
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  private record Held(Revision revision, byte[] value) {
+
+    static @Nullable Held of(Revision revision, byte @Nullable [] value) {
+      return value == null ? null : new Held(revision, value);
+    }
+
+    @Override
+    public String toString() {
+      return revision.toString();
+    }
+  }
 
   private final Oracle oracle;
 
@@ -28,64 +47,104 @@ final class ConditionCheck {
       return;
     }
     oracle.events().record(SimEvent.CONDITION_HELD);
-
-    Revision newest = newest(ledger, oracle.keys.indexOf(change.key()));
+    if (condition.value() != null) {
+      oracle.events().record(SimEvent.VALUE_CONDITION_HELD);
+    }
+    Held newest = newest(ledger, oracle.keys.indexOf(change.key()));
     if (!holds(condition, newest)) {
       throw new InvariantViolation(
           Invariant.CONDITIONS, write + " appended on " + condition + ", its key was at " + newest);
     }
   }
 
-  static @Nullable Revision newest(Ledger ledger, int key) {
-    ClientWrite newest = ledger.newest(key);
-    if (newest != null) {
-      return newest.isDelete() ? null : newest.revision;
-    }
-    return inherited(ledger, key);
+  /**
+   * The changes as the checks of expiry and leases must see them, before the write is added to the
+   * ledger: an add with {@code ttl_if_new} has that time to live if its key is absent.
+   */
+  List<Change> withTtlIfNew(Ledger ledger, List<Change> changes) {
+    return changes.stream().map(change -> withTtlIfNew(ledger, change)).toList();
   }
 
-  private static @Nullable Revision inherited(Ledger ledger, int key) {
+  private Change withTtlIfNew(Ledger ledger, Change change) {
+    if (!(change.operation() instanceof Operation.Add add) || add.ttlIfNewMillis() == 0) {
+      return change;
+    }
+    if (newest(ledger, oracle.keys.indexOf(change.key())) != null) {
+      oracle.events().record(SimEvent.TTL_IF_NEW_IGNORED);
+      return change;
+    }
+    oracle.events().record(SimEvent.TTL_IF_NEW_APPLIED);
+    return new Change(change.key(), null, change.condition(), add.ttlIfNewMillis(), null, add);
+  }
+
+  /** Whether the conditions of all changes hold for the newest writes of their keys. */
+  static boolean holdNow(Oracle oracle, Ledger ledger, List<Change> changes) {
+    return changes.stream()
+        .allMatch(
+            change -> holds(change.condition(), newest(ledger, oracle.keys.indexOf(change.key()))));
+  }
+
+  private static @Nullable Held newest(Ledger ledger, int key) {
+    ClientWrite newest = ledger.newest(key);
+    return newest == null ? inherited(ledger, key) : Held.of(newest.revision, newest.value);
+  }
+
+  private static @Nullable Held inherited(Ledger ledger, int key) {
     Entry inherited = ledger.inherited(key);
-    return inherited == null || inherited.isTombstone() ? null : inherited.revision();
+    return inherited == null ? null : Held.of(inherited.revision(), inherited.value());
   }
 
   /** Evaluated independently of the core's own implementation. */
-  static boolean holds(Condition condition, @Nullable Revision revision) {
+  private static boolean holds(Condition condition, @Nullable Held held) {
     EntityTags match = condition.match();
     EntityTags noneMatch = condition.noneMatch();
-    boolean matches = match == null || containsRevision(match, revision);
-    return matches && (noneMatch == null || !containsRevision(noneMatch, revision));
+    ByteBuffer expected = condition.value();
+    return (match == null || names(match, held))
+        && (noneMatch == null || !names(noneMatch, held))
+        && (expected == null || (held != null && Arrays.equals(bytes(expected), held.value())));
   }
 
-  private static boolean containsRevision(EntityTags tags, @Nullable Revision revision) {
-    return revision != null && (tags.any() || tags.revisions().contains(revision));
+  private static boolean names(EntityTags tags, @Nullable Held held) {
+    return held != null && (tags.any() || tags.revisions().contains(held.revision()));
+  }
+
+  private static byte[] bytes(ByteBuffer buffer) {
+    byte[] bytes = new byte[buffer.capacity()];
+    buffer.get(0, bytes);
+    return bytes;
   }
 
   /** Checks a request that was refused for an unmet condition. */
   void unmet(@Nullable Ledger ledger, ClientRequest request) {
-    if (ledger != null && ledger.replacedNanos < request.sentNanos) {
+    if (ledger == null || ledger.replacedNanos < request.sentNanos) {
       throw new InvariantViolation(
-          Invariant.CONDITIONS, request + " refused by a leader that had been replaced");
+          Invariant.CONDITIONS, request + " refused by a node that no longer leads");
     }
-    if (ledger == null
-        || oracle.waits.mayYield(request)
-        || request.changes.stream().anyMatch(change -> isCertainlyUnmet(ledger, change))) {
+    if (request.changes.stream().anyMatch(change -> change.condition().value() != null)) {
+      oracle.events().record(SimEvent.VALUE_CONDITION_UNMET);
+    }
+    if (oracle.waits.mayYield(request)
+        || request.changes.stream().anyMatch(change -> isCertainlyUnmet(ledger, request, change))) {
       return;
     }
     throw new InvariantViolation(
         Invariant.CONDITIONS, request + " refused, but no confirmed write violates its conditions");
   }
 
-  private boolean isCertainlyUnmet(Ledger ledger, Change change) {
+  /** Looks at the states that the key has had since the request was sent, newest first. */
+  private boolean isCertainlyUnmet(Ledger ledger, ClientRequest request, Change change) {
     int key = oracle.keys.indexOf(change.key());
-    Condition condition = change.condition();
-    if (!holds(condition, inherited(ledger, key))) {
-      return true;
+    List<ClientWrite> writes = ledger.ofKey(key);
+    for (int i = writes.size() - 1; i >= 0; i--) {
+      ClientWrite seen = writes.get(i);
+      if (!holds(change.condition(), Held.of(seen.revision, seen.value))
+          && oracle.mayBeVisible(seen)) {
+        return true;
+      }
+      if (seen.appendedAtNanos < request.sentNanos) {
+        return false;
+      }
     }
-    return ledger.ofKey(key).stream()
-        .anyMatch(
-            seen ->
-                !holds(condition, seen.isDelete() ? null : seen.revision)
-                    && oracle.mayBeVisible(seen));
+    return !holds(change.condition(), inherited(ledger, key));
   }
 }

@@ -121,6 +121,36 @@ final class TransactionMutants {
             "sums == 0 ?",
             "true ?"),
         Mutant.of(
+            "if_value: any value of the same length matches",
+            Invariant.CONDITIONS,
+            "Condition.java",
+            "value.equals(ByteBuffer.wrap(current))",
+            "value.remaining() == current.length"),
+        Mutant.of(
+            "if_value: an absent key has the empty value",
+            Invariant.CONDITIONS,
+            "Condition.java",
+            "(current != null && value.equals(ByteBuffer.wrap(current)))",
+            "value.equals(ByteBuffer.wrap(current == null ? new byte[0] : current))"),
+        Mutant.of(
+            "if_value: no value matches",
+            Invariant.CONDITIONS,
+            "Condition.java",
+            "value.equals(ByteBuffer.wrap(current))",
+            "value.array() == current"),
+        Mutant.of(
+            "ttl_if_new: a new counter never expires",
+            Invariant.EXPIRY,
+            "Change.java",
+            "add.ttlIfNewMillis()",
+            "0"),
+        Mutant.of(
+            "ttl_if_new: every add extends the counter",
+            Invariant.EXPIRY,
+            "Change.java",
+            "newest == null || newest.isTombstone()",
+            "newest == null || newest.isTombstone() || add.ttlIfNewMillis() > 0"),
+        Mutant.of(
             "transaction: a counter wraps around",
             Invariant.RESULTS,
             "Operation.java",

@@ -1,14 +1,10 @@
 package io.quorate.core.sim;
 
-import io.quorate.core.data.Disk;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.kv.Change;
-import io.quorate.core.replicate.Followers;
 import io.quorate.core.sim.InvariantViolation.Invariant;
-import io.quorate.core.state.ServingState;
-import io.quorate.core.view.FollowerState;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -18,7 +14,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Checks waiting writes. A waiter is ready while all its keys are absent. No later write overtakes
+ * Checks waiting writes. A waiter is ready while all its conditions hold. No later write overtakes
  * a ready waiter that is queued or has a reserved place, and a ready waiter stays queued only for
  * the reasons in {@link #requireServed}. A client that disconnects leaves no key behind, and no
  * other client loses one.
@@ -31,6 +27,12 @@ final class WaitCheck {
   private final Set<WaitingClient> clients = new LinkedHashSet<>();
 
   final Set<ClientRequest> revocations = new LinkedHashSet<>();
+
+  /** The nodes whose disk the simulator has ever filled. */
+  private final Set<SimNode> filled = new HashSet<>();
+
+  /** Whether the operator has ever begun a switchover or a membership change. */
+  private boolean operatorActed;
 
   WaitCheck(SimWorld world) {
     this.world = world;
@@ -63,6 +65,9 @@ final class WaitCheck {
     }
     if (node.isServing() && nowNanos < client.options.endNanos()) {
       world.events.record(SimEvent.WAITER_SERVED);
+      if (awaitsValue(client) && world.timeline.nowNanos() > client.request.sentNanos) {
+        world.events.record(SimEvent.VALUE_WAITER_SERVED);
+      }
     }
     observeLastAttempt(client);
   }
@@ -88,6 +93,11 @@ final class WaitCheck {
 
   /** Called after each step of a node. */
   void observe(SimNode node) {
+    operatorActed |= node.clusterChanges > 0;
+    SimDisk disk = node.disk();
+    if (disk != null && disk.isFull()) {
+      filled.add(node);
+    }
     if (clients.isEmpty()) {
       return;
     }
@@ -101,11 +111,7 @@ final class WaitCheck {
     for (WaitingClient client : at(node)) {
       observeLastAttempt(client);
       boolean granted = client.reservedUntilNanos == 0 && client.request.outcome != null;
-      // Like a crashed node, a stopped one cannot delete. The time to live ends such a lock.
-      if (granted
-          && mustRevoke(client)
-          && !client.revoked
-          && node.node().servingState() != ServingState.Basic.STOPPING) {
+      if (granted && mustRevoke(client) && !client.revoked) {
         throw new InvariantViolation(Invariant.ABANDONED_WAITS, client + " leaves its keys behind");
       }
     }
@@ -146,13 +152,14 @@ final class WaitCheck {
         }
       }
       if (!client.queued
-          || isHandingOver(node)
+          || isHandingOver(ledger)
           || isLogBusy(node)
           || isHeldUp(client.request, heldUp, ledger)) {
         client.excusedAtTickNanos = node.tickedNanos;
       }
       if (client.excusedAtTickNanos != node.tickedNanos) {
-        throw new InvariantViolation(Invariant.WAIT_ORDER, client + " still waits for free keys");
+        throw new InvariantViolation(
+            Invariant.WAIT_ORDER, client + " still waits, although its conditions hold");
       }
       heldUp.addAll(keys(client.request));
     }
@@ -162,34 +169,34 @@ final class WaitCheck {
     return !Collections.disjoint(keys(request), heldUp) || isQuorumInDoubt(request, ledger);
   }
 
-  /** Whether the leader is new, or has been paused, and has yet to hear from enough followers. */
+  /**
+   * Whether the leader may not know yet if the write's followers are there. A new leader has a link
+   * timeout to find out. Any other gives up on a silent follower in its next tick.
+   */
   private static boolean isQuorumInDoubt(ClientRequest request, Ledger ledger) {
-    long nowNanos = ledger.leader.nowNanos();
-    Followers followers = ledger.leader.leader().followers();
-    int needed =
-        request.zones > 1 ? followers.size() : Math.min(request.required, followers.size());
     boolean isNew = ledger.millis() - ledger.beganMillis() <= Plan.LINK_TIMEOUT_NANOS / Plan.MILLI;
-    return followers.connected(nowNanos) < needed
-        && (isNew
-            || followers.views(nowNanos).stream()
-                .anyMatch(view -> !view.connected() && view.state() != FollowerState.PROBING));
+    return (request.required > 0 || request.zones > 1)
+        && (isNew || ledger.leader.tickedNanos < ledger.leader.nowNanos());
   }
 
   private static boolean isLogBusy(SimNode node) {
-    Disk disk = node.node().state().disk();
-    return disk.freeBytes() < Long.MAX_VALUE && !disk.isFull();
+    SimDisk disk = node.disk();
+    return disk != null && disk.freeBytes() < Long.MAX_VALUE && !disk.isFull();
   }
 
   /**
-   * A leader also starts a switchover itself, to reach its zone, to leave a full disk or to be
-   * replaced.
+   * A leader also continues an operator's change by itself, and starts a switchover to reach its
+   * zone or to leave a full disk. Its word for that counts only if the simulator gave it the cause.
    */
-  private static boolean isHandingOver(SimNode node) {
+  private boolean isHandingOver(Ledger ledger) {
+    SimNode node = ledger.leader;
     Membership members = node.node().state().membership();
+    boolean reconfigures =
+        node.node().view().reconfiguring() || (members != null && members.config().isChanging());
+    boolean mayMove = !world.zones.settings().leaderZone().isEmpty() || filled.contains(node);
     return node.clusterChanges > 0
-        || node.node().view().reconfiguring()
-        || (members != null && members.config().isChanging())
-        || node.tickedNanos < node.movesUntilNanos;
+        || (operatorActed && reconfigures)
+        || (mayMove && node.tickedNanos < node.movesUntilNanos);
   }
 
   /** A reservation ends in the first tick after its deadline, and may outlast a leadership. */
@@ -207,16 +214,20 @@ final class WaitCheck {
   }
 
   private boolean isReady(WaitingClient client, Ledger ledger) {
-    return keys(client.request).stream()
-        .allMatch(key -> ConditionCheck.newest(ledger, world.oracle.keys.indexOf(key)) == null);
+    return ConditionCheck.holdNow(world.oracle, ledger, client.request.changes);
   }
 
   private static List<Key> keys(ClientRequest request) {
     return request.changes.stream().map(Change::key).toList();
   }
 
+  private static boolean awaitsValue(WaitingClient client) {
+    return client.request.changes.stream().anyMatch(change -> change.condition().value() != null);
+  }
+
+  /** A write that has replaced a value cannot be undone by a delete. */
   private static boolean mustRevoke(WaitingClient client) {
-    return client.abandoned && client.request.idempotency == null;
+    return client.abandoned && client.request.idempotency == null && !awaitsValue(client);
   }
 
   void revoking(WaitingClient client) {
@@ -232,12 +243,7 @@ final class WaitCheck {
     Ledger ledger = world.oracle.ledgerOf(request.node);
     return ledger != null
         && revocations.contains(request)
-        && request.changes.stream()
-            .anyMatch(
-                delete ->
-                    !ConditionCheck.holds(
-                        delete.condition(),
-                        ConditionCheck.newest(ledger, world.oracle.keys.indexOf(delete.key()))));
+        && !ConditionCheck.holdNow(world.oracle, ledger, request.changes);
   }
 
   /** A refusal may be decided some steps before it is sent, so its reason is recorded. */

@@ -60,6 +60,24 @@ final class WaitMutants {
             "toCheck.add(line.wokenBy);",
             ""),
         Mutant.of(
+            "if_value: a write of the value wakes no waiter",
+            Invariant.WAIT_ORDER,
+            "WaitLines.java",
+            "wakeFirst(Trigger.value(key, ByteBuffer.wrap(value)));",
+            ""),
+        Mutant.of(
+            "if_value: a waiter that has replaced a value is revoked",
+            Invariant.ABANDONED_WAITS,
+            "WaitingWrite.java",
+            "&& change.condition().equals(ABSENT)",
+            ""),
+        Mutant.of(
+            "the first waiter of a group leaves the others asleep",
+            Invariant.WAIT_ORDER,
+            "WaitLines.java",
+            "candidates.add(successor);",
+            ""),
+        Mutant.of(
             "the end of a reservation wakes no waiter",
             Invariant.WAIT_ORDER,
             "WaitLines.java",

@@ -1,5 +1,6 @@
 package io.quorate.core.sim;
 
+import io.quorate.core.data.Key;
 import io.quorate.core.data.Receipt;
 import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Condition;
@@ -7,14 +8,17 @@ import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.queue.WaitingWrite;
 import io.quorate.core.store.EntityTags;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * In one seed out of five, clients wait for one or both of the first two keys, as for locks. They
- * poll and disconnect at random. Expiries and the other clients' deletes release the locks.
+ * poll and disconnect at random. Expiries and the other clients' deletes release the locks. In a
+ * third of those seeds, some clients wait for a value instead.
  */
 final class WaitWorkload {
 
@@ -24,6 +28,12 @@ final class WaitWorkload {
   private final SimWorld world;
   private final SplittableRandom random;
   private final SplittableRandom patience;
+  private final SplittableRandom values;
+  private final boolean awaitsValues;
+
+  /** For each key, the number of the last signal: a value that waiters expect. */
+  private final Map<Key, Long> signals = new HashMap<>();
+
   private long arrivals;
   private boolean stopped;
 
@@ -31,6 +41,8 @@ final class WaitWorkload {
     this.world = world;
     this.random = world.randomFor("waiters");
     this.patience = world.randomFor("long timeouts of waiters");
+    this.values = world.randomFor("values of waiters");
+    this.awaitsValues = values.nextInt(3) == 0;
     if (random.nextInt(5) == 0 && !world.transactionClients.runsApplications) {
       world.timeline.after(Plan.MILLI, this::next);
     }
@@ -52,7 +64,7 @@ final class WaitWorkload {
   private void arrive(SimNode node) {
     arrivals++;
     IntStream keys = random.nextInt(5) == 0 ? IntStream.of(0, 1) : IntStream.of(random.nextInt(2));
-    List<Change> changes = lock(keys);
+    List<Change> changes = lock(keys).stream().map(this::maybeAwaitValue).toList();
     WriteRequest.@Nullable Idempotency idempotency =
         random.nextInt(5) == 0
             ? new WriteRequest.Idempotency("w" + arrivals, new Receipt.Fingerprint(arrivals, 1))
@@ -69,6 +81,40 @@ final class WaitWorkload {
     long ttlMillis = random.nextLong(1, 30);
     return keys.mapToObj(key -> new Change(world.oracle.keys.get(key), value, ABSENT, ttlMillis))
         .toList();
+  }
+
+  /** Several waiters may expect the same signal. */
+  private Change maybeAwaitValue(Change lock) {
+    if (!awaitsValues || values.nextBoolean()) {
+      return lock;
+    }
+    Key key = lock.key();
+    world.timeline.after(values.nextLong(20 * Plan.MILLI), () -> signal(key));
+    long expected = signals.getOrDefault(key, 0L) + values.nextInt(3);
+    return new Change(
+        key, lock.value(), Condition.of(null, null, signalValue(expected)), lock.ttlMillis());
+  }
+
+  /** Puts the key's next signal, which may expire before a waiter for two keys has its turn. */
+  private void signal(Key key) {
+    SimNode leader = world.leader();
+    if (stopped || leader == null) {
+      return;
+    }
+    byte[] value = signalValue(signals.merge(key, 1L, Long::sum));
+    var put = new Change(key, value, Condition.NONE, values.nextLong(10));
+    int quorum = values.nextInt(world.plan.followers() + 1);
+    leader.run(
+        () -> {
+          long deadlineNanos = leader.nowNanos() + Plan.LINK_TIMEOUT_NANOS;
+          var request = new ClientRequest(world, leader, List.of(put), null, quorum, deadlineNanos);
+          leader.pendingRequests.add(request);
+          leader.node().clients().propose(request.toWriteRequest(), leader.nowNanos());
+        });
+  }
+
+  private static byte[] signalValue(long number) {
+    return ("signal " + number).getBytes(StandardCharsets.UTF_8);
   }
 
   /**

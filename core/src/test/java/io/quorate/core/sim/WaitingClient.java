@@ -13,7 +13,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** One request of a client that waits to create keys. Each poll is a separate request. */
+/** One request of a client that waits to write keys. Each poll is a separate request. */
 final class WaitingClient implements Waiter, WaitingWrite.Listener {
 
   final ClientRequest request;
