@@ -165,14 +165,14 @@ final class RealFilesTest {
     Files.write(identity, earlier);
     assertThatThrownBy(() -> DataDirectory.open(temporary, 1, 6))
         .isInstanceOf(RefusedException.class)
-        .hasMessage(temporary + " has format 1, and this program reads 3 to 8");
-    earlier[11] = 9;
+        .hasMessage(temporary + " has format 1, and this program reads 3 to 9");
+    earlier[11] = 10;
     Files.write(identity, earlier);
     assertThatThrownBy(() -> DataDirectory.open(temporary, 1, 6))
         .isInstanceOf(RefusedException.class)
         .hasMessage(
             temporary
-                + " has format 9, and this program reads 3 to 8: a newer release wrote it; open it with that"
+                + " has format 10, and this program reads 3 to 9: a newer release wrote it; open it with that"
                 + " release or a later one");
   }
 

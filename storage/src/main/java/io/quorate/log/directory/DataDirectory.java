@@ -10,6 +10,7 @@ import io.quorate.log.storage.Checksum;
 import io.quorate.log.storage.CorruptionException;
 import io.quorate.log.storage.DirectoryIdentity;
 import io.quorate.log.storage.FileSystemStorage;
+import io.quorate.log.storage.NoSpaceException;
 import io.quorate.log.storage.RefusedException;
 import io.quorate.log.storage.Storage;
 import io.quorate.log.storage.StorageFile;
@@ -20,6 +21,7 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,7 +65,7 @@ public final class DataDirectory implements AutoCloseable {
   private static final int FORMAT_OFFSET = 8;
   private static final int FORMAT_END = 12;
   private static final int CLOCK_AHEAD_OFFSET = 32;
-  private static final int MAX_IDENTITY_BYTES = 44;
+  static final int MAX_IDENTITY_BYTES = 44;
 
   private final Storage storage;
   private volatile DirectoryIdentity identity;
@@ -112,6 +114,11 @@ public final class DataDirectory implements AutoCloseable {
                 found.minWriteQuorum(),
                 minWriteQuorum));
       }
+      try {
+        IdentityJournal.finish(storage);
+      } catch (NoSpaceException full) {
+        // The copy stays, and the next overwrite or start tries again.
+      }
       LogSeal.deleteIfStale(storage);
       LogMerger.merge(storage, identity);
       LocalizedNames.rename(storage);
@@ -144,7 +151,7 @@ public final class DataDirectory implements AutoCloseable {
    * #close}. Any thread.
    */
   public synchronized void storeReadLease(long readLeaseNanos) throws IOException {
-    updateIdentity(readLeaseNanos, identity.clockOffsetMillis(), identity.logFormat());
+    updateIdentity(readLeaseNanos, identity.clockOffsetMillis());
   }
 
   /** Whether the format allows sequenced writes. */
@@ -185,28 +192,42 @@ public final class DataDirectory implements AutoCloseable {
 
   /**
    * Raises the format to at least this one, so that releases that would misread the log refuse the
-   * directory. Has no effect after {@link #close}. Any thread.
+   * directory. Needs no free space, unless the file system copies on write. Has no effect after
+   * {@link #close}. Any thread.
    */
   public void requireFormat(int format) throws IOException {
     if (format > identity.logFormat()) {
-      synchronized (this) {
-        updateIdentity(
-            identity.readLeaseNanos(),
-            identity.clockOffsetMillis(),
-            Math.max(format, identity.logFormat()));
-      }
+      raiseFormat(format);
     }
   }
 
-  private void updateIdentity(long readLeaseNanos, long clockOffsetMillis, int logFormat)
-      throws IOException {
+  private synchronized void raiseFormat(int format) throws IOException {
+    if (closed || format <= identity.logFormat()) {
+      return;
+    }
+    var raised =
+        new DirectoryIdentity(
+            identity.incarnation(),
+            identity.minWriteQuorum(),
+            identity.readLeaseNanos(),
+            identity.clockOffsetMillis(),
+            format);
+    try {
+      writeIdentity(storage, raised);
+    } catch (NoSpaceException full) {
+      IdentityJournal.overwrite(storage, encode(raised));
+    }
+    identity = raised;
+  }
+
+  private void updateIdentity(long readLeaseNanos, long clockOffsetMillis) throws IOException {
     DirectoryIdentity updated =
         new DirectoryIdentity(
             identity.incarnation(),
             identity.minWriteQuorum(),
             readLeaseNanos,
             clockOffsetMillis,
-            logFormat);
+            identity.logFormat());
     if (!closed && !updated.equals(identity)) {
       writeIdentity(storage, updated);
       identity = updated;
@@ -230,7 +251,7 @@ public final class DataDirectory implements AutoCloseable {
   public synchronized void storeClock(ClockRecord clock, long clockOffsetMillis)
       throws IOException {
     if (!closed) {
-      updateIdentity(identity.readLeaseNanos(), clockOffsetMillis, identity.logFormat());
+      updateIdentity(identity.readLeaseNanos(), clockOffsetMillis);
       clock.write(storage);
     }
   }
@@ -322,8 +343,10 @@ public final class DataDirectory implements AutoCloseable {
               + "; move that away, or choose another directory");
     }
     ByteBuffer bytes = storage.read(IDENTITY, MAX_IDENTITY_BYTES + 1);
-    boolean hasMagic = bytes.remaining() >= FORMAT_END && bytes.getLong(0) == MAGIC;
-    int format = hasMagic ? bytes.getInt(FORMAT_OFFSET) : FORMAT;
+    if (!isIntactIdentity(bytes)) {
+      bytes = Objects.requireNonNullElse(IdentityJournal.pendingCopy(storage), bytes);
+    }
+    int format = hasMagic(bytes) ? bytes.getInt(FORMAT_OFFSET) : FORMAT;
     if ((format < FORMAT || format > NEWEST_FORMAT) && !isOfKnownFormat(bytes)) {
       throw new RefusedException(
           String.format(
@@ -337,10 +360,7 @@ public final class DataDirectory implements AutoCloseable {
                   ? ": a newer release wrote it; open it with that release or a later one"
                   : ""));
     }
-    int crcOffset = format == FORMAT ? CLOCK_AHEAD_OFFSET : CLOCK_AHEAD_OFFSET + Long.BYTES;
-    if (!hasMagic
-        || bytes.remaining() != crcOffset + Integer.BYTES
-        || bytes.getInt(crcOffset) != Checksum.of(bytes, 0, crcOffset)) {
+    if (!isIntactIdentity(bytes)) {
       throw new CorruptionException(IDENTITY, 0, "the file is damaged");
     }
     long clockOffsetMillis = format == FORMAT ? 0 : bytes.getLong(CLOCK_AHEAD_OFFSET);
@@ -350,6 +370,23 @@ public final class DataDirectory implements AutoCloseable {
         bytes.getLong(24),
         clockOffsetMillis,
         format >= FORMAT_WITH_MEMBERSHIP ? format : 0);
+  }
+
+  private static boolean hasMagic(ByteBuffer bytes) {
+    return bytes.remaining() >= FORMAT_END && bytes.getLong(0) == MAGIC;
+  }
+
+  /** Whether the bytes have the length of an identity in their format, and its checksum. */
+  static boolean isIntactIdentity(ByteBuffer bytes) {
+    if (!hasMagic(bytes)) {
+      return false;
+    }
+    int crcOffset =
+        bytes.getInt(FORMAT_OFFSET) == FORMAT
+            ? CLOCK_AHEAD_OFFSET
+            : CLOCK_AHEAD_OFFSET + Long.BYTES;
+    return bytes.remaining() == crcOffset + Integer.BYTES
+        && bytes.getInt(crcOffset) == Checksum.of(bytes, 0, crcOffset);
   }
 
   /** Whether the checksum matches with a known format number, whichever number the file has. */
@@ -367,6 +404,10 @@ public final class DataDirectory implements AutoCloseable {
 
   /** Writes the identity file, which makes the directory a data directory. */
   public static void writeIdentity(Storage storage, DirectoryIdentity identity) throws IOException {
+    replace(storage, IDENTITY, encode(identity));
+  }
+
+  private static ByteBuffer encode(DirectoryIdentity identity) {
     boolean hasClockOffset = identity.clockOffsetMillis() != 0 || identity.logFormat() > 0;
     ByteBuffer bytes = ByteBuffer.allocate(MAX_IDENTITY_BYTES);
     bytes
@@ -379,8 +420,7 @@ public final class DataDirectory implements AutoCloseable {
     if (hasClockOffset) {
       bytes.putLong(identity.clockOffsetMillis());
     }
-    bytes.putInt(Checksum.of(bytes, 0, bytes.position())).flip();
-    replace(storage, IDENTITY, bytes);
+    return bytes.putInt(Checksum.of(bytes, 0, bytes.position())).flip();
   }
 
   /** Replaces a small file atomically and durably. */

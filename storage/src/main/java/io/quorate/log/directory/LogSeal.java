@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * The file is overwritten in place, which needs no free space. A crash can tear that write, so an
  * invalid seal counts as none. Releases that ignore the file only extend the log, which keeps the
- * seal true. One thread at a time.
+ * seal true. One thread at a time. The {@link IdentityJournal} uses the bytes that follow.
  */
 public final class LogSeal {
 
