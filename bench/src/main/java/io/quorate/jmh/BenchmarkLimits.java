@@ -26,6 +26,7 @@ public final class BenchmarkLimits {
         /* chunkBytes= */ 1 << 16,
         /* tombstones= */ 16,
         /* receipts= */ 100,
+        /* receiptReserveBytes= */ 1L << 20,
         /* receiptMillis= */ 600_000,
         linkTimeoutNanos,
         heartbeatNanos,

@@ -2,11 +2,13 @@ package io.quorate.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.data.Attributes;
 import io.quorate.core.data.EpochState;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
+import io.quorate.core.data.Receipt;
 import io.quorate.core.data.SnapshotHead;
 import io.quorate.core.follower.Follower;
 import io.quorate.core.message.Append;
@@ -15,6 +17,7 @@ import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.state.Capacity.Fit;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.Replay;
+import io.quorate.core.store.ReceiptReserve;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -77,6 +80,21 @@ final class FullFollowerTest {
     assertThat(state.appliedVersion()).isEqualTo(200);
     assertThat(state.store().keys()).isEqualTo(KEYS);
     assertThat(state.store().newest(Key.of("old1"))).isNull();
+  }
+
+  @Test
+  void receiptsOfALargerLeaderDoNotGrowTheStoreWithoutBound() {
+    fillWithOldKeys();
+    Reply.Verdict verdict = Reply.Verdict.ACCEPTED;
+    for (int version = KEYS + 1; version < 1_000 && verdict == Reply.Verdict.ACCEPTED; version++) {
+      var receipt = new Receipt("id" + version, new Receipt.Fingerprint(1, 2), 1, 0);
+      var attributes = new Attributes(1, 0, false, 0, receipt, false);
+      verdict = append(new Mutation(Key.of("old1"), new byte[100], 1, version, attributes));
+    }
+
+    long reserveBytes = ReceiptReserve.bytesFor(STORE_BYTES);
+    assertThat(state.store().sizeBytes())
+        .isBetween(STORE_BYTES + reserveBytes, STORE_BYTES + 2 * reserveBytes);
   }
 
   @Test

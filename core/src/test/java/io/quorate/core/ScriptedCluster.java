@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** An in-memory leader and its followers, whose appends a test can hold back. */
 public final class ScriptedCluster extends NoOpOutbox {
@@ -85,6 +86,16 @@ public final class ScriptedCluster extends NoOpOutbox {
     var request =
         new WriteRequest(List.of(changes), null, writeQuorum, nowNanos + timeoutNanos, waiter);
     leader.clients().propose(request, nowNanos);
+    deliver();
+    return waiter;
+  }
+
+  /** Sends a list of writes and delivers its messages. The result records its outcome. */
+  public Writes.RecordingWaiter list(
+      int writeQuorum, WriteRequest.@Nullable Idempotency idempotency, List<Change> items) {
+    var waiter = new Writes.RecordingWaiter();
+    var request = new WriteRequest(items, idempotency, writeQuorum, LATE, waiter);
+    leader.clients().propose(request.asList(), nowNanos);
     deliver();
     return waiter;
   }

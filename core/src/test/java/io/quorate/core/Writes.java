@@ -3,6 +3,7 @@ package io.quorate.core;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Refusal;
+import io.quorate.core.kv.Results;
 import io.quorate.core.kv.Waiter;
 import io.quorate.core.kv.WriteResult;
 import java.nio.charset.StandardCharsets;
@@ -17,11 +18,13 @@ public final class Writes {
   public static final class RecordingWaiter implements Waiter {
     public int connection;
     public final List<Outcome> outcomes = new ArrayList<>();
+    public final List<Results> results = new ArrayList<>();
     public final List<Refusal> refusals = new ArrayList<>();
 
     @Override
     public void completed(WriteResult write, Outcome outcome) {
       outcomes.add(outcome);
+      results.add(write.results());
     }
 
     @Override

@@ -100,7 +100,7 @@ final class FollowerPipelineTest {
         .isEqualTo(
             "{\"id\":\"f0\",\"role\":\"follower\",\"epoch\":0,\"leader\":null,"
                 + "\"leader_url\":null,\"incarnation\":\"01\",\"transport\":\"nio\","
-                + "\"replication_formats\":\"6-11\","
+                + "\"replication_formats\":\"6-12\","
                 + "\"last_version\":9,\"applied_version\":4,\"confirmed_version\":0,"
                 + "\"held_back_by\":null,\"write_quorum\":null,\"min_delay_ms\":null,"
                 + "\"max_delay_ms\":null,\"keys\":1,\"tombstones\":0,\"store_bytes\":0,\"store_limit_bytes\":1024,\"uptime_ms\":5,\"watchers\":0,"

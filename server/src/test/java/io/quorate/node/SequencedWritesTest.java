@@ -141,7 +141,7 @@ final class SequencedWritesTest {
     lead("DATA_DIR", directory + "/leader");
     await()
         .untilAsserted(
-            () -> assertThat(directory.resolve("leader/releases")).hasContent("current 1.2"));
+            () -> assertThat(directory.resolve("leader/releases")).hasContent("current 1.3"));
     for (int i = 0; i < 3; i++) {
       nodes.stop(0);
     }

@@ -11,10 +11,14 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Lists of independent writes over HTTP, against a real node. JSON uses single quotes. */
 final class WriteListsTest {
@@ -111,7 +115,7 @@ final class WriteListsTest {
     nodes.send("PUT", url + "/v1/kv/text", "0");
     nodes.stop(0);
     assertThat(ByteBuffer.wrap(Files.readAllBytes(data.resolve("identity"))).getInt(8))
-        .isEqualTo(8);
+        .isEqualTo(9);
     lead("DATA_DIR", data.toString());
 
     assertResults(send("none", add("text", 1)), "null", "");
@@ -119,7 +123,48 @@ final class WriteListsTest {
     assertResults(send("some", "null", add("text", 1), add("n", 1)), "3,null,4", "1,2");
     assertThat(send("some", add("n", 1), add("text", 1), add("n", 2)).statusCode()).isEqualTo(422);
     assertThat(send("some", "null", add("text", 1)).statusCode()).isEqualTo(422);
+    assertThat(send("some", "null", add("text", 1), add("n", 2)).statusCode()).isEqualTo(422);
     assertThat(List.of(value("n"), value("text"))).containsExactly("2", "0");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void withdrawnItemDoesNotMakeOtherContentARetry(boolean sequenced) throws Exception {
+    lead();
+    String sequence =
+        "client=" + "ab".repeat(16) + " slot=0 seq=1 time=" + System.currentTimeMillis();
+    String id = sequenced ? sequence : "id";
+    assertResults(send(id, put("a", "1"), add("n", 5), put("b", "1")), "1,2,3", "5");
+
+    for (String other :
+        List.of(
+            put("c", "1"),
+            put("a", "2"),
+            put("b", "1"),
+            add("a", 1),
+            "{'op':'delete','key':'a'}",
+            "{'op':'put','key':'a','value':'1','ttl':'1h'}")) {
+      assertThat(send(id, other, add("n", 5), "null").statusCode()).as(other).isEqualTo(422);
+    }
+    assertResults(send(id, put("a", "1"), add("n", 5), "null"), "1,2,3", "5");
+    assertResults(send(id, "null", "null", "null"), "1,2,3", "5");
+  }
+
+  @Test
+  void receiptsDoNotGrowAFullStoreWithoutBound() throws Exception {
+    lead("MAX_STORE_BYTES", "100000", "MAX_VALUE_BYTES", "100000");
+    nodes.send("PUT", url + "/v1/kv/large", "x".repeat(90_000));
+    String[] items = new String[100];
+    Arrays.fill(items, put("a", "1"));
+
+    List<Integer> statuses = new ArrayList<>();
+    for (int list = 0; list < 20; list++) {
+      statuses.add(send("list-" + list, items).statusCode());
+    }
+
+    assertThat(statuses).startsWith(200).endsWith(429);
+    assertThat(nodes.send("DELETE", url + "/v1/kv/large", "").statusCode()).isEqualTo(200);
+    assertThat(send("after", put("a", "1")).statusCode()).isEqualTo(200);
   }
 
   @Test

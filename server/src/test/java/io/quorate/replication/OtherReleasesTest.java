@@ -67,7 +67,7 @@ final class OtherReleasesTest {
         "/",
         exchange -> {
           exchange.sendResponseHeaders(Formats.UNSUPPORTED_STATUS, 3);
-          exchange.getResponseBody().write(new byte[] {0, 12, 13});
+          exchange.getResponseBody().write(new byte[] {0, 13, 14});
           exchange.close();
         });
     later.start();
@@ -79,7 +79,7 @@ final class OtherReleasesTest {
               () ->
                   assertThat(problem(leader))
                       .isEqualTo(
-                          "supports peer message formats 12-13, and this node 6-11: only"
+                          "supports peer message formats 13-14, and this node 6-12: only"
                               + " neighbouring releases replicate with each other"));
     } finally {
       later.stop(0);
@@ -89,8 +89,8 @@ final class OtherReleasesTest {
   @Test
   void nodeRespondsToALaterFormatWithItsSupportedFormats() {
     LoopbackNode follower = node("f").follow();
-    ByteBuf heartbeat = Unpooled.wrappedBuffer(new byte[] {12, 1, 2, 3});
-    ReplicationResponse response = sendHeartbeat(follower, "12-13", heartbeat);
+    ByteBuf heartbeat = Unpooled.wrappedBuffer(new byte[] {13, 1, 2, 3});
+    ReplicationResponse response = sendHeartbeat(follower, "13-14", heartbeat);
     assertThat(response.status()).isEqualTo(Formats.UNSUPPORTED_STATUS);
     assertThat(ByteBufUtil.hexDump(response.body())).isEqualTo("00060b");
     await()
@@ -98,7 +98,7 @@ final class OtherReleasesTest {
             () ->
                 assertThat(follower.published().notReadyReason())
                     .hasValueSatisfying(
-                        reason -> assertThat(reason).contains("formats 12-13", "6-11")));
+                        reason -> assertThat(reason).contains("formats 13-14", "6-12")));
   }
 
   @Test

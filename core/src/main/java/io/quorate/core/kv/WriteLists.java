@@ -1,6 +1,7 @@
 package io.quorate.core.kv;
 
 import io.quorate.core.data.Key;
+import io.quorate.core.data.Revision;
 import io.quorate.core.store.Entry;
 import io.quorate.core.store.Store;
 import java.util.ArrayList;
@@ -29,6 +30,7 @@ public final class WriteLists {
   private final Store store;
   private final Detachments detachments;
   private final long storeBytes;
+  private WaitingConditions waiting = WaitingConditions.NONE;
 
   /**
    * @param storeBytes the size limit of the store
@@ -37,6 +39,10 @@ public final class WriteLists {
     this.store = store;
     this.detachments = detachments;
     this.storeBytes = storeBytes;
+  }
+
+  public void setWaitingConditions(WaitingConditions conditions) {
+    waiting = conditions;
   }
 
   /** Whether a list may have this item: it has no condition, and only an add reads its key. */
@@ -53,27 +59,42 @@ public final class WriteLists {
   /**
    * The list with only the items to apply. Each add among them includes the amounts of the earlier
    * adds to its key, so that all are relative to the key's newest entry.
+   *
+   * @param before the revision that the first applied item follows
    */
-  public WriteRequest select(WriteRequest list) {
+  public WriteRequest select(WriteRequest list, Revision before) {
     List<Change> items = list.changes();
     List<Change> applied = new ArrayList<>(items.size());
     List<Integer> skipped = new ArrayList<>();
     Set<Key> skippedKeys = new HashSet<>();
     Map<Key, Change> latest = list.anyChange(Change::hasSum) ? new HashMap<>() : null;
     boolean fits = certainlyFits(list);
+    boolean turnIsDue = false;
     for (int i = 0; i < items.size(); i++) {
       Change item = items.get(i);
       // A later write of a key must not pass one that its client sends again.
       boolean follows = !skippedKeys.isEmpty() && skippedKeys.contains(item.key());
-      Change selected = fits && !follows ? select(item, latest) : null;
+      // A waiting write gets its turn only after the list. If the list went on to write the
+      // waiter's keys, it could take back a condition that it had just met, and the waiter would
+      // sleep on. Sent one by one, the items would have let the waiter in.
+      boolean awaited = waiting.involves(item.key());
+      boolean yields = awaited && turnIsDue;
+      Change selected = fits && !follows && !yields ? select(item, latest) : null;
       if (selected == null) {
         skipped.add(i);
         skippedKeys.add(item.key());
       } else {
         applied.add(selected);
+        turnIsDue |= awaited && mayMeetCondition(selected, before, applied.size());
       }
     }
     return list.withSelected(applied.isEmpty() ? List.of(NOTHING) : applied, List.copyOf(skipped));
+  }
+
+  private boolean mayMeetCondition(Change item, Revision before, int position) {
+    byte[] value = item.hasSum() ? item.add().applyTo(store.newest(item.key())) : item.value();
+    var revision = new Revision(before.epoch(), before.version() + position);
+    return waiting.mayBeMetBy(item.key(), value, revision);
   }
 
   private boolean certainlyFits(WriteRequest list) {

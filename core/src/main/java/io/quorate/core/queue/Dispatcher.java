@@ -283,6 +283,7 @@ final class Dispatcher {
     if (!leader.leadership().equals(observed)) {
       observed = leader.leadership();
       leader.writes().setAppendListener(key -> onAppended(key, leader));
+      leader.writes().setWaitingConditions(lines);
       lines.retryAll();
       retries.addAll(lines.writes());
     }

@@ -4,6 +4,7 @@ import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
 import java.nio.ByteBuffer;
 import java.util.Comparator;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +44,13 @@ record Trigger(Kind kind, Key key, Revision revision, @Nullable ByteBuffer value
 
   static Trigger value(Key key, ByteBuffer value) {
     return new Trigger(Kind.VALUE, key, Revision.NONE, value);
+  }
+
+  /** The {@linkplain #isState states} of a key with this value, which is null if it is absent. */
+  static List<Trigger> statesOf(Key key, byte @Nullable [] value) {
+    return value == null
+        ? List.of(of(Kind.ABSENT, key))
+        : List.of(of(Kind.PRESENT, key), value(key, ByteBuffer.wrap(value)));
   }
 
   /**

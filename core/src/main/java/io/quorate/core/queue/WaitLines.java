@@ -3,9 +3,9 @@ package io.quorate.core.queue;
 import io.quorate.core.data.Invariants;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
+import io.quorate.core.kv.WaitingConditions;
 import io.quorate.core.store.Entry;
 import io.quorate.core.store.Store;
-import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  *       claims its keys, which stalls the later lines that share one.
  * </ul>
  */
-final class WaitLines {
+final class WaitLines implements WaitingConditions {
 
   private final Store store;
 
@@ -69,8 +69,17 @@ final class WaitLines {
     return lines.isEmpty();
   }
 
-  boolean involves(Key key) {
+  @Override
+  public boolean involves(Key key) {
     return !uses.isEmpty() && uses.containsKey(key);
+  }
+
+  @Override
+  public boolean mayBeMetBy(Key key, byte @Nullable [] value, Revision revision) {
+    return Trigger.statesOf(key, value).stream().anyMatch(state -> parked.first(state) != null)
+        || parked.first(Trigger.of(Trigger.Kind.CHANGED, key)) != null
+        || parked.firstBetween(Trigger.reached(key, Revision.NONE), Trigger.reached(key, revision))
+            != null;
   }
 
   /** All writes, in a new list, in the order of their turns. */
@@ -255,13 +264,7 @@ final class WaitLines {
       Key key = toCheck.iterator().next();
       toCheck.remove(key);
       Entry entry = store.newest(key);
-      byte[] value = entry == null ? null : entry.value();
-      if (value == null) {
-        wakeFirst(Trigger.of(Trigger.Kind.ABSENT, key));
-      } else {
-        wakeFirst(Trigger.of(Trigger.Kind.PRESENT, key));
-        wakeFirst(Trigger.value(key, ByteBuffer.wrap(value)));
-      }
+      Trigger.statesOf(key, entry == null ? null : entry.value()).forEach(this::wakeFirst);
       if (entry != null) {
         wakeAll(Trigger.reached(key, Revision.NONE), Trigger.reached(key, entry.revision()));
       }

@@ -1,7 +1,11 @@
 package io.quorate.core.state;
 
 import io.quorate.core.data.Mutation;
+import io.quorate.core.data.Receipt;
+import io.quorate.core.data.RequestId;
 import io.quorate.core.message.SnapshotChunk;
+import io.quorate.core.store.ReceiptReserve;
+import io.quorate.core.store.Receipts;
 import io.quorate.core.store.Store;
 import java.util.List;
 
@@ -58,11 +62,30 @@ public final class Capacity {
     return state.disk().isFull() ? Fit.FULL : Fit.BUSY;
   }
 
-  /** Only growth is charged, so mutations that do not enlarge the store fit however full it is. */
+  /** Only growth is charged, so mutations that add nothing fit however full the store is. */
   private boolean fitsInStore(List<Mutation> mutations) {
     long free = Math.max(0, storeBytes - state.store().sizeBytes());
     return Store.maxGrowthBytes(mutations.size(), Mutation.sizeBytes(mutations)) <= free
-        || state.store().growthBytes(mutations) <= free;
+        || (state.store().growthBytes(mutations) <= free && receiptsFit(mutations));
+  }
+
+  /**
+   * Keeps a leader with a larger heap from filling this node's with receipts. The reserve is twice
+   * a leader's, because a follower forgets receipts only after its leader.
+   */
+  private boolean receiptsFit(List<Mutation> mutations) {
+    Store store = state.store();
+    long bytes = 0;
+    for (Mutation mutation : mutations) {
+      Receipt receipt = mutation.attributes().receipt();
+      if (receipt != null
+          && receipt.id() instanceof RequestId.Text
+          && store.receipts().find(receipt.id()) == null) {
+        bytes += Receipts.sizeBytes(receipt.id(), mutation.key(), receipt.itemBytes());
+      }
+    }
+    long reserveBytes = 2 * ReceiptReserve.bytesFor(storeBytes);
+    return bytes == 0 || ReceiptReserve.fits(bytes, store, storeBytes, reserveBytes);
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.quorate.core.state;
 
+import io.quorate.core.store.ReceiptReserve;
 import io.quorate.core.store.Store;
 
 /**
@@ -19,6 +20,7 @@ import io.quorate.core.store.Store;
  * @param tombstones tombstones kept for lagging followers; fewer if the store is nearly full
  * @param receipts the maximum number of receipts; above it, writes with an idempotency key are
  *     refused
+ * @param receiptReserveBytes see {@link ReceiptReserve}
  * @param receiptMillis how long a receipt is kept
  * @param linkTimeoutNanos a follower that is silent for this long is considered unreachable
  * @param heartbeatNanos the heartbeat interval, and the initial backoff after a failure
@@ -36,6 +38,7 @@ public record LeaderLimits(
     int chunkBytes,
     int tombstones,
     int receipts,
+    long receiptReserveBytes,
     long receiptMillis,
     long linkTimeoutNanos,
     long heartbeatNanos,

@@ -131,6 +131,12 @@ public final class Store {
     return resolve(entryIn(slots.get(key)));
   }
 
+  /** The version of {@link #newest}, without copying it; 0 for none. Only the owner calls it. */
+  public long newestVersion(Key key) {
+    Slot slot = slots.get(key);
+    return slot == null ? 0 : slot.version();
+  }
+
   private static @Nullable Entry entryIn(@Nullable Slot slot) {
     return slot == null ? null : slot.read();
   }
@@ -205,7 +211,7 @@ public final class Store {
 
   /**
    * Approximate growth of the store through these mutations; only the last one of each key counts.
-   * Receipts are excluded, because their number has its own limit.
+   * Receipts are excluded, because they have a {@link ReceiptReserve}.
    */
   public long growthBytes(List<Mutation> mutations) {
     Map<Key, Mutation> last = new HashMap<>();

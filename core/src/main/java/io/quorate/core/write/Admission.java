@@ -5,7 +5,7 @@ import io.quorate.core.data.Key;
 import io.quorate.core.data.MutationCodec;
 import io.quorate.core.data.Plural;
 import io.quorate.core.data.Refusal;
-import io.quorate.core.data.RequestId;
+import io.quorate.core.data.Sequence;
 import io.quorate.core.kv.Change;
 import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.quorum.MinimumQuorum;
@@ -13,7 +13,11 @@ import io.quorate.core.replicate.Followers;
 import io.quorate.core.response.PendingResponses;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.RequestBudget.Account;
+import io.quorate.core.store.ClientSlots;
+import io.quorate.core.store.ReceiptReserve;
+import io.quorate.core.store.Receipts;
 import io.quorate.core.store.Store;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Decides whether a serving leader accepts a write. */
@@ -131,7 +135,7 @@ final class Admission {
   /** Why the write does not fit on the disk or in the store; null if it does. */
   @Nullable Refusal checkCapacity(WriteRequest request) {
     long overheadBytes = (long) MutationCodec.MAX_OVERHEAD_BYTES * request.changes().size();
-    if (disk.freeBytes() <= request.sizeBytes() + overheadBytes) {
+    if (disk.freeBytes() <= request.sizeBytes() + overheadBytes + request.receiptItemBytes()) {
       return lacksSpace();
     }
 
@@ -182,15 +186,28 @@ final class Admission {
         : Refusal.LOG_BUSY;
   }
 
+  /** Sequenced writes need no check, because {@link ClientSlots} drops the oldest receipts. */
   private @Nullable Refusal checkReceiptLimit(WriteRequest request) {
-    int kept = store.receipts().size();
     WriteRequest.Idempotency idempotency = request.idempotency();
-    return idempotency != null
-            && idempotency.id() instanceof RequestId.Text
-            && kept >= limits.receipts()
-        ? new Refusal(
-            Refusal.Kind.TOO_MANY_RECEIPTS, kept + " idempotency keys are kept, which is the limit")
-        : null;
+    if (idempotency == null || idempotency.id() instanceof Sequence) {
+      return null;
+    }
+    int kept = store.receipts().size();
+    if (kept >= limits.receipts()) {
+      return new Refusal(
+          Refusal.Kind.TOO_MANY_RECEIPTS, kept + " idempotency keys are kept, which is the limit");
+    }
+    List<Change> writes = request.writes();
+    Key lastKey = writes.get(writes.size() - 1).key();
+    long bytes = Receipts.sizeBytes(idempotency.id(), lastKey, request.receiptItemBytes());
+    if (ReceiptReserve.fits(bytes, store, limits.storeBytes(), limits.receiptReserveBytes())) {
+      return null;
+    }
+    refusedGrowthBytes = bytes;
+    return new Refusal(
+        Refusal.Kind.TOO_MANY_RECEIPTS,
+        "the store is full, and has no space for another idempotency key; delete keys without"
+            + " one, or use sequenced writes");
   }
 
   private @Nullable Refusal checkPendingLimits(int required) {

@@ -1,8 +1,10 @@
 package io.quorate.core.write;
 
+import io.quorate.core.data.Invariants;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Receipt;
+import io.quorate.core.data.Revision;
 import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Detachments;
 import io.quorate.core.kv.Mutations;
@@ -35,7 +37,7 @@ final class AppendedWrites {
   private final Zones zones;
   private final RequestBudget budget;
   private final PendingWrites pending = new PendingWrites();
-  private final VisibilityOrder order = new VisibilityOrder(pending);
+  private final VisibilityOrder order;
   private final Barriers barriers;
   private final Detachments detachments;
   private Predicate<Key> appendListener = key -> false;
@@ -50,6 +52,7 @@ final class AppendedWrites {
     this.backlog = state.history().backlog();
     this.zones = zones;
     this.budget = budget;
+    this.order = new VisibilityOrder(pending, store);
     this.detachments = new Detachments(store);
     this.barriers = new Barriers(state, pending, detachments);
   }
@@ -81,8 +84,10 @@ final class AppendedWrites {
   }
 
   private void append(Write write, List<Change> changes, Results results, boolean skipsLog) {
+    Invariants.check(write.firstVersion() == backlog.last() + 1, "versions are consecutive");
     write.setReads(barriers.read(write, changes, results));
     detachments.onAppending(write.mutations(), write.writeQuorum());
+    order.onAppending(write);
     state.append(write.mutations(), write.writeQuorum());
     pending.add(write);
     barriers.onAppended(write);
@@ -101,6 +106,7 @@ final class AppendedWrites {
     order.onVisible(write);
     budget.add(Account.PENDING, -write.chargedBytes);
     pendingExpiries -= write.isExpiry() ? write.mutations().size() : 0;
+    Invariants.check(pendingExpiries >= 0, "a write becomes visible once");
     List<Mutation> mutations = write.mutations();
     if (Mutation.areBatch(mutations)) {
       store.confirmBatch(mutations);
@@ -168,6 +174,11 @@ final class AppendedWrites {
 
   long lastVersion() {
     return backlog.last();
+  }
+
+  /** The next write follows this revision. */
+  Revision lastRevision() {
+    return new Revision(epoch(), backlog.last());
   }
 
   /** All versions through this one are visible. */

@@ -71,6 +71,10 @@ final class Proposer {
     return expirer;
   }
 
+  WriteLists lists() {
+    return lists;
+  }
+
   boolean isStoreStillFull() {
     return admission.isStoreStillFull();
   }
@@ -127,7 +131,8 @@ final class Proposer {
   }
 
   private WriteRequest resolve(WriteRequest request, long timeMillis) {
-    WriteRequest selected = request.isList() ? lists.select(request) : request;
+    WriteRequest selected =
+        request.isList() ? lists.select(request, writes.lastRevision()) : request;
     return Leases.requireLeases(selected.resolve(store, timeMillis));
   }
 

@@ -1,14 +1,18 @@
 package io.quorate.core.write;
 
+import io.quorate.core.data.Invariants;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.kv.Reads;
+import io.quorate.core.store.Store;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -22,11 +26,16 @@ import org.jspecify.annotations.Nullable;
  *   <li>every write waits for the earlier transactions that read or wrote a key that it writes.
  * </ul>
  *
- * A write waits only for older ones, so there is no deadlock and no starvation.
+ * A list is applied in order, so every write also waits for the earlier lists that wrote one of its
+ * keys. Otherwise a client could read or overwrite a list's second item, get its response, and then
+ * miss the first item in a confirmed read.
+ *
+ * <p>A write waits only for older ones, so there is no deadlock and no starvation.
  */
 final class VisibilityOrder {
 
   private final PendingWrites pending;
+  private final Store store;
 
   /** For each key, the pending transactions that read or write it, by version. */
   private final Map<Key, TreeMap<Long, Write>> transactions = new HashMap<>();
@@ -38,8 +47,39 @@ final class VisibilityOrder {
 
   private final ArrayDeque<Write> unblocked = new ArrayDeque<>();
 
-  VisibilityOrder(PendingWrites pending) {
+  VisibilityOrder(PendingWrites pending, Store store) {
     this.pending = pending;
+    this.store = store;
+  }
+
+  /**
+   * Finds the pending lists that the write must follow. Call it just before the write is stored.
+   *
+   * <p>Lists have too many keys to index them like transactions. But the store already knows the
+   * previous write of each key. If that is a list, it follows the key's earlier lists itself. A
+   * single write may be overtaken, so its successor takes over what it follows.
+   */
+  void onAppending(Write write) {
+    Write oldest = pending.oldest();
+    if (oldest == null || pending.furtherItems() == 0) {
+      return;
+    }
+    Set<Long> lists = null;
+    for (int i = 0; i < write.mutations().size(); i++) {
+      long version = store.newestVersion(write.mutations().get(i).key());
+      Write previous = version < oldest.firstVersion() ? null : pending.covering(version);
+      if (previous != null) {
+        lists = lists == null ? new TreeSet<>() : lists;
+        if (previous.isList()) {
+          lists.add(previous.version());
+        } else if (!previous.isTransaction()) {
+          lists.addAll(previous.earlierLists);
+        }
+      }
+    }
+    if (lists != null) {
+      write.earlierLists = List.copyOf(lists);
+    }
   }
 
   void onAppended(Write write) {
@@ -64,7 +104,11 @@ final class VisibilityOrder {
   /** Whether the write may become visible. If not, {@link #nextUnblocked} returns it later. */
   boolean admit(Write write) {
     Write blocker = transactions.isEmpty() ? null : blocker(write);
+    if (blocker == null) {
+      blocker = pendingList(write);
+    }
     if (blocker != null) {
+      Invariants.check(blocker.version() < write.version(), "a write waits only for older ones");
       blocked.computeIfAbsent(blocker, first -> new LinkedHashSet<>()).add(write);
     }
     return blocker == null;
@@ -79,6 +123,16 @@ final class VisibilityOrder {
       }
     }
     return write.isTransaction() ? pendingSource(write) : null;
+  }
+
+  private @Nullable Write pendingList(Write write) {
+    for (int i = 0; i < write.earlierLists.size(); i++) {
+      Write list = pending.get(write.earlierLists.get(i));
+      if (list != null) {
+        return list;
+      }
+    }
+    return null;
   }
 
   private @Nullable Write pendingSource(Write write) {

@@ -1,5 +1,6 @@
 package io.quorate.core.write;
 
+import io.quorate.core.data.Invariants;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Revision;
@@ -43,6 +44,9 @@ final class Write {
   /** A key's place in {@link VisibilityOrder}. */
   private static final long ORDERED_KEY_BYTES = 170;
 
+  /** An element of {@link #earlierLists}. */
+  private static final long EARLIER_LIST_BYTES = 28;
+
   /** Empty once the write is stuck, as are {@link #reads}. */
   private List<Mutation> mutations;
 
@@ -85,6 +89,11 @@ final class Write {
    * 0 if the write does not wait for the log.
    */
   long diskPosition;
+
+  /**
+   * The last versions of the lists that {@link VisibilityOrder} makes visible before this write.
+   */
+  List<Long> earlierLists = List.of();
 
   /** What the budget was charged for the pending write. */
   long chargedBytes;
@@ -148,18 +157,21 @@ final class Write {
 
   /** Frees the keys and values, because the write may stay stuck for long. */
   void markStuck() {
+    Invariants.check(state == State.PENDING, "only a pending write becomes stuck");
     state = State.STUCK;
+    earlierLists = List.of();
     mutations = List.of();
     reads = Reads.NONE;
   }
 
   void markConfirmed() {
+    Invariants.check(state != State.CONFIRMED, "a write is confirmed once");
     state = State.CONFIRMED;
   }
 
   /** Whether the write changes several keys at once, or returns what it has read. */
   boolean isTransaction() {
-    if (Mutation.areBatch(mutations) || !reads.results().sums().isEmpty()) {
+    if (Mutation.areBatch(mutations) || reads.results().hasNumbers()) {
       return true;
     }
     for (int i = 0; i < reads.all().size(); i++) {
@@ -169,6 +181,11 @@ final class Write {
       }
     }
     return false;
+  }
+
+  /** Whether the pending write is a list with several applied items. */
+  boolean isList() {
+    return mutations.get(0).attributes().listed();
   }
 
   boolean isExpiry() {
@@ -181,7 +198,7 @@ final class Write {
 
   /** The heap that the write retains while it is pending. */
   long heapBytes(Store store) {
-    long bytes = BYTES + sizeBytes + reads.heapBytes();
+    long bytes = BYTES + sizeBytes + reads.heapBytes() + EARLIER_LIST_BYTES * earlierLists.size();
     for (int i = 0; i < mutations.size(); i++) {
       bytes += MUTATION_BYTES + store.paddingBytes(mutations.get(i).value());
     }

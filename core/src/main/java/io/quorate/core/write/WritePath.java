@@ -3,6 +3,7 @@ package io.quorate.core.write;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.kv.Expirer;
+import io.quorate.core.kv.WaitingConditions;
 import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.replicate.Followers;
 import io.quorate.core.replicate.ReplicatedWrites;
@@ -88,6 +89,11 @@ public final class WritePath {
    */
   public void setAppendListener(Predicate<Key> listener) {
     writes.setAppendListener(listener);
+  }
+
+  /** Lets a list find the waiting writes that must come between its items. */
+  public void setWaitingConditions(WaitingConditions waiting) {
+    proposer.lists().setWaitingConditions(waiting);
   }
 
   /** Sends the writes that the append listener has held back. */

@@ -52,8 +52,7 @@ final class AtomicityCheck {
         ledger.leadership + " confirmed",
         key -> leader.store().confirmed(oracle.keys.get(key)),
         ledger,
-        ledger.base,
-        /* confirmed= */ true);
+        ledger.base);
   }
 
   /**
@@ -61,14 +60,8 @@ final class AtomicityCheck {
    * then all of it is visible or superseded.
    *
    * @param entries the visible entry of each key
-   * @param confirmed whether those are the entries that confirmed reads see
    */
-  void checkVisible(
-      String where,
-      IntFunction<@Nullable Entry> entries,
-      Ledger ledger,
-      long above,
-      boolean confirmed) {
+  void checkVisible(String where, IntFunction<@Nullable Entry> entries, Ledger ledger, long above) {
     for (int key = 0; key < oracle.keys.size(); key++) {
       Entry entry = entries.apply(key);
       if (entry != null
@@ -77,7 +70,7 @@ final class AtomicityCheck {
           && entry.version() <= ledger.appended()) {
         require(where, ledger.get(entry.version()), entries);
         oracle.leases.held(where, ledger.get(entry.version()), entries);
-        oracle.serial.held(where, ledger.get(entry.version()).last(), entries, confirmed);
+        oracle.serial.held(where, ledger.get(entry.version()).last(), entries);
       }
     }
   }

@@ -25,8 +25,7 @@ final class AtomicityMonitor {
           name,
           key -> state.store().newest(world.oracle.keys.get(key)),
           ledger,
-          state.appliedVersion(),
-          /* confirmed= */ false);
+          state.appliedVersion());
     }
   }
 

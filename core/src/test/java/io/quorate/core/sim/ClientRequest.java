@@ -110,7 +110,7 @@ final class ClientRequest implements Waiter {
   /** The changes that resulted in the mutations of a write with this last one. */
   List<Change> writesOf(Mutation last) {
     Receipt receipt = last.attributes().receipt();
-    return isList && receipt != null ? ListCheck.applied(changes, receipt, last.key()) : writes;
+    return isList && receipt != null ? ListCheck.applied(changes, receipt) : writes;
   }
 
   /** Whether the mutations of one write match this request. */
@@ -144,6 +144,9 @@ final class ClientRequest implements Waiter {
   @Override
   public void onProposed(long nowNanos) {
     oracle.observePolicy(node);
+    if (isList) {
+      oracle.lists.proposed(node);
+    }
   }
 
   @Override
@@ -173,7 +176,7 @@ final class ClientRequest implements Waiter {
     }
     oracle.onCompleted(this, newOutcome);
     if (newOutcome == Outcome.CONFIRMED && isList) {
-      ListCheck.responded(Objects.requireNonNull(appended), write.results().sums());
+      ListCheck.responded(Objects.requireNonNull(appended), write.results());
     } else if (newOutcome == Outcome.CONFIRMED) {
       oracle.serial.responded(this, Objects.requireNonNull(appended), write.results());
     }

@@ -129,8 +129,9 @@ final class ClientWrite {
     return attempts.stream().noneMatch(request -> request.isDone() && !request.replayed);
   }
 
+  /** Whether the write has effects that an overwrite of one key does not hide, as a list has. */
   boolean isTransaction() {
-    return (batch.size() > 1 && !batch.get(0).listed) || last().hasResults;
+    return batch.size() > 1 || last().hasResults;
   }
 
   boolean involves(int other) {

@@ -172,6 +172,9 @@ final class Clients {
       idempotency =
           world.transactionClients.drawId(requests, node.node().clusterMillis(node.nowNanos()));
     }
+    if (idempotency != null && !items.isEmpty()) {
+      idempotency = idempotency.ofList(items, ListClients.ALL_KEYS);
+    }
     ClientRequest request =
         new ClientRequest(world, node, changes, idempotency, drawQuorum(), drawDeadline(node));
     request.isList = !items.isEmpty();
@@ -256,6 +259,10 @@ final class Clients {
     }
     boolean same = random.nextInt(8) > 0;
     requests++;
+    if (same && first.isList) {
+      send(node, world.listClients.retry(first, node, drawDeadline(node)));
+      return;
+    }
     var again =
         new ClientRequest(
             world,
@@ -269,7 +276,6 @@ final class Clients {
                     idempotency.timeMillis()),
             first.required,
             drawDeadline(node));
-    again.isList = same && first.isList;
     send(node, again);
   }
 

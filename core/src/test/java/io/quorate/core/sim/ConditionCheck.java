@@ -1,5 +1,6 @@
 package io.quorate.core.sim;
 
+import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
 import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Condition;
@@ -10,6 +11,7 @@ import io.quorate.core.store.Entry;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,9 +81,23 @@ final class ConditionCheck {
 
   /** Whether the conditions of all changes hold for the newest writes of their keys. */
   static boolean holdNow(Oracle oracle, Ledger ledger, List<Change> changes) {
-    return changes.stream()
-        .allMatch(
-            change -> holds(change.condition(), newest(ledger, oracle.keys.indexOf(change.key()))));
+    return holdAfter(oracle, ledger, changes, Map.of());
+  }
+
+  /** As {@link #holdNow}, after these writes that are not in the ledger yet. */
+  static boolean holdAfter(
+      Oracle oracle, Ledger ledger, List<Change> changes, Map<Key, ClientWrite> written) {
+    for (Change change : changes) {
+      ClientWrite write = written.get(change.key());
+      Held held =
+          write == null
+              ? newest(ledger, oracle.keys.indexOf(change.key()))
+              : Held.of(write.revision, write.value);
+      if (!holds(change.condition(), held)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private static @Nullable Held newest(Ledger ledger, int key) {

@@ -80,6 +80,9 @@ final class IdempotencyCheck {
     if (receipt.id() instanceof RequestId.Text && kept > world.plan.limits().receipts()) {
       throw new InvariantViolation(Invariant.LIMITS, kept + " receipts kept with that of " + last);
     }
+    if (receipt.id() instanceof RequestId.Text) {
+      LimitCheck.receiptKept(world, ledger.leader);
+    }
     of(receipt.id())
         .add(
             0,
@@ -97,11 +100,13 @@ final class IdempotencyCheck {
     WriteRequest.Idempotency idempotency = request.idempotency;
     for (Appended appended : idempotency == null ? List.<Appended>of() : of(idempotency.id())) {
       if (appended.last().revision.equals(revision)) {
-        if (idempotency == null
-            || !appended.receipt().fingerprint().equals(idempotency.fingerprint())) {
+        if (!isRetry(request, appended)) {
           throw new InvariantViolation(
               Invariant.IDEMPOTENCY,
               request + " got the result of another payload: " + appended.last());
+        }
+        if (!hasSameFingerprint(request, appended)) {
+          world.events.record(SimEvent.LIST_RETRY_WITHDREW);
         }
         Ledger ledger = oracle.ledgerOf(request.node);
         if (ledger != null && ledger != appended.last().ledger) {
@@ -129,6 +134,17 @@ final class IdempotencyCheck {
     }
     throw new InvariantViolation(
         Invariant.IDEMPOTENCY, request + " completed with the unknown revision " + revision);
+  }
+
+  private static boolean isRetry(ClientRequest request, Appended appended) {
+    return hasSameFingerprint(request, appended)
+        || ListCheck.withdrawsFrom(request, appended.last());
+  }
+
+  private static boolean hasSameFingerprint(ClientRequest request, Appended appended) {
+    WriteRequest.Idempotency idempotency = request.idempotency;
+    return idempotency != null
+        && appended.receipt().fingerprint().equals(idempotency.fingerprint());
   }
 
   /** The newest write that this leadership appended with the request's key; null if none. */
@@ -196,7 +212,7 @@ final class IdempotencyCheck {
     Ledger ledger = oracle.ledgerOf(request.node);
     boolean others = false;
     for (Appended appended : of(idempotency.id())) {
-      boolean same = appended.receipt().fingerprint().equals(idempotency.fingerprint());
+      boolean same = isRetry(request, appended);
       others |= !same;
       if (same
           && appended.last().ledger == ledger
@@ -213,6 +229,7 @@ final class IdempotencyCheck {
           Invariant.IDEMPOTENCY, request + " has the original payload: " + refusal);
     }
     if (refusal.kind() == Refusal.Kind.TOO_MANY_RECEIPTS
+        && !LimitCheck.lacksSpaceForReceipt(world, request.node)
         && request.node.node().store().receipts().size() < world.plan.limits().receipts()) {
       throw new InvariantViolation(Invariant.IDEMPOTENCY, request + ": " + refusal);
     }

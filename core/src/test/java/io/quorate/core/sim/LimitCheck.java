@@ -4,17 +4,22 @@ import io.quorate.core.Cores;
 import io.quorate.core.data.Revision;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.sim.InvariantViolation.Invariant;
+import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.RequestBudget.Account;
 import io.quorate.core.view.FollowerView;
 import io.quorate.core.view.WriteView;
 import java.util.List;
 
-/** Checks that a leader keeps its limits. */
+/** Checks that what a node retains for clients and followers stays within its limits. */
 final class LimitCheck {
 
   private LimitCheck() {}
 
   static void check(SimWorld world, SimNode node, List<SimLink> links) {
+    int slots = node.node().store().clientSlots().size();
+    if (slots > world.sequenceClients.maxLimit()) {
+      throw new InvariantViolation(Invariant.LIMITS, node + " keeps " + slots + " client slots");
+    }
     Leader leader = Cores.leaderOrNull(node.node());
     if (leader == null) {
       return;
@@ -30,6 +35,28 @@ final class LimitCheck {
     }
     links.forEach(SimLink::checkFollower);
     checkBacklog(world, leader);
+  }
+
+  /**
+   * Checks a leader that has just kept the receipt of an opaque key. The write's entries may take
+   * the last free bytes of the store, and its receipt then comes on top.
+   */
+  static void receiptKept(SimWorld world, SimNode leader) {
+    LeaderLimits limits = world.plan.limits();
+    RetainedBytes retained = RetainedBytes.of(leader.node().store());
+    long slack = Math.max(limits.receiptReserveBytes(), RetainedBytes.MAX_RECEIPT);
+    if (retained.total() > limits.storeBytes() + slack
+        && retained.receipts() > limits.receiptReserveBytes()) {
+      throw new InvariantViolation(Invariant.LIMITS, leader + " retains " + retained);
+    }
+  }
+
+  /** Whether the store may be too full for another receipt. */
+  static boolean lacksSpaceForReceipt(SimWorld world, SimNode leader) {
+    LeaderLimits limits = world.plan.limits();
+    RetainedBytes retained = RetainedBytes.of(leader.node().store());
+    long reserve = limits.receiptReserveBytes() - RetainedBytes.MAX_RECEIPT;
+    return retained.total() > limits.storeBytes() + reserve && retained.receipts() > reserve;
   }
 
   /** In a converged cluster, only reads and the leader's responses to absent clients take heap. */

@@ -1,26 +1,34 @@
 package io.quorate.core.sim;
 
 import io.quorate.core.data.Key;
+import io.quorate.core.data.Receipt;
 import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.Operation;
 import io.quorate.core.kv.WriteLists;
+import io.quorate.core.kv.WriteRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.SplittableRandom;
 
 /** In some seeds, sends lists of independent writes, mostly of two keys that repeat. */
 final class ListClients {
 
+  /** The prefix of a client that may write every key. */
+  static final Key ALL_KEYS = Key.of("");
+
   private final SimWorld world;
   private final SplittableRandom random;
   private final boolean active;
+  private final SplittableRandom retries;
   private long values;
 
   ListClients(SimWorld world) {
     this.world = world;
     this.random = world.randomFor("lists");
+    this.retries = world.randomFor("retries of lists");
     this.active = random.nextInt(6) == 0 && !world.transactionClients.runsApplications;
     if (active) {
       world.oracle.keys.add(WriteLists.NOTHING.key());
@@ -43,6 +51,34 @@ final class ListClients {
     return world.graceClients.adapt(items);
   }
 
+  /** A retry, which may withdraw items. Some of those also change an item by mistake. */
+  ClientRequest retry(ClientRequest first, SimNode node, long deadlineNanos) {
+    WriteRequest.Idempotency id = Objects.requireNonNull(first.idempotency);
+    List<Change> items = new ArrayList<>(first.changes);
+    if (retries.nextInt(3) == 0) {
+      if (retries.nextInt(3) == 0) {
+        Key key = world.oracle.keys.get(retries.nextInt(world.graceClients.busyKeys()));
+        items.set(retries.nextInt(items.size()), new Change(key, nextValue(), Condition.NONE, 0));
+      }
+      items.set(retries.nextInt(items.size()), WriteLists.NOTHING);
+    }
+    if (!items.equals(first.changes)) {
+      // Equal content must have an equal fingerprint.
+      long content = items.stream().map(ListCheck::describe).toList().hashCode();
+      id =
+          new WriteRequest.Idempotency(
+                  id.id(), new Receipt.Fingerprint(content, 1), id.timeMillis())
+              .ofList(items, ALL_KEYS);
+    }
+    var again = new ClientRequest(world, node, items, id, first.required, deadlineNanos);
+    again.isList = true;
+    return again;
+  }
+
+  private byte[] nextValue() {
+    return Long.toString(++values).getBytes(StandardCharsets.UTF_8);
+  }
+
   private Change drawItem(Key key, boolean counts) {
     if (random.nextInt(20) == 0) {
       return WriteLists.NOTHING;
@@ -56,10 +92,6 @@ final class ListClients {
     }
     return random.nextInt(4) == 0
         ? new Change(key, null, Condition.NONE, 0)
-        : new Change(
-            key,
-            Long.toString(++values).getBytes(StandardCharsets.UTF_8),
-            Condition.NONE,
-            ttlMillis);
+        : new Change(key, nextValue(), Condition.NONE, ttlMillis);
   }
 }

@@ -17,6 +17,7 @@ final class SequenceClients {
 
   private static final int CLIENTS = 2;
   private static final int SLOTS = 3;
+  private static final int MAX_FACTOR = 4;
 
   private final SplittableRandom random;
   private final boolean active;
@@ -32,9 +33,14 @@ final class SequenceClients {
 
   /** Gives each process its own limit, so that nodes drop different slots. */
   NodeState configure(NodeState state) {
-    state.store().clientSlots().setLimit(minLimit * random.nextInt(1, 5));
+    state.store().clientSlots().setLimit(minLimit * random.nextInt(1, MAX_FACTOR + 1));
     state.setMemberSupport(MemberSupport.ITEM_DIGESTS);
     return state;
+  }
+
+  /** No node has a larger limit of slots. */
+  int maxLimit() {
+    return minLimit * MAX_FACTOR;
   }
 
   /** Returns null if the request with this number is not sequenced. */

@@ -81,7 +81,7 @@ final class SequenceMutants {
             "sequenced writes count as idempotency keys",
             Invariant.SEQUENCES,
             "Admission.java",
-            "&& idempotency.id() instanceof RequestId.Text",
+            " || idempotency.id() instanceof Sequence",
             ""),
         Mutant.of(
             "the sequenced receipt of a lost write survives",

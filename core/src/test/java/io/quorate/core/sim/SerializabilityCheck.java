@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * Checks strict serializability by executing the writes one by one on a model, each in the step in
  * which it becomes visible, and so between its request and its response. Each must find there what
  * it has read, and confirmed reads must equal the model. A write of a single key that was overtaken
- * counts as executed just before it was overwritten.
+ * counts as executed just before it was overwritten. An item of a list has no such excuse: it comes
+ * after the earlier items, which must then be visible too.
  *
  * <p>An election executes the pending writes that survive, in version order. So no node may hold a
  * write whose source can still be lost.
@@ -258,19 +259,12 @@ final class SerializabilityCheck {
     applications.audit(ledger, done.results().found());
   }
 
-  /**
-   * Checks a write in a node's state: every election that finds it must find its sources too.
-   *
-   * @param confirmed whether the entries are those that readers see. There, a write may overtake
-   *     one item of a list, like any single write, while the other items are pending
-   */
-  void held(
-      String where, ClientWrite last, IntFunction<@Nullable Entry> entries, boolean confirmed) {
+  /** Checks a write in a node's state: every election that finds it must find its sources too. */
+  void held(String where, ClientWrite last, IntFunction<@Nullable Entry> entries) {
     for (Read read : last.reads) {
       ClientWrite source = ownSource(last, read);
       if (source != null && !isSafe(last) && !isSafe(source.last())) {
-        boolean separate = confirmed && !source.isTransaction();
-        requireHeld(where, last, separate ? List.of(source) : source.batch, entries);
+        requireHeld(where, last, source.batch, entries);
       }
     }
   }

@@ -104,6 +104,8 @@ enum SimEvent {
   TICK_SKIPPED("an idle node skipped a tick"),
   LIST_ITEM_SKIPPED("an item of a list was skipped"),
   LIST_REPEATED_KEY("a list wrote a key again"),
+  LIST_YIELDED_TO_WAITER("a list skipped an item, because it was a waiter's turn"),
+  LIST_RETRY_WITHDREW("a retry of a list withdrew an item, and got the first result"),
   RETRY_WAITED("retry completed when its write was confirmed"),
   RETRY_COMPLETED_AT_ONCE("retry of a confirmed write completed immediately"),
   RETRY_OWED_READS("retry had to return the checks and gets of its original"),

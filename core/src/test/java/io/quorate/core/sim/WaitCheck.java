@@ -57,6 +57,19 @@ final class WaitCheck {
         .toList();
   }
 
+  /** The requests that are queued at the node. */
+  List<ClientRequest> queuedAt(SimNode node) {
+    return at(node).stream().filter(client -> client.queued).map(client -> client.request).toList();
+  }
+
+  /** The requests that are queued at the node, or whose place may still be reserved. */
+  List<ClientRequest> inLineAt(SimNode node) {
+    return at(node).stream()
+        .filter(client -> client.queued || mayBeReserved(client))
+        .map(client -> client.request)
+        .toList();
+  }
+
   void proposed(WaitingClient client, long nowNanos) {
     SimNode node = client.request.node;
     world.oracle.observeAppended(node);

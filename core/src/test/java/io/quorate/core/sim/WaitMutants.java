@@ -62,8 +62,8 @@ final class WaitMutants {
         Mutant.of(
             "if_value: a write of the value wakes no waiter",
             Invariant.WAIT_ORDER,
-            "WaitLines.java",
-            "wakeFirst(Trigger.value(key, ByteBuffer.wrap(value)));",
+            "Trigger.java",
+            ", value(key, ByteBuffer.wrap(value))",
             ""),
         Mutant.of(
             "if_value: a waiter that has replaced a value is revoked",

@@ -31,6 +31,7 @@ public final class TestLimits {
         chunkBytes,
         tombstones,
         receipts,
+        /* receiptReserveBytes= */ storeBytes / 2,
         receiptMillis,
         linkTimeoutNanos,
         heartbeatNanos,

@@ -8,6 +8,7 @@ import io.quorate.core.data.ZoneSettings;
 import io.quorate.core.replicate.Followers;
 import io.quorate.core.state.AvailabilitySettings;
 import io.quorate.core.state.LeaderLimits;
+import io.quorate.core.store.ReceiptReserve;
 import io.quorate.http.exchange.HttpOptions;
 import io.quorate.log.LogSettings;
 import io.quorate.log.directory.SecuredFile;
@@ -382,8 +383,9 @@ public record NodeConfig(
     long linkTimeout =
         TimeUnit.MILLISECONDS.toNanos(environment.number(Variable.LINK_TIMEOUT_MS, 50, 600_000));
     int waitingWrites = (int) environment.number(Variable.MAX_WAITING_WRITES, 1, 1 << 24);
+    long storeBytes = environment.bytes(Variable.MAX_STORE_BYTES, budget.storeBytes(valueBytes));
     return new LeaderLimits(
-        environment.bytes(Variable.MAX_STORE_BYTES, budget.storeBytes(valueBytes)),
+        storeBytes,
         environment.bytes(Variable.BACKLOG_BYTES, Math.min(64L << 20, heapBytes / 8)),
         waitingWrites,
         Math.min(waitingWrites, HttpVariables.queuedWrites(environment)),
@@ -396,6 +398,7 @@ public record NodeConfig(
             ? budget.tombstones()
             : (int) environment.number(Variable.MAX_TOMBSTONES, 0, 1_000_000_000),
         (int) environment.number(Variable.MAX_IDEMPOTENCY_KEYS, 0, 1 << 24),
+        ReceiptReserve.bytesFor(storeBytes),
         environment.number(Variable.IDEMPOTENCY_MS, 1, MAX_IDEMPOTENCY_MILLIS),
         linkTimeout,
         heartbeatNanos(environment, linkTimeout),

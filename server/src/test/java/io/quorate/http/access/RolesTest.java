@@ -75,6 +75,11 @@ final class RolesTest {
         : wire.callWithBody(method, target, body, "Authorization: Bearer " + token);
   }
 
+  private ReceivedResponse sendList(Wire wire, String list) {
+    String authorization = "Authorization: Bearer " + tokens.get("writes-some");
+    return wire.callWithBody("POST", "/v1/writes?w=0", list, authorization, "Idempotency-Key: id");
+  }
+
   /** The status with which the caller must be refused; 0 if the caller is allowed. */
   private static int refusal(Permission needs, String caller) {
     boolean known = !caller.equals("nobody") && !caller.equals("unknown");
@@ -244,6 +249,15 @@ final class RolesTest {
 
     assertThat(response.text()).contains("\"versions\":[null,1]");
     assertThat(leader.lastVersion()).isEqualTo(1);
+  }
+
+  @Test
+  void itemOutsideThePrefixDoesNotMakeOtherContentARetry() {
+    Wire wire = secured();
+    String list = "[{\"op\":\"delete\",\"key\":\"some/a\"},{\"op\":\"delete\",\"key\":\"some/b\"}]";
+    assertThat(sendList(wire, list).status()).isEqualTo(200);
+
+    assertThat(sendList(wire, list.replace("some/b", "b")).status()).isEqualTo(422);
   }
 
   @Test

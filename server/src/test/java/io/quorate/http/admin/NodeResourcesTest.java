@@ -31,7 +31,7 @@ final class NodeResourcesTest {
         .isEqualTo(
             "{\"id\":\"n0\",\"role\":\"leader\",\"epoch\":2,\"leader\":\"n0\","
                 + "\"leader_url\":\"http://n0:8080\",\"incarnation\":\"00ff\","
-                + "\"transport\":\"nio\",\"replication_formats\":\"6-11\","
+                + "\"transport\":\"nio\",\"replication_formats\":\"6-12\","
                 + "\"last_version\":9,\"applied_version\":9,"
                 + "\"confirmed_version\":7,"
                 + "\"held_back_by\":{\"epoch\":2,\"version\":8,\"required\":3,\"acks\":1},"

@@ -1,0 +1,33 @@
+package io.quorate.core.kv;
+
+import io.quorate.core.data.Key;
+import io.quorate.core.data.Revision;
+import org.jspecify.annotations.Nullable;
+
+/** What the writes that wait for their conditions are waiting for. */
+public interface WaitingConditions {
+
+  /** While no write waits. */
+  WaitingConditions NONE =
+      new WaitingConditions() {
+        @Override
+        public boolean involves(Key key) {
+          return false;
+        }
+
+        @Override
+        public boolean mayBeMetBy(Key key, byte @Nullable [] value, Revision revision) {
+          return false;
+        }
+      };
+
+  /** Whether a waiting write reads or writes the key. */
+  boolean involves(Key key);
+
+  /**
+   * Whether this write could make it the turn of a waiting one. False is certain.
+   *
+   * @param value null for a delete
+   */
+  boolean mayBeMetBy(Key key, byte @Nullable [] value, Revision revision);
+}
