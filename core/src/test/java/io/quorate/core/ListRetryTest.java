@@ -29,7 +29,7 @@ final class ListRetryTest {
       Change.of(new Operation.Add(4711), Key.of("a/balance"), Condition.NONE);
 
   private final ScriptedCluster cluster =
-      new ScriptedCluster(1, new TestLimits().storeBytes(20_000));
+      new ScriptedCluster(1, new TestLimits().storeBytes(20_000).receiptReserveBytes(10_000));
 
   /** Makes each attempt differ from the others, as their content does. */
   private long attempts;

@@ -92,7 +92,7 @@ final class OtherReleasesTest {
     ByteBuf heartbeat = Unpooled.wrappedBuffer(new byte[] {13, 1, 2, 3});
     ReplicationResponse response = sendHeartbeat(follower, "13-14", heartbeat);
     assertThat(response.status()).isEqualTo(Formats.UNSUPPORTED_STATUS);
-    assertThat(ByteBufUtil.hexDump(response.body())).isEqualTo("00060b");
+    assertThat(ByteBufUtil.hexDump(response.body())).isEqualTo("00060c");
     await()
         .untilAsserted(
             () ->

@@ -125,8 +125,11 @@ record Plan(
   private static LeaderLimits drawLimits(SplittableRandom random, boolean longSnapshots) {
     boolean smallStore = !longSnapshots && random.nextInt(6) == 0;
     boolean smallBacklog = longSnapshots || random.nextInt(3) > 0;
+    long storeBytes = smallStore ? random.nextLong(600, 2_500) : 1 << 24;
+    boolean smallReserve = smallStore && storeBytes % 4 == 0;
     return new TestLimits()
-        .storeBytes(smallStore ? random.nextLong(600, 2_500) : 1 << 24)
+        .storeBytes(storeBytes)
+        .receiptReserveBytes(smallReserve ? storeBytes / 2 : 1 << 24)
         .backlogBytes(smallBacklog ? random.nextLong(800, 4_000) : 64 * 1024)
         .waitingWrites(random.nextInt(6, 60))
         .pendingBytes(random.nextLong(18_000, 120_000))

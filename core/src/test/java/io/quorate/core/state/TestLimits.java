@@ -13,6 +13,7 @@ public final class TestLimits {
   private int chunkBytes = 1 << 16;
   private int tombstones = 100;
   private int receipts = 100;
+  private long receiptReserveBytes = 1 << 24;
   private long receiptMillis = 600_000;
   private long linkTimeoutNanos = 1L << 60;
   private long heartbeatNanos = 1_000;
@@ -31,7 +32,7 @@ public final class TestLimits {
         chunkBytes,
         tombstones,
         receipts,
-        /* receiptReserveBytes= */ storeBytes / 2,
+        receiptReserveBytes,
         receiptMillis,
         linkTimeoutNanos,
         heartbeatNanos,
@@ -83,6 +84,11 @@ public final class TestLimits {
   public TestLimits receipts(int max, long retentionMillis) {
     receipts = max;
     receiptMillis = retentionMillis;
+    return this;
+  }
+
+  public TestLimits receiptReserveBytes(long max) {
+    receiptReserveBytes = max;
     return this;
   }
 
