@@ -23,6 +23,10 @@ final class LogInvariantViolation extends AssertionError {
     IDLE_LOG_RESTS,
     /** After a failure nothing more is reported as persisted. */
     FAILURE_IS_FINAL,
+    /** The log fails only after a write or an fsync has failed. */
+    FAILS_ONLY_AFTER_A_FAULT,
+    /** A snapshot is aborted only for lack of space, or after a failure. */
+    SNAPSHOTS_COMPLETE,
     /** A full disk does not fail the log. */
     FULL_IS_NO_FAILURE,
     /** Accepted records are persisted without needing more disk space. */

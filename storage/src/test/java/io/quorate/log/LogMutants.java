@@ -36,6 +36,39 @@ final class LogMutants {
             "log(starts.newest(), identity, sealed)",
             "\"a clean end\""),
         Mutant.of(
+            "report: verify takes a torn end for a clean one",
+            Invariant.VERIFY,
+            "Verify.java",
+            "found.droppedBytes() == 0",
+            "found.droppedBytes() >= 0"),
+        Mutant.of(
+            "report: a healthy log fails",
+            Invariant.FAILS_ONLY_AFTER_A_FAULT,
+            "GroupCommit.java",
+            "closing = true;",
+            "fail(new IOException(\"planted\"));"),
+        Mutant.of(
+            "report: a log with queued records is full",
+            Invariant.FULL_ONLY_WITHOUT_SPACE,
+            "Log.java",
+            "|| segments.capacity().full()",
+            "|| segments.capacity().full() || queue.position() > commit.persisted()"),
+        Mutant.of(
+            "report: a snapshot is aborted if the log has grown meanwhile",
+            Invariant.SNAPSHOTS_COMPLETE,
+            "SnapshotTask.java",
+            "through = log.position();",
+            "through = log.position(); if (through > head.position()) { abort(); }"),
+        new Mutant(
+            "report: neither the groups nor the status record the fsynced position",
+            Invariant.BIT_ROT_IS_DETECTED.name(),
+            List.of(
+                new Mutant.Edit("Log.java", "segments.fsynced(),", "0,"),
+                new Mutant.Edit(
+                    "SegmentWriter.java",
+                    "segment.offset(), written, fsynced);",
+                    "segment.offset(), written, 0);"))),
+        Mutant.of(
             "FSYNC=always does not fsync",
             Invariant.ACCEPTED_RECORDS_FIT,
             "GroupCommit.java",

@@ -33,14 +33,23 @@ public final class LogProcess implements Log.Listener {
   /** Position after the last vote or epoch entered. */
   private long promised;
 
+  private final boolean fsyncsAlways;
+
+  /** The position that the log has promised to keep in a crash, by reporting it as persisted. */
+  private long durable;
+
   /** The fsynced position before the last fsync that had data to write. */
   long fsyncedBeforeLast;
 
   /** A start with the last complete snapshot has to reach at least this position. */
   long snapshotThrough;
 
+  boolean hasAppended;
+  boolean hasAbortedSnapshot;
+
   public LogProcess(DataDirectory directory, LogSettings settings, LongSupplier nanoTime) {
     this.log = new Log(directory, settings, nanoTime, this);
+    this.fsyncsAlways = settings.fsync().kind() == Fsync.Kind.ALWAYS;
   }
 
   /** Opens the directory and replays its log, with a clock that stands still. */
@@ -68,6 +77,7 @@ public final class LogProcess implements Log.Listener {
     StateHead before = state.stateHead();
     call.accept(log);
     call.accept(state);
+    hasAppended = true;
     history.add(log.position(), call);
     StateHead now = state.stateHead();
     if (!now.votedFor().equals(before.votedFor())
@@ -98,9 +108,15 @@ public final class LogProcess implements Log.Listener {
     recordFsync(fsynced);
   }
 
+  /** The log's own count of fsyncs can only add to what follows from its promises. */
   private void recordFsync(long before) {
     if (log.counts().fsynced() > before) {
-      fsyncedBeforeLast = before;
+      fsyncedBeforeLast = Math.max(fsyncedBeforeLast, before);
+    }
+    long now = fsyncsAlways ? persisted : promised();
+    if (now > durable) {
+      fsyncedBeforeLast = Math.max(fsyncedBeforeLast, durable);
+      durable = now;
     }
   }
 
@@ -127,6 +143,7 @@ public final class LogProcess implements Log.Listener {
       }
       case ABORTED -> {
         tally.count("snapshots aborted");
+        hasAbortedSnapshot = true;
         run = null;
       }
     }

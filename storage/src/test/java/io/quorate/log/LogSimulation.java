@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * Several processes, one after the other, use one log over a {@code MemoryStorage}. Each appends
  * records, and then is closed, is killed or crashes with its machine. The next start has to find
  * what was promised.
+ *
+ * <p>The log's own word excuses it from no check until the simulator has found the cause: see
+ * {@link #checkReports}.
  */
 final class LogSimulation {
 
@@ -54,6 +57,9 @@ final class LogSimulation {
 
   /** Whether the last process ended in the middle of an operation. */
   private boolean diedLast;
+
+  /** Whether the disk has been short of space since the current process started. */
+  private boolean lackedSpace;
 
   LogSimulation(long seed, LogTally tally) {
     this.random = new Random(seed);
@@ -91,6 +97,7 @@ final class LogSimulation {
       if (process == null) {
         return false;
       }
+      lackedSpace = false;
       if (storage.isCapacityLimited()) {
         fillDisk(process);
       }
@@ -121,6 +128,10 @@ final class LogSimulation {
     try {
       LogProcess process = opened(wasCorrupted);
       check(!verified.startsWith("!"), Invariant.VERIFY, "a start is fine, but: " + verified);
+      check(
+          process.recovered().droppedBytes() == 0 || !verified.contains("clean end"),
+          Invariant.VERIFY,
+          "a start cuts a torn end, but: " + verified);
       return process;
     } catch (CorruptionException | RefusedException refused) {
       check(wasCorrupted, Invariant.STARTS, refused.toString());
@@ -224,6 +235,7 @@ final class LogSimulation {
         idle(process);
       }
       updateExpectations(process);
+      checkFull(process);
     }
   }
 
@@ -304,15 +316,21 @@ final class LogSimulation {
       return;
     }
     MemoryStorage copy = storage.copy();
+    Recovery.LastSegment last;
     try {
-      Recovery.LastSegment last = new Recovery(copy, incarnation, new StateModel()).run(0).last();
-      if (last == null || last.offset() == SegmentFormat.HEADER_BYTES) {
-        return;
-      }
-      String segment = SegmentFormat.name(last.number());
-      byte[] bytes = copy.bytes(segment);
-      bytes[(int) last.offset() - 1] ^= 1;
-      copy.replace(segment, bytes);
+      last = new Recovery(copy, incarnation, new StateModel()).run(0).last();
+    } catch (CorruptionException undamaged) {
+      throw new LogInvariantViolation(Invariant.STARTS, undamaged.toString());
+    }
+    if (last == null || last.offset() == SegmentFormat.HEADER_BYTES) {
+      check(!process.hasAppended, Invariant.SEALED_IS_KEPT, "the last segment is empty");
+      return;
+    }
+    String segment = SegmentFormat.name(last.number());
+    byte[] bytes = copy.bytes(segment);
+    bytes[(int) last.offset() - 1] ^= 1;
+    copy.replace(segment, bytes);
+    try {
       throw new LogInvariantViolation(Invariant.SEALED_IS_KEPT, Verify.directory(copy));
     } catch (CorruptionException | RefusedException detected) {
       tally.count("damaged last write detected");
@@ -330,6 +348,22 @@ final class LogSimulation {
     mustSurviveCrash =
         Math.max(mustSurviveCrash, Math.max(process.snapshotThrough, process.promised()));
     process.written(nanos);
+    checkReports(process);
+  }
+
+  /**
+   * Checks the reports on which other checks depend. A failure ends most of them, and an aborted
+   * snapshot is not expected to survive.
+   */
+  private void checkReports(LogProcess process) {
+    check(
+        process.failed == null || storage.hasFailed(),
+        Invariant.FAILS_ONLY_AFTER_A_FAULT,
+        String.valueOf(process.failed));
+    check(
+        !process.hasAbortedSnapshot || lackedSpace || storage.hasFailed(),
+        Invariant.SNAPSHOTS_COMPLETE,
+        "aborted on a healthy disk");
   }
 
   private void fillDisk(LogProcess process) {
@@ -337,6 +371,7 @@ final class LogSimulation {
       storage.setCapacityBytes(random.nextInt(30_000));
     }
     tally.count("no space");
+    lackedSpace = true;
     int drainOneIn = 2 + random.nextInt(20);
     for (int i = 0; i < 30; i++) {
       mutation(process);
@@ -358,8 +393,13 @@ final class LogSimulation {
         process.failed != null || process.log.freeBytes() > settings.segmentBytes() / 3,
         Invariant.RESUMES_AFTER_FULL_DISK,
         process.log.freeBytes() + " bytes");
+    checkFull(process);
+  }
+
+  /** A log that calls itself full is not expected to gain capacity, and gets no records. */
+  private void checkFull(LogProcess process) {
     check(
-        process.log.isFull() == (process.failed != null),
+        storage.isCapacityLimited() || process.log.isFull() == (process.failed != null),
         Invariant.FULL_ONLY_WITHOUT_SPACE,
         "full: " + process.log.isFull() + ", failure: " + process.failed);
   }

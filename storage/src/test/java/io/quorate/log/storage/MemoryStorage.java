@@ -49,6 +49,7 @@ public final class MemoryStorage implements Storage {
 
   private int failFsyncs;
   private int failWrites;
+  private boolean hasFailed;
   private boolean locked;
 
   /** Number of starts: files opened before the last one cannot be used any more. */
@@ -81,6 +82,11 @@ public final class MemoryStorage implements Storage {
     return !refusedFsync.isEmpty();
   }
 
+  /** Whether a write or an fsync of this process has failed, other than for lack of space. */
+  public boolean hasFailed() {
+    return hasFailed;
+  }
+
   /** Lets the machine crash after so many write operations. */
   public void crashAfter(long operations) {
     operationsLeft = operations;
@@ -101,6 +107,7 @@ public final class MemoryStorage implements Storage {
     boot++;
     refusedFsync.clear();
     locked = false;
+    hasFailed = false;
     failFsyncs = 0;
     failWrites = 0;
     operationsLeft = Long.MAX_VALUE;
@@ -262,7 +269,7 @@ public final class MemoryStorage implements Storage {
     countOperation();
     if (failFsyncs > 0) {
       failFsyncs--;
-      throw new IOException("planted: the directory fsync fails");
+      throw failure("the directory fsync fails");
     }
     unsynced.forEach(this::apply);
     unsynced.clear();
@@ -285,6 +292,11 @@ public final class MemoryStorage implements Storage {
   /** Whether a file of this name exists. */
   public boolean has(String file) {
     return names.containsKey(file);
+  }
+
+  private IOException failure(String what) {
+    hasFailed = true;
+    return new IOException("planted: " + what);
   }
 
   private void countOperation() {
@@ -316,7 +328,7 @@ public final class MemoryStorage implements Storage {
       countOperation();
       if (failWrites > 0) {
         failWrites--;
-        throw new IOException("planted: a write fails");
+        throw failure("a write fails");
       }
       long from = copiesOnWrite ? offset : Math.max(offset, file.size());
       if (offset + bytes.remaining() - from > usableBytes()) {
@@ -333,7 +345,7 @@ public final class MemoryStorage implements Storage {
       if (failFsyncs > 0) {
         failFsyncs--;
         file.loseUnsynced(random);
-        throw new IOException("planted: an fsync fails");
+        throw failure("an fsync fails");
       }
       if (copiesOnWrite && isCapacityLimited() && random.nextInt(4) == 0) {
         refusedFsync.add(file);
