@@ -191,6 +191,14 @@ final class PlantedFaultsTest {
   }
 
   @Test
+  void checkerFindsAnAcknowledgedWriteWithoutAVersion() {
+    HistoryBuilder lost = twoWrites().put(4, 5, "third", 0).finalRead(9, "leader", "second", 2);
+    assertThat(lost.violated()).containsExactly(WRITTEN);
+    HistoryBuilder undone = twoWrites().delete(4, 5, 0).confirmedRead(6, 7, "second", 2);
+    assertThat(undone.violated()).containsExactly(WRITTEN);
+  }
+
+  @Test
   void checkerFindsALostConfirmedWrite() {
     assertThat(twoWrites().finalRead(9, "leader", "first", 1).violated()).containsExactly(KEPT);
     assertThat(twoWrites().finalRead(9, "leader", null, 0).violated()).containsExactly(KEPT);

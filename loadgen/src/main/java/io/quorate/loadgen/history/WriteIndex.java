@@ -27,7 +27,8 @@ final class WriteIndex {
 
   /**
    * Reports each read of a value that was never written to its key, not yet written, or rejected,
-   * and each version that belongs to more than one write.
+   * each acknowledged write without a version, and each version that belongs to more than one
+   * write.
    *
    * @throws IllegalArgumentException when a value was put to one key twice: a read of it would be
    *     ambiguous
@@ -70,6 +71,9 @@ final class WriteIndex {
     if (revision == null) {
       if (!operation.isWrite()) {
         report(Promise.WRITTEN, "a value was read without a version", operation);
+      } else if (operation.outcome() == Outcome.OK) {
+        // Such a write has no position, so its loss would go unnoticed.
+        report(Promise.WRITTEN, "a write was acknowledged without a version", operation);
       }
       return;
     }

@@ -19,7 +19,9 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +49,8 @@ public final class ContainerNode implements NodeHandle {
 
   /** Null if the node keeps no data. */
   private final @Nullable EngineVolume volume;
+
+  private final AtomicInteger dataLosses = new AtomicInteger();
 
   /** The current or latest container. */
   private @Nullable GenericContainer<?> container;
@@ -78,6 +82,9 @@ public final class ContainerNode implements NodeHandle {
   @Override
   public void start() {
     destroy();
+    if (volume == null) {
+      dataLosses.incrementAndGet();
+    }
     GenericContainer<?> next = endpoint.container();
     next.withEnv("TEST_DOOR", "true")
         .withEnv("EVENT_LOOPS", ClusterPlan.EVENT_LOOPS)
@@ -175,7 +182,13 @@ public final class ContainerNode implements NodeHandle {
   @Override
   public void wipe() {
     destroy();
+    dataLosses.incrementAndGet();
     Objects.requireNonNull(volume, "the node has no volume").wipe();
+  }
+
+  @Override
+  public OptionalInt dataLosses() {
+    return OptionalInt.of(dataLosses.get());
   }
 
   @Override

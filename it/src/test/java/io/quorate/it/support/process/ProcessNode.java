@@ -22,6 +22,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /** A {@link NodeProcess} of the packaged jar, with the settings and faults of tests. */
@@ -36,6 +38,13 @@ public final class ProcessNode implements NodeHandle {
 
   /** Null if the node has no disk. */
   private final @Nullable DiskDirectory disk;
+
+  private final AtomicInteger dataLosses = new AtomicInteger();
+
+  /**
+   * Whether the test has had the disk in its hands, and so may have changed it before any start.
+   */
+  private boolean diskExposed;
 
   /** The jar for its next start. */
   private Path jar = Jars.SERVER;
@@ -81,6 +90,9 @@ public final class ProcessNode implements NodeHandle {
 
   /** Starts the process, on the node's fixed port, and does not wait. */
   public void spawn() {
+    if (disk == null || diskExposed) {
+      dataLosses.incrementAndGet();
+    }
     Map<String, String> settings = new LinkedHashMap<>();
     settings.put("PORT", url.substring(url.lastIndexOf(':') + 1));
     settings.put("TEST_DOOR", "true");
@@ -188,7 +200,13 @@ public final class ProcessNode implements NodeHandle {
 
   @Override
   public void wipe() {
-    disk().wipe();
+    dataLosses.incrementAndGet();
+    requireDisk().wipe();
+  }
+
+  @Override
+  public OptionalInt dataLosses() {
+    return OptionalInt.of(dataLosses.get());
   }
 
   public boolean hasDisk() {
@@ -197,6 +215,11 @@ public final class ProcessNode implements NodeHandle {
 
   /** The node's disk, which its successive processes share. */
   public DiskDirectory disk() {
+    diskExposed = true;
+    return requireDisk();
+  }
+
+  private DiskDirectory requireDisk() {
     if (disk == null) {
       throw new IllegalStateException(name + " has no disk");
     }

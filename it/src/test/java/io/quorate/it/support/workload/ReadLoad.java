@@ -41,6 +41,8 @@ public final class ReadLoad implements AutoCloseable {
   /** Local reads recorded, by the node's name. */
   private final Map<String, AtomicInteger> readCounts = new LinkedHashMap<>();
 
+  private volatile boolean anyConfirmed;
+
   private ReadLoad(WriteLoad.Shape shape, History history) {
     this.shape = shape;
     this.history = history;
@@ -83,11 +85,12 @@ public final class ReadLoad implements AutoCloseable {
 
   private void poll(NodeAddress node, boolean leads, SplittableRandom random) {
     Batch batch = new Batch("", new ArrayList<>());
+    var reader = new RecordingReader(node, LIMIT, history);
     boolean last;
     do {
       last = clients.isStopping();
       try {
-        batch = next(batch, node, leads, random, last);
+        batch = next(batch, node, reader, leads, random, last);
       } catch (UncheckedIOException noResponse) {
         // Expected of a node that is down, paused or cut off: there is nothing to record.
       }
@@ -108,8 +111,12 @@ public final class ReadLoad implements AutoCloseable {
    * @return what was read
    */
   private Batch next(
-      Batch before, NodeAddress node, boolean leads, SplittableRandom random, boolean last) {
-    RecordingReader reader = new RecordingReader(node, LIMIT, history);
+      Batch before,
+      NodeAddress node,
+      RecordingReader reader,
+      boolean leads,
+      SplittableRandom random,
+      boolean last) {
     String incarnation = reader.incarnation().orElse("");
     if (incarnation.equals(before.incarnation())) {
       before.local().forEach(history::add);
@@ -117,7 +124,7 @@ public final class ReadLoad implements AutoCloseable {
     }
     before.local().clear();
     Batch batch = new Batch(incarnation, new ArrayList<>());
-    if (!incarnation.isEmpty() && !last) {
+    if (!last) {
       try {
         read(batch, reader, leads, random);
       } catch (UncheckedIOException noResponse) {
@@ -127,14 +134,22 @@ public final class ReadLoad implements AutoCloseable {
     return batch;
   }
 
+  /** Confirmed reads must be linearizable whatever the node says about itself. */
   private void read(Batch batch, RecordingReader reader, boolean leads, SplittableRandom random) {
     for (int count = 0; count < KEYS_PER_BATCH && !clients.isStopping(); count++) {
       String key = shape.key(random);
-      reader.read(key, Kind.LOCAL_READ, batch.incarnation()).ifPresent(batch.local()::add);
+      if (!batch.incarnation().isEmpty()) {
+        reader.read(key, Kind.LOCAL_READ, batch.incarnation()).ifPresent(batch.local()::add);
+      }
       if (leads) {
-        reader.read(key, Kind.CONFIRMED_READ, batch.incarnation()).ifPresent(history::add);
+        reader.read(key, Kind.CONFIRMED_READ, batch.incarnation()).ifPresent(this::addConfirmed);
       }
     }
+  }
+
+  private void addConfirmed(Operation read) {
+    history.add(read);
+    anyConfirmed = true;
   }
 
   private AtomicInteger readCountOf(NodeAddress node) {
@@ -154,9 +169,17 @@ public final class ReadLoad implements AutoCloseable {
 
   /**
    * Stops the clients after their current reads. Asserts that every node has served at least one
-   * read.
+   * read, and a leader a confirmed one: a history without reads breaks no promise.
    */
   public void stop() {
+    stop(Eventually.LIMIT);
+  }
+
+  /**
+   * @param limit how long to wait for the first confirmed read
+   */
+  void stop(Duration limit) {
+    Eventually.asserted(limit, () -> assertThat(anyConfirmed).as("any confirmed read").isTrue());
     clients.requestStop();
     clients.await(STOP_TIMEOUT);
     readCounts.forEach(
