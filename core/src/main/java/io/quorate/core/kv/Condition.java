@@ -73,6 +73,7 @@ public record Condition(
   }
 
   /** The heap that a large expected value wastes, beyond {@link #heapBytes()}. */
+  @SuppressWarnings("ByteBufferBackingArray") // the buffer wraps a whole array
   public long paddingBytes(Store store) {
     return value == null ? 0 : store.paddingBytes(value.array());
   }
