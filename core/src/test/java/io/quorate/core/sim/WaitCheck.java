@@ -110,8 +110,8 @@ final class WaitCheck {
     }
     for (WaitingClient client : at(node)) {
       observeLastAttempt(client);
-      boolean granted = client.reservedUntilNanos == 0 && client.request.outcome != null;
-      if (granted && mustRevoke(client) && !client.revoked) {
+      boolean completed = client.reservedUntilNanos == 0 && client.request.outcome != null;
+      if (completed && mustRevoke(client) && !client.revoked) {
         throw new InvariantViolation(Invariant.ABANDONED_WAITS, client + " leaves its keys behind");
       }
     }

@@ -28,7 +28,7 @@ final class ReadLoadTest implements NodeAddress {
   private final HttpServer server;
 
   private volatile String incarnation = "a";
-  private volatile int grantedEpoch = 1;
+  private volatile int votedEpoch = 1;
   private volatile int confirmedReadStatus = 404;
   private volatile int dataLosses;
 
@@ -45,14 +45,14 @@ final class ReadLoadTest implements NodeAddress {
 
   @Test
   void nodeThatReportsAVoteStillGetsConfirmedReads() {
-    grantedEpoch = 2;
+    votedEpoch = 2;
     try (ReadLoad readers = start()) {
       Eventually.asserted(
           () ->
               assertThat(history.operations())
                   .extracting(Operation::kind)
                   .containsOnly(Operation.Kind.CONFIRMED_READ));
-      grantedEpoch = 1;
+      votedEpoch = 1;
       readers.awaitReads(this, 1);
       readers.stop();
     }
@@ -92,7 +92,7 @@ final class ReadLoadTest implements NodeAddress {
               .objectNode()
               .put("incarnation", incarnation)
               .put("epoch", 1)
-              .put("granted_epoch", grantedEpoch)
+              .put("granted_epoch", votedEpoch)
               .toString()
               .getBytes(StandardCharsets.UTF_8);
       exchange.sendResponseHeaders(target.equals("/v1/status") ? 200 : readStatus, body.length);
