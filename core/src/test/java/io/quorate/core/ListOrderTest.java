@@ -17,6 +17,7 @@ import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.queue.WaitingWrite;
 import io.quorate.core.state.TestLimits;
 import io.quorate.core.store.EntityTags;
+import io.quorate.core.store.Entry;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -61,6 +62,23 @@ final class ListOrderTest implements WaitingWrite.Listener {
 
     assertThat(later.outcomes).containsExactly(CONFIRMED);
     assertThat(cluster.shows("data")).isTrue();
+  }
+
+  @Test
+  void onlyTheAddThatCreatesACounterSetsItsTimeToLive() {
+    Change plain = Change.of(new Operation.Add(1), Key.of("plain"), Condition.NONE);
+    Change limited = Change.of(new Operation.Add(1, 60_000), Key.of("limited"), Condition.NONE);
+
+    assertThat(
+            skipped(
+                plain,
+                limited,
+                Change.of(limited.operation(), plain.key(), Condition.NONE),
+                Change.of(plain.operation(), limited.key(), Condition.NONE)))
+        .isEmpty();
+
+    assertThat(cluster.leader.store().confirmed(plain.key())).isNotInstanceOf(Entry.Expiring.class);
+    assertThat(cluster.leader.store().confirmed(limited.key())).isInstanceOf(Entry.Expiring.class);
   }
 
   private RecordingWaiter await(Change change) {

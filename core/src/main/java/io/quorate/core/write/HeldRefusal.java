@@ -116,6 +116,9 @@ final class HeldRefusal extends PendingResponse {
 
   @Override
   protected long heapBytes() {
-    return BYTES + waiter.heapBytes() + (cause == null ? 0 : cause.change().heapBytes());
+    long bytes = BYTES + waiter.heapBytes();
+    return cause == null
+        ? bytes
+        : bytes + cause.change().heapBytes() + cause.change().condition().paddingBytes(store);
   }
 }

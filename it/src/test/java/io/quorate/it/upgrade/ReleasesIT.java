@@ -65,7 +65,7 @@ final class ReleasesIT {
       load.awaitConfirmed(200);
       assertThat(current.leader().client().status().path("followers"))
           .extracting(follower -> follower.path("replication_format").asInt())
-          .containsExactly(11, 11);
+          .containsExactly(12, 12);
       JsonNode quorums = current.leader().client().status();
       assertThat(quorums.path("write_quorum").asInt()).isEqualTo(1);
       assertThat(quorums.path("min_write_quorum_mode").asText()).isEqualTo("fixed");
