@@ -61,9 +61,11 @@ final class AppendedCheck {
     int implied = writes.get(0).listed ? 0 : oracle.leases.impliedDeletes(ledger, writes);
     List<Mutation> own = mutations.subList(implied, mutations.size());
     if (last.attributes().expiry()) {
+      requireListedOnlyIf(false, writes);
       own.forEach(delete -> expiries.appended(ledger, delete, required, implied > 0));
     } else {
       List<ClientRequest> attempts = matching(node, own, required);
+      requireListedOnlyIf(oldest(attempts).isList, writes);
       writes.forEach(write -> write.attempts = attempts);
       appended(oldest(attempts), ledger, own, writes.subList(implied, writes.size()));
     }
@@ -99,6 +101,13 @@ final class AppendedCheck {
     }
     if (writes.size() > 1) {
       world.events.record(SimEvent.BATCH_APPENDED);
+    }
+  }
+
+  /** The checks for a transaction do not apply to the items of a list. */
+  private static void requireListedOnlyIf(boolean isList, List<ClientWrite> writes) {
+    if (!isList && writes.stream().anyMatch(write -> write.listed)) {
+      throw new InvariantViolation(Invariant.BATCH_ATOMICITY, writes + " is marked as a list");
     }
   }
 

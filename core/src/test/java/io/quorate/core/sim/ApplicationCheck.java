@@ -13,8 +13,8 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Audits the applications of {@link TransactionClients} as their owners would. A forced promotion
- * voids their invariants, and writes with {@code w=0} do not.
+ * Audits the applications of {@link TransactionClients} as their owners would. A lost confirmed
+ * write voids their invariants for good, and writes with {@code w=0} do not.
  */
 final class ApplicationCheck {
 
@@ -26,7 +26,7 @@ final class ApplicationCheck {
 
   /** Checks the results of a batch that gets all keys of the applications. */
   void audit(Ledger ledger, List<Results.Found> found) {
-    if (!world.transactionClients.runsApplications || ledger.unclean) {
+    if (!world.transactionClients.runsApplications || ledger.mayHaveLostWrites()) {
       return;
     }
     world.events.record(SimEvent.APPLICATIONS_AUDITED);

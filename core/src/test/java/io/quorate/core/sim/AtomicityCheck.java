@@ -94,7 +94,7 @@ final class AtomicityCheck {
         String where = begun.leadership + " at its start";
         ClientWrite write = oracle.require(key, entry, "the inherited state");
         require(where, write, begun::inherited);
-        if (!begun.unclean) {
+        if (write.ledger.sharesBranchWith(begun)) {
           oracle.serial.inherited(where, write.last(), begun::inherited);
         }
       }

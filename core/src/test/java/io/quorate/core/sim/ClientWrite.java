@@ -105,12 +105,16 @@ final class ClientWrite {
     return together;
   }
 
+  static ClientWrite newer(@Nullable ClientWrite before, ClientWrite write) {
+    return before == null || before.revision.compareTo(write.revision) < 0 ? write : before;
+  }
+
   /** The last mutation, whose version identifies the complete write in responses. */
   ClientWrite last() {
     return batch.get(batch.size() - 1);
   }
 
-  /** Whether the write must survive every clean change of leadership once it is confirmed. */
+  /** Whether the write must survive every election with a quorum once it is confirmed. */
   boolean isPromised() {
     return required > 0 || (!skipsLog && ledger.members.config().size() == 1);
   }

@@ -75,7 +75,7 @@ final class IdempotencyCheck {
       throw new InvariantViolation(
           Invariant.IDEMPOTENCY, last + " at " + ledger.millis() + ": " + receipt);
     }
-    int kept = ledger.leader.node().store().receipts().size();
+    long kept = textReceipts(ledger.leader);
     // A leader may inherit more than the limit, and a sequenced write adds none.
     if (receipt.id() instanceof RequestId.Text && kept > world.plan.limits().receipts()) {
       throw new InvariantViolation(Invariant.LIMITS, kept + " receipts kept with that of " + last);
@@ -213,9 +213,16 @@ final class IdempotencyCheck {
           Invariant.IDEMPOTENCY, request + " has the original payload: " + refusal);
     }
     if (refusal.kind() == Refusal.Kind.TOO_MANY_RECEIPTS
-        && request.node.node().store().receipts().size() < world.plan.limits().receipts()) {
+        && textReceipts(request.node) < world.plan.limits().receipts()) {
       throw new InvariantViolation(Invariant.IDEMPOTENCY, request + ": " + refusal);
     }
+  }
+
+  /** Counts the receipts of idempotency keys that the node holds. */
+  private static long textReceipts(SimNode node) {
+    return receipts(node.node().state()).keySet().stream()
+        .filter(RequestId.Text.class::isInstance)
+        .count();
   }
 
   /**

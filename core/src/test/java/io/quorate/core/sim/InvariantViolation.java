@@ -85,8 +85,15 @@ final class InvariantViolation extends AssertionError {
     LISTED,
     /** The backlog, windows and sets of versions are bounded. */
     LIMITS,
-    /** A confirmed write is in the state of every later clean leadership. */
+    /**
+     * A confirmed write is in the state of every later leadership, unless a forced promotion took
+     * place without the nodes that hold it.
+     */
     LEADER_COMPLETENESS,
+    /** Nodes report {@code unclean} exactly if the operator may have caused a loss. */
+    UNCLEAN_FLAG,
+    /** A node reports an incomplete state only after it was sent a snapshot. */
+    INCOMPLETE_ONLY_BY_SNAPSHOT,
     /** A node replies only with what its disk has persisted. */
     PERSISTED_FIRST,
     /** A disk returns what it has persisted. */
@@ -118,7 +125,10 @@ final class InvariantViolation extends AssertionError {
     ONE_LEADERSHIP,
     /** A node that knows of its removal neither serves nor starts an election. */
     REMOVED,
-    /** Between two leaderships that serve, at most one voter is added and one removed. */
+    /**
+     * Between two leaderships that serve, at most one voter is added and one removed, and only at
+     * the operator's request.
+     */
     ONE_CHANGE,
     /** Once a new configuration serves, no node with an older one can be elected. */
     CHANGE_STAYS,

@@ -7,6 +7,7 @@ import io.quorate.core.message.VoteRequest;
 import io.quorate.core.sim.InvariantViolation.Invariant;
 import io.quorate.core.store.Entry;
 import java.util.Collection;
+import java.util.List;
 import java.util.Objects;
 
 /** Checks the conditions under which a leadership may begin and serve. */
@@ -23,7 +24,7 @@ final class LeadershipCheck {
     if (!before.isEmpty()) {
       world.events.record(SimEvent.NEW_LEADERSHIP);
     }
-    if (begun.unclean) {
+    if (begun.mayHaveLostWrites()) {
       world.events.record(SimEvent.UNCLEAN_LEADERSHIP);
     }
     for (int key = 0; key < world.plan.keys(); key++) {
@@ -34,22 +35,60 @@ final class LeadershipCheck {
             leadership + " begins at " + begun.base + " over " + entry.revision());
       }
     }
-    if (begun.unclean) {
-      return; // not promised: "A forced promotion promises nothing about earlier confirmed writes"
+    if (begun.ballot.isForced()) {
+      before.forEach(other -> other.readLeaseIgnored |= isEarlier(other, begun));
     }
-    if (!world.plan.durable()) {
+    if (!begun.ballot.isElection()) {
       requireEmpty(world, begun);
       return;
     }
+    if (!world.plan.durable() && !world.oracle.elections.hasOperatorPromoted()) {
+      throw new InvariantViolation(
+          Invariant.OTHER_LEADERSHIP, leadership + " was elected without disks or an operator");
+    }
     for (Ledger other : before) {
-      if (!other.unclean && other.leadership.epoch() == leadership.epoch()) {
+      if (other.sharesBranchWith(begun) && other.leadership.epoch() == leadership.epoch()) {
         throw new InvariantViolation(
             Invariant.ONE_LEADERSHIP, leadership + " and " + other.leadership + " have begun");
       }
     }
-    requireVotes(world, begun);
-    begun.late = before.stream().anyMatch(other -> !other.unclean && isEarlier(begun, other));
+    if (!begun.ballot.isWithoutQuorum() && !hasElectionQuorum(world, begun)) {
+      throw new InvariantViolation(
+          Invariant.ELECTION_QUORUM,
+          leadership
+              + " began with the votes of "
+              + begun.ballot.cast().stream()
+                  .map(vote -> vote.process() + (vote.isComplete() ? "" : " (incomplete)"))
+                  .toList());
+    }
+    begun.late =
+        before.stream().anyMatch(other -> other.sharesBranchWith(begun) && isEarlier(begun, other));
     requireNoReadLease(world, begun);
+  }
+
+  /** Checks a vote request that a candidate sends. */
+  static void onVoteRequest(SimWorld world, Ballot ballot, VoteRequest request) {
+    SimNode candidate = ballot.candidate;
+    if (request.force() && !ballot.isForced()) {
+      throw new InvariantViolation(
+          Invariant.LEADER_STABILITY, candidate + " forces an election without an operator");
+    }
+    if (candidate.node().view().candidateAfterTimeout() || !hasOtherCause(world, ballot)) {
+      onElectionTimeout(world, candidate);
+    }
+  }
+
+  /**
+   * Whether something other than an election timeout may have started the election. A takeover is
+   * recognized by the candidate's own account, and {@link Outage} checks that none is in vain.
+   */
+  private static boolean hasOtherCause(SimWorld world, Ballot ballot) {
+    SimNode candidate = ballot.candidate;
+    return ballot.isPromotion()
+        || candidate.wasTransferTarget
+        || candidate.index == 0
+        || world.oracle.ledgers().stream().anyMatch(ledger -> ledger.leader == candidate)
+        || candidate.isTakingOver();
   }
 
   /**
@@ -59,11 +98,7 @@ final class LeadershipCheck {
    * through alternating followers, and any leader if the candidate was paused after its pre-vote.
    * Not promised: "An election that has begun can replace a healthy leader".
    */
-  static void onElectionTimeout(SimWorld world, SimNode candidate, VoteRequest request) {
-    if (request.force()) {
-      throw new InvariantViolation(
-          Invariant.LEADER_STABILITY, candidate + " forces an election without an operator");
-    }
+  private static void onElectionTimeout(SimWorld world, SimNode candidate) {
     Long pausedNanos = candidate.pausedNanos;
     if (pausedNanos != null && world.timeline.nowNanos() - pausedNanos < STEADY_NANOS) {
       return;
@@ -96,8 +131,8 @@ final class LeadershipCheck {
    * serve.
    */
   static void onServing(SimWorld world, Ledger serving) {
-    if (!world.plan.durable() || serving.unclean) {
-      return; // not promised: "In memory, make sure that there is only one leader", and as above
+    if (!world.plan.durable()) {
+      return; // not promised: "In memory, there can be two leaders"
     }
     world.oracle.members.onServing(world, serving);
     if (serving.late) {
@@ -115,7 +150,11 @@ final class LeadershipCheck {
   private static void requireNoReadLease(SimWorld world, Ledger leading) {
     for (SimNode node : world.nodes) {
       Ledger other = node.isServing() ? world.oracle.ledgerOf(node) : null;
-      if (node != leading.leader && other != null && isEarlier(other, leading)) {
+      if (node != leading.leader
+          && other != null
+          && isEarlier(other, leading)
+          && other.sharesBranchWith(leading)
+          && !other.readLeaseIgnored) {
         other.replacedNanos = Math.min(other.replacedNanos, world.timeline.nowNanos());
         if (node.holdsReadLease()) {
           throw new InvariantViolation(
@@ -126,33 +165,26 @@ final class LeadershipCheck {
     }
   }
 
-  /** Requires an election quorum in both the incoming and the outgoing configuration. */
-  private static void requireVotes(SimWorld world, Ledger begun) {
-    requireVotes(world, begun, begun.members.config().incoming());
-    requireVotes(world, begun, begun.members.config().outgoing());
+  /** Whether both the incoming and the outgoing configuration have cast enough votes. */
+  static boolean hasElectionQuorum(SimWorld world, Ledger begun) {
+    return hasElectionQuorum(world, begun, begun.members.config().incoming())
+        && hasElectionQuorum(world, begun, begun.members.config().outgoing());
   }
 
-  private static void requireVotes(SimWorld world, Ledger begun, long voters) {
-    int responses = 0;
-    int eligible = 0;
+  /** In a new cluster, no node has data, and all must vote. */
+  private static boolean hasElectionQuorum(SimWorld world, Ledger begun, long voters) {
+    int empty = 0;
+    int complete = 0;
     for (SimNode node : world.nodes) {
-      boolean self = node == begun.leader;
-      boolean isVoter = node.isIn(begun.members, voters);
-      boolean voted = isVoter && (node.hasSentVote(begun.leadership) || self);
-      responses += voted ? 1 : 0;
-      eligible += voted && node.wasCompleteAtVote(begun.leadership) ? 1 : 0;
+      if (node.isIn(begun.members, voters)
+          && (node == begun.leader || node.hasSentVote(begun.leadership))) {
+        List<Vote> votes = node.votesFor(begun.leadership);
+        empty += votes.stream().anyMatch(Vote::isEmpty) ? 1 : 0;
+        complete += votes.stream().anyMatch(Vote::isComplete) ? 1 : 0;
+      }
     }
     int nodes = Long.bitCount(voters);
-    if (responses < nodes && eligible < world.plan.votesNeeded(nodes, begun.members.policy())) {
-      throw new InvariantViolation(
-          Invariant.ELECTION_QUORUM,
-          begun.leadership
-              + " began with "
-              + responses
-              + " votes, "
-              + eligible
-              + " of them from nodes with complete state");
-    }
+    return empty == nodes || complete >= world.plan.votesNeeded(nodes, begun.members.policy());
   }
 
   /** Without disks, the start quorum must have responded, and all responders must be empty. */

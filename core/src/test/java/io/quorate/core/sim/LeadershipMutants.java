@@ -139,6 +139,55 @@ final class LeadershipMutants {
             ": votes.isEnough();",
             ": votes.nodes() + 1 >= votes.needed();"),
         Mutant.of(
+            "an ordinary election wins without a quorum",
+            Invariant.ELECTION_QUORUM,
+            "Election.java",
+            "settings.force() &&",
+            ""),
+        Mutant.of(
+            "an ordinary election wins without a quorum after a forced one",
+            Invariant.ELECTION_QUORUM,
+            "Election.java",
+            "settings.force() &&",
+            "(settings.force() || (settings.durable() && state.epochState().unclean())) &&"),
+        Mutant.of(
+            "an ordinary election merges no state after a forced one",
+            Invariant.LEADER_COMPLETENESS,
+            "StatePull.java",
+            "if (vote.lastVersion() > through) {",
+            "if (vote.lastVersion() > through && !state.epochState().unclean()) {"),
+        Mutant.of(
+            "a forced candidate ignores the state of its voters",
+            Invariant.LEADER_COMPLETENESS,
+            "VoteCollector.java",
+            "vote -> true",
+            "vote -> !settings.force()"),
+        Mutant.of(
+            "a winner keeps the epoch of its predecessor",
+            Invariant.ONE_LEADERSHIP,
+            "NewEpoch.java",
+            "new EpochState(leadership,",
+            "new EpochState(newCluster || !settings.durable() ? leadership : "
+                + "new Leadership(state.epochState().leadership().epoch(), leadership.id()),"),
+        Mutant.of(
+            "an ordinary election is flagged as unclean",
+            Invariant.UNCLEAN_FLAG,
+            "NewEpoch.java",
+            "|| !settings.durable()",
+            "|| !settings.durable() || !newCluster"),
+        Mutant.of(
+            "an ordinary election clears the flag unclean",
+            Invariant.UNCLEAN_FLAG,
+            "NewEpoch.java",
+            "|| (state.epochState().unclean() && !newCluster)",
+            ""),
+        Mutant.of(
+            "an append leaves a follower incomplete",
+            Invariant.INCOMPLETE_ONLY_BY_SNAPSHOT,
+            "IncomingSnapshot.java",
+            "void endIfObsolete() {",
+            "void endIfObsolete() { state.setIntact(state.isIntact() && install != null);"),
+        Mutant.of(
             "a majority elects regardless of the minimum write quorum",
             Invariant.ELECTION_QUORUM,
             "ElectionQuorum.java",

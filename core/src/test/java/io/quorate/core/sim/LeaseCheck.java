@@ -147,12 +147,12 @@ final class LeaseCheck {
   }
 
   /**
-   * Whether the value was inherited in a lineage that may have lost confirmed writes. Not promised:
-   * "A forced promotion promises nothing about earlier confirmed writes", and "Without DATA_DIR
-   * nothing is on disk".
+   * Whether the value was inherited from another branch. Not promised: "A forced promotion can lose
+   * any write that only the missing nodes hold, including the end of a lease", and "Without
+   * DATA_DIR, nothing is on disk".
    */
   private static boolean mayHaveLostItsEnd(ClientWrite value, Ledger ledger) {
-    return value.ledger != ledger && ledger.unclean;
+    return !value.ledger.sharesBranchWith(ledger);
   }
 
   /** Checks a write in a node's state: no election may find it with a key of an earlier lease. */

@@ -1,6 +1,5 @@
 package io.quorate.core.sim;
 
-import io.quorate.core.data.EpochState;
 import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
@@ -23,6 +22,13 @@ final class Ledger {
 
   final Leadership leadership;
   final long base;
+
+  /** The election with which this leadership began. */
+  final Ballot ballot;
+
+  final Lineage lineage;
+
+  /** Whether this leadership may lack confirmed writes, or began with a forced promotion. */
   final boolean unclean;
 
   private final boolean durable;
@@ -36,7 +42,11 @@ final class Ledger {
   /** When a later leadership took over without this one noticing, in simulated time. */
   long replacedNanos = Long.MAX_VALUE;
 
-  private final List<EpochState.Ancestor> ancestors;
+  /**
+   * Whether the operator has forced the promotion of a later leadership. Not promised: "A forced
+   * promotion ignores read leases".
+   */
+  boolean readLeaseIgnored;
 
   /** The leader's first cluster time; null until it is sampled. */
   private @Nullable ClockSample clock;
@@ -62,6 +72,9 @@ final class Ledger {
   /** Per key: no confirmed read of this leadership may return anything older. */
   final @Nullable ClientWrite[] readFloor;
 
+  /** Per key: the newest write that this leadership has confirmed or shown, and that must last. */
+  final @Nullable ClientWrite[] floor;
+
   final CompletionCheck completions;
 
   /**
@@ -81,7 +94,7 @@ final class Ledger {
 
   boolean served;
 
-  /** Whether a later leadership, not a forced one, began before this one. */
+  /** Whether a later leadership of the same branch began before this one. */
   boolean late;
 
   /** Newest version reported as confirmed with a quorum of at least one follower. */
@@ -90,19 +103,16 @@ final class Ledger {
   /** The highest confirmed prefix observed. */
   long confirmedThrough;
 
-  Ledger(
-      EpochState epochState,
-      SimNode leader,
-      Membership members,
-      List<@Nullable Entry> inherited,
-      Plan plan) {
+  Ledger(Ballot ballot, long base, Membership members, List<@Nullable Entry> inherited, Plan plan) {
     this.durable = plan.durable();
-    this.leadership = epochState.leadership();
-    this.base = epochState.startVersion();
-    this.unclean = epochState.unclean();
-    this.leader = leader;
+    this.leadership = ballot.leadership;
+    this.base = base;
+    this.leader = ballot.candidate;
+    this.ballot = ballot;
+    this.lineage = Lineage.of(leader.world(), ballot);
+    this.unclean = mayHaveLostWrites() || ballot.isForced();
     this.members = members;
-    this.ancestors = epochState.ancestors();
+
     this.inherited = inherited;
     this.known = new NodeMonitor[plan.totalNodes()];
     this.confirmedThrough = base;
@@ -111,6 +121,7 @@ final class Ledger {
     Arrays.fill(persistedThrough, -1);
     this.policy = members.policy();
     this.readFloor = new ClientWrite[inherited.size()];
+    this.floor = new ClientWrite[inherited.size()];
     this.completions = new CompletionCheck(members.others().size());
     for (int key = 0; key < inherited.size(); key++) {
       byKey.add(new ArrayList<>());
@@ -122,20 +133,26 @@ final class Ledger {
     return base + byVersion.size();
   }
 
-  /**
-   * The epoch below which batches may have been inherited in part, or 0. That happens if this
-   * leadership or an ancestor began with the forced promotion of a node that had lost its state,
-   * and no other node had that state.
-   */
+  /** The epoch below which batches may have been inherited in part, or 0. */
   long partialBatchesBelowEpoch() {
-    long epoch = leadership.epoch();
-    for (EpochState.Ancestor ancestor : ancestors) {
-      if (ancestor.leadership().isAbandoned()) {
-        return unclean ? epoch : 0;
-      }
-      epoch = ancestor.leadership().epoch();
-    }
-    return 0;
+    return lineage.partialBatchesBelowEpoch();
+  }
+
+  /** Whether the promises hold between the two leaderships; see {@link Lineage}. */
+  boolean sharesBranchWith(@Nullable Ledger other) {
+    return other == this
+        || (durable && other != null && lineage.branch().equals(other.lineage.branch()));
+  }
+
+  /** Whether this leadership's branch began with an election that could lose confirmed writes. */
+  boolean mayHaveLostWrites() {
+    return !lineage.branch().equals(Leadership.NONE);
+  }
+
+  /** Whether a leadership of another branch has begun in this epoch or a later one. */
+  boolean hasRival() {
+    return leader.world().oracle.ledgers().stream()
+        .anyMatch(other -> !sharesBranchWith(other) && !isAfter(other));
   }
 
   /** Counts the writes that require this many followers. */
@@ -192,14 +209,8 @@ final class Ledger {
    */
   boolean holds(ClientWrite write) {
     boolean guaranteed = durable && write.reportedConfirmed && write.required > 0;
-    boolean kept = guaranteed && !unclean && !write.ledger.unclean && isAfter(write.ledger);
-    return write.ledger == this
-        || kept
-        || ancestors.stream()
-            .anyMatch(
-                each ->
-                    each.leadership().equals(write.ledger.leadership)
-                        && write.revision.version() <= each.through());
+    boolean kept = guaranteed && sharesBranchWith(write.ledger) && isAfter(write.ledger);
+    return write.ledger == this || kept || lineage.includes(write);
   }
 
   private boolean isAfter(Ledger other) {

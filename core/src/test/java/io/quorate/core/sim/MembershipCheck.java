@@ -3,18 +3,25 @@ package io.quorate.core.sim;
 import io.quorate.core.Node;
 import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Membership;
+import io.quorate.core.membership.MembershipChangeRequest;
 import io.quorate.core.message.VoteRequest;
 import io.quorate.core.sim.InvariantViolation.Invariant;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Checks the safety of membership changes. */
 final class MembershipCheck {
 
   /** Per node: the epoch of the newest configuration that the node has ever known. */
   private final Map<Integer, Long> known = new HashMap<>();
+
+  // The URLs that the operator has requested to add and to remove.
+  private final Set<String> additions = new HashSet<>();
+  private final Set<String> removals = new HashSet<>();
 
   private static long membersEpoch(Node node) {
     Membership members = node.state().membership();
@@ -27,7 +34,9 @@ final class MembershipCheck {
     if (epoch > 0) {
       known.merge(node.index, epoch, Math::max);
     }
-    if (node.node().view().removed()) {
+    Membership stored = node.node().state().membership();
+    if (node.node().view().removed()
+        || (stored != null && !stored.urls().contains(SimNode.url(node.index)))) {
       node.world().events.record(SimEvent.REMOVAL_DETECTED);
       if (node.isServing()
           || node.node().isCaughtUp()
@@ -35,6 +44,25 @@ final class MembershipCheck {
           || node.node().view().reconfiguring()) {
         throw new InvariantViolation(
             Invariant.REMOVED, node + " was removed, but serves or is a candidate");
+      }
+    }
+  }
+
+  void onRequested(MembershipChangeRequest request) {
+    Stream.ofNullable(request.add()).forEach(additions::add);
+    Stream.ofNullable(request.remove()).forEach(removals::add);
+  }
+
+  /** All quorums are counted over a leadership's voters, so only the operator may change them. */
+  void onBegin(SimWorld world, Ledger begun) {
+    Set<String> voters = begun.voters();
+    for (SimNode node : world.nodes) {
+      String url = SimNode.url(node.index);
+      boolean initial = node.index < world.plan.nodes();
+      if (voters.contains(url) != initial && !(initial ? removals : additions).contains(url)) {
+        throw new InvariantViolation(
+            Invariant.ONE_CHANGE,
+            begun.leadership + " has the voters " + voters + " without a request for " + node);
       }
     }
   }
@@ -68,11 +96,18 @@ final class MembershipCheck {
     }
   }
 
-  /** Allows at most one added and one removed voter since the last leadership that served. */
+  /**
+   * Allows at most one added and one removed voter since the last leadership of the branch that
+   * served. A candidate may also adopt the newer membership of another branch.
+   */
   private static void requireOneChange(Ledger serving, Collection<Ledger> others) {
     Ledger last = null;
     for (Ledger other : others) {
+      if (!other.sharesBranchWith(serving) && other.voters().equals(serving.voters())) {
+        return;
+      }
       if (other.served
+          && other.sharesBranchWith(serving)
           && LeadershipCheck.isEarlier(other, serving)
           && (last == null || LeadershipCheck.isEarlier(last, other))) {
         last = other;

@@ -25,10 +25,11 @@ final class MinimumCheck {
 
   /**
    * The highest minimum, of this leadership or an earlier one, with which some set of intact voters
-   * could elect a leader.
+   * could elect a leader. A forced promotion without a quorum cannot commit its policy. Not
+   * promised: "The missing nodes may have a leader of their own".
    */
   int usableMinimum(Ledger ledger) {
-    if (!world.plan.durable() || ledger.unclean) {
+    if (!world.plan.durable() || ledger.ballot.isWithoutQuorum()) {
       return 1;
     }
     List<QuorumPolicy> stored = storedPolicies(ledger);
@@ -105,8 +106,10 @@ final class MinimumCheck {
             .filter(other -> other.served && LeadershipCheck.isEarlier(other, begun))
             .max(Comparator.comparingLong(other -> other.leadership.epoch()))
             .orElse(null);
-    boolean clean = !begun.unclean && others.stream().noneMatch(other -> other.unclean);
-    if (clean && last != null && begun.policy.minimum() > last.smallestQuorum) {
+    if (last != null
+        && last.sharesBranchWith(begun)
+        && hasNewestPolicy(last)
+        && begun.policy.minimum() > last.smallestQuorum) {
       throw new InvariantViolation(
           Invariant.MINIMUM_HOLDS,
           begun.leadership
@@ -117,11 +120,18 @@ final class MinimumCheck {
     }
   }
 
+  /** Whether no candidate can take its policy from another branch than this leadership's. */
+  private static boolean hasNewestPolicy(Ledger served) {
+    return !served.ballot.isWithoutQuorum()
+        && !served.hasRival()
+        && (served.policy.isSet() || !served.mayHaveLostWrites());
+  }
+
   /** Checks a leadership that starts serving: no majority may be unaware of its policy. */
   void onServing(Ledger ledger) {
     long unaware =
         storedPolicies(ledger).stream().filter(ledger.members.policy()::isNewerThan).count();
-    if (!ledger.unclean && unaware > ledger.members.config().size() / 2) {
+    if (!ledger.ballot.isWithoutQuorum() && unaware > ledger.members.config().size() / 2) {
       throw new InvariantViolation(
           Invariant.MINIMUM_HOLDS,
           ledger.leadership + " serves, and voters have stored " + storedPolicies(ledger));
@@ -178,7 +188,9 @@ final class MinimumCheck {
           case UNKNOWN -> SimEvent.MINIMUM_UNCERTAIN;
         });
     Ledger ledger = world.oracle.ledgerOf(leader);
-    if (outcome.kind() != ClusterChangeOutcome.Kind.DONE || ledger == null || ledger.unclean) {
+    if (outcome.kind() != ClusterChangeOutcome.Kind.DONE
+        || ledger == null
+        || ledger.ballot.isWithoutQuorum()) {
       return;
     }
     Integer minimum = change.minimum();

@@ -1,5 +1,6 @@
 package io.quorate.core.sim;
 
+import io.quorate.core.data.EpochState;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
@@ -13,7 +14,9 @@ import io.quorate.core.sim.InvariantViolation.Invariant;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.StateHead;
 import io.quorate.core.store.Entry;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +38,7 @@ final class NodeMonitor {
   private NodeState state = new NodeState(0);
 
   private StateChanges changes;
+  private InstallMonitor installs;
   private StoreMonitor store;
   private AtomicityMonitor atomicity;
 
@@ -60,11 +64,10 @@ final class NodeMonitor {
    */
   long resentBytes;
 
-  private Leadership votedFor = Leadership.NONE;
   private QuorumPolicy policy = QuorumPolicy.NONE;
 
-  /** Per vote: whether the node still held everything that it had ever acknowledged. */
-  private final Map<Leadership, Boolean> completeAtVote = new HashMap<>();
+  /** The votes that this incarnation has cast, by candidate. */
+  private final Map<Leadership, Vote> votes = new HashMap<>();
 
   /** Per key: the last local read, and its epoch. */
   private final Revision[] readLocally;
@@ -80,6 +83,7 @@ final class NodeMonitor {
     this.readLocally = new Revision[keys];
     this.readInEpoch = new long[keys];
     this.changes = new StateChanges(state, world.oracle.keys);
+    this.installs = new InstallMonitor(state, toString());
     this.store = new StoreMonitor(world, state, toString());
     this.atomicity = new AtomicityMonitor(world, state, toString());
     this.persistedAtomicity =
@@ -94,7 +98,7 @@ final class NodeMonitor {
     changes = new StateChanges(recovered, world.oracle.keys);
     store = new StoreMonitor(world, recovered, toString());
     atomicity = new AtomicityMonitor(world, recovered, toString());
-    votedFor = recovered.votedFor();
+    installs = new InstallMonitor(recovered, toString());
     policy = recovered.policy();
     if (disk != null) {
       checkRecovered(disk.shadow(), recovered);
@@ -143,6 +147,7 @@ final class NodeMonitor {
 
   /** Records a leader's chunk before it is received. */
   void onChunk(SnapshotChunk chunk) {
+    installs.onSnapshot(chunk.head());
     if (!chunk.head().everyWrite()) {
       onKeysReceived(chunk);
       return;
@@ -160,14 +165,7 @@ final class NodeMonitor {
 
   /** Runs after each step of the node. */
   void check() {
-    Leadership now = state.votedFor();
-    if (!now.equals(votedFor)) {
-      votedFor = now;
-      boolean own = state.epochState().leadership().equals(now);
-      if (!own) {
-        completeAtVote.put(now, !state.isUninitialised() && state.isIntact());
-      }
-    }
+    installs.check();
     if (policy.epoch() == state.policy().epoch() && policy.isNewerThan(state.policy())) {
       throw new InvariantViolation(
           Invariant.MINIMUM_HOLDS, this + " had " + policy + ", and now has " + state.policy());
@@ -183,11 +181,29 @@ final class NodeMonitor {
     }
   }
 
-  /**
-   * Whether the node voted for this leadership while it held everything it had ever acknowledged.
-   */
-  boolean wasCompleteAtVote(Leadership leadership) {
-    return completeAtVote.getOrDefault(leadership, false);
+  /** Records that this node requests the state of a voter. */
+  void onPull(Leadership proposed) {
+    installs.onPull(proposed);
+  }
+
+  /** Records a vote at the moment when this node casts it. */
+  void onVote(Leadership candidate) {
+    List<@Nullable Entry> entries = new ArrayList<>();
+    world.oracle.keys.forEach(key -> entries.add(state.store().newest(key)));
+    EpochState entered = state.epochState();
+    votes.put(
+        candidate,
+        new Vote(
+            this,
+            entered.leadership(),
+            state.appliedVersion(),
+            state.isIntact(),
+            entered.unclean(),
+            entries));
+  }
+
+  @Nullable Vote voteFor(Leadership candidate) {
+    return votes.get(candidate);
   }
 
   boolean hasSentVote(Leadership leadership) {

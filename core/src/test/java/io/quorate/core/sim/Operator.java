@@ -14,6 +14,7 @@ import io.quorate.core.state.NodeState;
 import io.quorate.core.state.ServingState;
 import io.quorate.core.view.FollowerView;
 import java.util.List;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -89,7 +90,10 @@ final class Operator {
   private void checkLeader() {
     roundsCalm += calm ? 1 : 0;
     SimNode leader = world.leader();
-    if (roundsCalm > CATCH_UP_ROUNDS && leader != null && hasFollowerThatLostData(leader)) {
+    if (roundsCalm > CATCH_UP_ROUNDS
+        && leader != null
+        && hasFollowerThatLostData(leader)
+        && !couldElect(Objects.requireNonNull(leader.node().state().membership()))) {
       roundsCalm = 0;
       promote(leader, true);
     }
@@ -119,14 +123,18 @@ final class Operator {
   /** The nodes need an operator only if too many of them have lost what they acknowledged. */
   private void forceIfTooFew() {
     Membership members = world.members();
-    if (!couldElect(members, members.config().incoming())
-        || !couldElect(members, members.config().outgoing())) {
+    if (!couldElect(members)) {
       roundsWithoutLeader = 0;
       promote(mostUpToDate(), true);
     } else if (roundsCalm > ELECTION_ROUNDS) {
       throw new InvariantViolation(
           Invariant.ELECTED, "no leader, although a quorum could vote: " + members);
     }
+  }
+
+  private boolean couldElect(Membership members) {
+    return couldElect(members, members.config().incoming())
+        && couldElect(members, members.config().outgoing());
   }
 
   private boolean couldElect(Membership members, long voters) {
@@ -173,18 +181,21 @@ final class Operator {
   void promote(SimNode node, boolean force) {
     world.trace(() -> "operator promotes " + node + (force ? " by force" : ""));
     node.run(
-        () ->
-            node.node()
-                .operator()
-                .promote(
-                    force,
-                    node.nowNanos() + random.nextLong(50, 500) * Plan.MILLI,
-                    outcome -> onPromotionOutcome(node, outcome),
-                    node.nowNanos()));
+        () -> {
+          Promotion promotion = world.oracle.elections.onPromotion(node, force);
+          node.node()
+              .operator()
+              .promote(
+                  force,
+                  node.nowNanos() + random.nextLong(50, 500) * Plan.MILLI,
+                  outcome -> onPromotionOutcome(promotion, outcome),
+                  node.nowNanos());
+        });
   }
 
-  private void onPromotionOutcome(SimNode node, PromotionOutcome outcome) {
-    world.trace(() -> node + ": promotion " + outcome);
+  private void onPromotionOutcome(Promotion promotion, PromotionOutcome outcome) {
+    world.oracle.elections.onOutcome(promotion);
+    world.trace(() -> promotion.node + ": promotion " + outcome);
     refusals += outcome.kind() == PromotionOutcome.Kind.DONE ? 0 : 1;
     world.events.record(
         switch (outcome.kind()) {
@@ -244,6 +255,7 @@ final class Operator {
             ? SimEvent.MEMBER_REMOVED
             : removed == null ? SimEvent.MEMBER_ADDED : SimEvent.MEMBER_REPLACED;
     world.trace(() -> "operator sends " + leader + " " + request);
+    world.oracle.members.onRequested(request);
     leader.run(
         () -> {
           leader.clusterChanges++;

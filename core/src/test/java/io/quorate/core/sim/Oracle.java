@@ -40,9 +40,6 @@ final class Oracle {
   private final SimWorld world;
   private final Map<Leadership, Ledger> ledgers = new HashMap<>();
 
-  /** Per key: no later confirmed read and no later leadership may have anything older. */
-  private final @Nullable ClientWrite[] floor;
-
   final List<Key> keys = new ArrayList<>();
   private final ReadCheck reads = new ReadCheck(this);
   private final ConditionCheck conditions = new ConditionCheck(this);
@@ -52,6 +49,9 @@ final class Oracle {
   final IdempotencyCheck idempotency;
   final SequenceCheck sequences;
   final SerializabilityCheck serial;
+  final Elections elections = new Elections();
+  final CompletenessCheck completeness;
+  final UncleanFlagCheck uncleanFlags;
   final MembershipCheck members = new MembershipCheck();
   final MinimumCheck minimum;
   final SettingsCheck settings;
@@ -68,7 +68,8 @@ final class Oracle {
 
   Oracle(SimWorld world) {
     this.world = world;
-    this.floor = new ClientWrite[world.plan.keys() + 1]; // see ListClients
+    this.completeness = new CompletenessCheck(world, this);
+    this.uncleanFlags = new UncleanFlagCheck(world);
     this.readYourWrites = new ReadYourWritesCheck(world);
     this.minimum = new MinimumCheck(world);
     this.settings = new SettingsCheck(world);
@@ -108,6 +109,7 @@ final class Oracle {
 
   /** Called after each step of a node. */
   void observe(SimNode node) {
+    elections.observe(node);
     members.observe(node);
     grace.onStep(node);
     observeLeadership(node);
@@ -167,8 +169,12 @@ final class Oracle {
       inherited.add(state.store().newest(key));
     }
     Membership led = Objects.requireNonNull(state.membership());
-    Ledger begun = new Ledger(epochState, node, led, inherited, world.plan);
+    Ballot ballot = elections.ballot(node, epochState.leadership());
+    ballot.close();
+    Ledger begun = new Ledger(ballot, epochState.startVersion(), led, inherited, world.plan);
     LeadershipCheck.onBegin(world, begun, ledgers.values());
+    members.onBegin(world, begun);
+    uncleanFlags.onBegin(begun, epochState.unclean());
     minimum.onBegin(begun, ledgers.values());
     ledgers.put(epochState.leadership(), begun);
     settings.onBegin(begun);
@@ -176,27 +182,7 @@ final class Oracle {
     leases.inherited(begun);
     atomicity.inherited(begun);
     idempotency.inherited(begun);
-    if (!begun.unclean && world.plan.durable()) {
-      for (ClientWrite confirmed : floor) {
-        if (confirmed != null && confirmed.revision.epoch() < epochState.leadership().epoch()) {
-          requireInherited(begun, confirmed);
-        }
-      }
-    }
-  }
-
-  private void requireInherited(Ledger later, ClientWrite confirmed) {
-    Entry inherited = later.inherited(confirmed.key);
-    boolean present = inherited == null ? mayBeAbsent(confirmed) : confirmed.isCoveredBy(inherited);
-    if (!present) {
-      throw new InvariantViolation(
-          Invariant.LEADER_COMPLETENESS,
-          later.leadership
-              + " began without "
-              + confirmed
-              + ", with "
-              + (inherited == null ? "nothing" : inherited.revision()));
-    }
+    completeness.onBegin(begun);
   }
 
   /** Records the versions that a leader has assigned since the last call. */
@@ -206,6 +192,10 @@ final class Oracle {
     if (leader != null && ledger != null && ledger.appended() < leader.lastVersion()) {
       if (!ledger.served) {
         observeServing(node, ledger);
+      }
+      if (!ledger.served) {
+        throw new InvariantViolation(
+            Invariant.ENTERED_BEFORE_SERVICE, ledger.leadership + " appends before it serves");
       }
       appended.observe(node, leader, ledger);
     }
@@ -406,8 +396,8 @@ final class Oracle {
     zones.onConfirmed(request, write);
     Ledger ledger = ledgerOf(request.node);
     if (ledger != null && ledger != write.ledger) {
-      if (write.isPromised() && !ledger.unclean) {
-        raiseFloor(write);
+      if (write.isPromised()) {
+        completeness.raiseFloor(write, ledger);
       }
       return;
     }
@@ -431,27 +421,20 @@ final class Oracle {
       ledger.completions.onConfirmed(
           write, causedByReply ? replyingFollower : CompletionCheck.NOBODY);
     }
-    ledger.readFloor[write.key] = newer(ledger.readFloor[write.key], write);
+    ledger.readFloor[write.key] = ClientWrite.newer(ledger.readFloor[write.key], write);
     readYourWrites.onConfirmed(write);
     if (write.isPromised()) {
       if (write.revision.version() < ledger.newestConfirmed) {
         world.events.record(SimEvent.CONFIRMED_OUT_OF_ORDER);
       }
       ledger.newestConfirmed = Math.max(ledger.newestConfirmed, write.revision.version());
-      if (!ledger.unclean && world.plan.durable()) {
-        requireInLaterEpochs(write, ledger);
-      }
+      requireInLaterEpochs(write, ledger);
     }
   }
 
-  /** Requires the write in every leadership after the one that confirmed or inherited it. */
+  /** Requires the write in its branch, after the leadership that confirmed or inherited it. */
   void requireInLaterEpochs(ClientWrite write, Ledger by) {
-    raiseFloor(write);
-    for (Ledger later : ledgers.values()) {
-      if (!later.unclean && later.leadership.epoch() > by.leadership.epoch()) {
-        requireInherited(later, write);
-      }
-    }
+    completeness.requireInLaterEpochs(write, by);
   }
 
   Collection<Ledger> ledgers() {
@@ -459,26 +442,26 @@ final class Oracle {
   }
 
   /**
-   * Whether two writes may share a revision. That happens without disks, after all nodes restart.
+   * Whether two writes may share a revision. Not promised: "In memory, revisions can repeat". With
+   * disks, two branches may pick the same epoch.
    */
   boolean hasDuplicateEpochs() {
     return ledgers.keySet().stream().map(Leadership::epoch).distinct().count() < ledgers.size();
   }
 
-  private static ClientWrite newer(@Nullable ClientWrite before, ClientWrite write) {
-    return before == null || before.revision.compareTo(write.revision) < 0 ? write : before;
-  }
-
-  /** Records a write that was confirmed, or returned by a confirmed read. */
+  /** Records a write that a confirmed read of the original branch has returned. */
   void raiseFloor(ClientWrite write) {
-    if (!world.plan.durable()) {
-      return;
-    }
-    floor[write.key] = newer(floor[write.key], write);
+    completeness.raiseFloor(write, write.ledger);
   }
 
+  /** The floor that the leaderships of the original branch have in common. */
   @Nullable ClientWrite floor(int key) {
-    return floor[key];
+    return ledgers.values().stream()
+        .filter(each -> !each.unclean && each.readLeaseIgnored)
+        .findAny()
+        .or(() -> ledgers.values().stream().filter(each -> !each.unclean).findAny())
+        .map(each -> completeness.floor(each, key))
+        .orElse(null);
   }
 
   /** A client reads the confirmed value of the key at this node. */

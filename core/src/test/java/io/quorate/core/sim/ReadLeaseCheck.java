@@ -23,8 +23,8 @@ final class ReadLeaseCheck {
   void onHeartbeat(SimNode receiver, Heartbeat heartbeat) {
     Ledger ledger = world.oracle.ledger(heartbeat.leadership());
     if (ledger != null) {
-      long untilNanos =
-          world.timeline.nowNanos() + (long) (heartbeat.requestedReadLeaseNanos() * MARGIN);
+      long leaseNanos = Math.min(heartbeat.requestedReadLeaseNanos(), world.plan.readLeaseNanos());
+      long untilNanos = world.timeline.nowNanos() + (long) (leaseNanos * MARGIN);
       ledger.boundUntilNanos[receiver.index] =
           Math.max(ledger.boundUntilNanos[receiver.index], untilNanos);
     }

@@ -53,9 +53,11 @@ final class ReadYourWritesCheck {
   private void check(SimNode node, ClientWrite write, VersionWaitOutcome reached) {
     boolean readable =
         node.isServing() || (!node.node().role().isLeader() && node.node().isCaughtUp());
+    world.oracle.observeLeadership(node); // a candidate may have entered its epoch in this step
+    Ledger entered = world.oracle.ledger(node.node().state().epochState().leadership());
     if (reached != VersionWaitOutcome.REACHED
         || !readable
-        || node.node().state().epochState().unclean()) {
+        || (entered != null && !entered.sharesBranchWith(write.ledger))) {
       world.events.record(SimEvent.OWN_READ_REFUSED);
       return;
     }

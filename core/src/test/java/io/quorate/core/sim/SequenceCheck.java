@@ -82,7 +82,7 @@ final class SequenceCheck {
    */
   void checkCovered(NodeState state, Ledger entered, String where) {
     ClientSlots slots = state.store().clientSlots();
-    if (slots.size() > slots.limit()) {
+    if (slots.size() > world.sequenceClients.limitOf(state)) {
       throw new InvariantViolation(Invariant.LIMITS, where + " has " + slots.size() + " slots");
     }
     for (Mutation receipt : slots.copy(entered.base)) {

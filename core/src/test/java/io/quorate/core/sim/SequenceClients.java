@@ -6,6 +6,8 @@ import io.quorate.core.data.Sequence;
 import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.state.MemberSupport;
 import io.quorate.core.state.NodeState;
+import java.util.IdentityHashMap;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +23,8 @@ final class SequenceClients {
   private final SplittableRandom random;
   private final boolean active;
 
+  private final IdentityHashMap<NodeState, Integer> limits = new IdentityHashMap<>();
+
   /** No node has a smaller limit of slots. */
   final int minLimit;
 
@@ -32,9 +36,15 @@ final class SequenceClients {
 
   /** Gives each process its own limit, so that nodes drop different slots. */
   NodeState configure(NodeState state) {
-    state.store().clientSlots().setLimit(minLimit * random.nextInt(1, 5));
+    limits.put(state, minLimit * random.nextInt(1, 5));
+    state.store().clientSlots().setLimit(limitOf(state));
     state.setMemberSupport(MemberSupport.GRACE);
     return state;
+  }
+
+  /** The limit of slots that this process was given. */
+  int limitOf(NodeState state) {
+    return Objects.requireNonNull(limits.get(state));
   }
 
   /** Returns null if the request with this number is not sequenced. */

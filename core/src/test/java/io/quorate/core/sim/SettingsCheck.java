@@ -4,6 +4,8 @@ import io.quorate.core.data.ClusterSettings;
 import io.quorate.core.data.Revision;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Changes the inherited settings, and checks that every later leadership begins with a committed
@@ -11,8 +13,11 @@ import java.util.List;
  * of its leader, and a serial number.
  */
 final class SettingsCheck {
+
+  private record Committed(ClusterSettings settings, Ledger by) {}
+
   private final SimWorld world;
-  private final List<ClusterSettings> committed = new ArrayList<>();
+  private final List<Committed> committed = new ArrayList<>();
   private long changes;
 
   SettingsCheck(SimWorld world) {
@@ -23,6 +28,7 @@ final class SettingsCheck {
     leader.run(
         () -> {
           changes++;
+          Ledger ledger = world.oracle.ledgerOf(leader);
           ClusterSettings settings =
               new ClusterSettings(
                   writeQuorum, leader.node().state().epochState().leadership().epoch(), changes);
@@ -33,29 +39,31 @@ final class SettingsCheck {
               .changeSettings(
                   settings,
                   leader.nowNanos() + 2 * Plan.LINK_TIMEOUT_NANOS,
-                  done -> onOutcome(settings, done),
+                  done -> onOutcome(settings, ledger, done),
                   leader.nowNanos());
         });
   }
 
-  private void onOutcome(ClusterSettings settings, boolean done) {
+  private void onOutcome(ClusterSettings settings, @Nullable Ledger by, boolean done) {
     world.trace(() -> settings + (done ? " is committed" : " is not committed"));
     world.events.record(done ? SimEvent.SETTINGS_COMMITTED : SimEvent.SETTINGS_UNCOMMITTED);
     if (done) {
-      committed.add(settings);
-      world.oracle.ledgers().forEach(ledger -> requireInherited(ledger, settings));
+      var change = new Committed(settings, Objects.requireNonNull(by));
+      committed.add(change);
+      world.oracle.ledgers().forEach(ledger -> requireInherited(ledger, change));
     }
   }
 
   void onBegin(Ledger begun) {
-    committed.forEach(settings -> requireInherited(begun, settings));
+    committed.forEach(change -> requireInherited(begun, change));
   }
 
-  private void requireInherited(Ledger ledger, ClusterSettings settings) {
+  /** The settings travel with the newest policy, which may be that of a rival. */
+  private static void requireInherited(Ledger ledger, Committed change) {
+    ClusterSettings settings = change.settings();
     ClusterSettings inherited = ledger.members.settings();
-    boolean clean =
-        world.plan.durable() && world.oracle.ledgers().stream().noneMatch(each -> each.unclean);
-    if (clean
+    if (ledger.sharesBranchWith(change.by())
+        && !change.by().hasRival()
         && ledger.leadership.epoch() > idOf(settings).epoch()
         && idOf(inherited).compareTo(idOf(settings)) < 0) {
       throw new InvariantViolation(

@@ -29,7 +29,7 @@ enum SimEvent {
   LEADER_RESTARTED("leader crashed and restarted empty"),
   REFUSED_TO_LEAD("restarted leader refused to lead, naming who holds data"),
   NEW_LEADERSHIP("a later leadership began"),
-  UNCLEAN_LEADERSHIP("leadership that may have lost writes, flagged as such"),
+  UNCLEAN_LEADERSHIP("leadership that may have lost confirmed writes"),
   LEADERSHIP_SERVED("leadership began to serve"),
   VOTED("vote cast"),
   VOTE_BLOCKED_BY_READ_LEASE("vote deferred until a read lease expires"),

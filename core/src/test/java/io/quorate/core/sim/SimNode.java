@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A simulated machine that runs one process after another, each hosting the core. */
@@ -50,6 +51,10 @@ final class SimNode implements Outbox {
   final List<ClientRequest> pendingRequests = new ArrayList<>();
 
   private List<SimLink> links = List.of();
+
+  /** The node at the other end of each link. */
+  private List<SimNode> peers = List.of();
+
   private @Nullable Node node;
   private @Nullable SimDisk disk;
   private @Nullable NodeMonitor monitor;
@@ -73,6 +78,9 @@ final class SimNode implements Outbox {
 
   /** Whether requests to this node arrive. Replies to its own requests arrive in any case. */
   boolean acceptsConnections = true;
+
+  /** Whether a leader has ever transferred its leadership to this node. */
+  boolean wasTransferTarget;
 
   /** How many votes this node has cast for other candidates. */
   int votesCast;
@@ -204,11 +212,15 @@ final class SimNode implements Outbox {
     return monitors.stream().anyMatch(each -> each.hasSentVote(leadership));
   }
 
-  /**
-   * Whether any incarnation voted for this leadership while it held everything it had acknowledged.
-   */
-  boolean wasCompleteAtVote(Leadership leadership) {
-    return monitors.stream().anyMatch(each -> each.wasCompleteAtVote(leadership));
+  /** The votes that the incarnations of this node have cast for this leadership. */
+  List<Vote> votesFor(Leadership leadership) {
+    return monitors.stream().flatMap(each -> Stream.ofNullable(each.voteFor(leadership))).toList();
+  }
+
+  /** Whether this node says that it runs because its leader reaches too few followers. */
+  boolean isTakingOver() {
+    return node().role() instanceof CandidateRole candidate
+        && candidate.election().cause() == ElectionSettings.Cause.TAKEOVER;
   }
 
   /** Checks a reply that this node sends. */
@@ -256,16 +268,21 @@ final class SimNode implements Outbox {
             wall,
             random::nextLong,
             zone());
-    Node started = new Node(settings, state, this, new MoveListener(), nowNanos());
+    Node started = new Node(settings, state, this, new Listener(), nowNanos());
     node = started;
     world.trace(() -> this + " starts as process " + started.process());
     run(() -> started.start(nowNanos()));
   }
 
-  private final class MoveListener implements NodeListener {
+  private final class Listener implements NodeListener {
 
     @Override
     public void onTransition() {}
+
+    @Override
+    public void onVote(VoteRequest request, boolean forSelf) {
+      monitor().onVote(request.proposed());
+    }
 
     @Override
     public void onStepEnded() {
@@ -458,8 +475,8 @@ final class SimNode implements Outbox {
   public void open(List<String> urls) {
     links.forEach(SimLink::close);
     List<SimLink> opened = new ArrayList<>();
-    for (String url : urls) {
-      SimNode target = world.nodes.get(Integer.parseInt(url.substring(url.indexOf('n') + 1)));
+    peers = urls.stream().map(url -> world.nodes.get(URLS.indexOf(url))).toList();
+    for (SimNode target : peers) {
       opened.add(new SimLink(this, world, target, opened.size()));
     }
     links = opened;
@@ -513,14 +530,15 @@ final class SimNode implements Outbox {
 
   @Override
   public void requestVote(int follower, long number, VoteRequest request) {
-    if (node().role() instanceof CandidateRole candidate
-        && candidate.election().cause() == ElectionSettings.Cause.TAKEOVER) {
+    if (isTakingOver()) {
       world.events.record(SimEvent.TAKEOVER);
     }
     if (node().view().candidateAfterTimeout()) {
       world.events.record(SimEvent.ELECTION_TIMED_OUT);
-      LeadershipCheck.onElectionTimeout(world, this, request);
     }
+    Ballot ballot = world.oracle.elections.ballot(this, request.proposed());
+    ballot.onVoteRequested();
+    LeadershipCheck.onVoteRequest(world, ballot, request);
     world.trace(() -> this + ": requests the vote of " + links.get(follower) + ": " + request);
     links.get(follower).requestVote(number, request);
   }
@@ -528,12 +546,15 @@ final class SimNode implements Outbox {
   @Override
   public void pull(int follower, long number, Pull pull) {
     world.trace(() -> this + ": pulls from " + links.get(follower) + ": " + pull);
+    world.oracle.elections.ballot(this, pull.leadership()).onPull(peers.get(follower));
+    monitor().onPull(pull.leadership());
     links.get(follower).pull(number, pull);
   }
 
   @Override
   public void timeoutNow(int follower, Leadership leadership) {
     world.trace(() -> this + ": transfers leadership to " + links.get(follower));
+    peers.get(follower).wasTransferTarget = true;
     links.get(follower).invite(leadership);
   }
 

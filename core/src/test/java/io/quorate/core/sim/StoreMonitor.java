@@ -120,8 +120,9 @@ final class StoreMonitor {
     reset();
     ledger = world.oracle.ledger(now);
     boolean asCandidate = !state.votedFor().equals(now);
-    boolean flagged = asCandidate || world.plan.durable() || (ledger != null && ledger.unclean);
-    if (held && !flagged) {
+    world.oracle.uncleanFlags.onEntered(name, state.epochState());
+    boolean elected = world.plan.durable() || (ledger != null && ledger.ballot.isElection());
+    if (held && !asCandidate && !elected) {
       throw new InvariantViolation(
           Invariant.OTHER_LEADERSHIP, name + " changed to " + now + " while it held data");
     }

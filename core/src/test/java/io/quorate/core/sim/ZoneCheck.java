@@ -3,6 +3,7 @@ package io.quorate.core.sim;
 import io.quorate.core.sim.InvariantViolation.Invariant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -47,14 +48,13 @@ final class ZoneCheck {
 
   /**
    * Whether the process has acknowledged writes to this leadership, and then followed one that may
-   * lack them. Not promised: "A forced promotion promises nothing about earlier confirmed writes",
-   * and "In memory, make sure that there is only one leader".
+   * lack them. Not promised: "A forced promotion can lose any write that only the missing nodes
+   * hold", and "In memory, there can be two leaders".
    */
   private boolean wasTakenByForce(NodeMonitor process, Ledger ledger) {
     return ledger.processes.contains(process)
         && !process.durableState().votedFor().equals(ledger.leadership)
-        && world.oracle.ledgers().stream()
-            .anyMatch(other -> other != ledger && (other.unclean || !world.plan.durable()));
+        && world.oracle.ledgers().stream().anyMatch(other -> !other.sharesBranchWith(ledger));
   }
 
   /**
@@ -87,8 +87,9 @@ final class ZoneCheck {
             leader + " leads without " + write + " after the loss of " + zone);
       }
     }
+    Ballot ballot = Objects.requireNonNull(world.oracle.ledgerOf(leader)).ballot;
     world.events.record(
-        leader.leader().settings().forced() ? SimEvent.ZONE_LOST_AND_FORCED : SimEvent.ZONE_LOST);
+        ballot.isWithoutQuorum() ? SimEvent.ZONE_LOST_AND_FORCED : SimEvent.ZONE_LOST);
     lost.forEach(SimNode::replace);
   }
 

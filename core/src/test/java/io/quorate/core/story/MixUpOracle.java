@@ -97,6 +97,7 @@ final class MixUpOracle {
         .store()
         .copy(Long.MAX_VALUE)
         .forEachRemaining(entry -> keys.add(entry.key()));
+    require(keys.containsAll(confirmed), Invariant.WRITES_STAY, "a backup lacks a confirmed write");
     backups.put(backup, keys);
     return backup;
   }
