@@ -28,9 +28,6 @@ final class Ledger {
 
   final Lineage lineage;
 
-  /** Whether this leadership may lack confirmed writes, or began with a forced promotion. */
-  final boolean unclean;
-
   private final boolean durable;
 
   /** The node that leads. */
@@ -110,7 +107,7 @@ final class Ledger {
     this.leader = ballot.candidate;
     this.ballot = ballot;
     this.lineage = Lineage.of(leader.world(), ballot);
-    this.unclean = mayHaveLostWrites() || ballot.isForced();
+
     this.members = members;
 
     this.inherited = inherited;

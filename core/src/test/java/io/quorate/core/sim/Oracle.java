@@ -449,21 +449,6 @@ final class Oracle {
     return ledgers.keySet().stream().map(Leadership::epoch).distinct().count() < ledgers.size();
   }
 
-  /** Records a write that a confirmed read of the original branch has returned. */
-  void raiseFloor(ClientWrite write) {
-    completeness.raiseFloor(write, write.ledger);
-  }
-
-  /** The floor that the leaderships of the original branch have in common. */
-  @Nullable ClientWrite floor(int key) {
-    return ledgers.values().stream()
-        .filter(each -> !each.unclean && each.readLeaseIgnored)
-        .findAny()
-        .or(() -> ledgers.values().stream().filter(each -> !each.unclean).findAny())
-        .map(each -> completeness.floor(each, key))
-        .orElse(null);
-  }
-
   /** A client reads the confirmed value of the key at this node. */
   void readConfirmed(SimNode node, int key) {
     Ledger ledger = ledgerOf(node);

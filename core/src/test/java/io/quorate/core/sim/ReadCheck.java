@@ -30,9 +30,7 @@ final class ReadCheck {
         .events()
         .record(presence == Presence.UNDECIDED ? SimEvent.READ_UNDECIDED : SimEvent.CONFIRMED_READ);
     requireNotOlder(ledger.readFloor[key], key, entry);
-    if (!ledger.unclean) {
-      requireNotOlder(oracle.floor(key), key, entry);
-    }
+    requireNotOlder(oracle.completeness.floor(ledger, key), key, entry);
     if (entry == null) {
       return;
     }
@@ -54,8 +52,8 @@ final class ReadCheck {
       oracle.grace.expired(ledger, read);
     }
     ledger.readFloor[key] = read;
-    if (guaranteed && !ledger.unclean) {
-      oracle.raiseFloor(read);
+    if (guaranteed) {
+      oracle.completeness.raiseFloor(read, ledger);
     }
   }
 

@@ -165,6 +165,7 @@ final class SimLink {
 
   void requestVote(long number, VoteRequest message) {
     Request request = newControlRequest(number);
+    long sentNanos = owner.nowNanos();
     this.<Reply>transmit(
         request,
         (node, respond) -> {
@@ -190,6 +191,13 @@ final class SimLink {
           target.monitor().checkVoteReply(message.proposed(), reply);
         },
         reply -> {
+          if (!request.done) {
+            world
+                .oracle
+                .elections
+                .ballot(owner, message.proposed())
+                .onVoteReply(target, reply, sentNanos);
+          }
           request.done = true;
           owner.node().peers().onVoteReply(peer, number, reply, owner.nowNanos());
         });

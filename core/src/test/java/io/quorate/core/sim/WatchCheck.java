@@ -6,7 +6,6 @@ import io.quorate.core.data.Revision;
 import io.quorate.core.data.SnapshotHead;
 import io.quorate.core.message.Pull;
 import io.quorate.core.message.SnapshotChunk;
-import io.quorate.core.role.RoleState.CandidateRole;
 import io.quorate.core.sim.InvariantViolation.Invariant;
 import io.quorate.core.store.Entry;
 import java.util.ArrayList;
@@ -63,7 +62,7 @@ final class WatchCheck {
   static void onElected(Ledger ledger) {
     SimNode leader = ledger.leader;
     if (ledger.partialBatchesBelowEpoch() == ledger.leadership.epoch()) {
-      // Not promised: "A forced promotion promises nothing about earlier confirmed writes".
+      // The state came from a part of a snapshot. "A node that cannot continue says so".
       leader.monitor().missedThrough = Math.max(leader.monitor().missedThrough, ledger.base);
     }
     Revision beginning = leader.node().state().history().beginning();
@@ -81,7 +80,7 @@ final class WatchCheck {
       world.events.record(SimEvent.PULLED_BEYOND_GAP);
     }
     boolean forced =
-        candidate.node().role() instanceof CandidateRole role && role.election().isWithoutQuorum();
+        world.oracle.elections.ballot(candidate, request.leadership()).isWithoutQuorum();
     NodeMonitor receiver = candidate.monitor();
     if (forced
         || voter == null
@@ -130,9 +129,9 @@ final class WatchCheck {
     }
   }
 
-  /** No leadership later than that of the sending node may lose the write. */
+  /** No leadership of its branch after that of the sending node may lose the write. */
   private void requireInLaterEpochs(ClientWrite write, @Nullable Ledger by) {
-    if (write.isPromised() && by != null && !write.ledger.unclean && !by.unclean) {
+    if (write.isPromised() && by != null && by.sharesBranchWith(write.ledger)) {
       world.oracle.requireInLaterEpochs(write, by);
     }
   }
@@ -214,12 +213,8 @@ final class WatchCheck {
   }
 
   private boolean isSafe(Ledger ledger, ClientWrite write) {
-    boolean clean =
-        world.oracle.ledgers().stream()
-            .noneMatch(
-                each -> each.unclean && each.leadership.epoch() >= ledger.leadership.epoch());
     return world.plan.durable()
-        && clean
+        && !ledger.hasRival()
         && write.required > 0
         && (write.last().reportedConfirmed || write.revision.version() <= ledger.confirmedThrough);
   }
