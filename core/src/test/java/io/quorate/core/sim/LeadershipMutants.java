@@ -151,11 +151,11 @@ final class LeadershipMutants {
             "settings.force() &&",
             "(settings.force() || (settings.durable() && state.epochState().unclean())) &&"),
         Mutant.of(
-            "an ordinary election merges no state after a forced one",
+            "a candidate pulls nothing once a promotion was forced",
             Invariant.LEADER_COMPLETENESS,
             "StatePull.java",
-            "if (vote.lastVersion() > through) {",
-            "if (vote.lastVersion() > through && !state.epochState().unclean()) {"),
+            "return mergesPlanned && parts.isEmpty();",
+            "return state.epochState().unclean() || (mergesPlanned && parts.isEmpty());"),
         Mutant.of(
             "a forced candidate ignores the state of its voters",
             Invariant.LEADER_COMPLETENESS,

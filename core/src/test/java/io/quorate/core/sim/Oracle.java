@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks the invariants against the responses that clients receive and against the nodes' stores
- * and disks. The oracle never relies on the leader's record of acknowledgements.
+ * and disks. The oracle counts the copies of a write there, and not in the leader's record of
+ * acknowledgements.
  *
  * <p>A quorum is counted over known incarnations: for each node, the newest one whose heartbeat
  * reply has reached the leader. A dead incarnation counts with its final state until the leader can
