@@ -266,6 +266,12 @@ final class RareMutantsTest {
               "return !settings.elected()",
               "return sinceNanos != 0 || !settings.elected()"),
           Mutant.of(
+              "every leader after a forced one admits a wiped follower at once",
+              "forgotten-vote-after-force.txt",
+              "Replicator.java",
+              "|| settings.forced()",
+              "|| settings.unclean()"),
+          Mutant.of(
               "empty nodes found a cluster before an existing one can contact them",
               "first-nodes-wiped.txt",
               "PreVote.java",

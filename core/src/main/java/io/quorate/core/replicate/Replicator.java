@@ -1,5 +1,6 @@
 package io.quorate.core.replicate;
 
+import io.quorate.core.data.Disk;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.MutationCodec;
@@ -346,12 +347,17 @@ public final class Replicator {
    * Whether a node that lost its data may enter the epoch. Before the loss, it may have voted in a
    * later epoch for a candidate that is still collecting votes, but that vote expires after a read
    * lease. If enough other followers still follow this leader by then, the candidate has failed.
+   *
+   * <p>A leader that was forced without a quorum has too few followers to find that out, and one
+   * without a disk has no read leases. The exception does not pass to later leaders: they could
+   * confirm a write that the candidate never sees.
    */
   private boolean mayEnter(FollowerProgress follower, ProcessIdentity process) {
     long sinceNanos =
         follower.processSinceNanos + ReadLeasePromise.withMargin(settings.readLeaseNanos());
     return !settings.elected()
-        || settings.unclean()
+        || settings.forced()
+        || state.disk() == Disk.NONE
         || settings.containsDataOf(process)
         || (followers.isMembershipCommitted()
             && standing.wasUnchallengedAt(sinceNanos, follower.index));
