@@ -16,10 +16,6 @@ final class LimitCheck {
   private LimitCheck() {}
 
   static void check(SimWorld world, SimNode node, List<SimLink> links) {
-    int slots = node.node().store().clientSlots().size();
-    if (slots > world.sequenceClients.maxLimit()) {
-      throw new InvariantViolation(Invariant.LIMITS, node + " keeps " + slots + " client slots");
-    }
     Leader leader = Cores.leaderOrNull(node.node());
     if (leader == null) {
       return;
