@@ -46,6 +46,7 @@ final class ReadCheck {
     } else {
       read = oracle.require(key, entry, "a confirmed read");
     }
+    requirePresence(ledger, read, presence);
     if (read.graceMillis != 0 && presence == Presence.PRESENT) {
       oracle.grace.live(ledger, read);
     } else if (read.graceMillis != 0) {
@@ -54,6 +55,17 @@ final class ReadCheck {
     ledger.readFloor[key] = read;
     if (guaranteed) {
       oracle.completeness.raiseFloor(read, ledger);
+    }
+  }
+
+  /** A read waits only for a value that may have expired, and shows none that certainly has. */
+  static void requirePresence(Ledger ledger, ClientWrite read, Presence presence) {
+    boolean pastItsTime = read.expiresAtMillis != 0 && read.expiresAtMillis <= ledger.millis();
+    if (presence == Presence.UNDECIDED && !pastItsTime && read.lease == null) {
+      throw new InvariantViolation(Invariant.CONFIRMED_READS, "a read waits for " + read);
+    }
+    if (presence == Presence.PRESENT && pastItsTime && read.graceMillis == 0) {
+      throw new InvariantViolation(Invariant.EXPIRY, "a read shows " + read);
     }
   }
 

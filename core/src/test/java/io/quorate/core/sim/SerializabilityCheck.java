@@ -9,6 +9,7 @@ import io.quorate.core.kv.Results;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.sim.InvariantViolation.Invariant;
 import io.quorate.core.store.Entry;
+import io.quorate.core.store.Presence;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -237,16 +238,16 @@ final class SerializabilityCheck {
             .limit(TransactionClients.APPLICATION_KEYS)
             .map(key -> Change.of(Operation.Basic.GET, key, Condition.NONE))
             .toList();
-    if (!(ReadOnlyBatch.read(node.node().state(), gets, ledger.millis())
-        instanceof ReadOnlyBatch.Done done)) {
+    ReadOnlyBatch outcome = ReadOnlyBatch.read(node.node().state(), gets, ledger.millis());
+    if (outcome instanceof ReadOnlyBatch.Undecided undecided) {
+      undecided.expired().forEach(key -> requireUndecided(ledger, oracle.keys.indexOf(key)));
       return;
     }
+    if (!(outcome instanceof ReadOnlyBatch.Done done)) {
+      throw new InvariantViolation(Invariant.RESULTS, "a batch of gets ended in " + outcome);
+    }
     for (int key = 0; key < gets.size(); key++) {
-      ClientWrite expected = modelOf(ledger).written.get(key);
-      Entry inherited = ledger.inherited(key);
-      if (expected == null && inherited != null) {
-        expected = oracle.require(key, inherited, "the inherited state");
-      }
+      ClientWrite expected = visible(ledger, key);
       requireFound(gets.get(key), new Read(key, expected), done.results().found().get(key));
       if (expected != null && expected.graceMillis != 0) {
         oracle.grace.live(ledger, expected);
@@ -257,6 +258,23 @@ final class SerializabilityCheck {
       }
     }
     applications.audit(ledger, done.results().found());
+  }
+
+  /** The write of the key that the serial execution shows; null if there is none. */
+  private @Nullable ClientWrite visible(Ledger ledger, int key) {
+    ClientWrite written = modelOf(ledger).written.get(key);
+    Entry inherited = ledger.inherited(key);
+    return written != null || inherited == null
+        ? written
+        : oracle.require(key, inherited, "the inherited state");
+  }
+
+  private void requireUndecided(Ledger ledger, int key) {
+    ClientWrite visible = visible(ledger, key);
+    if (visible == null) {
+      throw new InvariantViolation(Invariant.RESULTS, "a batch waits for the absent key" + key);
+    }
+    ReadCheck.requirePresence(ledger, visible, Presence.UNDECIDED);
   }
 
   /** Checks a write in a node's state: every election that finds it must find its sources too. */
