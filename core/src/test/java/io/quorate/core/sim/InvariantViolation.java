@@ -110,10 +110,13 @@ final class InvariantViolation extends AssertionError {
     /** With default settings, service continues while a majority of the nodes is left. */
     AVAILABLE,
     /**
-     * While a leader and the default quorum are connected, default writes, renewals, switchovers
-     * and membership changes succeed within a bound, whatever other clients have requested.
+     * While a leader and the default quorum are connected, default writes, renewals, watches,
+     * switchovers and membership changes succeed within a bound, whatever other clients have
+     * requested.
      */
     LIVENESS,
+    /** A leader is ready if and only if enough followers keep up for a default write. */
+    READINESS,
     /** An epoch has only one leadership. */
     ONE_LEADERSHIP,
     /** A node that knows of its removal neither serves nor starts an election. */

@@ -109,7 +109,7 @@ final class Oracle {
   /** Called after each step of a node. */
   void observe(SimNode node) {
     members.observe(node);
-    grace.onStep(node);
+
     observeLeadership(node);
     observeAppended(node);
     node.monitor().check();

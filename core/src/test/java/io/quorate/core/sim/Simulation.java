@@ -15,8 +15,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs one seed: a storm of writes and faults, sometimes the loss of a zone, a calm phase until all
- * nodes have caught up, and mostly an {@link Outage} or a check of {@link Liveness}. The invariants
- * that an event affects are checked after that event, and all of them at the end.
+ * nodes have caught up, and mostly an {@link Outage}, a check of {@link Liveness} or a {@link
+ * LaggingQuorum}. The invariants that an event affects are checked after that event, and all of
+ * them at the end.
  */
 final class Simulation {
 
@@ -69,6 +70,10 @@ final class Simulation {
     } else if (world.plan.followers() >= 2 && world.randomFor("with liveness").nextInt(4) > 0) {
       SimNode leader = awaitQuiet(quietNanos);
       new Liveness(world, clients, waiters, operator, leader, votersOf(leader)).run(this::calm);
+    } else if (LaggingQuorum.suits(world.plan)) {
+      SimNode leader = awaitQuiet(quietNanos);
+      operator.leave();
+      new LaggingQuorum(world, clients, leader, votersOf(leader)).run();
     }
     world.oracle.serial.onRunEnded();
     return world.timeline.eventsRun();
