@@ -36,6 +36,9 @@ final class Faults {
     recur("pause", 2, total, random -> pause(mostlyFirst(random), random));
     recur("pause of the leader", 1, total, random -> pause(world.leader(), random));
     recur("crash", 2, total, this::crash);
+    if (world.randomFor("with lag").nextInt(8) == 0) {
+      recur("lag", 4, total, this::lag);
+    }
     if (world.randomFor("changes settings").nextInt(4) == 0) {
       recur("change of the settings", 1, 1, this::changeSettings);
     }
@@ -168,6 +171,27 @@ final class Faults {
       world.nodes.forEach(other -> cut(leader, other, true));
       world.timeline.after(
           drawDurationNanos(random), () -> world.nodes.forEach(other -> cut(leader, other, false)));
+    }
+  }
+
+  /** One node lags by up to ten link timeouts, or all nodes do. */
+  private void lag(SplittableRandom random) {
+    List<SimNode> victims = random.nextInt(4) == 0 ? world.nodes : List.of(world.anyNode(random));
+    long lagNanos = 1 + random.nextLong(10 * Plan.LINK_TIMEOUT_NANOS);
+    long durationNanos = 2 * drawDurationNanos(random);
+    world.events.record(SimEvent.LAGGED);
+    world.trace(() -> victims + " lag by " + lagNanos / Plan.MILLI + " ms");
+    for (SimNode node : victims) {
+      NarrowLink link = world.network.narrowLinkTo(node.index);
+      link.lagBy(lagNanos);
+      // A timer of the storm must not end the lag of a later phase.
+      world.timeline.after(
+          durationNanos,
+          () -> {
+            if (!stopped) {
+              link.clear();
+            }
+          });
     }
   }
 

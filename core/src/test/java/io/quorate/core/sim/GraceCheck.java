@@ -13,8 +13,8 @@ import java.util.Objects;
  */
 final class GraceCheck {
 
-  /** As docs/internals/expiry.md promises. */
-  private static final int MAX_EXTENSIONS = 4;
+  /** As docs/reference/guarantees.md promises. */
+  static final int MAX_EXTENSIONS = 4;
 
   /** A leader's clock is rounded, and it learns of the world at its ticks. */
   private static final long SLACK_MILLIS = 1 + 2 * Plan.TICK_NANOS / Plan.MILLI;
@@ -23,22 +23,14 @@ final class GraceCheck {
   private final Map<Ledger, ActualOutages> actual = new HashMap<>();
   private final Map<Ledger, ReportedOutages> reported = new HashMap<>();
 
-  /** Per node: how many steps it has run. */
-  private final long[] steps;
-
   GraceCheck(SimWorld world) {
     this.world = world;
-    this.steps = new long[world.plan.totalNodes()];
-  }
-
-  void onStep(SimNode node) {
-    steps[node.index]++;
   }
 
   /** Called after each step of a leader that serves, and before each check. */
   void observe(Ledger ledger) {
-    if (world.graceClients.active) {
-      actual.computeIfAbsent(ledger, ActualOutages::new).observe(steps);
+    if (world.graceClients.isActive()) {
+      actual.computeIfAbsent(ledger, ActualOutages::new).observe();
     }
     ReportedOutages seen = reported.computeIfAbsent(ledger, ReportedOutages::new);
     if (seen.observe()) {
@@ -68,7 +60,7 @@ final class GraceCheck {
 
   /** Checks that the leader may treat a value with a grace period as expired. */
   void expired(Ledger ledger, ClientWrite value) {
-    ReportedOutages seen = reported(ledger);
+    observe(ledger);
     ActualOutages outages = Objects.requireNonNull(actual.get(ledger));
     if (value.expiresAtMillis > outages.writableMillis() + SLACK_MILLIS) {
       throw new InvariantViolation(
@@ -77,7 +69,7 @@ final class GraceCheck {
     }
     long endedMillis = outages.lastEndFor(value);
     boolean inGrace = ledger.millis() + SLACK_MILLIS < endedMillis + value.graceMillis;
-    if (inGrace && seen.atMostSince(value) <= MAX_EXTENSIONS) {
+    if (inGrace && isOwedGrace(ledger, value)) {
       throw new InvariantViolation(
           Invariant.GRACE_OUTLASTS_OUTAGE,
           value + " expired at " + ledger.millis() + ", after an outage until " + endedMillis);
@@ -85,6 +77,15 @@ final class GraceCheck {
     if (endedMillis != ActualOutages.NEVER && !inGrace) {
       world.events.record(SimEvent.EXPIRED_AFTER_GRACE);
     }
+  }
+
+  /**
+   * Whether the latest outage must extend the value. It must unless the simulator has caused enough
+   * disturbances for too many outages. Even then, the leader is held to its own count.
+   */
+  private boolean isOwedGrace(Ledger ledger, ClientWrite value) {
+    return Objects.requireNonNull(actual.get(ledger)).possibleSince(value) <= MAX_EXTENSIONS
+        || reported(ledger).atMostSince(value) <= MAX_EXTENSIONS;
   }
 
   /** Checks that the leader may treat a value with a grace period as live. */
@@ -111,7 +112,7 @@ final class GraceCheck {
   void kept(Ledger ledger, ClientWrite before, ClientWrite write) {
     ReportedOutages seen = reported(ledger);
     long endedMillis = Objects.requireNonNull(actual.get(ledger)).lastEndFor(before);
-    boolean extended = seen.atMostSince(before) <= MAX_EXTENSIONS;
+    boolean extended = isOwedGrace(ledger, before);
     long earliestMillis =
         Math.max(before.expiresAtMillis, extended ? endedMillis + before.graceMillis : 0);
     if (write.graceMillis != before.graceMillis

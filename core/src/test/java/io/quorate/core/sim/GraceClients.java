@@ -20,7 +20,7 @@ final class GraceClients {
   private final SplittableRandom random;
 
   /** Whether this seed has grace periods. */
-  final boolean active;
+  private boolean active;
 
   private final boolean hasQuietKey;
   private final long maxQuietGraceMillis;
@@ -35,6 +35,15 @@ final class GraceClients {
             && !world.transactionClients.runsApplications
             && world.plan.keys() > Plan.MAX_BATCH_KEYS;
     this.maxQuietGraceMillis = random.nextBoolean() ? 60 : 600;
+  }
+
+  boolean isActive() {
+    return active;
+  }
+
+  /** A last phase is going to write grace periods, even if the storm had none. */
+  void activate() {
+    active = true;
   }
 
   /** How many of the first keys the other writes may use. */

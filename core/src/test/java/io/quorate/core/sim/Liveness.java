@@ -7,7 +7,6 @@ import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.Operation;
 import io.quorate.core.kv.Waiter;
-import io.quorate.core.leader.Leader;
 import io.quorate.core.membership.ClusterChangeOutcome;
 import io.quorate.core.sim.InvariantViolation.Invariant;
 import io.quorate.core.store.EntityTags;
@@ -25,9 +24,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last phase of many seeds: a minority of the converged cluster fails, just as clients with
- * long timeouts send requests that need the failed nodes. Checks that default writes, renewals,
- * switchovers and membership changes still succeed within a bound that no client can extend.
+ * The last phase of many seeds: a minority of the converged cluster fails or lags, just as clients
+ * with long timeouts send requests that need the failed nodes. Checks that default writes,
+ * renewals, watches, switchovers and membership changes still succeed within a bound that no client
+ * can extend.
  */
 final class Liveness {
 
@@ -42,9 +42,7 @@ final class Liveness {
           Refusal.Kind.CONDITION_UNMET,
           Refusal.Kind.NOT_A_NUMBER,
           Refusal.Kind.OVERFLOW,
-          Refusal.Kind.LEASE_CONFLICT,
-          Refusal.Kind.STORE_FULL,
-          Refusal.Kind.TOO_MANY_RECEIPTS);
+          Refusal.Kind.LEASE_CONFLICT);
 
   private static final Condition PRESENT = new Condition(EntityTags.ANY, null);
   private static final Condition ABSENT = new Condition(null, EntityTags.ANY);
@@ -71,7 +69,7 @@ final class Liveness {
     /** Whether the probe has ended. Sends it again once its latest attempt has failed. */
     boolean advance() {
       Refusal refusal = latest == null ? null : latest.refusal;
-      if (isConfirmed() || (refusal != null && DEFINITE.contains(refusal.kind()))) {
+      if (isConfirmed() || (refusal != null && isDefinite(refusal.kind()))) {
         return true;
       }
       SimNode leader = world.leader();
@@ -98,6 +96,9 @@ final class Liveness {
 
   /** Whether the stuck requests are enough to fill the limit of waiting writes. */
   private final boolean fillsLimit;
+
+  /** Whether the failed nodes stay connected, and lag until they return. */
+  private final boolean lags;
 
   private final List<SimNode> failed = new ArrayList<>();
 
@@ -130,6 +131,14 @@ final class Liveness {
     this.firstLeader = leader;
     this.voters = voters;
     this.fillsLimit = random.nextInt(3) == 0;
+    this.lags = world.randomFor("liveness with lag").nextInt(5) == 0;
+  }
+
+  /** A limit ends a probe only if the plan has made that limit small enough to be reached. */
+  private boolean isDefinite(Refusal.Kind kind) {
+    return DEFINITE.contains(kind)
+        || (kind == Refusal.Kind.STORE_FULL && world.plan.hasSmallStore())
+        || (kind == Refusal.Kind.TOO_MANY_RECEIPTS && world.plan.hasFewReceipts());
   }
 
   /**
@@ -167,6 +176,9 @@ final class Liveness {
     }
     world.events.record(
         zone.isEmpty() ? SimEvent.LIVE_WITHOUT_FOLLOWERS : SimEvent.LIVE_WITHOUT_ZONE);
+    if (lags) {
+      world.events.record(SimEvent.LIVE_BEHIND_LAG);
+    }
     if (fillsLimit) {
       world.events.record(SimEvent.LIVE_AT_LIMIT);
     }
@@ -200,13 +212,15 @@ final class Liveness {
 
   /** The largest minority that leaves the default quorum, the minimum and an election quorum. */
   private int toleratedFailures() {
-    Leader leader = firstLeader.leader();
     int followers = voters.size() - 1;
-    int needed = Math.max(defaultQuorum(firstLeader), leader.minimum().enforced());
+    int needed = Math.max(defaultQuorum(firstLeader), storedMinimum(firstLeader));
     int tolerated = Math.min(followers / 2, followers - needed);
-    return world.plan.durable()
-        ? Math.min(tolerated, leader.followers().failuresTolerated(firstLeader.nowNanos()))
-        : tolerated;
+    int votes = world.plan.votesNeeded(voters.size(), members(firstLeader).policy());
+    return world.plan.durable() ? Math.min(tolerated, voters.size() - votes) : tolerated;
+  }
+
+  private int storedMinimum(SimNode leader) {
+    return members(leader).policy().minimumOr(world.plan.initialMinimum());
   }
 
   /** The voters of a zone that may fail; empty if there is no such zone. */
@@ -278,6 +292,10 @@ final class Liveness {
   private void fail(SimNode node) {
     world.trace(() -> node + " fails under load");
     failed.add(node);
+    if (lags) {
+      world.network.narrowLinkTo(node.index).lagBy(Plan.LONG_TIMEOUT_NANOS);
+      return;
+    }
     switch (random.nextInt(3)) {
       case 0 -> node.crash();
       case 1 -> node.mailbox().pause();
@@ -311,6 +329,22 @@ final class Liveness {
     if (renewal.isConfirmed()) {
       world.events.record(SimEvent.LIVE_RENEWAL);
     }
+    for (Probe probe : probes) {
+      ClientWrite write = probe.latest == null ? null : probe.latest.appended;
+      if (probe.isConfirmed() && write != null) {
+        awaitWatches(write);
+      }
+    }
+  }
+
+  /** Every node that has not failed must offer the write to its watches. */
+  private void awaitWatches(ClientWrite write) {
+    await(
+        () -> write + " does not reach the watches",
+        () ->
+            voters.stream()
+                .filter(node -> !failed.contains(node))
+                .allMatch(node -> node.node().feed().latest().compareTo(write.revision) >= 0));
   }
 
   private void awaitAll(List<Probe> probes) {
@@ -354,7 +388,7 @@ final class Liveness {
   /** Repeats the removal until it is done. Skips it if too few followers would be left. */
   private void remove(SimNode node) {
     SimNode current = world.leader();
-    if (current == null || current.leader().minimum().enforced() > voters.size() - 2) {
+    if (current == null || storedMinimum(current) > voters.size() - 2) {
       return;
     }
     await(

@@ -72,6 +72,9 @@ record Plan(
   /** Maximum clock drift from real time; two clocks may differ by 4 %. */
   static final double MAX_DRIFT = 0.0195;
 
+  private static final long AMPLE_STORE_BYTES = 1 << 24;
+  private static final int AMPLE_RECEIPTS = 1_000;
+
   static Plan draw(SplittableRandom random, SplittableRandom sizes) {
     boolean durable = random.nextInt(4) > 0;
     int several = durable ? random.nextInt(2, 7) : random.nextInt(3, 6);
@@ -126,7 +129,7 @@ record Plan(
     boolean smallStore = !longSnapshots && random.nextInt(6) == 0;
     boolean smallBacklog = longSnapshots || random.nextInt(3) > 0;
     return new TestLimits()
-        .storeBytes(smallStore ? random.nextLong(600, 2_500) : 1 << 24)
+        .storeBytes(smallStore ? random.nextLong(600, 2_500) : AMPLE_STORE_BYTES)
         .backlogBytes(smallBacklog ? random.nextLong(800, 4_000) : 64 * 1024)
         .waitingWrites(random.nextInt(6, 60))
         .pendingBytes(random.nextLong(18_000, 120_000))
@@ -135,7 +138,7 @@ record Plan(
         .chunkBytes(longSnapshots ? 100 : random.nextInt(100, 500))
         .tombstones(longSnapshots || random.nextBoolean() ? random.nextInt(0, 3) : 1_000)
         .receipts(
-            random.nextInt(4) == 0 ? random.nextInt(2, 8) : 1_000,
+            random.nextInt(4) == 0 ? random.nextInt(2, 8) : AMPLE_RECEIPTS,
             random.nextLong(20, random.nextBoolean() ? 100 : 400))
         .linkTimeoutNanos(LINK_TIMEOUT_NANOS)
         .heartbeatNanos(10 * MILLI, 40 * MILLI)
@@ -145,6 +148,14 @@ record Plan(
   /** Whether nodes elect their leaders. Without disks, they wait for the operator. */
   boolean automatic() {
     return durable;
+  }
+
+  boolean hasSmallStore() {
+    return limits.storeBytes() < AMPLE_STORE_BYTES;
+  }
+
+  boolean hasFewReceipts() {
+    return limits.receipts() < AMPLE_RECEIPTS;
   }
 
   /** The initial cluster size. */

@@ -38,10 +38,12 @@ final class SimLink {
 
   private static final class Request {
     final long session;
+    final boolean hasWrites;
     boolean done;
 
-    Request(long session) {
+    Request(long session, boolean hasWrites) {
       this.session = session;
+      this.hasWrites = hasWrites;
     }
   }
 
@@ -214,7 +216,7 @@ final class SimLink {
 
   void invite(Leadership leadership) {
     this.<Reply>transmit(
-        new Request(session),
+        new Request(session, /* hasWrites= */ false),
         (node, respond) -> node.peers().onTimeoutNow(leadership, respond, target.nowNanos()),
         reply -> {},
         reply -> owner.node().peers().onTimeoutNowReply(reply, owner.nowNanos()));
@@ -228,7 +230,7 @@ final class SimLink {
 
   private Request newControlRequest(long number) {
     requireDone(controlRequest, "control request");
-    Request request = new Request(session);
+    Request request = new Request(session, /* hasWrites= */ false);
     controlRequest = request;
     controlRequestNumber = number;
     return request;
@@ -290,7 +292,7 @@ final class SimLink {
     world.oracle.atomicity.sent(message);
     LimitCheck.observeTombstoneFloor(world, owner, message.tombstoneFloor());
     this.<Reply>transmit(
-        new Request(session),
+        new Request(session, /* hasWrites= */ true),
         (node, respond) -> {
           target.monitor().observeSkipped(message);
           Disk disk = node.state().disk();
@@ -347,7 +349,7 @@ final class SimLink {
     Ledger ledger = world.oracle.ledgerOf(owner);
     boolean underWrites =
         chunk.last() && ledger != null && ledger.appended() > chunk.head().version();
-    Request request = new Request(session);
+    Request request = new Request(session, /* hasWrites= */ true);
     chunksInFlight.add(chunk.number());
     this.<Reply>transmit(
         request,
@@ -439,8 +441,30 @@ final class SimLink {
             refuse.run();
           }
         };
-    world.network.send(owner.index, target.index, arrives);
-    world.timeline.after(Plan.LINK_TIMEOUT_NANOS, () -> fail(request));
+    Runnable transmission =
+        () -> {
+          world.network.send(owner.index, target.index, arrives);
+          world.timeline.after(Plan.LINK_TIMEOUT_NANOS, () -> fail(request));
+        };
+    if (request.hasWrites) {
+      sendOverNarrowLink(request, transmission);
+    } else {
+      transmission.run();
+    }
+  }
+
+  /** A request that is still held when its connection closes is lost. */
+  private void sendOverNarrowLink(Request request, Runnable transmission) {
+    NarrowLink narrow = world.network.narrowLinkTo(target.index);
+    if (narrow.isLagging()) {
+      world.network.recordDisturbance(owner.index, target.index);
+    }
+    narrow.send(
+        () -> {
+          if (!closed && request.session == session) {
+            transmission.run();
+          }
+        });
   }
 
   private void receiveClusterTime(@Nullable Object response, long sentMillis) {
@@ -462,10 +486,21 @@ final class SimLink {
     if (value instanceof Reply reply && reply.verdict() == Reply.Verdict.WRONG_PROCESS) {
       world.events.record(SimEvent.OTHER_PROCESS_MET);
     }
+    if (value instanceof Reply reply) {
+      world.network.recordReply(target.index, owner.index, highestAcknowledged(reply));
+    }
     world.oracle.beginReplyDelivery(owner, peer);
     onReply.accept(value);
     world.oracle.endReplyDelivery();
     request.done = true;
+  }
+
+  private static long highestAcknowledged(Reply reply) {
+    long highest = reply.appliedVersion();
+    for (int range = 0; range < reply.acknowledged().size(); range++) {
+      highest = Math.max(highest, reply.acknowledged().last(range));
+    }
+    return highest;
   }
 
   private void fail(Request request) {
@@ -473,6 +508,7 @@ final class SimLink {
         () -> {
           if (!closed && !request.done && request.session == session) {
             request.done = true;
+            world.network.recordDisturbance(owner.index, target.index);
             owner.node().peers().onRequestFailed(peer, session, owner.nowNanos());
           }
         });

@@ -1,8 +1,9 @@
 package io.quorate.core.sim;
 
+import java.util.Arrays;
 import java.util.SplittableRandom;
 
-/** An unreliable network that drops, duplicates, delays and reorders messages. */
+/** An unreliable network that drops, duplicates, delays and reorders messages, and may lag. */
 final class SimNetwork {
 
   /** One direction between two nodes. */
@@ -10,6 +11,8 @@ final class SimNetwork {
     boolean cut;
     long sent;
     long newestDelivered;
+    long repliedNanos;
+    long highestReported;
   }
 
   private final Timeline timeline;
@@ -17,6 +20,13 @@ final class SimNetwork {
   private final Plan plan;
   private final EventCounts events;
   private final Channel[][] channels;
+
+  /** Per node: the link that carries writes to it. */
+  private final NarrowLink[] narrowLinks;
+
+  /** Per node: how many of its messages were lost or late, and how many of its requests failed. */
+  private final long[] disturbances;
+
   private boolean healed;
 
   SimNetwork(Timeline timeline, SplittableRandom random, Plan plan, EventCounts events) {
@@ -24,6 +34,9 @@ final class SimNetwork {
     this.random = random;
     this.plan = plan;
     this.events = events;
+    this.narrowLinks = new NarrowLink[plan.totalNodes()];
+    Arrays.setAll(narrowLinks, node -> new NarrowLink(timeline));
+    this.disturbances = new long[plan.totalNodes()];
     this.channels = new Channel[plan.totalNodes()][plan.totalNodes()];
     for (Channel[] from : channels) {
       for (int to = 0; to < from.length; to++) {
@@ -32,9 +45,12 @@ final class SimNetwork {
     }
   }
 
-  /** From now on no message is lost, duplicated or very late. */
+  /** From now on no message is lost, duplicated or very late, and no node lags. */
   void heal() {
     healed = true;
+    for (NarrowLink link : narrowLinks) {
+      link.clear();
+    }
     for (Channel[] from : channels) {
       for (Channel channel : from) {
         channel.cut = false;
@@ -52,27 +68,64 @@ final class SimNetwork {
     channels[other][one].cut = true;
   }
 
+  NarrowLink narrowLinkTo(int node) {
+    return narrowLinks[node];
+  }
+
+  long disturbances(int node) {
+    return disturbances[node];
+  }
+
+  void recordDisturbance(int one, int other) {
+    disturbances[one]++;
+    disturbances[other]++;
+  }
+
+  /** The leader has received a reply, which reports this as the follower's highest version. */
+  void recordReply(int follower, int leader, long version) {
+    Channel channel = channels[follower][leader];
+    channel.repliedNanos = timeline.nowNanos();
+    channel.highestReported = Math.max(channel.highestReported, version);
+  }
+
+  /** How long ago the leader last received a reply from the follower. */
+  long silenceNanos(int follower, int leader) {
+    return timeline.nowNanos() - channels[follower][leader].repliedNanos;
+  }
+
+  /** No acknowledgement of a later version has reached the leader from the follower. */
+  long highestReported(int follower, int leader) {
+    return channels[follower][leader].highestReported;
+  }
+
   void send(int from, int to, Runnable delivery) {
     Channel channel = channels[from][to];
     if (channel.cut) {
+      recordDisturbance(from, to);
       return;
     }
     if (!healed && random.nextDouble() < plan.dropRate()) {
       events.record(SimEvent.DROPPED);
+      recordDisturbance(from, to);
       return;
     }
-    scheduleDelivery(channel, delivery);
+    scheduleDelivery(from, to, delivery);
     if (!healed && random.nextDouble() < plan.duplicateRate()) {
       events.record(SimEvent.DUPLICATED);
-      scheduleDelivery(channel, delivery);
+      scheduleDelivery(from, to, delivery);
     }
   }
 
-  private void scheduleDelivery(Channel channel, Runnable delivery) {
+  private void scheduleDelivery(int from, int to, Runnable delivery) {
+    Channel channel = channels[from][to];
+    long delayNanos = delayNanos();
+    if (delayNanos > Plan.LINK_TIMEOUT_NANOS / 4) {
+      recordDisturbance(from, to);
+    }
     channel.sent++;
     long number = channel.sent;
     timeline.after(
-        delayNanos(),
+        delayNanos,
         () -> {
           if (number < channel.newestDelivered) {
             events.record(SimEvent.REORDERED);

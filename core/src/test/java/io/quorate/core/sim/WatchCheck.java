@@ -8,6 +8,7 @@ import io.quorate.core.message.Pull;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.role.RoleState.CandidateRole;
 import io.quorate.core.sim.InvariantViolation.Invariant;
+import io.quorate.core.state.NodeState;
 import io.quorate.core.store.Entry;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -63,7 +64,7 @@ final class WatchCheck {
   static void onElected(Ledger ledger) {
     SimNode leader = ledger.leader;
     if (ledger.partialBatchesBelowEpoch() == ledger.leadership.epoch()) {
-      // Not promised: "A forced promotion promises nothing about earlier confirmed writes".
+      // Not promised: "A forced promotion can lose any write that only the missing nodes hold".
       leader.monitor().missedThrough = Math.max(leader.monitor().missedThrough, ledger.base);
     }
     Revision beginning = leader.node().state().history().beginning();
@@ -88,9 +89,16 @@ final class WatchCheck {
         || (!head.everyWrite() && lacks(world, voter, head, head.version()))) {
       receiver.onKeysReceived(chunk);
     } else if (!head.everyWrite()
-        && (!request.takesWrites() || lacks(world, voter, head, request.since()))) {
+        && (!sharesEpoch(candidate, head) || lacks(world, voter, head, request.since()))) {
       receiver.missedThrough = Math.max(receiver.missedThrough, head.version());
     }
+  }
+
+  /** Single writes are of use only to a candidate that has a complete state of the same epoch. */
+  private static boolean sharesEpoch(SimNode candidate, SnapshotHead head) {
+    NodeState state = candidate.node().state();
+    return state.isIntact()
+        && state.epochState().leadership().equals(head.epochState().leadership());
   }
 
   /** Whether the voter may lack single writes above this version. */

@@ -161,7 +161,8 @@ final class WatchClient {
             Invariant.WATCHED, this + " waits at " + node + " for " + part.events());
       }
     }
-    return after.version() >= newest || !world.plan.durable();
+    // Not promised: "In memory, revisions can repeat". A position may then be ahead of the feed.
+    return after.version() >= newest || world.oracle.hasDuplicateEpochs();
   }
 
   @Override
