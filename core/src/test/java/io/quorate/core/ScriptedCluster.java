@@ -111,6 +111,12 @@ public final class ScriptedCluster extends NoOpOutbox {
     delayed.put(follower, new ArrayList<>());
   }
 
+  /** One delayed append arrives. The others stay delayed. */
+  public void deliverOldestAppendTo(int follower) {
+    messages.add(Objects.requireNonNull(delayed.get(follower)).remove(0));
+    deliver();
+  }
+
   public void resumeAppendsTo(int follower) {
     messages.addAll(Objects.requireNonNull(delayed.remove(follower)));
     deliver();

@@ -113,7 +113,7 @@ final class RareMutantsTest {
               "responses fill the table during a catch-up",
               "write.StuckWriteTest#responsesThatWaitForACatchUpKeepNoOtherWriteOut",
               "Confirmer.java",
-              "|| crowded",
+              "crowded ||",
               ""),
           Mutant.of(
               "a write that has timed out waits for a catch-up",
@@ -161,7 +161,25 @@ final class RareMutantsTest {
               "a slow streaming follower holds up others without limit",
               "write.StuckWriteTest#transactionThatWaitsForASlowStreamingFollowerHoldsUpAWriteForOneLinkTimeout",
               "Confirmer.java",
-              "&& !ages.isOld(pending.oldest())",
+              "&& !isOld(pending.oldest())",
+              ""),
+          Mutant.of(
+              "lag: a follower recovers at the threshold at which it began to lag",
+              "LaggingFollowerTest#followerJustBelowTheThresholdHasNotRecovered",
+              "LagDetector.java",
+              "follower.lagging ? dueForRecovery : due",
+              "due"),
+          Mutant.of(
+              "lag: the injected delay counts",
+              "LaggingFollowerTest#delayThatIsInjectedOnAllLinksIsNoLag",
+              "LagDetector.java",
+              "+ DELAYS_PER_WRITE * delayNanos",
+              ""),
+          Mutant.of(
+              "lag: a pause of the leader counts",
+              "LaggingFollowerTest#pauseOfTheLeaderIsNoLag",
+              "Followers.java",
+              "lag.onPaused(pausedNanos);",
               ""),
           Mutant.of(
               "the state of voters in other epochs is merged",

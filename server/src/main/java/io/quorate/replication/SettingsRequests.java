@@ -99,7 +99,10 @@ final class SettingsRequests {
             new ClusterSettings(
                 to.writeQuorum(), to.minDelayNanos(), to.maxDelayNanos(), to.zones()),
             now + timeoutNanos,
-            committed -> result.complete(committed ? Change.APPLIED : Change.UNCOMMITTED),
+            committed -> {
+              driver.refreshRole();
+              result.complete(committed ? Change.APPLIED : Change.UNCOMMITTED);
+            },
             now);
   }
 

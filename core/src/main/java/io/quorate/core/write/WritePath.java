@@ -46,12 +46,7 @@ public final class WritePath {
         new AppendedWrites(
             context.state(), context.followers().zones(), context.responses().budget());
     this.confirmer =
-        new Confirmer(
-            writes,
-            context.progress(),
-            context.followers(),
-            context.responses(),
-            context.limits().linkTimeoutNanos());
+        new Confirmer(writes, context.progress(), context.followers(), context.responses());
     this.retention = new Retention(writes, context.limits(), context.clock().millis(nowNanos));
     var source = new ReplicationSource(writes, confirmer, retention, context.progress());
     this.replicator = replicatorOf.apply(source);
@@ -109,7 +104,7 @@ public final class WritePath {
   /** Releases stuck writes, and drops the receipts and tombstones that are no longer needed. */
   public void tick(long nowNanos) {
     Followers followers = context.followers();
-    confirmer.releaseStuck(context.minimum().enforced(), nowNanos);
+    confirmer.releaseStuck(context.minimum().enforced());
     retention.forgetReceipts(context.clock().millis(nowNanos));
     retention.collectTombstones(followers.minAcknowledged(), followers::isNeededBySnapshot);
   }

@@ -100,6 +100,7 @@ final class SimulationTest {
                 AvailabilityMutants.all(),
                 FeedMutants.all(),
                 GraceMutants.all(),
+                LagMutants.all(),
                 LeaseMutants.all(),
                 ListMutants.all(),
                 ReadMutants.all(),

@@ -39,7 +39,7 @@ final class QuorumCompletionCountsTest {
   private final AppendedWrites appended =
       new AppendedWrites(state, followers.zones(), responses.budget());
   private final Confirmer writes =
-      new Confirmer(appended, new LeaderProgress(), followers, responses, 1);
+      new Confirmer(appended, new LeaderProgress(), followers, responses);
   private final Writes.RecordingWaiter waiter = new Writes.RecordingWaiter();
 
   private long append(int required) {
