@@ -5,6 +5,7 @@ import io.quorate.core.data.Plural;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.store.Store;
 import io.quorate.core.view.LeaderLoad;
+import io.quorate.core.view.WriteReadiness;
 import io.quorate.replication.api.HealthProblem;
 import io.quorate.replication.api.HealthProblem.Kind;
 import io.quorate.replication.api.NodeStatus;
@@ -39,6 +40,33 @@ final class Health {
     checkCredentials(problems);
     return new NodeStatus.Health(
         driver.store().sizeBytes(), limits.storeBytes(), problems.stream().distinct().toList());
+  }
+
+  /** Why the followers cannot confirm a default write soon. Any thread may call. */
+  static List<HealthProblem> quorumProblems(WriteReadiness readiness) {
+    List<HealthProblem> problems = new ArrayList<>();
+    int behind = readiness.connected() - readiness.followers();
+    if (readiness.lacksZones()) {
+      problems.add(
+          Kind.TOO_FEW_ZONES.because(
+              "writes need "
+                  + readiness.neededZones()
+                  + " zones, and the "
+                  + (behind == 0 ? "connected nodes" : "nodes that keep up")
+                  + " are in "
+                  + readiness.zones()));
+    }
+    if (readiness.lacksFollowers()) {
+      problems.add(
+          Kind.TOO_FEW_FOLLOWERS.because(
+              "the write quorum is "
+                  + readiness.neededFollowers()
+                  + ", and "
+                  + Plural.of(readiness.connected(), "follower is", "followers are")
+                  + " connected"
+                  + (behind == 0 ? "" : ", but " + Plural.of(behind, "lags", "lag"))));
+    }
+    return problems;
   }
 
   private void checkStore(LeaderFacade leader, List<HealthProblem> problems) {

@@ -4,7 +4,6 @@ import io.netty.channel.EventLoop;
 import io.quorate.cluster.HttpUrl;
 import io.quorate.cluster.Settings;
 import io.quorate.core.data.Key;
-import io.quorate.core.data.Plural;
 import io.quorate.core.data.Revision;
 import io.quorate.core.kv.Change;
 import io.quorate.core.kv.WriteRequest;
@@ -16,6 +15,7 @@ import io.quorate.core.state.NodeState;
 import io.quorate.core.state.ReadLease;
 import io.quorate.core.state.ServingState;
 import io.quorate.core.store.Store;
+import io.quorate.core.view.WriteReadiness;
 import io.quorate.peer.convergence.ComparedNodes;
 import io.quorate.peer.convergence.Convergence;
 import io.quorate.peer.convergence.ConvergenceCheck;
@@ -69,10 +69,7 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
 
   private volatile List<String> followerIds;
 
-  /** How many followers are connected. */
-  private volatile int connected;
-
-  private volatile int connectedZones = 1;
+  private volatile WriteReadiness writeReadiness;
   private volatile int possibleZones;
 
   private volatile ServingState servingState = ServingState.Basic.STARTING;
@@ -97,6 +94,7 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
     this.switchovers = new SwitchoverRequests(driver, leader, links, reports);
     this.settings = new SettingsRequests(driver, leader, links, initial);
     this.waitingReads = new WaitingReads(driver, leader, readLease);
+    this.writeReadiness = leader.writeReadiness(System.nanoTime());
     this.fixedMinimum = leader.minimum().fixed();
     this.possibleZones = leader.zones().possible();
     this.samples = new WriteSamples(leader, links.size());
@@ -126,8 +124,7 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
     settings.refresh();
     fixedMinimum = leader.minimum().fixed();
     automaticQuorum = driver.core().state().policy().automaticDefault();
-    connected = leader.followers().connected(nowNanos);
-    connectedZones = leader.followers().connectedZones(nowNanos);
+    writeReadiness = leader.writeReadiness(nowNanos);
     possibleZones = leader.zones().possible();
     readLease.setClock(driver.core().clockOriginNanos());
     readLease.set(leader.contact().readLease());
@@ -277,7 +274,7 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
     return readLease.clusterMillis();
   }
 
-  /** The node is ready only when it serves and could confirm a write with the default quorum. */
+  /** The node is ready only when it serves and could confirm a default write soon. */
   @Override
   public List<HealthProblem> readinessProblems() {
     String diskProblem = driver.persistence().problem();
@@ -293,24 +290,7 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
     if (driver.persistence().isOutOfSpace()) {
       problems.add(Persistence.DISK_FULL);
     }
-    int zones = settings().zones().writeZones();
-    int zonesNow = connectedZones;
-    if (zonesNow < zones) {
-      problems.add(
-          Kind.TOO_FEW_ZONES.because(
-              "writes need " + zones + " zones, and the connected nodes are in " + zonesNow));
-    }
-    int quorum = settings().writeQuorum();
-    int connectedNow = connected;
-    if (connectedNow < quorum) {
-      problems.add(
-          Kind.TOO_FEW_FOLLOWERS.because(
-              "the write quorum is "
-                  + quorum
-                  + ", and "
-                  + Plural.of(connectedNow, "follower is", "followers are")
-                  + " connected"));
-    }
+    problems.addAll(Health.quorumProblems(writeReadiness));
     if (leaseExpired) {
       problems.add(Kind.LEASE_EXPIRED.because(state.describe()));
     }

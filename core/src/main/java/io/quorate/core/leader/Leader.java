@@ -6,6 +6,7 @@ import io.quorate.core.data.Membership;
 import io.quorate.core.data.Revision;
 import io.quorate.core.message.Reply;
 import io.quorate.core.message.SnapshotChunk;
+import io.quorate.core.quorum.DefaultQuorum;
 import io.quorate.core.quorum.LeaderProgress;
 import io.quorate.core.quorum.MinimumQuorum;
 import io.quorate.core.quorum.OutageDetector;
@@ -26,6 +27,7 @@ import io.quorate.core.state.ServingState;
 import io.quorate.core.store.Store;
 import io.quorate.core.view.FaultTolerance;
 import io.quorate.core.view.QuorumStatus;
+import io.quorate.core.view.WriteReadiness;
 import io.quorate.core.view.WriteView;
 import io.quorate.core.write.LeaderContext;
 import io.quorate.core.write.WritePath;
@@ -48,6 +50,7 @@ public final class Leader {
   private final LeadershipClaim claim;
   private final Followers followers;
   private final MinimumQuorum minimum;
+  private final DefaultQuorum defaultQuorum;
   private final SettingsChanges settingsChanges;
   private final QuorumContact contact;
   private final OutageDetector outages;
@@ -72,13 +75,21 @@ public final class Leader {
     this.followers = followers;
     this.quorums = new QuorumTracker(state, followers);
     this.minimum = new MinimumQuorum(state, progress, followers, settings, nowNanos);
+    this.defaultQuorum = new DefaultQuorum(state, followers, minimum);
     this.settingsChanges =
         new SettingsChanges(state, progress, followers, minimum, limits.linkTimeoutNanos());
     this.contact =
         new QuorumContact(settings, limits, clock, progress, followers, minimum, nowNanos);
     this.outages =
         new OutageDetector(
-            state, clock, followers, minimum, contact, limits.linkTimeoutNanos(), nowNanos);
+            state,
+            clock,
+            followers,
+            minimum,
+            defaultQuorum,
+            contact,
+            limits.linkTimeoutNanos(),
+            nowNanos);
     var context =
         new LeaderContext(state, clock, limits, responses, progress, followers, minimum, contact);
     this.writes =
@@ -128,6 +139,8 @@ public final class Leader {
     minimum.advance(nowNanos);
     writes.relaxToMinimum();
     settingsChanges.advance(nowNanos);
+    // The inherited writes count as confirmed once this leader serves. Until enough followers hold
+    // them, the next election could lose a write that a reader has seen.
     if (!progress.isServing()
         && claim.hasEpoch()
         && followers.entered() >= servingQuorum()
@@ -208,10 +221,15 @@ public final class Leader {
         : followers.awaitingMembership();
   }
 
+  /** Whether the followers can confirm a default write soon. */
+  public WriteReadiness writeReadiness(long nowNanos) {
+    return defaultQuorum.readiness(nowNanos);
+  }
+
   public FaultTolerance faultTolerance(long nowNanos) {
     return new FaultTolerance(
         followers.size() + 1,
-        followers.available(nowNanos) + 1,
+        Long.bitCount(followers.keepingUpMask(nowNanos)) + 1,
         minimum.defaultQuorum(),
         QuorumStatus.of(state.policy(), settings.initialMinimum()),
         followers.zoneStatus(nowNanos));

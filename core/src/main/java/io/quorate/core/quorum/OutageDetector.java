@@ -1,15 +1,17 @@
 package io.quorate.core.quorum;
 
 import io.quorate.core.data.Disk;
+import io.quorate.core.data.Invariants;
 import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Revision;
 import io.quorate.core.replicate.Followers;
 import io.quorate.core.state.ClusterClock;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.store.OutageHistory;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the times in which a leader cannot confirm a default write, and publishes them as the
+ * Finds the times in which a leader cannot confirm a default write soon, and publishes them as the
  * store's {@link OutageHistory}.
  *
  * <p>A leader notices an outage only some time after it began. So the detector also collects
@@ -27,14 +29,15 @@ public final class OutageDetector {
 
   /**
    * Shows that writes were possible at its start, once the log is persisted through its position
-   * and a quorum has replied to heartbeats that were sent since.
+   * and a quorum has replied to heartbeats that were sent since, and has reached its version.
    */
-  private record Probe(long startNanos, long startMillis, long position) {}
+  private record Probe(long startNanos, long startMillis, long position, long version) {}
 
   private final NodeState state;
   private final ClusterClock clock;
   private final Followers followers;
   private final MinimumQuorum minimum;
+  private final DefaultQuorum defaultQuorum;
   private final QuorumContact contact;
   private final long linkTimeoutMillis;
   private final OutageLog log;
@@ -42,7 +45,15 @@ public final class OutageDetector {
   /** The cluster time of the previous poll, which also counts a suspension of the machine. */
   private long polledMillis;
 
+  /** The probe that waits for the log and for replies. */
   private Probe probe;
+
+  /**
+   * An earlier probe that still waits for the followers to reach its version. That can take
+   * seconds, in which later probes must go on finding other outages. Invariant: null during an
+   * outage.
+   */
+  private @Nullable Probe replicating;
 
   /** The newest version when the latest interruption began. */
   private long interruptedVersion;
@@ -52,6 +63,7 @@ public final class OutageDetector {
       ClusterClock clock,
       Followers followers,
       MinimumQuorum minimum,
+      DefaultQuorum defaultQuorum,
       QuorumContact contact,
       long linkTimeoutNanos,
       long nowNanos) {
@@ -59,11 +71,16 @@ public final class OutageDetector {
     this.clock = clock;
     this.followers = followers;
     this.minimum = minimum;
+    this.defaultQuorum = defaultQuorum;
     this.contact = contact;
     this.linkTimeoutMillis = linkTimeoutNanos / NANOS_PER_MILLI;
     this.log = new OutageLog(state.epochState());
     this.polledMillis = clock.millis(nowNanos);
-    this.probe = new Probe(nowNanos, polledMillis, state.disk().position());
+    this.probe = newProbe(nowNanos);
+  }
+
+  private Probe newProbe(long nowNanos) {
+    return new Probe(nowNanos, polledMillis, state.disk().position(), state.lastVersion());
   }
 
   /**
@@ -77,7 +94,7 @@ public final class OutageDetector {
     boolean persisted = state.disk().persisted() >= probe.position();
     boolean replied =
         followers.respondedSince(probe.startNanos(), JointConfig.NO_NODE)
-            >= Math.max(writeQuorum(), minimum.readLeaseQuorum());
+            >= Math.max(defaultQuorum.followersNeeded(), minimum.readLeaseQuorum());
     long waitedMillis = timeMillis - probe.startMillis();
     boolean stalled =
         (!persisted && waitedMillis > linkTimeoutMillis)
@@ -86,20 +103,35 @@ public final class OutageDetector {
       if (!log.isOngoing()) {
         interruptedVersion = state.lastVersion();
       }
+      replicating = null;
       log.recordOutage(new Revision(state.epochState().leadership().epoch(), state.lastVersion()));
     } else {
       if (log.isOngoing()) {
+        Invariants.check(replicating == null, "no probe outlasts an outage");
         log.endOutage(timeMillis);
       }
       if (persisted && replied) {
-        log.recordWritable(Math.min(probe.startMillis(), timeMillis));
-        probe = new Probe(nowNanos, timeMillis, state.disk().position());
+        replicating = replicating == null || isReplicated(probe) ? probe : replicating;
+        probe = newProbe(nowNanos);
+      }
+      if (replicating != null && isReplicated(replicating)) {
+        log.recordWritable(Math.min(replicating.startMillis(), timeMillis));
+        replicating = null;
       }
       if (state.store().expiries().anyDueWithGrace(timeMillis)) {
         followers.requestHeartbeats(nowNanos);
       }
     }
     state.store().setOutages(log.history());
+  }
+
+  /**
+   * Replies to heartbeats alone prove nothing, because a follower may have begun to lag. A value
+   * whose time to live ended before the lag was noticed would be deleted, although nobody could
+   * renew it.
+   */
+  private boolean isReplicated(Probe earlier) {
+    return defaultQuorum.isMetBy(followers.reachedMask(earlier.version(), earlier.startNanos()));
   }
 
   private boolean isLong(long delayMillis) {
@@ -111,19 +143,16 @@ public final class OutageDetector {
     return disk.isFull() && disk.freeBytes() < MIN_FREE_BYTES;
   }
 
-  /** The followers that it takes to confirm a default write. */
-  private int writeQuorum() {
-    return Math.min(followers.size(), minimum.followersNeededFor(minimum.defaultQuorum()));
-  }
-
   private boolean lacksFollowers(long nowNanos) {
-    return followers.available(nowNanos) < writeQuorum()
-        || (log.isOngoing() && !haveCaughtUp())
-        || followers.connectedZones(nowNanos) < state.zoneSettings().writeZones();
+    return !defaultQuorum.readiness(nowNanos).isReady() || (log.isOngoing() && !haveCaughtUp());
   }
 
-  /** A follower that returns, but lags or refuses the writes, does not end an outage. */
+  /**
+   * A follower that returns, but is behind or refuses the writes, does not end an outage. Otherwise
+   * each of its attempts would use up one of a value's extensions.
+   */
   private boolean haveCaughtUp() {
-    return Math.min(followers.streaming(), followers.holding(interruptedVersion)) >= writeQuorum();
+    return Math.min(followers.streaming(), followers.holding(interruptedVersion))
+        >= defaultQuorum.followersNeeded();
   }
 }

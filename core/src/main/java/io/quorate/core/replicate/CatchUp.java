@@ -25,6 +25,7 @@ final class CatchUp {
   private final NodeState state;
   private final Backlog backlog;
   private final ReplicatedWrites writes;
+  private final LagDetector lag;
   private final Outbox outbox;
   private final LeaderLimits limits;
   private final RequestNumbers numbers;
@@ -33,6 +34,7 @@ final class CatchUp {
       LeadershipClaim claim,
       NodeState state,
       ReplicatedWrites writes,
+      LagDetector lag,
       Outbox outbox,
       LeaderLimits limits,
       RequestNumbers numbers) {
@@ -40,6 +42,7 @@ final class CatchUp {
     this.writes = writes;
     this.state = state;
     this.backlog = state.history().backlog();
+    this.lag = lag;
     this.outbox = outbox;
     this.limits = limits;
     this.numbers = numbers;
@@ -74,8 +77,11 @@ final class CatchUp {
     if (!handover) {
       sendDependent(follower);
     }
+    if (follower.lagging) {
+      lag.update(follower);
+    }
     long behind = backlog.last() + 1 - follower.next;
-    if (behind == 0 && follower.snapshot == null) {
+    if (behind == 0 && follower.snapshot == null && !follower.lagging) {
       follower.state = FollowerState.STREAMING;
     } else if (behind >= limits.windowVersions()) {
       follower.state = FollowerState.CATCHING_UP;

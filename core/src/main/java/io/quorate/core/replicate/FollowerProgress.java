@@ -1,5 +1,6 @@
 package io.quorate.core.replicate;
 
+import io.quorate.core.data.Invariants;
 import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
@@ -69,6 +70,9 @@ public final class FollowerProgress {
   boolean leaving;
 
   FollowerState state = FollowerState.PROBING;
+
+  /** The verdict of the {@link LagDetector}. Invariant: a follower that lags is not streaming. */
+  boolean lagging;
 
   /** The follower's process; null before its first reply to this leadership. */
   @Nullable ProcessIdentity process;
@@ -260,6 +264,23 @@ public final class FollowerProgress {
    */
   long base() {
     return acknowledged.endOfRun(snapshot == null ? 0 : snapshot.head().version());
+  }
+
+  /**
+   * No version through this one keeps a new write from reaching the follower. Writes pass a
+   * snapshot in progress, but on a narrow link they queue behind its chunks. So the snapshot's
+   * versions count only once a later one is acknowledged.
+   */
+  long reached() {
+    long base = base();
+    return snapshot == null || base > snapshot.head().version() ? base : acknowledged.through();
+  }
+
+  void checkInvariants(long lastVersion) {
+    Invariants.check(acknowledged.through() < next, "the next version is not acknowledged");
+    Invariants.check(next <= lastVersion + 1, "only assigned versions are queued");
+    Invariants.check(
+        !lagging || state != FollowerState.STREAMING, "a lagging follower is not streaming");
   }
 
   /** How many mutations are queued or sent, and not acknowledged. */

@@ -47,6 +47,7 @@ public final class Followers {
 
   private final NodeState state;
   private final Zones zones;
+  private final LagDetector lag;
   private final long linkTimeoutNanos;
 
   /** The minimum write quorum unless the cluster has a policy. */
@@ -67,6 +68,7 @@ public final class Followers {
     this.all = List.copyOf(all);
     this.state = state;
     this.zones = new Zones(state, all, zone);
+    this.lag = new LagDetector(state, linkTimeoutNanos);
     this.initialMinimum = settings.initialMinimum();
     this.membershipQuorum = settings.membershipQuorum(state.membership());
     this.voters = all.stream().filter(follower -> follower.voter).toList();
@@ -75,6 +77,10 @@ public final class Followers {
 
   public Zones zones() {
     return zones;
+  }
+
+  LagDetector lag() {
+    return lag;
   }
 
   private long lastVersion() {
@@ -269,7 +275,7 @@ public final class Followers {
         follower -> follower.index != except && hasRespondedSince(follower.index, sinceNanos));
   }
 
-  /** How many voters get each write as soon as it is appended. */
+  /** How many voters get each write as soon as it is appended, and do not lag. */
   public int streaming() {
     return count(follower -> follower.state == FollowerState.STREAMING);
   }
@@ -282,6 +288,27 @@ public final class Followers {
   /** The voters that are streaming or catching up. The others are lost. */
   public long reachableMask() {
     return mask(follower -> follower.state != FollowerState.PROBING);
+  }
+
+  /**
+   * The voters that would acknowledge a new write soon: those that are available, and do not lag.
+   */
+  public long keepingUpMask(long nowNanos) {
+    return mask(follower -> isAvailable(follower, nowNanos) && !follower.lagging);
+  }
+
+  /**
+   * The voters that have replied to a heartbeat sent at this time or later, and have {@linkplain
+   * FollowerProgress#reached reached} this version.
+   */
+  public long reachedMask(long version, long sinceNanos) {
+    return mask(
+        follower -> hasRespondedSince(follower.index, sinceNanos) && follower.reached() >= version);
+  }
+
+  /** Whether the followers have had more than a link timeout to acknowledge this version. */
+  public boolean isOld(long version) {
+    return lag.isOld(version);
   }
 
   public long voterMask() {
@@ -302,7 +329,7 @@ public final class Followers {
   }
 
   public ZoneStatus zoneStatus(long nowNanos) {
-    return zones.status(mask(follower -> follower.entered && isConnected(follower, nowNanos)));
+    return zones.status(keepingUpMask(nowNanos));
   }
 
   public int connected(long nowNanos) {
@@ -326,6 +353,7 @@ public final class Followers {
   /** The leader has not run for this long, which is no reason to disconnect a follower. */
   public void onPaused(long pausedNanos) {
     all.forEach(follower -> follower.pausedNanos += pausedNanos);
+    lag.onPaused(pausedNanos);
   }
 
   /** The follower reports that it is receiving a large request. */
@@ -368,7 +396,7 @@ public final class Followers {
     return isConnected(get(follower), nowNanos);
   }
 
-  /** Whether the follower gets each write as soon as it is appended. */
+  /** Whether the follower gets each write as soon as it is appended, and does not lag. */
   public boolean isStreaming(int follower, long nowNanos) {
     FollowerProgress progress = get(follower);
     return progress.entered
@@ -442,7 +470,7 @@ public final class Followers {
     for (FollowerProgress follower : all) {
       if (follower.voter && follower.index != without) {
         voterCount++;
-        available += follower.entered && isConnected(follower, nowNanos) ? 1 : 0;
+        available += isAvailable(follower, nowNanos) ? 1 : 0;
       }
     }
     return available - ElectionQuorum.needed(voterCount, state.policy().minimumOr(initialMinimum));
@@ -450,7 +478,11 @@ public final class Followers {
 
   /** How many voters are connected and have entered the epoch. */
   public int available(long nowNanos) {
-    return count(follower -> follower.entered && isConnected(follower, nowNanos));
+    return count(follower -> isAvailable(follower, nowNanos));
+  }
+
+  private boolean isAvailable(FollowerProgress follower, long nowNanos) {
+    return follower.entered && isConnected(follower, nowNanos);
   }
 
   /**

@@ -28,11 +28,11 @@ import org.jspecify.annotations.Nullable;
  * from the backlog or in a snapshot, and counts that process's acknowledgements.
  *
  * <pre>
- *          heartbeat accepted                all writes queued
+ *          heartbeat accepted                all writes queued, no lag
  *  PROBING ------------------> CATCHING_UP ----------------------> STREAMING
  *     ^                            |   ^                               |
- *     |  failure, other process or |   |  fell behind by a window,     |
- *     +----- other leadership -----+   +---- or off the backlog -------+
+ *     |  failure, other process or |   |  lags, fell behind by a       |
+ *     +----- other leadership -----+   +- window, or off the backlog --+
  * </pre>
  *
  * A streaming follower returns to PROBING for the same reasons as one that is catching up.
@@ -69,7 +69,7 @@ public final class Replicator {
     this.state = state;
     this.followers = followers;
     this.standing = standing;
-    this.catchUp = new CatchUp(claim, state, writes, outbox, limits, numbers);
+    this.catchUp = new CatchUp(claim, state, writes, followers.lag(), outbox, limits, numbers);
     this.outbox = outbox;
     this.limits = limits;
     this.numbers = numbers;
@@ -123,7 +123,10 @@ public final class Replicator {
   }
 
   public void tick(long nowNanos) {
+    followers.lag().tick(nowNanos);
     for (FollowerProgress follower : followers.all()) {
+      follower.checkInvariants(state.history().backlog().last());
+      followers.lag().update(follower);
       if (follower.state != FollowerState.PROBING
           && follower.isSilent(nowNanos - follower.pausedNanos, limits.linkTimeoutNanos())) {
         backOff(follower, nowNanos);
@@ -371,7 +374,10 @@ public final class Replicator {
     return newerLeadership;
   }
 
-  /** The follower has a new process, so the old one's acknowledgements no longer count. */
+  /**
+   * The follower has a new process, so the old one's acknowledgements no longer count. The new one
+   * may have an empty disk, and a write would then be confirmed with fewer copies than its quorum.
+   */
   private void switchProcess(FollowerProgress follower, ProcessIdentity process, long nowNanos) {
     writes.withdraw(follower.index);
     follower.switchProcess(process);

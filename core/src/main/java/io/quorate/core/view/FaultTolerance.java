@@ -7,8 +7,8 @@ import io.quorate.core.state.ElectionQuorum;
  * How many more nodes may fail, whichever they are, before writes with the default quorum stop.
  *
  * @param nodes the voters, the leader included
- * @param available the voters that are connected and have entered the leader's epoch, the leader
- *     included
+ * @param available the voters that are connected, have entered the leader's epoch and do not lag,
+ *     the leader included
  * @param defaultQuorum the default write quorum
  */
 public record FaultTolerance(

@@ -15,8 +15,8 @@ public record ZoneStatus(ZoneSettings settings, List<Zone> all) {
   /**
    * One zone.
    *
-   * @param available its voters that are connected and have entered the leader's epoch, the leader
-   *     included
+   * @param available its voters that are connected, have entered the leader's epoch and do not lag,
+   *     the leader included
    */
   public record Zone(String name, boolean hasLeader, int available) {}
 

@@ -1,5 +1,6 @@
 package io.quorate.core.write;
 
+import io.quorate.core.data.Invariants;
 import io.quorate.core.quorum.LeaderProgress;
 import io.quorate.core.quorum.QuorumCompletionCounts;
 import io.quorate.core.replicate.Followers;
@@ -23,7 +24,6 @@ final class Confirmer {
   private final PendingResponses responses;
   private final QuorumCompletionCounts completions;
   private final StuckWrites stuck = new StuckWrites();
-  private final VersionAges ages;
 
   /** Bit f is set if follower f is a voter. */
   private final long voterMask;
@@ -38,9 +38,7 @@ final class Confirmer {
       AppendedWrites writes,
       LeaderProgress progress,
       Followers followers,
-      PendingResponses responses,
-      long linkTimeoutNanos) {
-    this.ages = new VersionAges(linkTimeoutNanos);
+      PendingResponses responses) {
     this.writes = writes;
     this.pending = writes.pending();
     this.order = writes.order();
@@ -79,6 +77,10 @@ final class Confirmer {
     }
   }
 
+  /**
+   * Elections count on this node's copy, and on the minimum write quorum even if the write's own is
+   * smaller. Without either, a leader could be elected by nodes that all lack a confirmed write.
+   */
   private void tryConfirm(Write write) {
     boolean ready = write.hasQuorum() && isPersisted(write) && write.hasMinimum();
     if (ready && isNextInOrder(write)) {
@@ -113,20 +115,25 @@ final class Confirmer {
    *
    * @param minimum the minimum write quorum
    */
-  void releaseStuck(int minimum, long nowNanos) {
-    ages.tick(writes.lastVersion(), nowNanos);
+  void releaseStuck(int minimum) {
     long streaming = followers.streamingMask();
     if (pending.largestQuorum() <= Long.bitCount(streaming)
         && pending.mostZones() <= followers.zones().spannedBy(streaming)
-        && !ages.isOld(pending.oldest())) {
+        && !isOld(pending.oldest())) {
       return;
     }
     long reachable = followers.reachableMask();
     boolean crowded = responses.isFull();
+    long newestVisible = pending.newestVisible(writes.lastVersion());
     ArrayDeque<Write> candidates = new ArrayDeque<>(pending.all());
     while (!candidates.isEmpty()) {
       Write write = candidates.removeLast();
-      if (write.state() == Write.State.PENDING && isStuck(write, streaming, reachable, crowded)) {
+      Invariants.check(write.minimum <= awaitedMinimum, "no write awaits a higher minimum");
+      // Watches deliver in order, so they cannot pass this write. The leader does not know the
+      // watches of its followers, and assumes that there are some.
+      boolean holdsUpWatches = write.version() < newestVisible;
+      boolean urgent = crowded || holdsUpWatches;
+      if (write.state() == Write.State.PENDING && isStuck(write, streaming, reachable, urgent)) {
         tryRelease(write, minimum);
       } else {
         tryConfirm(write);
@@ -138,15 +145,21 @@ final class Confirmer {
   }
 
   /**
-   * Whether the write needs a follower that is lost. One that is catching up is not lost, nor is a
-   * streaming one that is more than a link timeout behind. But they may take minutes, so the write
-   * waits for them only while that delays no other client.
+   * Whether the write needs a follower that is lost, or cannot be confirmed soon and is in the way.
+   * A follower that lags or catches up may take minutes, so the write waits for it only while that
+   * delays no other client. Until lag is noticed, a write delays others by a link timeout at most.
+   *
+   * @param urgent whether the write delays others in a way that {@link #holdsUp} does not see
    */
-  private boolean isStuck(Write write, long streaming, long reachable, boolean crowded) {
+  private boolean isStuck(Write write, long streaming, long reachable, boolean urgent) {
     if (write.hasQuorumWith(streaming)) {
-      return !write.hasQuorum() && ages.isOld(write) && (crowded || holdsUp(write));
+      return !write.hasQuorum() && isOld(write) && (urgent || holdsUp(write));
     }
-    return !write.hasQuorumWith(reachable) || !isAwaited(write) || crowded || holdsUp(write);
+    return !write.hasQuorumWith(reachable) || !isAwaited(write) || urgent || holdsUp(write);
+  }
+
+  private boolean isOld(@Nullable Write write) {
+    return write != null && followers.isOld(write.version());
   }
 
   private boolean isAwaited(Write write) {
@@ -163,6 +176,10 @@ final class Confirmer {
                         || responses.isAwaited(new Evidence.Reached(mutation.revision())));
   }
 
+  /**
+   * A reader must never see a write that the next leader lacks. Every election includes one of the
+   * nodes that have it only if the minimum write quorum and this node's own log do.
+   */
   private void tryRelease(Write write, int minimum) {
     if (write.acknowledgements() >= minimum && isPersisted(write) && isNextInOrder(write)) {
       makeVisible(write);
@@ -246,6 +263,7 @@ final class Confirmer {
     }
   }
 
+  /** A learner has no vote, so an election could miss a write that relied on its copy. */
   private boolean isVoter(int follower) {
     return (voterMask >> follower & 1) != 0;
   }

@@ -1,5 +1,6 @@
 package io.quorate.core.write;
 
+import io.quorate.core.data.Invariants;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.replicate.Followers;
@@ -178,6 +179,7 @@ final class PendingWrites {
 
   /** The response to this pending write has timed out. */
   void markOverdue(Write write) {
+    Invariants.check(!write.overdue, "a write is counted as overdue once");
     write.overdue = true;
     overdue++;
   }
@@ -224,6 +226,16 @@ final class PendingWrites {
   /** The write with the lowest version, or null if there is none. */
   @Nullable Write oldest() {
     return oldest;
+  }
+
+  /** The newest version through this one, the last assigned, that is not pending. */
+  long newestVisible(long lastVersion) {
+    Invariants.check(size <= slots.length, "the table has a slot for each write");
+    long version = lastVersion;
+    for (Write write = newest; write != null && write.version() == version; write = write.older) {
+      version = write.firstVersion() - 1;
+    }
+    return version;
   }
 
   /** All writes, oldest first, in a new list. */

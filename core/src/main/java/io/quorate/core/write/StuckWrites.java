@@ -1,5 +1,6 @@
 package io.quorate.core.write;
 
+import io.quorate.core.data.Invariants;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -19,6 +20,7 @@ final class StuckWrites {
   }
 
   void add(Write write) {
+    Invariants.check(write.state() == Write.State.PENDING, "only a pending write gets stuck");
     write.markStuck();
     writes.put(write.version(), write);
   }

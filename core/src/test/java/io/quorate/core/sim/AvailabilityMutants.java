@@ -158,7 +158,7 @@ final class AvailabilityMutants {
             "a stuck write holds back watches for good",
             Invariant.AVAILABLE,
             "WritePath.java",
-            "confirmer.releaseStuck(context.minimum().enforced(), nowNanos);",
+            "confirmer.releaseStuck(context.minimum().enforced());",
             ""),
         Mutant.of(
             "a visible write keeps its share of the budget",
@@ -200,7 +200,7 @@ final class AvailabilityMutants {
             "a stuck write is visible only after its timeout",
             Invariant.LIVENESS,
             "Confirmer.java",
-            "return !write.hasQuorumWith(reachable) || !isAwaited(write) || crowded || holdsUp(write);",
+            "return !write.hasQuorumWith(reachable) || !isAwaited(write) || urgent || holdsUp(write);",
             "return !isAwaited(write);"),
         Mutant.of(
             "a stuck write is visible on too few followers",
@@ -218,7 +218,7 @@ final class AvailabilityMutants {
             "a write is visible without its quorum although its followers stream",
             Invariant.CONFIRMED_IS_A_PREFIX,
             "Confirmer.java",
-            "!write.hasQuorum() && ages.isOld(write) && (crowded || holdsUp(write));",
+            "!write.hasQuorum() && isOld(write) && (urgent || holdsUp(write));",
             "!write.hasQuorum();"),
         Mutant.of(
             "a retry of a stuck write succeeds without its quorum",

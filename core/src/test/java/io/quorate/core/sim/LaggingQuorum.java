@@ -114,7 +114,7 @@ final class LaggingQuorum {
         Invariant.GRACE_IS_BOUNDED,
         "a value does not expire, although there was no outage",
         () -> {
-          // READY1
+          requireReadiness(true);
           if (random.nextInt(8) == 0) {
             writeOtherKey();
           }
@@ -125,7 +125,7 @@ final class LaggingQuorum {
 
   /** The value's time to live ends before or after the leader can have noticed the lag. */
   private void requireOutage(SimNode needed) {
-    long ttlNanos = TIMEOUT_NANOS * random.nextInt(3, 8);
+    long ttlNanos = random.nextLong(2 * TIMEOUT_NANOS, 6 * TIMEOUT_NANOS);
     writeLease(ttlNanos);
     lag(needed, Plan.LONG_TIMEOUT_NANOS);
     if (writeOtherKey() == null) {
@@ -133,17 +133,29 @@ final class LaggingQuorum {
     }
     world.timeline.runFor(NOTICE_NANOS);
     for (long nanos = 0; nanos < ttlNanos; nanos += Plan.TICK_NANOS) {
-      // READY2
+      requireReadiness(false);
       world.timeline.runFor(Plan.TICK_NANOS);
     }
     world.trace(() -> "the lag ends");
     world.network.heal();
-    // READY3
+    await(Invariant.READINESS, leader + " stays unready after the lag", this::isReady);
     world.timeline.runFor(NOTICE_NANOS);
     if (!isLeaseVisible()) {
       throw new InvariantViolation(Invariant.GRACE_OUTLASTS_OUTAGE, lease + " expired in a lag");
     }
     world.events.record(SimEvent.OUTLASTED_LAG);
+  }
+
+  private boolean isReady() {
+    return leader.isServing() && leader.leader().writeReadiness(leader.nowNanos()).isReady();
+  }
+
+  private void requireReadiness(boolean expected) {
+    if (isReady() != expected) {
+      throw new InvariantViolation(
+          Invariant.READINESS,
+          leader + (expected ? " is not ready" : " is ready, but the default quorum lags"));
+    }
   }
 
   private void writeLease(long ttlNanos) {

@@ -103,7 +103,6 @@ final class StuckWriteTest {
     var wide = new ScriptedCluster(2, new TestLimits());
     wide.delayAppendsTo(SLOW);
     RecordingWaiter all = wide.write(2, LATE, put("a"), put("b"));
-    wide.write(2, LATE, put("c"));
     wide.run(LINK_TIMEOUT_NANOS / 2);
     RecordingWaiter later = wide.write(1, LATE, put("a"));
     wide.run(TICK);
@@ -111,7 +110,17 @@ final class StuckWriteTest {
     wide.run(LINK_TIMEOUT_NANOS);
     assertThat(later.outcomes).containsExactly(Outcome.CONFIRMED);
     assertThat(all.outcomes).isEmpty();
-    assertThat(wide.shows("c")).as("a write that holds up nothing").isFalse();
+  }
+
+  @Test
+  void writeThatHoldsUpNothingWaitsForALaggingFollower() {
+    var wide = new ScriptedCluster(2, new TestLimits());
+    wide.delayAppendsTo(SLOW);
+    RecordingWaiter all = wide.write(2, LATE, put("a"));
+    wide.run(5 * LINK_TIMEOUT_NANOS);
+    assertThat(wide.shows("a")).isFalse();
+    wide.resumeAppendsTo(SLOW);
+    assertThat(all.outcomes).containsExactly(Outcome.CONFIRMED);
   }
 
   @Test
