@@ -385,10 +385,12 @@ final class Liveness {
     world.events.record(SimEvent.LIVE_SWITCHOVER);
   }
 
-  /** Repeats the removal until it is done. Skips it if too few followers would be left. */
+  /** Repeats the removal until it is done. Skips it if too few followers or zones would be left. */
   private void remove(SimNode node) {
     SimNode current = world.leader();
-    if (current == null || storedMinimum(current) > voters.size() - 2) {
+    if (current == null
+        || storedMinimum(current) > voters.size() - 2
+        || lagsInNeededZone(current)) {
       return;
     }
     await(
@@ -407,6 +409,16 @@ final class Liveness {
           return false;
         });
     world.events.record(SimEvent.LIVE_REMOVAL);
+  }
+
+  /**
+   * A lagging node may hold the only copy of a write outside the leader's zone. It stays until
+   * other nodes have caught up, so that a write with zones=2 "survives the loss of any one zone".
+   */
+  private boolean lagsInNeededZone(SimNode leader) {
+    List<SimNode> current = voters.stream().filter(node -> !failed.contains(node)).toList();
+    int needed = Math.max(2, members(leader).settings().zones().writeZones());
+    return lags && ZonePlan.spannedBy(current) < Math.min(needed, ZonePlan.spannedBy(voters));
   }
 
   private void onOutcome(ClusterChangeOutcome outcome) {

@@ -21,7 +21,7 @@ final class SimNetwork {
   private final EventCounts events;
   private final Channel[][] channels;
 
-  /** Per node: the link that carries writes to it. */
+  /** Per node: the link over which it receives writes. */
   private final NarrowLink[] narrowLinks;
 
   /** Per node: how many of its messages were lost or late, and how many of its requests failed. */

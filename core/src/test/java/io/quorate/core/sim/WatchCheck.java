@@ -64,7 +64,7 @@ final class WatchCheck {
   static void onElected(Ledger ledger) {
     SimNode leader = ledger.leader;
     if (ledger.partialBatchesBelowEpoch() == ledger.leadership.epoch()) {
-      // Not promised: "A forced promotion can lose any write that only the missing nodes hold".
+      // The state came from a part of a snapshot. "A node that cannot continue says so".
       leader.monitor().missedThrough = Math.max(leader.monitor().missedThrough, ledger.base);
     }
     Revision beginning = leader.node().state().history().beginning();
