@@ -349,12 +349,16 @@ final class RareMutantsTest {
               "OutageHistory.java",
               "<= Math.min(timeMillis, writableMillis)",
               "<= timeMillis"),
-          Mutant.of(
+          new Mutant(
               "grace ignores that followers do not reply",
               "GracePeriodTest#renewalEndsTheExtension",
-              "OutageDetector.java",
-              "if (persisted && replied) {",
-              "if (persisted) {"),
+              List.of(
+                  new Mutant.Edit(
+                      "OutageDetector.java", "if (persisted && replied) {", "if (persisted) {"),
+                  new Mutant.Edit(
+                      "Followers.java",
+                      "hasRespondedSince(follower.index, sinceNanos) && follower.reached()",
+                      "follower.reached()"))),
           Mutant.of(
               "grace ends at the second outage",
               "GracePeriodTest#fifthOutageExtendsOnlyValuesThatWereWrittenAgain",
