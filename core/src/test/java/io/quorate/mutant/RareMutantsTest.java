@@ -137,7 +137,7 @@ final class RareMutantsTest {
               "responses fill the table during a catch-up",
               "write.StuckWriteTest#responsesThatWaitForACatchUpKeepNoOtherWriteOut",
               "Confirmer.java",
-              "|| crowded",
+              "crowded ||",
               ""),
           Mutant.of(
               "a write that has timed out waits for a catch-up",
@@ -185,7 +185,25 @@ final class RareMutantsTest {
               "a slow streaming follower holds up others without limit",
               "write.StuckWriteTest#transactionThatWaitsForASlowStreamingFollowerHoldsUpAWriteForOneLinkTimeout",
               "Confirmer.java",
-              "&& !ages.isOld(pending.oldest())",
+              "&& !isOld(pending.oldest())",
+              ""),
+          Mutant.of(
+              "lag: a follower recovers at the threshold at which it began to lag",
+              "LaggingFollowerTest#followerJustBelowTheThresholdHasNotRecovered",
+              "LagDetector.java",
+              "follower.lagging ? dueForRecovery : due",
+              "due"),
+          Mutant.of(
+              "lag: the injected delay counts",
+              "LaggingFollowerTest#delayThatIsInjectedOnAllLinksIsNoLag",
+              "LagDetector.java",
+              "+ DELAYS_PER_WRITE * delayNanos",
+              ""),
+          Mutant.of(
+              "lag: a pause of the leader counts",
+              "LaggingFollowerTest#pauseOfTheLeaderIsNoLag",
+              "Followers.java",
+              "lag.onPaused(pausedNanos);",
               ""),
           Mutant.of(
               "the state of voters in other epochs is merged",
@@ -361,12 +379,16 @@ final class RareMutantsTest {
               "OutageHistory.java",
               "<= Math.min(timeMillis, writableMillis)",
               "<= timeMillis"),
-          Mutant.of(
+          new Mutant(
               "grace ignores that followers do not reply",
               "GracePeriodTest#renewalEndsTheExtension",
-              "OutageDetector.java",
-              "if (persisted && replied) {",
-              "if (persisted) {"),
+              List.of(
+                  new Mutant.Edit(
+                      "OutageDetector.java", "if (persisted && replied) {", "if (persisted) {"),
+                  new Mutant.Edit(
+                      "Followers.java",
+                      "hasRespondedSince(follower.index, sinceNanos) && follower.reached()",
+                      "follower.reached()"))),
           Mutant.of(
               "grace ends at the second outage",
               "GracePeriodTest#fifthOutageExtendsOnlyValuesThatWereWrittenAgain",

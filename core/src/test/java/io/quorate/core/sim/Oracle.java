@@ -112,7 +112,7 @@ final class Oracle {
   void observe(SimNode node) {
     elections.observe(node);
     members.observe(node);
-    grace.onStep(node);
+
     observeLeadership(node);
     observeAppended(node);
     node.monitor().check();

@@ -7,6 +7,7 @@ import io.quorate.core.data.SnapshotHead;
 import io.quorate.core.message.Pull;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.sim.InvariantViolation.Invariant;
+import io.quorate.core.state.NodeState;
 import io.quorate.core.store.Entry;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -87,9 +88,16 @@ final class WatchCheck {
         || (!head.everyWrite() && lacks(world, voter, head, head.version()))) {
       receiver.onKeysReceived(chunk);
     } else if (!head.everyWrite()
-        && (!request.takesWrites() || lacks(world, voter, head, request.since()))) {
+        && (!sharesEpoch(candidate, head) || lacks(world, voter, head, request.since()))) {
       receiver.missedThrough = Math.max(receiver.missedThrough, head.version());
     }
+  }
+
+  /** Single writes are of use only to a candidate that has a complete state of the same epoch. */
+  private static boolean sharesEpoch(SimNode candidate, SnapshotHead head) {
+    NodeState state = candidate.node().state();
+    return state.isIntact()
+        && state.epochState().leadership().equals(head.epochState().leadership());
   }
 
   /** Whether the voter may lack single writes above this version. */
