@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * Compiles the sources of one layer with a mutant's edits in memory, and loads that layer and its
  * simulator in a class loader of their own.
  */
-final class MutantCompiler {
+public final class MutantCompiler {
 
   private static final String ROOT = "io.quorate.";
 
@@ -41,7 +41,7 @@ final class MutantCompiler {
   /**
    * @param layer the package below {@code io.quorate}, including its subpackages
    */
-  MutantCompiler(String layer) {
+  public MutantCompiler(String layer) {
     this.layer = ROOT + layer + ".";
     Path folder =
         Path.of(System.getProperty("basedir", "."), "src", "main", "java", "io", "quorate", layer);
@@ -58,7 +58,17 @@ final class MutantCompiler {
 
   /** Returns a class loader with its own copy of the layer and its tests, and the mutant in it. */
   ClassLoader load(Mutant mutant) {
-    return new ChildFirst(layer, compile(mutant));
+    return load(mutant.name(), editedSources(mutant));
+  }
+
+  /**
+   * Returns a class loader with its own copy of the layer and its tests.
+   *
+   * @param edit names the edit if it does not compile
+   * @param edited the sources that replace the layer's, by file name
+   */
+  public ClassLoader load(String edit, Map<String, String> edited) {
+    return new ChildFirst(layer, compile(edit, edited));
   }
 
   /** The sources that the mutant changes, by file name. Throws if an edit does not apply. */
@@ -85,8 +95,7 @@ final class MutantCompiler {
             .collect(Collectors.joining("\\s*")));
   }
 
-  private Map<String, byte[]> compile(Mutant mutant) {
-    Map<String, String> edited = editedSources(mutant);
+  private Map<String, byte[]> compile(String edit, Map<String, String> edited) {
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     Map<String, ByteArrayOutputStream> compiled = new HashMap<>();
     DiagnosticCollector<JavaFileObject> diagnostics = new DiagnosticCollector<>();
@@ -103,7 +112,7 @@ final class MutantCompiler {
     List<SimpleJavaFileObject> units =
         edited.entrySet().stream().map(file -> source(file.getKey(), file.getValue())).toList();
     if (!compiler.getTask(null, files, diagnostics, options, null, units).call()) {
-      throw new IllegalStateException(mutant.name() + ": " + diagnostics.getDiagnostics());
+      throw new IllegalStateException(edit + ": " + diagnostics.getDiagnostics());
     }
     Map<String, byte[]> classes = new HashMap<>();
     compiled.forEach((name, bytes) -> classes.put(name, bytes.toByteArray()));

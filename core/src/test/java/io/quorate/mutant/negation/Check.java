@@ -1,0 +1,6 @@
+package io.quorate.mutant.negation;
+
+import java.util.function.BooleanSupplier;
+
+/** A test method or one seed of a simulator. Must give the same result each time. */
+record Check(String name, BooleanSupplier passes) {}
