@@ -1,6 +1,7 @@
 package io.quorate.core.election;
 
 import io.quorate.core.data.Disk;
+import io.quorate.core.data.Invariants;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.SettingsOverride;
@@ -57,7 +58,9 @@ public final class Election {
   private final Electorate electorate;
   private final PreVote preVote;
 
+  /** Invariant: changes only as in the diagram. */
   private Stage stage = Stage.PRE_VOTE;
+
   private long stageSinceNanos;
 
   /** When the election last made progress. */
@@ -294,7 +297,8 @@ public final class Election {
         + ReadLeasePromise.withMargin(settings.readLeaseNanos());
   }
 
-  private void enter(Stage next, long nowNanos) {
+  private void advanceStage(Stage current, Stage next, long nowNanos) {
+    Invariants.check(stage == current, "an election skips no stage, and a lost one stays lost");
     stage = next;
     stageSinceNanos = nowNanos;
     progressNanos = nowNanos;
@@ -321,6 +325,7 @@ public final class Election {
     electorate.recordPolicy(from, reply);
     boolean isNewer = theirs != null && theirs.config().epoch() > electorate.membersEpoch();
     if (expected && stage == Stage.PRE_VOTE && theirs != null && isNewer) {
+      // A quorum of an outdated membership need not overlap the quorums of the current one.
       state.storeMembership(theirs.with(electorate.clusterSettings()).with(electorate.policy()));
       lose("the membership has changed");
     } else if (expected && stage == Stage.PRE_VOTE) {
@@ -359,7 +364,7 @@ public final class Election {
             persistence,
             outbox,
             limits.heartbeatNanos());
-    enter(Stage.VOTING, nowNanos);
+    advanceStage(Stage.PRE_VOTE, Stage.VOTING, nowNanos);
     requestVotes(nowNanos);
   }
 
@@ -405,8 +410,11 @@ public final class Election {
     decideVote(nowNanos);
   }
 
+  /** Ends the vote if its outcome allows this node to lead. */
   private void decideVote(long nowNanos) {
     VoteCollector collector = voteCollector;
+    // A crash erases a vote that is not persisted. The restarted node could then vote for a rival
+    // in the same epoch, and both candidates would have counted it.
     if (stage != Stage.VOTING || collector == null || !collector.isSelfPersisted()) {
       return;
     }
@@ -414,16 +422,32 @@ public final class Election {
     votes = electorate.tally(electorate.hasIntactData(), voters);
     reason = electorate.describeShortfall(votes, "has votes from", peer -> peer.voteReply);
     boolean waited = settings.hasWaited(stageSinceNanos, limits, nowNanos);
+
+    // An election quorum overlaps every other one, so an epoch has one leader. It also overlaps
+    // every write quorum, so some voter has each confirmed write. In a new cluster all nodes must
+    // vote, because a silent node may hold the data of a cluster whose other nodes were wiped.
     boolean enough = newCluster ? collector.allVoted(nowNanos) : votes.isEnough();
-    if (enough ? (collector.allReachableVoted(nowNanos) || waited) : (settings.force() && waited)) {
-      newEpoch =
-          new NewEpoch(settings, state, members, electorate, leadership, newCluster, !enough);
-      Salvage salvage =
-          enough ? null : Salvage.plan(state, voters, collector.incompleteVoters(nowNanos));
-      statePull = new StatePull(state, localVoter, leadership, voters, salvage, outbox);
-      enter(Stage.PULLING, nowNanos);
-      advancePull(nowNanos);
+    if (enough) {
+      // Safety needs no further votes. But a late voter may have unconfirmed writes, which would
+      // be dropped, and the voter would then need a full snapshot.
+      if (collector.allReachableVoted(nowNanos) || waited) {
+        beginPull(voters, null, false, nowNanos);
+      }
+    } else if (settings.force() && waited) {
+      // Without a quorum, confirmed writes can be lost and the missing nodes can elect a second
+      // leader. Only an operator may accept that, and slow voters get their time first.
+      Salvage salvage = Salvage.plan(state, voters, collector.incompleteVoters(nowNanos));
+      beginPull(voters, salvage, true, nowNanos);
     }
+  }
+
+  private void beginPull(
+      List<Peer> voters, @Nullable Salvage salvage, boolean withoutQuorum, long nowNanos) {
+    newEpoch =
+        new NewEpoch(settings, state, members, electorate, leadership, newCluster, withoutQuorum);
+    statePull = new StatePull(state, localVoter, leadership, voters, salvage, outbox);
+    advanceStage(Stage.VOTING, Stage.PULLING, nowNanos);
+    advancePull(nowNanos);
   }
 
   private void advancePull(long nowNanos) {
@@ -432,13 +456,16 @@ public final class Election {
     if (pull == null || epoch == null) {
       return;
     }
+    Invariants.check(heldChunk == null, "no chunk is requested while one waits for the log");
     if (!pull.isDone()) {
       pull.tick(nowNanos, limits.heartbeatNanos());
       reason = pull.reason();
       return;
     }
     epoch.enter(pull, override, voteCollector != null && voteCollector.ignoredReadLease());
-    enter(Stage.PERSISTING, nowNanos);
+    advanceStage(Stage.PULLING, Stage.PERSISTING, nowNanos);
+    // The node leads only once the pulled state and the epoch are persisted. Otherwise it would
+    // count itself as a holder of inherited writes that a crash could still take from it.
     persistence.afterPersisted(() -> stage = stage == Stage.PERSISTING ? Stage.WON : stage);
   }
 

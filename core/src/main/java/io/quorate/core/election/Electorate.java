@@ -94,7 +94,7 @@ final class Electorate {
   /**
    * Counts the votes of this node and the given peers. While a membership change is unsettled, the
    * candidate needs a quorum of both the incoming and the outgoing voters (Ongaro's dissertation,
-   * section 4.3).
+   * section 4.3). Otherwise each set could elect a leader of its own.
    */
   Tally tally(boolean withSelf, List<Peer> others) {
     JointConfig config = members.config();
@@ -112,7 +112,11 @@ final class Electorate {
         ElectionQuorum.needed(Long.bitCount(voters) - 1, settings.maxMissingVoters(policy())));
   }
 
-  /** The newest quorum policy of this node and the voters that have responded. */
+  /**
+   * The newest quorum policy of this node and the voters that have responded. A candidate that
+   * missed a lowering of the minimum would otherwise accept too few votes, and could miss every
+   * holder of a confirmed write.
+   */
   QuorumPolicy policy() {
     return state.policy().orNewer(reportedPolicy);
   }
@@ -295,7 +299,8 @@ final class Electorate {
 
   /**
    * The other voters that still have everything that they acknowledged. Peers that share a data
-   * directory count once.
+   * directory count once. A wiped or cloned node could otherwise complete a quorum in which no node
+   * has a confirmed write.
    *
    * @param replyOf selects the peer's reply to examine
    */

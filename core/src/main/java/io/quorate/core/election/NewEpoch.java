@@ -2,6 +2,7 @@ package io.quorate.core.election;
 
 import io.quorate.core.data.ClusterSettings;
 import io.quorate.core.data.EpochState;
+import io.quorate.core.data.Invariants;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.QuorumPolicy;
@@ -58,6 +59,8 @@ final class NewEpoch {
    * @param ignoredReadLease whether a node has voted while a leader may have held its read lease
    */
   void enter(StatePull pull, @Nullable SettingsOverride override, boolean ignoredReadLease) {
+    Invariants.check(
+        pull.isDone(), "a candidate has its voters' writes before it enters its epoch");
     Membership led = nextMembership().with(inherited).with(nextPolicy());
     boolean unclean =
         withoutQuorum
@@ -96,7 +99,11 @@ final class NewEpoch {
     return policy.next(leadership.epoch(), starved ? 1 : policy.minimum(), policy.mode());
   }
 
-  /** Only a cluster's first leadership begins at 0, and only its followers may enter it empty. */
+  /**
+   * An epoch begins above every version that the election has seen, including those of writes that
+   * it drops. Otherwise a key's version could go back. Only a cluster's first leadership begins at
+   * 0, and only its followers may enter it empty.
+   */
   private long startVersion(StatePull pull) {
     return newCluster
         ? 0

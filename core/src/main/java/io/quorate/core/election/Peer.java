@@ -1,5 +1,6 @@
 package io.quorate.core.election;
 
+import io.quorate.core.data.Invariants;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.message.Reply;
@@ -46,7 +47,9 @@ final class Peer {
   /** How long that process had been reachable, at least, when it sent its latest pre-vote reply. */
   long reachableNanos;
 
+  /** Invariant: at most one request is in flight, so {@link #sentNanos} belongs to each reply. */
   private boolean inFlight;
+
   private boolean tried;
 
   private final RequestNumbers numbers;
@@ -62,6 +65,7 @@ final class Peer {
   }
 
   void onRequestSent(long nowNanos, long retryNanos) {
+    Invariants.check(!inFlight, "a candidate has one request in flight to each peer");
     inFlight = true;
     tried = true;
     requestNumber = numbers.next();

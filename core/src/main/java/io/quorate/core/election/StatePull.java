@@ -100,7 +100,9 @@ final class StatePull {
 
   /**
    * Once the candidate has the most advanced state, plans to pull what other voters of the same
-   * epoch have beyond it.
+   * epoch have beyond it. Writes arrive out of order, so a confirmed one may lie beyond a gap on a
+   * voter that is otherwise behind. Voters of earlier epochs are left out: an election has dropped
+   * what only they have, and merging it would bring back writes that readers have seen as absent.
    */
   private void planMerges() {
     mergesPlanned = true;

@@ -170,7 +170,10 @@ final class VoteCollector {
     }
   }
 
-  /** The peers whose votes count. Peers that share a data directory count once. */
+  /**
+   * The peers whose votes count. Peers that share a data directory count once. A vote expires,
+   * because its node may have lost its disk since, and may then help a rival to win.
+   */
   List<Peer> eligibleVoters(long nowNanos) {
     return electorate.eligiblePeers(
         peer -> hasRecentVote(peer, nowNanos, 1) ? peer.voteReply : null, vote -> true);

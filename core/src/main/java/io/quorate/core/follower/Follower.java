@@ -178,6 +178,9 @@ public final class Follower {
     if (refusal != null) {
       return refusal;
     }
+    // Before this node has entered the sender's epoch, the write would join a state that the
+    // sender does not have. After a vote for a later epoch, an acknowledgement could confirm a
+    // write that the vote did not report, and that the next leader therefore lacks.
     if (!append.leadership().equals(state.epochState().leadership())
         || !append.leadership().equals(state.votedFor())) {
       return reply(Reply.Verdict.OTHER_LEADERSHIP, nowNanos);
@@ -276,9 +279,12 @@ public final class Follower {
    */
   public Reply onVoteRequest(VoteRequest request, long nowNanos) {
     if (!request.proposed().equals(state.votedFor())) {
+      // With a second vote in one epoch, two candidates could each have a quorum.
       if (request.proposed().epoch() <= state.votedFor().epoch()) {
         return reply(Reply.Verdict.OTHER_LEADERSHIP, nowNanos);
       }
+      // The holder of the read lease serves confirmed reads without contacting this node. They
+      // would be stale if a successor confirmed writes before the read lease has ended.
       if (readLease.isOver(request.resigned(), nowNanos)) {
         readLease.end(nowNanos);
       } else if (!request.force()) {
@@ -295,6 +301,10 @@ public final class Follower {
     return reply(Reply.Verdict.ACCEPTED, newestApplied, nowNanos);
   }
 
+  /**
+   * Refuses a request for an earlier process. The leader would credit the acknowledgement to that
+   * process, whose data this one may not have.
+   */
   private @Nullable Reply refusal(ProcessIdentity intended, long nowNanos) {
     return intended.equals(process) ? null : reply(Reply.Verdict.WRONG_PROCESS, nowNanos);
   }

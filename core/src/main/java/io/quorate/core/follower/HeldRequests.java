@@ -1,5 +1,6 @@
 package io.quorate.core.follower;
 
+import io.quorate.core.data.Invariants;
 import io.quorate.core.data.Mutation;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -67,6 +68,7 @@ public final class HeldRequests {
     if (!mayWait) {
       release(false, nowNanos);
     }
+    Invariants.check(bytes - held.bytes() < maxBytes, "only the newest request crosses the limit");
   }
 
   /** Handles the requests that need not wait any longer; after the timeout, all of them. */

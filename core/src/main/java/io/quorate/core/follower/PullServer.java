@@ -26,6 +26,8 @@ public final class PullServer {
 
   /** The requested chunk; null when it is not available. */
   public @Nullable SnapshotChunk serve(Pull pull) {
+    // The candidate has planned the pull from this process's vote. After a restart or another vote,
+    // the state may lack writes that the vote reported.
     if (!pull.process().equals(process) || !pull.leadership().equals(state.votedFor())) {
       return null;
     }

@@ -1,5 +1,6 @@
 package io.quorate.core.role;
 
+import io.quorate.core.data.Invariants;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -9,10 +10,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class Promotion {
 
+  /** Null unless a promotion is pending. Invariant: each callback is called, and only once. */
   private @Nullable Consumer<PromotionOutcome> callback;
+
   private long deadlineNanos;
 
   void begin(long newDeadlineNanos, Consumer<PromotionOutcome> newCallback) {
+    Invariants.check(!isPending(), "one promotion is pending at a time");
     deadlineNanos = newDeadlineNanos;
     callback = newCallback;
   }

@@ -1,6 +1,7 @@
 package io.quorate.core.role;
 
 import io.quorate.core.data.Disk;
+import io.quorate.core.data.Invariants;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.SettingsOverride;
@@ -167,7 +168,10 @@ public final class RoleManager {
     return electionTimer.hasExpired(nowNanos) && mayRunUnattended();
   }
 
-  /** Whether this node may start an election without an operator. */
+  /**
+   * Whether this node may start an election without an operator. A node that has lost its data does
+   * not: its own vote would not count, and wiped nodes must not found a second cluster.
+   */
   private boolean mayRunUnattended() {
     return isAutomaticFailover() && isVoter() && state.isIntact() && !state.isUninitialised();
   }
@@ -349,7 +353,9 @@ public final class RoleManager {
 
   /** This node has accepted a leader's heartbeat. */
   public void onFollowing(Heartbeat heartbeat, long nowNanos) {
-    Leadership leadership = heartbeat.leadership();
+    Invariants.check(!role.isLeader(), "a leader follows no other node");
+    // The timeout outlasts the read lease that this heartbeat has renewed. Safety does not depend
+    // on the timer, because the read lease itself blocks this node's vote.
     if (heartbeat.health().readLeaseNanos() == LeaderHealth.NO_READ_LEASE_NANOS) {
       electionTimer.reset(nowNanos);
     } else {
@@ -361,20 +367,31 @@ public final class RoleManager {
     if (!heartbeat.health().stalled()) {
       schedule.resetBackoff();
     }
-    if (role instanceof CandidateRole candidate) {
-      Election election = candidate.election();
-      boolean replacesLeader =
-          election.cause() == Cause.PROMOTION_OR_TRANSFER
-              || (election.cause() == Cause.TAKEOVER && heartbeat.health().shortOfQuorum());
-      if (!replacesLeader
-          || election.isSupersededBy(leadership)
-          || isRemoved()
-          || election.hasStaleMembership()) {
-        election.abort("epoch " + leadership.epoch() + " has begun");
-        advanceElection(nowNanos);
-        schedule.cancelReelection();
-      }
+    if (role instanceof CandidateRole candidate && mustYield(candidate.election(), heartbeat)) {
+      candidate.election().abort("epoch " + heartbeat.leadership().epoch() + " has begun");
+      advanceElection(nowNanos);
+      schedule.cancelReelection(); // a lost reelection schedules the next one
     }
+  }
+
+  /** Whether an accepted heartbeat ends this node's election. */
+  private boolean mustYield(Election election, Heartbeat heartbeat) {
+    // This node has just promised to refuse every epoch below the sender's. If the election went
+    // on, the node would lead such an epoch itself, or be a second leader of the sender's epoch.
+    if (election.isSupersededBy(heartbeat.leadership())) {
+      return true;
+    }
+    // The election counts the votes of the membership with which it began. If the sender has
+    // replaced that membership, those votes need not overlap the nodes that confirm its writes.
+    if (isRemoved() || election.hasStaleMembership()) {
+      return true;
+    }
+    // Only an election that is meant to replace a live leader continues. Any other would let a
+    // node that has missed a few heartbeats depose a working leader.
+    boolean replacesLeader =
+        election.cause() == Cause.PROMOTION_OR_TRANSFER
+            || (election.cause() == Cause.TAKEOVER && heartbeat.health().shortOfQuorum());
+    return !replacesLeader;
   }
 
   /** As {@link ElectionTimer#onTransfer}. */
@@ -444,7 +461,10 @@ public final class RoleManager {
             && candidate.election().runsFor(request.proposed()));
   }
 
-  /** This node may have voted for another node. If so, its own election is lost. */
+  /**
+   * This node may have voted for another node. If so, its own election is lost: the other candidate
+   * relies on this node to take no more writes of a lower epoch.
+   */
   public void onVoted() {
     Leadership vote = state.votedFor();
     if (role instanceof CandidateRole candidate

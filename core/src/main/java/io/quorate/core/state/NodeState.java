@@ -2,6 +2,7 @@ package io.quorate.core.state;
 
 import io.quorate.core.data.Disk;
 import io.quorate.core.data.EpochState;
+import io.quorate.core.data.Invariants;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
@@ -47,9 +48,13 @@ public final class NodeState {
 
   private EpochState epochState = EpochState.NONE;
 
-  /** The latest vote. Invariant: its epoch is the entered epoch or a later one. */
+  /**
+   * The latest vote. Invariant, unless {@link #discard} is under way: its epoch never decreases,
+   * and is the entered epoch or a later one.
+   */
   private Leadership votedFor = Leadership.NONE;
 
+  /** The newest version seen. Invariant: a leader's next write has the version after it. */
   private long lastVersion;
 
   /**
@@ -156,6 +161,8 @@ public final class NodeState {
    * @param required the write's quorum, in follower acknowledgements
    */
   public void append(List<Mutation> write, int required) {
+    Invariants.check(
+        write.get(0).version() == lastVersion + 1, "a leader neither repeats nor skips a version");
     if (Mutation.areBatch(write)) {
       store.putUnconfirmed(write);
     } else {
@@ -264,6 +271,12 @@ public final class NodeState {
    * an earlier leadership.
    */
   public void voteFor(Leadership leadership) {
+    Invariants.check(leadership.epoch() >= votedFor.epoch(), "a vote never goes back");
+    recordVote(leadership);
+  }
+
+  /** As {@link #voteFor}, but unchecked: for a vote read from the disk, and for a discard. */
+  void recordVote(Leadership leadership) {
     if (!leadership.equals(votedFor)) {
       incoming.abandon();
       if (!intact) {
@@ -326,7 +339,7 @@ public final class NodeState {
    * Drops all data and votes, as if the node had started empty, by installing an empty snapshot.
    */
   public void discard() {
-    voteFor(Leadership.NONE);
+    recordVote(Leadership.NONE);
     incoming.begin(new SnapshotHead(Leadership.NONE, 1, 0, 0, 0, EpochState.NONE));
     incoming.complete();
   }
@@ -413,22 +426,31 @@ public final class NodeState {
 
   /**
    * The version through which another node holds exactly what this one holds, so that it needs only
-   * newer writes; 0 if it needs everything.
+   * newer writes; 0 if it needs everything. Too low a result only costs a larger snapshot. Too high
+   * a result leaves the replicas different for good, because a snapshot of the newer writes removes
+   * nothing.
    *
    * @param merged whether all of the other node's data was merged into this state when the
    *     leadership began
    */
   public long commonVersion(Reply other, boolean merged) {
     long through = other.appliedVersion();
+    // An interrupted install leaves a state that is no prefix of any epoch. And if tombstones above
+    // the other node's version are gone, that node would keep the keys that they deleted.
     if (!other.intact() || other.isUninitialised() || tombstoneFloor > through) {
       return 0;
     }
+    // One leader gives each version to one write, so equal versions mean equal writes.
     if (other.leadership().equals(epochState.leadership())) {
       return through;
     }
+    // The other node has writes of an earlier epoch beyond a gap. Unless the election pulled them,
+    // it may be their only holder, and would go on serving writes that the cluster has dropped.
     if (!merged && other.lastVersion() > through) {
       return 0;
     }
+    // The same holds for writes that a deposed leader sent after the version that this state has
+    // inherited from it, and for all writes of a leadership that is not a known ancestor.
     for (EpochState.Ancestor ancestor : epochState.ancestors()) {
       if (ancestor.leadership().equals(other.leadership())) {
         return through <= ancestor.through() ? through : 0;

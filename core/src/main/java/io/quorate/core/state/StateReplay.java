@@ -76,7 +76,7 @@ final class StateReplay implements Replay {
 
   @Override
   public void voted(Leadership leadership) {
-    state.voteFor(leadership);
+    state.recordVote(leadership);
   }
 
   /** The tombstones are removed at the end of the replay, when all of them are known. */
