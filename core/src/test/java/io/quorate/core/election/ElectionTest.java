@@ -209,6 +209,119 @@ final class ElectionTest {
     assertThat(state.votedFor().id()).isEqualTo(22);
   }
 
+  @Test
+  void promotionWaitsOneLinkTimeoutForASilentPeer() {
+    Election election = election(false);
+    election.tick(0);
+    replyToPreVote(election, 0, 0, 1);
+    election.tick(TIMEOUT_NANOS - 1);
+    assertThat(election.stage()).isEqualTo(Election.Stage.PRE_VOTE);
+    election.tick(TIMEOUT_NANOS);
+    assertThat(election.stage()).isEqualTo(Election.Stage.VOTING);
+  }
+
+  @Test
+  void membershipChangeWaitsOneLinkTimeoutForVotersThatItNeeds() {
+    Election election = election(ElectionSettings.Cause.MEMBERSHIP_CHANGE, false);
+    election.tick(0);
+    election.tick(TIMEOUT_NANOS - 1);
+    assertThat(election.stage()).isEqualTo(Election.Stage.PRE_VOTE);
+    election.tick(TIMEOUT_NANOS);
+    assertThat(election.stage()).isEqualTo(Election.Stage.LOST);
+  }
+
+  @Test
+  void shortfallNamesOnlyThePeersThatHaveLostTheirData() {
+    Election election = start(ElectionSettings.Cause.PROMOTION_OR_TRANSFER, false);
+    election.tick(0);
+    Reply wiped = Cores.accepted(new ProcessIdentity(11, 1), Leadership.NONE, Leadership.NONE, 0);
+    replyToPreVote(election, 0, 0, 1);
+    election.onPreVoteReply(1, sent.latest(1), wiped, 1);
+    assertThat(election.reason()).contains("c has lost its data").doesNotContain("b has");
+  }
+
+  /** A candidate that has requested both votes, within the first link timeout. */
+  private Election voting(ElectionSettings.Cause cause) {
+    Election election = election(cause, false);
+    for (long now = 0; election.isPreVote() && now < TIMEOUT_NANOS; now += 10) {
+      election.tick(now);
+      for (int peer = 0; peer < 2 && election.isPreVote(); peer++) {
+        replyToPreVote(election, peer, 0, now);
+      }
+    }
+    assertThat(election.stage()).isEqualTo(Election.Stage.VOTING);
+    return election;
+  }
+
+  private void refuseForARival(Election election, int peer) {
+    var refusal =
+        new Reply(
+            Reply.Verdict.OTHER_LEADERSHIP,
+            new ProcessIdentity(10 + peer, 1),
+            HELD,
+            new Leadership(state.votedFor().epoch(), 33),
+            5,
+            5,
+            true,
+            false,
+            0,
+            Reply.Install.NONE,
+            new VersionRanges());
+    election.onVoteReply(peer, sent.latest(peer), refusal, TIMEOUT_NANOS);
+  }
+
+  @Test
+  void candidateAfterATimeoutContinuesWhileItCanOutvoteARival() {
+    Election election = voting(ElectionSettings.Cause.TIMEOUT);
+    refuseForARival(election, 0);
+    assertThat(election.stage()).isEqualTo(Election.Stage.VOTING);
+    refuseForARival(election, 1);
+    assertThat(election.stage()).isEqualTo(Election.Stage.LOST);
+  }
+
+  @Test
+  void promotionEndsAtTheFirstVoteForARival() {
+    Election election = voting(ElectionSettings.Cause.PROMOTION_OR_TRANSFER);
+    refuseForARival(election, 0);
+    assertThat(election.stage()).isEqualTo(Election.Stage.LOST);
+  }
+
+  private static boolean isDueAHeartbeatAfterManyDefeats(Election lost) {
+    var schedule = new ElectionSchedule(LIMITS);
+    for (int defeats = 0; defeats < 10; defeats++) {
+      schedule.onLost(lost, 0);
+    }
+    return schedule.isDue(LIMITS.heartbeatNanos());
+  }
+
+  @Test
+  void onlyDefeatsThatUseUpAnEpochDelayTheNextElection() {
+    assertThat(isDueAHeartbeatAfterManyDefeats(election(ElectionSettings.Cause.TIMEOUT, false)))
+        .isTrue();
+    assertThat(isDueAHeartbeatAfterManyDefeats(voting(ElectionSettings.Cause.TIMEOUT))).isFalse();
+  }
+
+  @Test
+  void formerLeaderAddsJitterToThePauseBeforeItsNextElection() {
+    var schedule = new ElectionSchedule(LIMITS);
+    schedule.onLost(election(ElectionSettings.Cause.REELECTION, false), 0);
+    assertThat(schedule.isDue(TIMEOUT_NANOS)).isFalse();
+    assertThat(schedule.isDue(2 * TIMEOUT_NANOS)).isTrue();
+  }
+
+  @Test
+  void peerThatRepliesToThePreVoteLateStillGetsAVoteRequest() {
+    Election election = election(ElectionSettings.Cause.TIMEOUT, false);
+    election.tick(0);
+    replyToPreVote(election, 0, 0, 1);
+    election.tick(100);
+    replyToPreVote(election, 0, 0, 100);
+    assertThat(sent.voteRequests).isOne();
+
+    replyToPreVote(election, 1, 0, 101);
+    assertThat(sent.voteRequests).isEqualTo(2);
+  }
+
   /** A candidate that has just received the only chunk of a voter's state. */
   private Election pullOnto(Disk disk) {
     state.attach(disk);

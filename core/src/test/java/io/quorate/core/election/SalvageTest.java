@@ -128,4 +128,15 @@ final class SalvageTest {
 
     assertThat(pulls).isZero();
   }
+
+  @Test
+  void voterWithoutAPrefixAddsItsWritesButReplacesNothing() {
+    NodeState candidate = node(FIRST, "a", "b");
+    NodeState withoutPrefix = node(SECOND); // as after an eviction
+    withoutPrefix.apply(Writes.mutation("c", "value", SECOND.epoch(), 3));
+
+    salvage(candidate, interrupted(withoutPrefix));
+
+    assertThat(held(candidate, "a", "b", "c")).containsExactly("a", "b", "c");
+  }
 }

@@ -54,4 +54,17 @@ final class PullServerTest {
     voteWith(1, 2, 4);
     assertThat(versionsAfterTheFirst(true)).containsExactly(2L, 4L);
   }
+
+  @Test
+  void collectedDeleteComesFromTheHistoryOrElseForcesAFullSnapshot() {
+    voteWith(1);
+    state.apply(Writes.mutation("key", null, 1, 2));
+    state.allowCollection(2);
+    state.collectTombstones();
+    assertThat(state.tombstoneFloor()).isEqualTo(2);
+
+    assertThat(versionsAfterTheFirst(true)).containsExactly(2L);
+    SnapshotChunk chunk = server.serve(new Pull(CANDIDATE, PROCESS, 2, 0, 1, false));
+    assertThat(Objects.requireNonNull(chunk).head().isFull()).isTrue();
+  }
 }
