@@ -40,7 +40,7 @@ final class PromotionTest extends StoryFixture {
   @Test
   void promotionEndsWhenItsNodeVotesForALaterEpoch() throws ReflectiveOperationException {
     execute("start n0 n1 n2", "crash n0", "run 3000 ms");
-    execute("promote n1", "deliver n1", "deliver n2", "delay n1");
+    execute("promote n1", "deliver n1", "deliver n2", "tick 20 ms", "delay n1");
     assertThat(node("n1").state().votedFor().epoch()).isEqualTo(2);
 
     execute("promote n2", "run 200 ms");
