@@ -48,8 +48,11 @@ final class Copies {
     for (SimNode node : leader.world().nodes) {
       if (node != leader && node.isIn(ledger.members, ledger.members.config().incoming())) {
         int follower = ledger.members.followerOf(ledger.members.find(SimNode.url(node.index)));
-        if (views.get(follower).acknowledgedVersion() >= version
-            || (withStreaming && followers.isStreaming(follower, leader.nowNanos()))) {
+        // The leader is held to its own view too, but that can only make the check stricter.
+        boolean streams =
+            leader.followerCertainlyKeepsUp(follower)
+                || followers.isStreaming(follower, leader.nowNanos());
+        if (views.get(follower).acknowledgedVersion() >= version || (withStreaming && streams)) {
           nodes.add(node);
         }
       }

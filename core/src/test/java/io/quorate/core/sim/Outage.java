@@ -68,6 +68,9 @@ final class Outage {
     }
     QuorumPolicy policy = leader.node().state().policy();
     boolean defaults = policy.automaticDefault() && policy.mode() != QuorumPolicy.Mode.FIXED;
+    if (!defaults && hasConfiguredDefaults()) {
+      throw new InvariantViolation(Invariant.SETTINGS_INHERITED, "nobody has requested " + policy);
+    }
     int choice = random.nextInt(8);
     if (followers.size() < 2) {
       return;
@@ -84,6 +87,14 @@ final class Outage {
       awaitDefaultMinimum();
       loseMinority();
     }
+  }
+
+  /** Whether the plan's quorums are automatic, and the operator has left them alone. */
+  private boolean hasConfiguredDefaults() {
+    return world.plan.availability().automaticMinimum()
+        && !world.plan.changesMinimum()
+        && !world.oracle.settings.mayHaveChanged()
+        && !followers.isEmpty();
   }
 
   private void awaitDefaultMinimum() {

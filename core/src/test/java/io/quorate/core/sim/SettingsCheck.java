@@ -44,6 +44,11 @@ final class SettingsCheck {
         });
   }
 
+  /** Whether anybody has tried to change the settings. */
+  boolean mayHaveChanged() {
+    return changes > 0;
+  }
+
   private void onOutcome(ClusterSettings settings, @Nullable Ledger by, boolean done) {
     world.trace(() -> settings + (done ? " is committed" : " is not committed"));
     world.events.record(done ? SimEvent.SETTINGS_COMMITTED : SimEvent.SETTINGS_UNCOMMITTED);

@@ -80,6 +80,12 @@ final class SimLink {
 
   private int snapshots;
 
+  /** The latest moment of this session at which the target had acknowledged every write. */
+  private record CaughtUp(long version, long atNanos) {}
+
+  /** Null once a request has failed or was refused. */
+  private @Nullable CaughtUp caughtUp;
+
   /** The last reply to a heartbeat in this session. */
   @Nullable Reply lastHeartbeatReply;
 
@@ -114,6 +120,15 @@ final class SimLink {
     snapshotInterrupted = snapshotInProgress;
     snapshotInProgress = false;
     lastHeartbeatReply = null;
+    caughtUp = null;
+  }
+
+  /** Whether the delivered replies prove that the target keeps up, whatever its leader thinks. */
+  boolean certainlyKeepsUp() {
+    CaughtUp latest = caughtUp;
+    return latest != null
+        && owner.nowNanos() - latest.atNanos() < Plan.LINK_TIMEOUT_NANOS / 2
+        && owner.leader().lastVersion() - latest.version() < world.plan.limits().windowVersions();
   }
 
   void heartbeat(long number, Heartbeat message) {
@@ -299,8 +314,9 @@ final class SimLink {
         leader.replicator().newAppendRequest(receiver, SimEncoder.asSent(leader, batch));
     world.oracle.atomicity.sent(message);
     LimitCheck.observeTombstoneFloor(world, owner, message.tombstoneFloor());
+    Request request = new Request(session, /* hasWrites= */ true);
     this.<Reply>transmit(
-        new Request(session, /* hasWrites= */ true),
+        request,
         (node, respond) -> {
           target.monitor().observeSkipped(message);
           Disk disk = node.state().disk();
@@ -312,8 +328,18 @@ final class SimLink {
         reply -> target.monitor().checkAppendReply(message, reply),
         reply -> {
           recordAcknowledged(reply);
+          if (request.session == session && hasEveryWrite(reply)) {
+            caughtUp = new CaughtUp(reply.appliedVersion(), owner.nowNanos());
+          }
           owner.node().peers().onAppendReply(peer, reply, owner.nowNanos());
         });
+  }
+
+  private boolean hasEveryWrite(Reply reply) {
+    return reply.process().equals(process)
+        && reply.verdict() == Reply.Verdict.ACCEPTED
+        && !snapshotInProgress
+        && reply.appliedVersion() == owner.node().state().lastVersion();
   }
 
   private void recordAcknowledged(Reply reply) {
@@ -327,6 +353,8 @@ final class SimLink {
       while (!unacknowledged.isEmpty() && unacknowledged.firstKey() <= reply.appliedVersion()) {
         releaseFromWindow(unacknowledged.firstKey());
       }
+    } else {
+      caughtUp = null;
     }
   }
 
@@ -516,6 +544,7 @@ final class SimLink {
         () -> {
           if (!closed && !request.done && request.session == session) {
             request.done = true;
+            caughtUp = null;
             world.network.recordDisturbance(owner.index, target.index);
             owner.node().peers().onRequestFailed(peer, session, owner.nowNanos());
           }

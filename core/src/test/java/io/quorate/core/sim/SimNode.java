@@ -207,6 +207,11 @@ final class SimNode implements Outbox {
     return links.get(peer).foreign;
   }
 
+  /** See {@link SimLink#certainlyKeepsUp}. */
+  boolean followerCertainlyKeepsUp(int follower) {
+    return links.get(follower).certainlyKeepsUp();
+  }
+
   /** Whether any incarnation has sent a vote for this leadership. */
   boolean hasSentVote(Leadership leadership) {
     return monitors.stream().anyMatch(each -> each.hasSentVote(leadership));
