@@ -17,6 +17,7 @@ import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.state.Capacity.Fit;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.Replay;
+import io.quorate.core.state.TestLimits;
 import io.quorate.core.store.ReceiptReserve;
 import java.util.ArrayList;
 import java.util.List;
@@ -95,6 +96,32 @@ final class FullFollowerTest {
     long reserveBytes = ReceiptReserve.bytesFor(STORE_BYTES);
     assertThat(state.store().sizeBytes())
         .isBetween(STORE_BYTES + reserveBytes, STORE_BYTES + 2 * reserveBytes);
+
+    var receipt = new Receipt("later", new Receipt.Fingerprint(1, 2), 1, 0);
+    var delete =
+        new Mutation(
+            Key.of("old2"), null, 2, 2_000, new Attributes(1, 0, false, 0, receipt, false));
+    var entered = new EpochState(LATER, 1_000, false, false, List.of());
+    var head = new SnapshotHead(LATER, 1, 2_000, state.appliedVersion(), 0, entered);
+    assertThat(state.capacity().check(new SnapshotChunk(head, PROCESS, 0, true, List.of(delete))))
+        .as("a later leader's snapshot, after which the receipts can expire")
+        .isEqualTo(Fit.FITS);
+  }
+
+  @Test
+  void recoveryDropsTheReceiptsThatHadExpiredAndNoOthers() {
+    Replay replay =
+        state.replay(new TestLimits().receipts(1_000, 100).receiptReserveBytes(4_000).make());
+    replay.voted(FIRST);
+    replay.entered(new EpochState(FIRST, 0, false, false, List.of()));
+
+    for (int millis = 1; millis <= 5_000; millis++) {
+      var receipt = new Receipt("id" + millis, new Receipt.Fingerprint(1, 2), 1, millis);
+      replay.stored(
+          new Mutation(
+              Key.of("k"), null, 1, millis, new Attributes(1, 0, false, 0, receipt, false)));
+      assertThat(state.store().receipts().size()).isBetween(Math.min(millis, 100), 115);
+    }
   }
 
   @Test

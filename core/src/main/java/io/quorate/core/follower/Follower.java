@@ -186,7 +186,7 @@ public final class Follower {
       return reply(Reply.Verdict.OTHER_LEADERSHIP, nowNanos);
     }
     List<Mutation> mutations = append.mutations();
-    Fit fit = state.capacity().check(mutations);
+    Fit fit = state.capacity().checkAppend(mutations);
     if (fit != Fit.FITS) {
       return fit == Fit.BUSY ? null : reply(Reply.Verdict.FULL, nowNanos);
     }

@@ -45,6 +45,15 @@ public final class Capacity {
   }
 
   /**
+   * As {@link #check(List)}, for an append, whose receipts must fit too. A snapshot's need not: a
+   * node drops expired receipts only once it has entered the epoch, and so might never enter it.
+   */
+  public Fit checkAppend(List<Mutation> mutations) {
+    Fit fit = check(mutations);
+    return fit == Fit.FITS && !receiptsFit(mutations) ? Fit.FULL : fit;
+  }
+
+  /**
    * Whether a snapshot chunk fits. For a full snapshot, the first chunk and all staged chunks
    * always fit in memory, because an in-place install can evict old entries.
    */
@@ -62,11 +71,11 @@ public final class Capacity {
     return state.disk().isFull() ? Fit.FULL : Fit.BUSY;
   }
 
-  /** Only growth is charged, so mutations that add nothing fit however full the store is. */
+  /** Only growth is charged, so mutations that do not enlarge the store fit however full it is. */
   private boolean fitsInStore(List<Mutation> mutations) {
     long free = Math.max(0, storeBytes - state.store().sizeBytes());
     return Store.maxGrowthBytes(mutations.size(), Mutation.sizeBytes(mutations)) <= free
-        || (state.store().growthBytes(mutations) <= free && receiptsFit(mutations));
+        || state.store().growthBytes(mutations) <= free;
   }
 
   /**

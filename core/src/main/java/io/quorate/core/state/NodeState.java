@@ -110,7 +110,9 @@ public final class NodeState {
     return new StateReplay(this, null);
   }
 
-  /** As {@link #replay()}, but removes collectable tombstones when they exceed these limits. */
+  /**
+   * As {@link #replay()}, but drops tombstones and expired receipts when they exceed these limits.
+   */
   public Replay replay(LeaderLimits limits) {
     return new StateReplay(this, limits);
   }

@@ -5,6 +5,8 @@ import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.SnapshotHead;
+import io.quorate.core.store.ReceiptTimes;
+import io.quorate.core.store.Receipts;
 import io.quorate.core.store.Store;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -14,11 +16,14 @@ final class StateReplay implements Replay {
 
   private final NodeState state;
 
-  /** Null if all tombstones are kept. */
+  /** Null if all tombstones and receipts are kept. */
   private final @Nullable LeaderLimits limits;
 
   /** No tombstones are collected until there are more than this many. */
   private long collectionThreshold;
+
+  /** No receipts are dropped until they take more bytes than this. */
+  private long receiptThresholdBytes;
 
   StateReplay(NodeState state, @Nullable LeaderLimits limits) {
     this.state = state;
@@ -33,6 +38,19 @@ final class StateReplay implements Replay {
         && limits.excessTombstones(store) > 0) {
       state.dropTombstones();
       collectionThreshold = 2 * store.tombstones();
+    }
+  }
+
+  /**
+   * The log does not record when a receipt expires, so it may have many more than the node ever
+   * held at one time. Drops those that had expired when the newest one was written.
+   */
+  private void dropReceipts() {
+    Receipts receipts = state.store().receipts();
+    if (limits != null
+        && receipts.sizeBytes() > Math.max(receiptThresholdBytes, limits.receiptReserveBytes())) {
+      new ReceiptTimes(receipts, limits.receiptMillis(), 0).forget(0);
+      receiptThresholdBytes = receipts.sizeBytes() + receipts.sizeBytes() / 8;
     }
   }
 
@@ -56,6 +74,7 @@ final class StateReplay implements Replay {
     if (!state.incoming().supersedes(mutation.version())) {
       state.apply(mutation);
       dropTombstones();
+      dropReceipts();
     }
   }
 
@@ -64,6 +83,7 @@ final class StateReplay implements Replay {
     if (!state.incoming().supersedes(write.get(0).version())) {
       state.apply(write);
       dropTombstones();
+      dropReceipts();
     }
   }
 

@@ -127,7 +127,7 @@ public final class Receipts {
   }
 
   /** Approximate memory of all receipts. Any thread may read it. */
-  long sizeBytes() {
+  public long sizeBytes() {
     return sizeBytes;
   }
 

@@ -1,14 +1,17 @@
 package io.quorate.core.sim;
 
 import io.quorate.core.Cores;
+import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Revision;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.sim.InvariantViolation.Invariant;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.RequestBudget.Account;
+import io.quorate.core.store.Store;
 import io.quorate.core.view.FollowerView;
 import io.quorate.core.view.WriteView;
 import java.util.List;
+import java.util.Objects;
 
 /** Checks that what a node retains for clients and followers stays within its limits. */
 final class LimitCheck {
@@ -45,6 +48,30 @@ final class LimitCheck {
         && retained.receipts() > limits.receiptReserveBytes()) {
       throw new InvariantViolation(Invariant.LIMITS, leader + " retains " + retained);
     }
+  }
+
+  /**
+   * Checks that a node has not revived many more expired receipts from its log than its reserve.
+   */
+  static void recovered(SimWorld world, Store store) {
+    LeaderLimits limits = world.plan.limits();
+    List<Mutation> receipts = store.receipts().all();
+    long expiredBytes = 0;
+    for (Mutation kept : receipts) {
+      Mutation newest = receipts.get(receipts.size() - 1);
+      boolean expired =
+          kept.epoch() == newest.epoch()
+              && appendedMillis(kept) + limits.receiptMillis() <= appendedMillis(newest);
+      expiredBytes += expired ? RetainedBytes.ofReceipt(kept) : 0;
+    }
+    if (expiredBytes
+        > limits.storeBytes() + 2 * limits.receiptReserveBytes() + RetainedBytes.MAX_RECEIPT) {
+      throw new InvariantViolation(Invariant.LIMITS, expiredBytes + " bytes of expired receipts");
+    }
+  }
+
+  private static long appendedMillis(Mutation kept) {
+    return Objects.requireNonNull(kept.attributes().receipt()).appendedMillis();
   }
 
   /** Whether the store may be too full for another receipt. */

@@ -68,7 +68,7 @@ final class Outage {
     }
     QuorumPolicy policy = leader.node().state().policy();
     boolean defaults = policy.automaticDefault() && policy.mode() != QuorumPolicy.Mode.FIXED;
-    if (!defaults && hasConfiguredDefaults()) {
+    if (!defaults && mustHaveDefaults()) {
       throw new InvariantViolation(Invariant.SETTINGS_INHERITED, "nobody has requested " + policy);
     }
     int choice = random.nextInt(8);
@@ -89,12 +89,18 @@ final class Outage {
     }
   }
 
-  /** Whether the plan's quorums are automatic, and the operator has left them alone. */
-  private boolean hasConfiguredDefaults() {
+  /** Whether the cluster was founded with automatic quorums, and the operator has left them. */
+  private boolean mustHaveDefaults() {
+    Ledger current = Objects.requireNonNull(world.oracle.ledgerOf(leader));
     return world.plan.availability().automaticMinimum()
         && !world.plan.changesMinimum()
         && !world.oracle.settings.mayHaveChanged()
-        && !followers.isEmpty();
+        && world.oracle.ledgers().stream()
+            .anyMatch(
+                earlier ->
+                    earlier.served
+                        && earlier.sharesBranchWith(current)
+                        && earlier.members.policy().isSet());
   }
 
   private void awaitDefaultMinimum() {

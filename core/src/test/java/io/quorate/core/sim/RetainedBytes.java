@@ -39,7 +39,7 @@ record RetainedBytes(long entries, long receipts) {
         + (lease == null ? 0 : 240 + lease.bytes().length);
   }
 
-  private static long ofReceipt(Mutation kept) {
+  static long ofReceipt(Mutation kept) {
     Receipt receipt = Objects.requireNonNull(kept.attributes().receipt());
     var digests = receipt.itemDigests();
     return 360L

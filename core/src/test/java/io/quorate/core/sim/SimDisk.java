@@ -153,6 +153,7 @@ final class SimDisk implements Disk {
       base.held().forEach(replay::checkpointEntry);
     }
     records.forEach(each -> each.accept(replay));
+    LimitCheck.recovered(world, state.store());
     state.attach(this);
     state.clusterIdentity().attach(cluster, this::storeCluster);
     return state;
