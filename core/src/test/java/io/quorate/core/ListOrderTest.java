@@ -81,9 +81,9 @@ final class ListOrderTest implements WaitingWrite.Listener {
     assertThat(cluster.leader.store().confirmed(limited.key())).isInstanceOf(Entry.Expiring.class);
   }
 
-  private RecordingWaiter await(Change change) {
+  private RecordingWaiter await(Change... changes) {
     var waiter = new RecordingWaiter();
-    var request = new WriteRequest(List.of(change), null, 1, LATE, waiter);
+    var request = new WriteRequest(List.of(changes), null, 1, LATE, waiter);
     var options = new WaitingWrite.Options(0, LATE, LATE, 0, LATE);
     cluster.leader.clients().enqueue(new WaitingWrite(request, options, this), cluster.nowNanos());
     return waiter;
@@ -101,6 +101,34 @@ final class ListOrderTest implements WaitingWrite.Listener {
     assertThat(skipped(put("lock"), put("lock"))).isEmpty();
     assertThat(skipped(delete("lock"), put("other"), put("lock"))).containsExactly(2);
     assertThat(waiter.outcomes).containsExactly(CONFIRMED);
+  }
+
+  @Test
+  void listDoesNotPassAWaiterAtItsOtherKeysOrItsLease() {
+    cluster.write(1, LATE, put("lock"));
+    cluster.write(1, LATE, new Change(Key.of("lease"), new byte[1], Condition.NONE, 60_000));
+    var attach =
+        new Change(
+            Key.of("owner"),
+            new byte[1],
+            Condition.NONE,
+            0,
+            Key.of("lease"),
+            Operation.Basic.WRITE);
+    RecordingWaiter waiter = await(put("lock", ABSENT), attach);
+
+    assertThat(skipped(put("owner"), delete("lock"), put("owner"), delete("lease"), put("other")))
+        .containsExactly(2, 3);
+    assertThat(waiter.outcomes).containsExactly(CONFIRMED);
+  }
+
+  @Test
+  void listReleasesUnrelatedLocksWithoutASkip() {
+    cluster.write(1, LATE, put("a"), put("b"));
+    List<RecordingWaiter> waiters = List.of(await(put("a", ABSENT)), await(put("b", ABSENT)));
+
+    assertThat(skipped(delete("a"), delete("b"))).isEmpty();
+    assertThat(waiters).allSatisfy(each -> assertThat(each.outcomes).containsExactly(CONFIRMED));
   }
 
   @Test

@@ -11,7 +11,12 @@ public interface WaitingConditions {
   WaitingConditions NONE =
       new WaitingConditions() {
         @Override
-        public boolean involves(Key key) {
+        public boolean isEmpty() {
+          return true;
+        }
+
+        @Override
+        public boolean isLinked(Key key) {
           return false;
         }
 
@@ -21,8 +26,10 @@ public interface WaitingConditions {
         }
       };
 
-  /** Whether a waiting write reads or writes the key. */
-  boolean involves(Key key);
+  boolean isEmpty();
+
+  /** Whether a waiting write names this key and another one, each as an item or as a lease. */
+  boolean isLinked(Key key);
 
   /**
    * Whether this write could make it the turn of a waiting one. False is certain.

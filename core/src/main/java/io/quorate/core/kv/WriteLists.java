@@ -69,23 +69,21 @@ public final class WriteLists {
     Set<Key> skippedKeys = new HashSet<>();
     Map<Key, Change> latest = list.anyChange(Change::hasSum) ? new HashMap<>() : null;
     boolean fits = certainlyFits(list);
-    boolean turnIsDue = false;
+    var turns = new DueTurns(waiting);
     for (int i = 0; i < items.size(); i++) {
       Change item = items.get(i);
       // A later write of a key must not pass one that its client sends again.
       boolean follows = !skippedKeys.isEmpty() && skippedKeys.contains(item.key());
-      // A waiting write gets its turn only after the list. If the list went on to write the
-      // waiter's keys, it could take back a condition that it had just met, and the waiter would
-      // sleep on. Sent one by one, the items would have let the waiter in.
-      boolean awaited = waiting.involves(item.key());
-      boolean yields = awaited && turnIsDue;
-      Change selected = fits && !follows && !yields ? select(item, latest) : null;
+      Change selected =
+          fits && !follows && !turns.include(item.key()) ? select(item, latest) : null;
       if (selected == null) {
         skipped.add(i);
         skippedKeys.add(item.key());
       } else {
         applied.add(selected);
-        turnIsDue |= awaited && mayMeetCondition(selected, before, applied.size());
+        if (!waiting.isEmpty() && mayMeetCondition(selected, before, applied.size())) {
+          turns.add(item.key());
+        }
       }
     }
     return list.withSelected(applied.isEmpty() ? List.of(NOTHING) : applied, List.copyOf(skipped));

@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A request in the {@link WriteQueue}. It has no version yet. */
@@ -29,6 +30,9 @@ public sealed class QueuedWrite permits WaitingWrite {
 
   /** The place of one key in the lines. */
   private static final long LINE_KEY_BYTES = 160;
+
+  /** The count of one of the {@link #linkedKeys}. */
+  private static final long LINKED_KEY_BYTES = 40;
 
   /** Begins a key that no client can name, see {@link Key#isInternal}. */
   private static final byte INTERNAL = (byte) 0xfe;
@@ -90,6 +94,11 @@ public sealed class QueuedWrite permits WaitingWrite {
     return keys;
   }
 
+  /** The keys and leases of a write that waits for its conditions, if it names several. */
+  Set<Key> linkedKeys() {
+    return Set.of();
+  }
+
   /** When the current state ends. */
   long deadlineNanos() {
     return request.deadlineNanos();
@@ -107,7 +116,7 @@ public sealed class QueuedWrite permits WaitingWrite {
   long heapBytes(Store store) {
     long bytes = BYTES + request.heapBytes(store);
     if (line != null) {
-      bytes += LINE_BYTES;
+      bytes += LINE_BYTES + LINKED_KEY_BYTES * linkedKeys().size();
       for (Requirement required : line.requirements) {
         Condition condition = required.condition();
         bytes += LINE_KEY_BYTES + condition.heapBytes() + condition.paddingBytes(store);

@@ -43,6 +43,9 @@ final class WaitLines implements WaitingConditions {
   /** For each key, how many requirements of all lines name it. */
   private final Map<Key, Integer> uses = new HashMap<>();
 
+  /** For each key, how many writes have it among their {@link QueuedWrite#linkedKeys}. */
+  private final Map<Key, Integer> linked = new HashMap<>();
+
   private final LineIndex<Trigger> parked = new LineIndex<>(Trigger.ORDER);
 
   /** Invariant: the first line of a group is a candidate, or is parked on one of its blockers. */
@@ -65,17 +68,25 @@ final class WaitLines implements WaitingConditions {
     this.store = store;
   }
 
-  boolean isEmpty() {
+  @Override
+  public boolean isEmpty() {
     return lines.isEmpty();
   }
 
   @Override
-  public boolean involves(Key key) {
+  public boolean isLinked(Key key) {
+    return !linked.isEmpty() && linked.containsKey(key);
+  }
+
+  boolean involves(Key key) {
     return !uses.isEmpty() && uses.containsKey(key);
   }
 
   @Override
   public boolean mayBeMetBy(Key key, byte @Nullable [] value, Revision revision) {
+    if (!involves(key)) {
+      return false;
+    }
     return Trigger.statesOf(key, value).stream().anyMatch(state -> parked.first(state) != null)
         || parked.first(Trigger.of(Trigger.Kind.CHANGED, key)) != null
         || parked.firstBetween(Trigger.reached(key, Revision.NONE), Trigger.reached(key, revision))
@@ -93,6 +104,7 @@ final class WaitLines implements WaitingConditions {
   void add(QueuedWrite write) {
     Line line = lines.computeIfAbsent(write.requirements(), Line::new);
     write.line = line;
+    write.linkedKeys().forEach(key -> linked.merge(key, 1, Integer::sum));
     if (line.writes.isEmpty()) {
       line.requirements.forEach(required -> uses.merge(required.key(), 1, Integer::sum));
     } else if (QueuedWrite.ORDER.compare(line.first(), write) < 0) {
@@ -108,6 +120,7 @@ final class WaitLines implements WaitingConditions {
   void remove(QueuedWrite write) {
     Line line = Objects.requireNonNull(write.line);
     write.line = null;
+    write.linkedKeys().forEach(key -> decrement(linked, key));
     if (!line.first().equals(write)) {
       line.writes.remove(write);
       return;
@@ -120,17 +133,22 @@ final class WaitLines implements WaitingConditions {
     }
     lines.remove(line.requirements);
     for (Requirement required : line.requirements) {
-      uses.computeIfPresent(required.key(), (key, count) -> count == 1 ? null : count - 1);
+      decrement(uses, required.key());
     }
     Invariants.check(
         !lines.isEmpty()
             || (uses.isEmpty()
+                && linked.isEmpty()
                 && parked.isEmpty()
                 && groups.isEmpty()
                 && candidates.isEmpty()
                 && stalled.isEmpty()
                 && claims.isEmpty()),
         "no index outlasts the last line");
+  }
+
+  private static void decrement(Map<Key, Integer> counts, Key key) {
+    counts.computeIfPresent(key, (same, count) -> count == 1 ? null : count - 1);
   }
 
   /**

@@ -8,8 +8,10 @@ import io.quorate.core.kv.Waiter;
 import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.store.EntityTags;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -84,6 +86,16 @@ public final class WaitingWrite extends QueuedWrite {
   @Override
   List<Requirement> requirements() {
     return conditional().map(change -> new Requirement(change.key(), change.condition())).toList();
+  }
+
+  @Override
+  Set<Key> linkedKeys() {
+    Set<Key> named = new HashSet<>();
+    for (Change change : request.changes()) {
+      named.add(change.key());
+      named.add(Objects.requireNonNullElse(change.lease(), change.key()));
+    }
+    return named.size() > 1 ? named : Set.of();
   }
 
   @Override

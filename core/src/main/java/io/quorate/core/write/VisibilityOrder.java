@@ -68,18 +68,23 @@ final class VisibilityOrder {
     for (int i = 0; i < write.mutations().size(); i++) {
       long version = store.newestVersion(write.mutations().get(i).key());
       Write previous = version < oldest.firstVersion() ? null : pending.covering(version);
-      if (previous != null) {
+      List<Long> followed = previous == null ? List.of() : listsUpTo(previous);
+      if (!followed.isEmpty()) {
         lists = lists == null ? new TreeSet<>() : lists;
-        if (previous.isList()) {
-          lists.add(previous.version());
-        } else if (!previous.isTransaction()) {
-          lists.addAll(previous.earlierLists);
-        }
+        lists.addAll(followed);
       }
     }
     if (lists != null) {
       write.earlierLists = List.copyOf(lists);
     }
+  }
+
+  /** The lists that a later write of one of this write's keys must follow. */
+  private static List<Long> listsUpTo(Write previous) {
+    if (previous.isList()) {
+      return List.of(previous.version());
+    }
+    return previous.isTransaction() ? List.of() : previous.earlierLists;
   }
 
   void onAppended(Write write) {

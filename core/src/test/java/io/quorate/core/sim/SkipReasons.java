@@ -12,7 +12,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +33,8 @@ final class SkipReasons {
   /** For each key, the sum of the amounts of the applied adds. */
   private final Map<Key, BigInteger> added = new HashMap<>();
 
-  private boolean metACondition;
+  /** The keys on which an applied item has met the condition of a waiting write. */
+  private final Set<Key> met = new HashSet<>();
 
   /**
    * @param storeBytes what the store held before the list
@@ -67,27 +67,32 @@ final class SkipReasons {
       replaced.add(item.key());
     }
     Map<Key, ClientWrite> after = Map.of(item.key(), write);
-    metACondition |=
+    boolean meetsACondition =
         waiting.stream()
             .flatMap(waiter -> waiter.changes.stream())
             .filter(each -> each.key().equals(item.key()))
             .filter(each -> !each.condition().equals(Condition.NONE))
             .anyMatch(each -> ConditionCheck.holdAfter(oracle, ledger, List.of(each), after));
+    if (meetsACondition) {
+      met.add(item.key());
+    }
   }
 
   boolean allowSkipping(Change item) {
     return item.key().isInternal()
         || storeLacksSpace
-        || (metACondition && isNamedByAPendingRequest(item.key()))
+        || met.contains(item.key())
+        || (isNamedWithAnother(item.key()) && met.stream().anyMatch(this::isNamedWithAnother))
         || isLeaseWithKeys(item.key())
         || (item.operation() instanceof Operation.Add add && cannotAdd(item.key(), add.amount()));
   }
 
-  /** A request without a wait is in line too, while it is behind a waiter. */
-  private boolean isNamedByAPendingRequest(Key key) {
-    return Stream.concat(waiting.stream(), ledger.leader.pendingRequests.stream())
-        .flatMap(request -> request.changes.stream())
-        .anyMatch(change -> change.key().equals(key));
+  private boolean isNamedWithAnother(Key key) {
+    return waiting.stream()
+        .map(waiter -> waiter.changes)
+        .anyMatch(
+            changes ->
+                changes.size() > 1 && changes.stream().anyMatch(each -> each.key().equals(key)));
   }
 
   /** A key counts until the write that takes it from the lease is visible. */

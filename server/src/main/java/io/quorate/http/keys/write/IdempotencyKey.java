@@ -116,7 +116,12 @@ public final class IdempotencyKey {
   }
 
   private WriteRequest.Idempotency with(Receipt.Fingerprint fingerprint) {
-    return new WriteRequest.Idempotency(id, fingerprint, timeMillis);
+    // A client can steer a checksum. The sums of its batch must not be read as a list's skips.
+    Receipt.Fingerprint unlikeAList =
+        fingerprint.listItems() == 0
+            ? fingerprint
+            : new Receipt.Fingerprint(fingerprint.high(), fingerprint.low() + 1);
+    return new WriteRequest.Idempotency(id, unlikeAList, timeMillis);
   }
 
   /** Far cheaper than a digest, and enough to catch a client that reuses its own number. */
