@@ -240,7 +240,8 @@ public final class Node {
         roles.wantsToLead(),
         slot.pending() == ClusterChangeSlot.Kind.MEMBERSHIP_CHANGE,
         slot.isOccupied() || roles.expectsLeader(),
-        follower.confirmedVersion());
+        follower.confirmedVersion(),
+        follower.isLagging());
   }
 
   /** The order in which writes arrived while this node was a follower. */

@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param expectsLeader whether there will soon be a leader, even if the node knows of none
  * @param confirmedVersion on a follower: the leader has reported all versions through this one as
  *     confirmed
+ * @param lagging on a follower: the leader has reported that this node lags
  */
 public record NodeView(
     Optional<LeaderAddress> leaderAddress,
@@ -26,4 +27,5 @@ public record NodeView(
     boolean wantsToLead,
     boolean reconfiguring,
     boolean expectsLeader,
-    long confirmedVersion) {}
+    long confirmedVersion,
+    boolean lagging) {}

@@ -50,6 +50,18 @@ final class LaggingFollowerTest {
   }
 
   @Test
+  void followerLearnsThatItLagsAndThatItHasRecovered() {
+    beginLag();
+    cluster.run(NOTICED_NANOS);
+    assertThat(cluster.follower(FAR).view().lagging()).isTrue();
+    assertThat(cluster.follower(NEAR).view().lagging()).isFalse();
+
+    cluster.resumeAppendsTo(FAR);
+    cluster.run(3 * TICK);
+    assertThat(cluster.follower(FAR).view().lagging()).isFalse();
+  }
+
+  @Test
   void leaseOutlastsALagThatIsNoticedOnlyAfterItsTimeToLive() {
     beginLag();
     cluster.write(1, LATE, expiring("lease", LINK_TIMEOUT_NANOS / 2).withGrace(GRACE_MILLIS));

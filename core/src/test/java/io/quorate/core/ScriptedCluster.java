@@ -66,6 +66,10 @@ public final class ScriptedCluster extends NoOpOutbox {
     run(50 * MILLI);
   }
 
+  public Node follower(int index) {
+    return followers.get(index);
+  }
+
   public long nowNanos() {
     return nowNanos;
   }

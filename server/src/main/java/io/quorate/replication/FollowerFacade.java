@@ -27,6 +27,7 @@ final class FollowerFacade implements FollowerReplica, PublishedRole {
   private volatile boolean caughtUp;
   private volatile boolean removed;
   private volatile boolean joining;
+  private volatile boolean lagging;
   private volatile boolean leaderCutOff;
 
   /** Why no leader is known; null when one is. */
@@ -44,6 +45,7 @@ final class FollowerFacade implements FollowerReplica, PublishedRole {
     removed = core.view().removed();
     Membership members = core.state().membership();
     joining = members != null && members.isJoining();
+    lagging = core.view().lagging();
     leaderCutOff = core.hasCutOffLeader(System.nanoTime());
     noLeaderReason = leaderUrl().isPresent() ? null : describeNoLeader(core);
   }
@@ -122,6 +124,9 @@ final class FollowerFacade implements FollowerReplica, PublishedRole {
     }
     if (!isCaughtUp()) {
       return Optional.of("catching up with the leader");
+    }
+    if (lagging) {
+      return Optional.of("this node lags: the leader's writes reach it too slowly");
     }
     // A rolling update stops the next node as soon as this one is ready.
     return joining ? Optional.of("this node is a learner, not yet a voter") : Optional.empty();

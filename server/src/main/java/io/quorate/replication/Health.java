@@ -64,7 +64,7 @@ final class Health {
                   + ", and "
                   + Plural.of(readiness.connected(), "follower is", "followers are")
                   + " connected"
-                  + (behind == 0 ? "" : ", but " + Plural.of(behind, "lags", "lag"))));
+                  + (behind == 0 ? "" : ", but " + Plural.of(behind, "is behind", "are behind"))));
     }
     return problems;
   }

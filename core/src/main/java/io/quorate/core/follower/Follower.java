@@ -58,6 +58,9 @@ public final class Follower {
 
   private boolean caughtUp;
 
+  /** What the last heartbeat of the followed leader has said. */
+  private boolean lagging;
+
   private Consumer<VoteRequest> voteListener = request -> {};
 
   /**
@@ -95,6 +98,7 @@ public final class Follower {
       return reply(Reply.Verdict.OTHER_LEADERSHIP, nowNanos);
     }
     follow(heartbeat);
+    lagging = heartbeat.health().receiverLags();
     readLease.renew(heartbeat.leadership(), heartbeat.requestedReadLeaseNanos(), nowNanos);
     if (hasEnteredEpoch()) {
       state.store().receipts().forgetThrough(heartbeat.receiptFloor());
@@ -103,6 +107,11 @@ public final class Follower {
     updateCaughtUp();
     boolean full = hasEnteredEpoch() && Disk.isExhausted(state.disk());
     return reply(full ? Reply.Verdict.FULL : Reply.Verdict.ACCEPTED, nowNanos);
+  }
+
+  /** Whether the leader considers this node too far behind to confirm a write soon. */
+  public boolean isLagging() {
+    return lagging;
   }
 
   /** Compares the settings that all nodes must share; null if they match. */

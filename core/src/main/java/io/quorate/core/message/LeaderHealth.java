@@ -9,11 +9,23 @@ package io.quorate.core.message;
  *     may lead
  * @param shortOfQuorum whether too few followers respond for a write with the default quorum. In a
  *     pre-vote request: whether the candidate wants to take over for that reason
+ * @param receiverLags whether the follower that gets this heartbeat is too far behind to confirm a
+ *     write soon
  */
-public record LeaderHealth(long readLeaseNanos, boolean stalled, boolean shortOfQuorum) {
+public record LeaderHealth(
+    long readLeaseNanos, boolean stalled, boolean shortOfQuorum, boolean receiverLags) {
   /** The shortest read lease, which leaves the follower free to vote. */
   public static final long NO_READ_LEASE_NANOS = 1;
 
   /** Assumed if the sender reports nothing. */
   public static final LeaderHealth UNREPORTED = new LeaderHealth(0, false, false);
+
+  /** For a receiver that does not lag. */
+  public LeaderHealth(long readLeaseNanos, boolean stalled, boolean shortOfQuorum) {
+    this(readLeaseNanos, stalled, shortOfQuorum, false);
+  }
+
+  public LeaderHealth withReceiverLagging(boolean lags) {
+    return new LeaderHealth(readLeaseNanos, stalled, shortOfQuorum, lags);
+  }
 }

@@ -150,7 +150,9 @@ public final class Replicator {
     return claim.hasEpoch()
         ? leaderHeartbeat(
             process == null ? ProcessIdentity.NONE : process,
-            standing.health(follower.roundTripNanos, nowNanos))
+            standing
+                .health(follower.roundTripNanos, nowNanos)
+                .withReceiverLagging(follower.lagging))
         : Heartbeat.probe(settings.initialMinimum(), settings.readLeaseNanos());
   }
 

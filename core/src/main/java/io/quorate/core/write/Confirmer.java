@@ -128,7 +128,6 @@ final class Confirmer {
     ArrayDeque<Write> candidates = new ArrayDeque<>(pending.all());
     while (!candidates.isEmpty()) {
       Write write = candidates.removeLast();
-      Invariants.check(write.minimum <= awaitedMinimum, "no write awaits a higher minimum");
       // Watches deliver in order, so they cannot pass this write. The leader does not know the
       // watches of its followers, and assumes that there are some.
       boolean holdsUpWatches = write.version() < newestVisible;
@@ -205,8 +204,10 @@ final class Confirmer {
     if (minimum >= awaitedMinimum) {
       return;
     }
+    int awaitedBefore = awaitedMinimum;
     awaitedMinimum = minimum;
     for (Write write : pending.all()) {
+      Invariants.check(write.minimum <= awaitedBefore, "no write awaits a higher minimum");
       if (write.minimum > minimum) {
         write.minimum = (byte) minimum;
         confirmWhenReady(write);

@@ -77,6 +77,7 @@ final class PendingWrites {
       batches.put(write.firstVersion(), write);
     }
     size++;
+    Invariants.check(size <= slots.length, "the table has a slot for each write");
     countByQuorum[write.writeQuorum()]++;
     countByZones[write.requiredZones()]++;
     zoned += write.requiredZones() > 1 ? 1 : 0;
@@ -230,7 +231,6 @@ final class PendingWrites {
 
   /** The newest version through this one, the last assigned, that is not pending. */
   long newestVisible(long lastVersion) {
-    Invariants.check(size <= slots.length, "the table has a slot for each write");
     long version = lastVersion;
     for (Write write = newest; write != null && write.version() == version; write = write.older) {
       version = write.firstVersion() - 1;

@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  *  config    u8 5 | u16   | config, as documented in {@link MembersFormat}
  *  members   u8 6 | u16   | members, as documented in {@link MembersFormat}
  *  policy    u8 7 | u16 19 | policy, as documented in {@link MembersFormat}; since format 9
- *  health    u8 8 | u16 9  | i64 requested read lease ns | u8 flags (1 stalled, 2 short of its quorum)
+ *  health    u8 8 | u16 9  | i64 requested read lease ns | u8 flags (1 stalled, 2 short of its quorum,
+ *            4 the receiver lags)
  *  settings  u8 9 | u16 20 | settings, as documented in {@link MembersFormat}; only in replies
  *  marks     u8 10 | u16   | leadership | (i64 epoch | i64 version) for w = 1, 2, ...
  *  zones     tags 11 to 13, as documented in {@link ZoneFields}
@@ -141,7 +142,10 @@ record PeerFields(
       Fields.write(out, POLICY, value -> MembersFormat.write(value, policy));
     }
     if (!health.equals(LeaderHealth.UNREPORTED)) {
-      int flags = (health.stalled() ? 1 : 0) | (health.shortOfQuorum() ? 2 : 0);
+      int flags =
+          (health.stalled() ? 1 : 0)
+              | (health.shortOfQuorum() ? 2 : 0)
+              | (health.receiverLags() ? 4 : 0);
       Fields.write(out, HEALTH, value -> value.writeLong(health.readLeaseNanos()).writeByte(flags));
     }
     if (settings != null && format >= Formats.FIRST_WITH_POLICY) {
@@ -197,7 +201,7 @@ record PeerFields(
   private static LeaderHealth readHealth(ByteBuf in) {
     long readLeaseNanos = need(in, Long.BYTES + 1).readLong();
     int flags = in.readByte();
-    return new LeaderHealth(readLeaseNanos, (flags & 1) != 0, (flags & 2) != 0);
+    return new LeaderHealth(readLeaseNanos, (flags & 1) != 0, (flags & 2) != 0, (flags & 4) != 0);
   }
 
   private static final class FieldCollector implements Fields.Reader {

@@ -70,7 +70,10 @@ final class PeerFieldsTest {
   void policyNeedsItsFormatButHealthDoesNot() {
     QuorumPolicy policy = new QuorumPolicy(7, 3, 63, QuorumPolicy.Mode.LOWERED, true);
     for (LeaderHealth health :
-        List.of(new LeaderHealth(500, true, false), new LeaderHealth(0, false, true))) {
+        List.of(
+            new LeaderHealth(500, true, false),
+            new LeaderHealth(0, false, true),
+            LeaderHealth.UNREPORTED.withReceiverLagging(true))) {
       PeerFields fields = new PeerFields(1, true, 0, false, CONFIG, null, policy, health, NONE);
 
       assertThat(PeerFields.read(written(fields, 9), 9)).isEqualTo(fields);

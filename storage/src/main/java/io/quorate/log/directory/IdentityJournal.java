@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A crash can tear an overwrite. So the new content is first fsynced as a copy, which stands in
  * for a damaged {@code identity}, and is zeroed afterwards. The copy is in the unused rest of the
- * {@link LogSeal}'s block, which every directory has already.
+ * {@link LogSeal}'s block, which a directory has from the first start that finds free space.
  */
 final class IdentityJournal {
 
