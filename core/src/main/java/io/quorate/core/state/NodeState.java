@@ -316,6 +316,11 @@ public final class NodeState {
     if (epochState.isAbandoned()) {
       history.restart(entered.leadership().epoch(), entered.startVersion());
     }
+    if (!intact) {
+      // A forced promotion can start from a part of a snapshot, which may have receipts without
+      // their writes. A retry would get 200 for those, and no heartbeat would expire them.
+      store.receipts().forgetAbove(entered.startVersion());
+    }
     enterAt(entered, entered.startVersion());
     setIntact(true);
     history.advance(entered.leadership().epoch(), applied.through());

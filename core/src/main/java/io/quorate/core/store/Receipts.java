@@ -103,6 +103,11 @@ public final class Receipts {
     }
   }
 
+  /** Forgets the receipts of writes above this version. */
+  public void forgetAbove(long version) {
+    all().stream().filter(kept -> kept.version() > version).forEach(this::remove);
+  }
+
   private void remove(Mutation kept) {
     Receipt receipt = kept.attributes().receipt();
     if (receipt != null) {

@@ -55,7 +55,7 @@ final class ListMutants {
             ""),
         Mutant.of(
             "a list does not report what it has skipped",
-            Invariant.LISTS,
+            Invariant.ONLY_WHAT_WAS_WRITTEN,
             "WriteRequest.java",
             " || !skippedItems().isEmpty()",
             ""),

@@ -273,13 +273,16 @@ final class WaitCheck {
         at(node).stream().filter(other -> other.queued || mayBeReserved(other)).toList();
     Predicate<ClientRequest> isBehindWaiter =
         request -> inLine.stream().anyMatch(other -> isAhead(other, request, ledger));
-    // A write without a wait that is behind a waiter is itself ahead at its other keys.
+    // A write without a wait that is behind a waiter is itself ahead at its other keys, and so on.
+    Set<Key> claimed = new HashSet<>();
+    for (ClientRequest earlier : node.pendingRequests) {
+      if (earlier.number < client.request.number
+          && (isBehindWaiter.test(earlier) || !Collections.disjoint(keys(earlier), claimed))) {
+        claimed.addAll(keys(earlier));
+      }
+    }
     client.mayYield =
-        isBehindWaiter.test(client.request)
-            || node.pendingRequests.stream()
-                .filter(earlier -> earlier.number < client.request.number)
-                .filter(earlier -> !Collections.disjoint(keys(earlier), keys(client.request)))
-                .anyMatch(isBehindWaiter);
+        isBehindWaiter.test(client.request) || !Collections.disjoint(keys(client.request), claimed);
   }
 
   /** Whether the request is a last attempt that may be refused although its conditions hold. */
