@@ -30,6 +30,9 @@ final class ClientRequest implements Waiter {
 
   boolean replayed;
 
+  /** Whether the request has been behind a waiter whose turn it was. */
+  boolean joinedLine;
+
   /** Whether the client has stopped waiting. The node does not know, and still responds. */
   boolean hungUp;
 

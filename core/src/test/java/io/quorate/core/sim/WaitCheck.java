@@ -11,7 +11,6 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /**
  * Checks waiting writes. A waiter is ready while all its conditions hold. No later write overtakes
@@ -117,6 +116,7 @@ final class WaitCheck {
     Ledger ledger = world.oracle.ledgerOf(node);
     if (ledger != null && node.isServing()) {
       requireServed(ledger);
+      observeLines(ledger);
     }
     if (places(node) > world.plan.limits().queuedWrites()) {
       throw new InvariantViolation(Invariant.LIMITS, places(node) + " places in the queue");
@@ -269,20 +269,38 @@ final class WaitCheck {
     if (ledger == null) {
       return;
     }
-    List<WaitingClient> inLine =
-        at(node).stream().filter(other -> other.queued || mayBeReserved(other)).toList();
-    Predicate<ClientRequest> isBehindWaiter =
-        request -> inLine.stream().anyMatch(other -> isAhead(other, request, ledger));
-    // A write without a wait that is behind a waiter is itself ahead at its other keys, and so on.
-    Set<Key> claimed = new HashSet<>();
-    for (ClientRequest earlier : node.pendingRequests) {
-      if (earlier.number < client.request.number
-          && (isBehindWaiter.test(earlier) || !Collections.disjoint(keys(earlier), claimed))) {
-        claimed.addAll(keys(earlier));
-      }
-    }
+    observeLines(ledger);
     client.mayYield =
-        isBehindWaiter.test(client.request) || !Collections.disjoint(keys(client.request), claimed);
+        isBehindWaiter(client.request, ledger) || isBehindWriteInLine(client.request, node);
+  }
+
+  /**
+   * A write without a wait joins the line if it is behind a waiter or another such write. It keeps
+   * its place until it is proposed, even if the waiter's condition no longer holds.
+   */
+  private void observeLines(Ledger ledger) {
+    for (ClientRequest request : ledger.leader.pendingRequests) {
+      boolean waits = clients.stream().anyMatch(client -> client.request == request);
+      request.joinedLine =
+          (request.joinedLine && !waits)
+              || isBehindWaiter(request, ledger)
+              || isBehindWriteInLine(request, ledger.leader);
+    }
+  }
+
+  private boolean isBehindWaiter(ClientRequest request, Ledger ledger) {
+    return at(ledger.leader).stream()
+        .anyMatch(
+            other -> (other.queued || mayBeReserved(other)) && isAhead(other, request, ledger));
+  }
+
+  private static boolean isBehindWriteInLine(ClientRequest request, SimNode node) {
+    return node.pendingRequests.stream()
+        .anyMatch(
+            earlier ->
+                earlier.joinedLine
+                    && earlier.number < request.number
+                    && !Collections.disjoint(keys(earlier), keys(request)));
   }
 
   /** Whether the request is a last attempt that may be refused although its conditions hold. */
