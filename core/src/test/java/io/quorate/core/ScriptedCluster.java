@@ -148,6 +148,11 @@ public final class ScriptedCluster extends NoOpOutbox {
     messages.add(Objects.requireNonNull(unanswered.remove(follower)));
   }
 
+  /** The follower continues as a new process without data. */
+  public void restartEmpty(int follower) {
+    followers.set(follower, Cores.follower(new ProcessIdentity(nowNanos + follower, 1)));
+  }
+
   /** The leader's process does not run for this long. */
   public void pause(long nanos) {
     nowNanos += nanos;

@@ -9,6 +9,7 @@ import io.quorate.core.follower.Follower;
 import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.Operation;
+import io.quorate.core.kv.Waiter;
 import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.message.Append;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** A leader and one follower that exchange messages without delay, one at a time. */
@@ -51,6 +53,7 @@ final class SnapshotUnderWritesTest extends NoOpOutbox {
   private final List<Key> sentKeys = new ArrayList<>();
   private int snapshots;
   private int chunks;
+  private @Nullable SnapshotChunk lastChunk;
   private int maxChunks = 1;
 
   @Override
@@ -78,6 +81,7 @@ final class SnapshotUnderWritesTest extends NoOpOutbox {
   public void snapshot(int index, SnapshotChunk chunk) {
     snapshots += chunk.number() == 0 ? 1 : 0;
     chunks++;
+    lastChunk = chunk;
     chunk.mutations().forEach(mutation -> sentKeys.add(mutation.key()));
     messages.add(() -> leader.onSnapshotReply(0, chunk, follower.onSnapshot(chunk, 1), 1));
   }
@@ -134,6 +138,35 @@ final class SnapshotUnderWritesTest extends NoOpOutbox {
     assertThat(snapshots).isOne();
     assertThat(followerState.store().keys()).isEqualTo(KEYS);
     assertThat(followerState.head().appliedVersion()).isEqualTo(KEYS);
+  }
+
+  @Test
+  void snapshotDoesNotContinueTheChunksOfAnEarlierAttempt() {
+    fallBehind();
+    while (chunks < 1) {
+      messages.remove().run();
+    }
+    follower.onSnapshot(Objects.requireNonNull(lastChunk), 1);
+    messages.clear();
+    leader.tick(2_000);
+    // The leader drops tombstones that the first attempt needs, and so begins a second one.
+    for (int key = 0; key < KEYS / 2; key++) {
+      var delete =
+          new WriteRequest(Key.of("key" + key), null, Condition.NONE, 0, 1_000, Waiter.NONE);
+      leader.writes().propose(delete, 1);
+    }
+    leader.tick(2_001);
+    leader.tick(2_100);
+    deliver(1);
+    assertThat(snapshots).isEqualTo(2);
+
+    messages.clear();
+    leader.tick(4_000);
+    leader.tick(4_100);
+    deliver(100_000);
+
+    assertThat(snapshots).isEqualTo(3);
+    assertThat(followerState.store().keys()).isEqualTo(KEYS / 2);
   }
 
   /** While one snapshot is sent, writes add up to several times the backlog and the window. */

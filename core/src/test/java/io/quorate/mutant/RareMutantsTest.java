@@ -74,6 +74,36 @@ final class RareMutantsTest {
               "if (follower.isRetired(reply.process())) { return false;",
               "if (follower.isRetired(reply.process())) { return reply.verdict() == Reply.Verdict.ACCEPTED;"),
           Mutant.of(
+              "receipts that have expired return at a restart",
+              "FullFollowerTest#recoveryDropsTheReceiptsThatHadExpiredAndNoOthers",
+              "StateReplay.java",
+              "new ReceiptTimes(receipts, limits.receiptMillis(), 0).forget(0);",
+              ""),
+          Mutant.of(
+              "a partial snapshot of another attempt is resumed",
+              "SnapshotUnderWritesTest#snapshotDoesNotContinueTheChunksOfAnEarlierAttempt",
+              "CatchUp.java",
+              "\n        || reply.install().attempt() != snapshot.head().attempt()",
+              ""),
+          Mutant.of(
+              "acknowledgements of pending writes outlive a reset",
+              "RestartedFollowerTest#acknowledgementOfTheOldProcessDoesNotConfirmAWrite",
+              "Replicator.java",
+              "writes.withdraw(follower.index);",
+              ""),
+          Mutant.of(
+              "a leader that may be replaced refuses a last attempt",
+              "story.LastAttemptTest#leaderWithoutItsReadLeaseDoesNotReportAnotherWaitersTurn",
+              "Dispatcher.java",
+              "claimed != null && !leader.contact().holdsReadLease(nowNanos)",
+              "nowNanos < 0"),
+          Mutant.of(
+              "a policy is committed before the leader has persisted it",
+              "story.MinimumLoweringTest#lowerMinimumAppliesOnlyOnceTheLeaderHasPersistedIt",
+              "MinimumQuorum.java",
+              "&& progress.isPersisted(issuedPosition)",
+              ""),
+          Mutant.of(
               "waiters take the whole budget",
               "queue.WriteQueueTest#waitersThatFillTheirShareOfTheHeapDoNotKeepTheReleaseOut",
               "RequestBudget.java",

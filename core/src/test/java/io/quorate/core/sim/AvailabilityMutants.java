@@ -35,12 +35,6 @@ final class AvailabilityMutants {
             "followers.storing(policy) >= commitQuorum()",
             "followers.storing(policy) + 1 >= commitQuorum()"),
         Mutant.of(
-            "a policy is committed before the leader has persisted it",
-            Invariant.MINIMUM_HOLDS,
-            "MinimumQuorum.java",
-            "&& progress.isPersisted(issuedPosition)",
-            ""),
-        Mutant.of(
             "the minimum rises before enough followers have the earlier writes",
             Invariant.MINIMUM_HOLDS,
             "MinimumQuorum.java",

@@ -91,12 +91,6 @@ final class LeadershipMutants {
             "if (arriving.isInPlace()) { state.setIntact(false); }",
             ""),
         Mutant.of(
-            "a partial snapshot of another attempt is resumed",
-            Invariant.CONVERGENCE,
-            "CatchUp.java",
-            "\n        || reply.install().attempt() != snapshot.head().attempt()",
-            ""),
-        Mutant.of(
             "a partial snapshot is resumed although tombstones were collected",
             Invariant.APPLIED_IS_A_PREFIX,
             "CatchUp.java",

@@ -114,12 +114,6 @@ final class ListMutants {
             "store.sizeBytes() + bytes - reserveBytes <= limitBytes",
             "true"),
         Mutant.of(
-            "receipts that have expired return at a restart",
-            Invariant.LIMITS,
-            "StateReplay.java",
-            "new ReceiptTimes(receipts, limits.receiptMillis(), 0).forget(0);",
-            ""),
-        Mutant.of(
             "a watch takes a list for a batch",
             Invariant.WATCHED,
             "Backlog.java",

@@ -137,12 +137,6 @@ final class ReplicationMutants {
             "if (chunk.last()) {",
             "if (chunk.number() == 0) {"),
         Mutant.of(
-            "acknowledgements of pending writes outlive a reset",
-            Invariant.CONFIRMED_IS_HELD,
-            "Replicator.java",
-            "writes.withdraw(follower.index);",
-            ""),
-        Mutant.of(
             "the acknowledged versions outlive a reset",
             Invariant.CONVERGENCE,
             "FollowerProgress.java",

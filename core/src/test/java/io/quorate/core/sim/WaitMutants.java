@@ -12,12 +12,6 @@ final class WaitMutants {
   static List<Mutant> all() {
     return List.of(
         Mutant.of(
-            "a leader that may be replaced refuses a last attempt",
-            Invariant.CONDITIONS,
-            "Dispatcher.java",
-            "claimed != null && !leader.contact().holdsReadLease(nowNanos)",
-            "nowNanos < 0"),
-        Mutant.of(
             "the last waiter goes first",
             Invariant.WAIT_ORDER,
             "QueuedWrite.java",
