@@ -89,7 +89,7 @@ final class WaitLinesTest implements WaitingWrite.Listener {
             new WriteRequest(changes, null, 1, 0, Waiter.NONE),
             new WaitingWrite.Options(0, LATE, LATE, 0, LATE),
             this);
-    write.ticket = step - random.nextInt(100);
+    write.ticket = (long) step - random.nextInt(100);
     write.arrival = step;
     waiters.add(write);
     lines.add(write);
