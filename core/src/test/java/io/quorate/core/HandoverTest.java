@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** What the handover of a lock costs in replication. */
-final class HandoverTest extends NoOpOutbox implements WaitingWrite.Listener {
+final class HandoverTest extends NoOpOutbox {
 
   private static final long LATE = 1L << 50;
   private static final byte[] VALUE = {};
@@ -46,7 +46,8 @@ final class HandoverTest extends NoOpOutbox implements WaitingWrite.Listener {
     leader
         .clients()
         .enqueue(
-            new WaitingWrite(lock, new WaitingWrite.Options(0, LATE, LATE, 0, LATE), this),
+            new WaitingWrite(
+                lock, new WaitingWrite.Options(0, LATE, LATE, 0, LATE), Writes.IGNORING_LISTENER),
             nowNanos);
     write(VALUE);
     write(null);
@@ -84,16 +85,5 @@ final class HandoverTest extends NoOpOutbox implements WaitingWrite.Listener {
     Append append = Cores.leaderOf(leader).replicator().newAppendRequest(process, write);
     messages.add(
         () -> leader.peers().onAppendReply(peer, Cores.send(follower, append, nowNanos), nowNanos));
-  }
-
-  @Override
-  public void onQueued(long ticket) {}
-
-  @Override
-  public void onPollEnded() {}
-
-  @Override
-  public Waiter onRevoking(int writeQuorum) {
-    return Waiter.NONE;
   }
 }

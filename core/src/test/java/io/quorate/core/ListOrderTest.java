@@ -12,7 +12,6 @@ import io.quorate.core.data.Key;
 import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.Operation;
-import io.quorate.core.kv.Waiter;
 import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.queue.WaitingWrite;
 import io.quorate.core.state.TestLimits;
@@ -23,7 +22,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Other clients cannot tell a list from its items, sent one after the other. */
-final class ListOrderTest implements WaitingWrite.Listener {
+final class ListOrderTest {
 
   private static final Condition PRESENT = new Condition(EntityTags.ANY, null);
   private static final Condition ABSENT = new Condition(null, EntityTags.ANY);
@@ -85,7 +84,10 @@ final class ListOrderTest implements WaitingWrite.Listener {
     var waiter = new RecordingWaiter();
     var request = new WriteRequest(List.of(changes), null, 1, LATE, waiter);
     var options = new WaitingWrite.Options(0, LATE, LATE, 0, LATE);
-    cluster.leader.clients().enqueue(new WaitingWrite(request, options, this), cluster.nowNanos());
+    cluster
+        .leader
+        .clients()
+        .enqueue(new WaitingWrite(request, options, Writes.IGNORING_LISTENER), cluster.nowNanos());
     return waiter;
   }
 
@@ -140,16 +142,5 @@ final class ListOrderTest implements WaitingWrite.Listener {
     assertThat(skipped(add, add, add)).isEmpty();
     assertThat(skipped(add, add, add, add)).containsExactly(2, 3);
     assertThat(waiter.outcomes).containsExactly(CONFIRMED);
-  }
-
-  @Override
-  public void onQueued(long ticket) {}
-
-  @Override
-  public void onPollEnded() {}
-
-  @Override
-  public Waiter onRevoking(int writeQuorum) {
-    return Waiter.NONE;
   }
 }

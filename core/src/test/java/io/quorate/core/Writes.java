@@ -6,6 +6,7 @@ import io.quorate.core.data.Refusal;
 import io.quorate.core.kv.Results;
 import io.quorate.core.kv.Waiter;
 import io.quorate.core.kv.WriteResult;
+import io.quorate.core.queue.WaitingWrite;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,6 +38,21 @@ public final class Writes {
       refusals.add(refusal);
     }
   }
+
+  /** For a waiting write whose place in the queue is of no interest. */
+  public static final WaitingWrite.Listener IGNORING_LISTENER =
+      new WaitingWrite.Listener() {
+        @Override
+        public void onQueued(long ticket) {}
+
+        @Override
+        public void onPollEnded() {}
+
+        @Override
+        public Waiter onRevoking(int writeQuorum) {
+          return Waiter.NONE;
+        }
+      };
 
   private Writes() {}
 

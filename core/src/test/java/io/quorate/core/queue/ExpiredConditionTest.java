@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.Cores;
 import io.quorate.core.NoOpOutbox;
 import io.quorate.core.Node;
+import io.quorate.core.Writes;
 import io.quorate.core.Writes.RecordingWaiter;
 import io.quorate.core.data.Disk;
 import io.quorate.core.data.Key;
@@ -32,7 +33,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** A waiter keeps waiting if, at its turn, its condition holds only for an expired value. */
-final class ExpiredConditionTest implements WaitingWrite.Listener {
+final class ExpiredConditionTest {
 
   private static final long TTL_MILLIS = 1_000;
 
@@ -132,7 +133,7 @@ final class ExpiredConditionTest implements WaitingWrite.Listener {
             put("lock", new Condition(null, EntityTags.ANY)));
     var options = new WaitingWrite.Options(0, LATE, LATE, 0, LATE);
     var request = new WriteRequest(changes, null, 0, 0, waiter);
-    node.clients().enqueue(new WaitingWrite(request, options, this), nowNanos);
+    node.clients().enqueue(new WaitingWrite(request, options, Writes.IGNORING_LISTENER), nowNanos);
   }
 
   private void assertStillWaits() {
@@ -141,16 +142,5 @@ final class ExpiredConditionTest implements WaitingWrite.Listener {
     assertThat(waiter.outcomes).isEmpty();
     write(put("state"));
     assertThat(waiter.outcomes).containsExactly(Outcome.CONFIRMED);
-  }
-
-  @Override
-  public void onQueued(long ticket) {}
-
-  @Override
-  public void onPollEnded() {}
-
-  @Override
-  public Waiter onRevoking(int writeQuorum) {
-    return Waiter.NONE;
   }
 }

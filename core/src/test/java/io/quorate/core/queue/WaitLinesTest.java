@@ -4,6 +4,7 @@ import static io.quorate.core.ScriptedCluster.LATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.ScriptedCluster;
+import io.quorate.core.Writes;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
 import io.quorate.core.kv.Change;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Compares the indexes with a scan of all waiters, for random conditions and writes. */
-final class WaitLinesTest implements WaitingWrite.Listener {
+final class WaitLinesTest {
 
   private static final long SEED = 1;
   private static final int STEPS = 20_000;
@@ -88,7 +89,7 @@ final class WaitLinesTest implements WaitingWrite.Listener {
         new WaitingWrite(
             new WriteRequest(changes, null, 1, 0, Waiter.NONE),
             new WaitingWrite.Options(0, LATE, LATE, 0, LATE),
-            this);
+            Writes.IGNORING_LISTENER);
     write.ticket = (long) step - random.nextInt(100);
     write.arrival = step;
     waiters.add(write);
@@ -124,16 +125,5 @@ final class WaitLinesTest implements WaitingWrite.Listener {
               random.longs(4, last - 4, last + 8).mapToObj(each -> new Revision(1, each)).toList());
       default -> null;
     };
-  }
-
-  @Override
-  public void onQueued(long ticket) {}
-
-  @Override
-  public void onPollEnded() {}
-
-  @Override
-  public Waiter onRevoking(int writeQuorum) {
-    return Waiter.NONE;
   }
 }

@@ -8,6 +8,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.ScriptedCluster;
+import io.quorate.core.Writes;
 import io.quorate.core.Writes.RecordingWaiter;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Refusal;
@@ -15,7 +16,6 @@ import io.quorate.core.data.Revision;
 import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.Operation;
-import io.quorate.core.kv.Waiter;
 import io.quorate.core.kv.Waiter.Outcome;
 import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.state.TestLimits;
@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
  * which counts how often the waiter's conditions are evaluated, and how often compared with
  * another's.
  */
-final class WaiterCostTest implements WaitingWrite.Listener {
+final class WaiterCostTest {
 
   private static final int WAITERS = 256;
   private static final int BUDGET_BYTES = 8_000_000;
@@ -110,7 +110,10 @@ final class WaiterCostTest implements WaitingWrite.Listener {
     List<Change> probed = new ArrayList<>(changes);
     probed.add(0, probe());
     var request = new WriteRequest(probed, null, 1, 0, waiter);
-    cluster.leader.clients().enqueue(new WaitingWrite(request, options, this), now);
+    cluster
+        .leader
+        .clients()
+        .enqueue(new WaitingWrite(request, options, Writes.IGNORING_LISTENER), now);
     cluster.deliver();
     return waiter;
   }
@@ -289,16 +292,5 @@ final class WaiterCostTest implements WaitingWrite.Listener {
     assertThat(waits(LATE, List.of(put("a", ABSENT))).refusals)
         .extracting(Refusal::kind)
         .containsExactly(Refusal.Kind.TOO_MANY_WAITING);
-  }
-
-  @Override
-  public void onQueued(long ticket) {}
-
-  @Override
-  public void onPollEnded() {}
-
-  @Override
-  public Waiter onRevoking(int writeQuorum) {
-    return Waiter.NONE;
   }
 }

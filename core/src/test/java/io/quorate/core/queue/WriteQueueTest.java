@@ -8,6 +8,7 @@ import static io.quorate.core.ScriptedCluster.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.ScriptedCluster;
+import io.quorate.core.Writes;
 import io.quorate.core.Writes.RecordingWaiter;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Refusal;
@@ -15,7 +16,6 @@ import io.quorate.core.data.Revision;
 import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.Operation;
-import io.quorate.core.kv.Waiter;
 import io.quorate.core.kv.Waiter.Outcome;
 import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.state.TestLimits;
@@ -25,7 +25,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The order and the limits of the writes that wait without a version. */
-final class WriteQueueTest implements WaitingWrite.Listener {
+final class WriteQueueTest {
 
   private static final int WAITERS = 200;
   private static final int MAX_WRITES = 3 * WAITERS;
@@ -44,7 +44,7 @@ final class WriteQueueTest implements WaitingWrite.Listener {
     long now = cluster.nowNanos();
     var options = new WaitingWrite.Options(0, now + waitNanos, now + pollNanos, RESERVE, LATE);
     var request = new WriteRequest(List.of(changes), null, writeQuorum, 0, waiter);
-    var write = new WaitingWrite(request, options, this);
+    var write = new WaitingWrite(request, options, Writes.IGNORING_LISTENER);
     cluster.leader.clients().enqueue(write, now);
     cluster.deliver();
     return new Client(write, waiter);
@@ -201,16 +201,5 @@ final class WriteQueueTest implements WaitingWrite.Listener {
         .extracting(Refusal::kind)
         .containsExactly(Refusal.Kind.NOT_LEADING);
     assertThat(write(put("b")).refusals).isEmpty();
-  }
-
-  @Override
-  public void onQueued(long ticket) {}
-
-  @Override
-  public void onPollEnded() {}
-
-  @Override
-  public Waiter onRevoking(int writeQuorum) {
-    return Waiter.NONE;
   }
 }

@@ -5,10 +5,10 @@ import static io.quorate.core.ScriptedCluster.MILLI;
 import static io.quorate.core.ScriptedCluster.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.Writes;
 import io.quorate.core.Writes.RecordingWaiter;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.kv.Condition;
-import io.quorate.core.kv.Waiter;
 import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.queue.WaitingWrite;
 import io.quorate.core.store.EntityTags;
@@ -16,7 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The end of a wait at a leader that is cut off. */
-final class LastAttemptTest implements WaitingWrite.Listener {
+final class LastAttemptTest {
 
   private final Story story = new Story();
 
@@ -26,7 +26,11 @@ final class LastAttemptTest implements WaitingWrite.Listener {
     var lock = put("lock", new Condition(null, EntityTags.ANY));
     var request = new WriteRequest(List.of(lock), null, 0, 0, waiter);
     var options = new WaitingWrite.Options(0, now + waitNanos, now + pollNanos, LATE, 500 * MILLI);
-    story.node("n0").node().clients().enqueue(new WaitingWrite(request, options, this), now);
+    story
+        .node("n0")
+        .node()
+        .clients()
+        .enqueue(new WaitingWrite(request, options, Writes.IGNORING_LISTENER), now);
     return waiter;
   }
 
@@ -49,16 +53,5 @@ final class LastAttemptTest implements WaitingWrite.Listener {
         .extracting(Refusal::kind)
         .singleElement()
         .isNotEqualTo(Refusal.Kind.CONDITION_UNMET);
-  }
-
-  @Override
-  public void onQueued(long ticket) {}
-
-  @Override
-  public void onPollEnded() {}
-
-  @Override
-  public Waiter onRevoking(int writeQuorum) {
-    return Waiter.NONE;
   }
 }
