@@ -4,6 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -28,7 +29,7 @@ import org.apache.hc.core5.http.HttpException;
 import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.http.impl.DefaultConnectionReuseStrategy;
 import org.apache.hc.core5.http.impl.io.DefaultBHttpClientConnection;
-import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
+import org.apache.hc.core5.http.io.entity.EntityTemplate;
 import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
 import org.apache.hc.core5.http.message.MessageSupport;
 import org.apache.hc.core5.http.protocol.HttpCoreContext;
@@ -41,8 +42,21 @@ import org.apache.hc.core5.http.protocol.HttpCoreContext;
  * host names with an underscore, and neither says whether a failed request was sent.
  */
 final class Connection implements Closeable {
+  /** The JDK passes each read and write through direct memory, which the thread then keeps. */
+  private static final int BUFFER_BYTES = 8 << 10;
+
   private static final Http1Config LIMITS =
-      Http1Config.custom().setMaxLineLength(64 << 10).setMaxHeaderCount(200).build();
+      Http1Config.custom()
+          .setBufferSize(BUFFER_BYTES)
+          .setMaxLineLength(64 << 10)
+          .setMaxHeaderCount(200)
+          .build();
+
+  /** After this many responses, the peer has shown that it keeps the connection open. */
+  private static final int PROVEN_RESPONSES = 16;
+
+  /** No idle timeout is this short, and any other close can cross a request despite a probe. */
+  private static final long BUSY_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
   private final NodeUrl node;
   private final Endpoint peer;
@@ -53,14 +67,19 @@ final class Connection implements Closeable {
 
   private final SocketChannel channel;
   private final DefaultBHttpClientConnection http = new DefaultBHttpClientConnection(LIMITS);
+  private final Watchdog watchdog;
   private boolean keepAlive;
+  private long responses;
+  private long lastResponseNanos;
 
-  private Connection(NodeUrl node, Endpoint peer, InetAddress address) throws IOException {
+  private Connection(NodeUrl node, Endpoint peer, InetAddress address, Watchdog.Timer timer)
+      throws IOException {
     this.node = node;
     this.address = address;
     this.peer = peer;
     this.proxied = !peer.url().equals(node);
     this.channel = SocketChannel.open();
+    this.watchdog = new Watchdog(timer, this::close);
   }
 
   /**
@@ -68,10 +87,11 @@ final class Connection implements Closeable {
    *
    * @param peer the node, or an HTTP proxy
    */
-  static Connection open(NodeUrl node, Endpoint peer, long deadlineNanos) throws IOException {
+  static Connection open(NodeUrl node, Endpoint peer, Watchdog.Timer timer, long deadlineNanos)
+      throws IOException {
     List<InetAddress> addresses = resolve(peer, deadlineNanos);
     for (int i = 0; ; i++) {
-      Connection connection = new Connection(node, peer, addresses.get(i));
+      Connection connection = new Connection(node, peer, addresses.get(i), timer);
       peer.onOpened(connection);
       try {
         Socket socket = connection.channel.socket();
@@ -109,6 +129,10 @@ final class Connection implements Closeable {
 
   InetAddress address() {
     return address;
+  }
+
+  Watchdog watchdog() {
+    return watchdog;
   }
 
   /** Prepares the connection for requests, unless that has been done. */
@@ -163,7 +187,8 @@ final class Connection implements Closeable {
     }
     if (!request.method().equals("GET")) {
       message.addHeader("Content-Length", Integer.toString(request.body().length));
-      message.setEntity(new ByteArrayEntity(request.body(), null));
+      message.setEntity(
+          new EntityTemplate(request.body().length, null, null, out -> write(request.body(), out)));
     }
     try {
       try {
@@ -182,6 +207,12 @@ final class Connection implements Closeable {
     }
   }
 
+  private static void write(byte[] body, OutputStream out) throws IOException {
+    for (int offset = 0; offset < body.length; offset += BUFFER_BYTES) {
+      out.write(body, offset, Math.min(BUFFER_BYTES, body.length - offset));
+    }
+  }
+
   private StreamedResponse receive(ClassicHttpRequest request) throws IOException, HttpException {
     ClassicHttpResponse response;
     do {
@@ -190,6 +221,8 @@ final class Connection implements Closeable {
     if (MessageSupport.canResponseHaveBody(request.getMethod(), response)) {
       http.receiveResponseEntity(response);
     }
+    responses++;
+    lastResponseNanos = System.nanoTime();
     keepAlive =
         DefaultConnectionReuseStrategy.INSTANCE.keepAlive(
             request, response, HttpCoreContext.create());
@@ -215,11 +248,18 @@ final class Connection implements Closeable {
 
   /** Whether another request can be sent: the node has neither announced nor begun a close. */
   boolean isReusable() {
+    boolean busy =
+        responses >= PROVEN_RESPONSES && System.nanoTime() - lastResponseNanos < BUSY_NANOS;
+    return keepAlive && !watchdog.hasExpired() && (busy ? channel.isOpen() : isSilent());
+  }
+
+  /** Probes for a close or unexpected bytes, which takes five system calls. */
+  private boolean isSilent() {
     try {
       channel.configureBlocking(false);
       boolean silent = channel.read(ByteBuffer.allocate(1)) == 0;
       channel.configureBlocking(true);
-      return keepAlive && silent;
+      return silent;
     } catch (IOException closed) {
       return false;
     }
@@ -228,6 +268,7 @@ final class Connection implements Closeable {
   @Override
   public void close() {
     peer.onClosed(this);
+    watchdog.cancel();
     try {
       channel.close();
     } catch (IOException ignored) {

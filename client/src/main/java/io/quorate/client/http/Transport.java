@@ -15,7 +15,6 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +26,7 @@ public final class Transport implements AutoCloseable {
   /** Stands for any longer timeout, so that deadlines do not overflow. */
   private static final long MAX_TIMEOUT_NANOS = Long.MAX_VALUE / 4;
 
-  /** Ends requests that take too long. A socket's own timeout does not cover writes. */
+  /** Serves the {@link Watchdog} of each connection. */
   private final ScheduledThreadPoolExecutor timer;
 
   private final ThreadFactory threads;
@@ -168,6 +167,7 @@ public final class Transport implements AutoCloseable {
         token,
         timeout,
         response -> {
+          connection.watchdog().cancel();
           connection.limitSilence(maxSilence);
           return response;
         });
@@ -179,7 +179,7 @@ public final class Transport implements AutoCloseable {
       if (aborted) {
         throw new IOException("the client is closed");
       }
-      return Connection.open(node, peer, deadlineNanos);
+      return Connection.open(node, peer, this::schedule, deadlineNanos);
     } catch (IOException failed) {
       throw new NotSentException(failed);
     }
@@ -203,14 +203,8 @@ public final class Transport implements AutoCloseable {
       Duration timeout,
       Receiver<T> receiver)
       throws IOException {
-    AtomicBoolean late = new AtomicBoolean();
-    ScheduledFuture<?> deadline =
-        schedule(
-            () -> {
-              late.set(true);
-              connection.close();
-            },
-            deadlineNanos);
+    Watchdog watchdog = connection.watchdog();
+    watchdog.arm(deadlineNanos);
     boolean connected = false;
     try {
       connection.handshake(credentials);
@@ -222,13 +216,13 @@ public final class Transport implements AutoCloseable {
         endpoint(connection.node()).onConnectionFailed(connection.address());
       }
       IOException cause =
-          late.get()
+          watchdog.hasExpired()
               ? new SocketTimeoutException(
                   "no response within " + TimeUnit.NANOSECONDS.toMillis(nanos(timeout)) + " ms")
               : failed;
       throw connected ? cause : new NotSentException(cause);
     } finally {
-      deadline.cancel(false);
+      watchdog.disarm();
     }
   }
 

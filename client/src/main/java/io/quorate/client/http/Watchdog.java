@@ -1,0 +1,80 @@
+package io.quorate.client.http;
+
+import java.util.concurrent.Future;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Ends a connection's request at its deadline. A socket's own timeout does not cover writes.
+ * Thread-safe.
+ *
+ * <p>Scheduling a task wakes the timer's thread. So the task of one request stays, and checks the
+ * deadline of whichever request is open when it runs.
+ */
+final class Watchdog {
+  /** Runs tasks on another thread. */
+  interface Timer {
+    Future<?> schedule(Runnable task, long dueNanos);
+  }
+
+  private final Timer timer;
+  private final Runnable onExpired;
+
+  /** Invariant: while a request is open, the check is due no later than its deadline. */
+  private @Nullable Future<?> check;
+
+  private long checkNanos;
+  private long deadlineNanos;
+  private boolean armed;
+  private boolean expired;
+
+  Watchdog(Timer timer, Runnable onExpired) {
+    this.timer = timer;
+    this.onExpired = onExpired;
+  }
+
+  synchronized void arm(long nanos) {
+    deadlineNanos = nanos;
+    if (check == null || nanos - checkNanos < 0) {
+      cancel();
+      checkNanos = nanos;
+      check = timer.schedule(() -> check(nanos), nanos);
+    }
+    armed = true;
+  }
+
+  synchronized void disarm() {
+    armed = false;
+  }
+
+  /** Disarms, and leaves no task with the timer. */
+  synchronized void cancel() {
+    armed = false;
+    if (check != null) {
+      check.cancel(false);
+      check = null;
+    }
+  }
+
+  synchronized boolean hasExpired() {
+    return expired;
+  }
+
+  private void check(long dueNanos) {
+    if (expiresAt(dueNanos)) {
+      onExpired.run();
+    }
+  }
+
+  private synchronized boolean expiresAt(long dueNanos) {
+    if (dueNanos != checkNanos) {
+      return false; // the check was replaced just as it started
+    }
+    check = null;
+    if (armed && deadlineNanos - dueNanos > 0) {
+      arm(deadlineNanos);
+    } else if (armed) {
+      expired = true;
+    }
+    return expired;
+  }
+}
