@@ -56,20 +56,26 @@ final class BatchParser {
    */
   static List<Change> read(byte[] body, int maxValueBytes, ValidationErrors errors) {
     var batch = new BatchParser(body, /* isList= */ false, errors);
-    batch.readJson();
+    batch.readBody();
     return batch.checkSize(maxValueBytes);
   }
 
   /** As {@link #read(byte[], int, ValidationErrors)}, for a list of writes. */
   static List<Change> readList(byte[] body, int maxValueBytes, ValidationErrors errors) {
     var list = new BatchParser(body, /* isList= */ true, errors);
-    List<Change> puts = CompactPuts.tryRead(body, MAX_ITEMS);
-    if (puts == null) {
-      list.readJson();
-    } else {
-      puts.forEach(list::add);
-    }
+    list.readBody();
     return list.checkSize(maxValueBytes);
+  }
+
+  private void readBody() {
+    List<Change> plain = PlainItems.tryRead(body, MAX_ITEMS);
+    if (plain == null) {
+      readJson();
+      return;
+    }
+    while (position < plain.size() && !errors.any()) {
+      accept(plain.get(position++));
+    }
   }
 
   private void readJson() {
@@ -134,6 +140,10 @@ final class BatchParser {
       itemError(itemErrors.detail());
       return;
     }
+    accept(change);
+  }
+
+  private void accept(Change change) {
     add(change);
     if (isList) {
       if (!WriteLists.accepts(change)) {

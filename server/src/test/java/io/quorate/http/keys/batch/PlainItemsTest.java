@@ -16,8 +16,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-final class CompactPutsTest {
+final class PlainItemsTest {
   private static final int MAX_VALUE_BYTES = 1 << 20;
+  private static final String TEXT_PUT = "{\"op\": \"put\", \"key\": \"d\", \"value\": \"a b\"}";
+  private static final String DELETE = "{\"op\":\"delete\",\"key\":\"d\"}";
 
   @Test
   void readsValuesOfEveryLength() {
@@ -33,13 +35,16 @@ final class CompactPutsTest {
     assertNull(tryRead(list(put("k".repeat(Key.MAX_BYTES + 1), 1))));
     assertNull(tryRead(list(put("", 1))));
     assertNull(tryRead(copies(BatchParser.MAX_ITEMS + 1)));
+    assertTrue(isTakenAndAgrees(list(add("9".repeat(18)))));
+    assertNull(tryRead(list(add("9".repeat(19)))));
     assertNull(tryRead(list()));
     assertNull(tryRead(""));
   }
 
   @Test
   void agreesWithTheJsonParserAfterAnyEditOfOneByte() {
-    String body = list(put("ab", 4), put("c", 0), put("d", 2));
+    String body = list(put("ab", 4), put("c", 0), TEXT_PUT, DELETE, add("-10"));
+    assertTrue(isTakenAndAgrees(body));
     int taken = 0;
     for (int at = 0; at <= body.length(); at++) {
       String head = body.substring(0, at);
@@ -52,6 +57,16 @@ final class CompactPutsTest {
       }
     }
     assertTrue(taken > 1_000, "edits of keys and values stay on the fast path: " + taken);
+  }
+
+  @Test
+  void batchOnTheFastPathWritesEachKeyOnce() {
+    String body = list(TEXT_PUT, add("1"), DELETE);
+    assertTrue(isTakenAndAgrees(body));
+    var errors = new ValidationErrors();
+    BatchParser.read(bytes(body), MAX_VALUE_BYTES, errors);
+    assertEquals(
+        "item 3: its key is also that of item 1; a batch writes each key once", errors.detail());
   }
 
   private static boolean isTakenAndAgrees(String body) {
@@ -83,7 +98,7 @@ final class CompactPutsTest {
   }
 
   private static @Nullable List<Change> tryRead(String body) {
-    return CompactPuts.tryRead(bytes(body), BatchParser.MAX_ITEMS);
+    return PlainItems.tryRead(bytes(body), BatchParser.MAX_ITEMS);
   }
 
   private static byte[] bytes(String body) {
@@ -96,6 +111,10 @@ final class CompactPutsTest {
 
   private static String list(String... items) {
     return "[" + String.join(",", items) + "]";
+  }
+
+  private static String add(String amount) {
+    return "{\"op\":\"add\",\"key\":\"n\",\"amount\":" + amount + "}";
   }
 
   private static String put(String key, int valueBytes) {

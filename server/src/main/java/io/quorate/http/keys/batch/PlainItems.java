@@ -1,0 +1,172 @@
+package io.quorate.http.keys.batch;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.quorate.command.Base64Text;
+import io.quorate.core.data.Key;
+import io.quorate.core.kv.Change;
+import io.quorate.core.kv.Condition;
+import io.quorate.core.kv.Operation;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The fast path for a body of puts, deletes and adds without options. Their fields must be in the
+ * documented order, and their strings ASCII without escapes. It reports no errors: any other body
+ * is left to the JSON parser.
+ */
+final class PlainItems {
+  private static final byte[] OP = quoted("op");
+  private static final byte[] PUT = quoted("put");
+  private static final byte[] DELETE = quoted("delete");
+  private static final byte[] ADD = quoted("add");
+  private static final byte[] KEY = quoted("key");
+  private static final byte[] VALUE = quoted("value");
+  private static final byte[] VALUE_BASE64 = quoted("value_base64");
+  private static final byte[] AMOUNT = quoted("amount");
+
+  /** No number of this length overflows. */
+  private static final int MAX_DIGITS = 18;
+
+  private final byte[] body;
+
+  /** A view of {@link #body} that searches eight bytes at a time. */
+  private final ByteBuf searchable;
+
+  private int position;
+
+  private PlainItems(byte[] body) {
+    this.body = body;
+    this.searchable = Unpooled.wrappedBuffer(body);
+  }
+
+  /** Returns the items in the body, or null unless it is such a list of at most this many. */
+  static @Nullable List<Change> tryRead(byte[] body, int maxItems) {
+    var parser = new PlainItems(body);
+    List<Change> items = new ArrayList<>();
+    for (char separator = '['; parser.skipPunctuation(separator); separator = ',') {
+      Change item = items.size() < maxItems && parser.skip('{') ? parser.readItem() : null;
+      if (item == null || !parser.skip('}')) {
+        return null;
+      }
+      items.add(item);
+    }
+    return !items.isEmpty() && parser.skip(']') && parser.position == body.length ? items : null;
+  }
+
+  private @Nullable Change readItem() {
+    if (!skip(OP) || !skipPunctuation(':')) {
+      return null;
+    }
+    if (skip(PUT)) {
+      return readPut();
+    }
+    if (skip(ADD)) {
+      return readAdd();
+    }
+    Key deleted = skip(DELETE) ? readKey() : null;
+    return deleted == null ? null : new Change(deleted, null, Condition.NONE, 0);
+  }
+
+  private @Nullable Change readPut() {
+    Key key = readKey();
+    if (key == null) {
+      return null;
+    }
+    byte[] value = null;
+    if (skipNextName(VALUE_BASE64)) {
+      value = readBase64();
+    } else if (skipNextName(VALUE)) {
+      value = readText();
+    }
+    return value == null ? null : new Change(key, value, Condition.NONE, 0);
+  }
+
+  private @Nullable Change readAdd() {
+    Key key = readKey();
+    if (key == null || !skipNextName(AMOUNT)) {
+      return null;
+    }
+    int sign = skip('-') ? -1 : 1;
+    int start = position;
+    long amount = 0;
+    while (position < body.length && body[position] >= '0' && body[position] <= '9') {
+      amount = 10 * amount + (body[position++] - '0');
+    }
+    if (position == start || position - start > MAX_DIGITS || body[start] == '0') {
+      return null;
+    }
+    var add = new Operation.Add(sign * amount, 0);
+    return new Change(key, null, Condition.NONE, Change.KEEP_TTL, null, add, 0);
+  }
+
+  private @Nullable Key readKey() {
+    byte[] key = skipNextName(KEY) ? readText() : null;
+    return key == null || key.length == 0 || key.length > Key.MAX_BYTES ? null : new Key(key);
+  }
+
+  private byte @Nullable [] readText() {
+    int start = position + 1;
+    if (!skipString()) {
+      return null;
+    }
+    int end = position - 1;
+    for (int i = start; i < end; i++) {
+      // Bytes outside ASCII are negative.
+      if (body[i] < ' ' || body[i] == '\\') {
+        return null;
+      }
+    }
+    return Arrays.copyOfRange(body, start, end);
+  }
+
+  private byte @Nullable [] readBase64() {
+    int start = position + 1;
+    return skipString() ? Base64Text.tryDecode(body, start, position - 1) : null;
+  }
+
+  /** Moves past two quotes. The caller must refuse a backslash between them. */
+  private boolean skipString() {
+    int end = skip('"') ? searchable.indexOf(position, body.length, (byte) '"') : -1;
+    position = Math.max(position, end + 1);
+    return end >= 0;
+  }
+
+  /** Moves to the value of the next field if that has this name, and otherwise stays. */
+  private boolean skipNextName(byte[] name) {
+    int start = position;
+    boolean found = skipPunctuation(',') && skip(name) && skipPunctuation(':');
+    position = found ? position : start;
+    return found;
+  }
+
+  /** Many encoders, such as Python's, put a space after each comma and colon. */
+  private boolean skipPunctuation(char expected) {
+    boolean found = skip(expected);
+    if (found) {
+      skip(' ');
+    }
+    return found;
+  }
+
+  private boolean skip(char expected) {
+    boolean found = position < body.length && body[position] == expected;
+    position += found ? 1 : 0;
+    return found;
+  }
+
+  private boolean skip(byte[] expected) {
+    int end = position + expected.length;
+    boolean found =
+        end <= body.length && Arrays.equals(body, position, end, expected, 0, expected.length);
+    position = found ? end : position;
+    return found;
+  }
+
+  private static byte[] quoted(String text) {
+    return ('"' + text + '"').getBytes(StandardCharsets.US_ASCII);
+  }
+}
