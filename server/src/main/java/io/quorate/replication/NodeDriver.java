@@ -80,6 +80,7 @@ public final class NodeDriver {
   private final NodeServices services;
 
   private final Ticker ticker;
+  private final PersistedReports persistedReports;
 
   private volatile Supplier<Optional<String>> followerProblem = Optional::empty;
 
@@ -117,6 +118,7 @@ public final class NodeDriver {
     this.identity = identity;
     this.loop = loop;
     this.ticker = new Ticker(loop, this::tick);
+    this.persistedReports = new PersistedReports(loop, this::onPersisted);
     this.persistence = persistence;
     this.nodeSettings = nodeSettings;
     this.failover = failover;
@@ -153,7 +155,7 @@ public final class NodeDriver {
     this.health = new Health(this, nodeSettings.limits(), credentials);
     this.publisher = new RolePublisher(this, failover, subscriber);
     this.services = new LocalServices(this, export);
-    links.serve(core, persistence::submit);
+    links.serve(core, this::onWriteSent);
     persistence.keepGroupOpenWhile(links::isBatchFilling);
   }
 
@@ -202,6 +204,7 @@ public final class NodeDriver {
 
     @Override
     public void onStepEnded() {
+      persistedReports.resume();
       if (!ticking) {
         ticker.wake();
       }
@@ -343,18 +346,28 @@ public final class NodeDriver {
     LOG.info("following {} of epoch {}", leaderInfo.id(), core.state().votedFor().epoch());
   }
 
-  /** Reports that the log is persisted through this position. Any thread may call. */
+  /**
+   * A lone write that has just left for its first follower waits for a reply anyway. That reply, or
+   * any other step of the core, ends the deferral.
+   */
+  private void onWriteSent() {
+    if (core.role() instanceof LeaderRole leading
+        && leading.leader().writes().unconfirmed() == 1
+        && leading.leader().writes().everyWriteNeedsAFollower()) {
+      persistedReports.defer();
+    }
+    persistence.submit();
+  }
+
+  /** Reports that the log is persisted through this position. Runs on the log's thread. */
   public void persisted(long position) {
-    try {
-      loop.execute(
-          () -> {
-            core.onPersisted(position, System.nanoTime());
-            if (publisher.published() instanceof LeaderFacade leading) {
-              leading.refresh(System.nanoTime());
-            }
-          });
-    } catch (RejectedExecutionException stopped) {
-      // An aborted node ends its loops first, and the log's thread must still close the files.
+    persistedReports.report(position);
+  }
+
+  private void onPersisted(long position) {
+    core.onPersisted(position, System.nanoTime());
+    if (publisher.published() instanceof LeaderFacade leading) {
+      leading.refresh(System.nanoTime());
     }
   }
 
