@@ -90,7 +90,7 @@ public final class Log implements Disk {
     this.settings = settings;
     this.nanoTime = nanoTime;
     this.queue = new RecordQueue(settings.segmentBytes());
-    this.segments = new SegmentWriter(directory, settings.segmentBytes(), nanoTime);
+    this.segments = new SegmentWriter(directory, settings, nanoTime);
     this.seal = new LogSeal(directory.storage(), directory.incarnation());
     this.commit =
         new GroupCommit(

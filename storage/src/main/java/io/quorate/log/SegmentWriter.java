@@ -5,6 +5,7 @@ import io.quorate.log.record.RecordFormat;
 import io.quorate.log.recovery.TailRepair;
 import io.quorate.log.segment.ActiveSegment;
 import io.quorate.log.segment.GroupFormat;
+import io.quorate.log.segment.GroupWriter;
 import io.quorate.log.segment.PreallocatedSegment;
 import io.quorate.log.segment.SealedSegments;
 import io.quorate.log.segment.SegmentFormat;
@@ -44,7 +45,7 @@ final class SegmentWriter {
   private final GroupFormat groups;
   private final long incarnation;
   private final Durations fsyncs = new Durations();
-  private final ByteBuffer output;
+  private final GroupWriter output;
 
   private volatile @Nullable ActiveSegment current;
 
@@ -68,16 +69,17 @@ final class SegmentWriter {
 
   private final DiskFullBackoff backoff;
 
-  SegmentWriter(DataDirectory directory, int segmentBytes, LongSupplier nanoTime) {
-    this.segmentBytes = segmentBytes;
+  SegmentWriter(DataDirectory directory, LogSettings settings, LongSupplier nanoTime) {
+    this.segmentBytes = settings.segmentBytes();
     this.nanoTime = nanoTime;
     this.incarnation = directory.incarnation();
     this.backoff = new DiskFullBackoff(nanoTime);
     this.segments = new SealedSegments(directory.storage());
     this.spare = new PreallocatedSegment(directory.storage());
     this.groups = new GroupFormat(incarnation);
-    int maxGroupBytes = Math.min(GroupFormat.TARGET_BYTES, segmentBytes);
-    this.output = ByteBuffer.allocateDirect(GroupFormat.HEADER_BYTES + maxGroupBytes);
+    int maxGroupBytes = GroupFormat.HEADER_BYTES + Math.min(GroupFormat.TARGET_BYTES, segmentBytes);
+    boolean fsyncsEachWrite = settings.fsync().kind() == Fsync.Kind.ALWAYS;
+    this.output = new GroupWriter(directory.storage(), fsyncsEachWrite, maxGroupBytes);
   }
 
   /**
@@ -158,14 +160,13 @@ final class SegmentWriter {
   @SuppressWarnings("NonAtomicVolatileUpdate") // one writer
   private void writeGroup(ActiveSegment segment, ByteBuffer records, int bytes) throws IOException {
     int size = GroupFormat.HEADER_BYTES + bytes;
-    ByteBuffer group = size <= output.capacity() ? output.clear() : ByteBuffer.allocate(size);
-    group.position(GroupFormat.HEADER_BYTES).limit(size);
-    group.put(records.slice(records.position(), bytes)).flip();
+    ByteBuffer group = output.newGroup(segment, size);
+    group.put(GroupFormat.HEADER_BYTES, records, records.position(), bytes);
     groups.seal(group, segment.number(), segment.offset(), written, fsynced);
     if (written == fsynced) {
       unsyncedSinceNanos = nanoTime.getAsLong();
     }
-    segment.file().write(group, segment.offset());
+    output.write(segment, group);
     records.position(records.position() + bytes);
     current = segment.after(size);
     written += bytes;
@@ -267,6 +268,7 @@ final class SegmentWriter {
 
   void close() throws IOException {
     spare.close();
+    output.close();
     ActiveSegment segment = current;
     if (segment != null) {
       segment.file().close();

@@ -137,9 +137,27 @@ final class LogMutants {
             "a failed write is treated as successful",
             Invariant.STARTS,
             "SegmentWriter.java",
-            "segment.file().write(group, segment.offset());",
-            "try { segment.file().write(group, segment.offset()); } catch (IOException "
+            "output.write(segment, group);",
+            "try { output.write(segment, group); } catch (IOException "
                 + "ignored) { // planted\n }"),
+        Mutant.of(
+            "a direct write does not read the start of its first block",
+            Invariant.STARTS,
+            "GroupWriter.java",
+            "tailEnd != segment.offset()",
+            "tailEnd < NONE"),
+        Mutant.of(
+            "a direct write repeats the wrong tail",
+            Invariant.STARTS,
+            "GroupWriter.java",
+            "buffer.put(0, buffer, end - nextTailBytes, nextTailBytes);",
+            ""),
+        Mutant.of(
+            "a direct write ends within a block",
+            Invariant.FAILS_ONLY_AFTER_A_FAULT,
+            "GroupWriter.java",
+            "buffer.slice(0, end + padding)",
+            "buffer.slice(0, end)"),
         Mutant.of(
             "the directory is not fsynced after a segment is created",
             Invariant.PERSISTED_IS_KEPT,

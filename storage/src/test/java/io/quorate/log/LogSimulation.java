@@ -72,13 +72,17 @@ final class LogSimulation {
             .get(random.nextInt(4));
     this.settings = new LogSettings(fsync, 2048 << random.nextInt(3), 1500);
     storage.setCopiesOnWrite(random.nextInt(3) == 0);
+    storage.setSupportsDirectIo(seed % 4 != 0);
   }
 
   void run() throws IOException {
     for (int process = 0; process < PROCESSES; process++) {
       if (!runProcess()) {
-        return;
+        break;
       }
+    }
+    if (storage.directWrites() > 0) {
+      tally.count("wrote with direct I/O");
     }
   }
 

@@ -52,6 +52,7 @@ final class LogSimulationTest {
               "found the log busy",
               "repaired once space was free",
               "machine died at an operation",
+              "wrote with direct I/O",
               "killed",
               "closed")) {
         assertThat(tally.of(event)).as(event).isPositive();

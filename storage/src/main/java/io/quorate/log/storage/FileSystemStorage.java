@@ -197,6 +197,18 @@ public final class FileSystemStorage implements Storage {
   }
 
   @Override
+  public @Nullable StorageFile openDirect(String file) {
+    try {
+      Path path = path(file);
+      FileChannel channel = DirectIo.tryOpen(path, fileStore());
+      // The first handle already watches the file's identity.
+      return channel == null ? null : new Opened(channel, this, new ExpectedFiles.Expectation());
+    } catch (IOException unknownFileSystem) {
+      return null;
+    }
+  }
+
+  @Override
   public StorageFile openToRead(String file) throws IOException {
     return open(file, StandardOpenOption.READ);
   }
@@ -275,12 +287,16 @@ public final class FileSystemStorage implements Storage {
 
   @Override
   public long usableBytes() throws IOException {
+    return fileStore().getUsableSpace();
+  }
+
+  private FileStore fileStore() throws IOException {
     FileStore store = fileStore;
     if (store == null) {
       store = Files.getFileStore(directory);
       fileStore = store;
     }
-    return store.getUsableSpace();
+    return store;
   }
 
   @Override

@@ -28,6 +28,21 @@ public interface Storage extends StoredFiles, AutoCloseable {
   /** Opens an existing file for reading and writing. */
   StorageFile open(String file) throws IOException;
 
+  /**
+   * Opens a file a second time, for writes that bypass the page cache. Their offset, length and
+   * address must be multiples of {@link #blockBytes}. An fsync through either handle covers them.
+   *
+   * @return null if that is not possible
+   */
+  default @Nullable StorageFile openDirect(String file) {
+    return null;
+  }
+
+  /** The unit of direct writes, which is a power of two. */
+  default int blockBytes() {
+    return DirectIo.BLOCK_BYTES;
+  }
+
   /** Renames a file atomically, replacing any file of the new name. */
   void rename(String from, String to) throws IOException;
 

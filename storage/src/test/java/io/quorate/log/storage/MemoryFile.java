@@ -8,7 +8,7 @@ import java.util.TreeSet;
 /** One file of a {@link MemoryStorage}, with the bytes that can be read and those on the disk. */
 final class MemoryFile {
 
-  private static final int SECTOR_BYTES = 512;
+  static final int SECTOR_BYTES = 512;
 
   private byte[] bytes;
   private int size;

@@ -43,6 +43,8 @@ public final class MemoryStorage implements Storage {
   private long capacityBytes = Long.MAX_VALUE;
   private long operationsLeft = Long.MAX_VALUE;
   private boolean copiesOnWrite;
+  private boolean supportsDirectIo;
+  private long directWrites;
 
   /** Number of writes, which serves as the clock. */
   private long writes;
@@ -70,6 +72,18 @@ public final class MemoryStorage implements Storage {
    */
   public void setCopiesOnWrite(boolean copies) {
     copiesOnWrite = copies;
+  }
+
+  /**
+   * Allows direct writes, unless the storage copies on write. Until an fsync they are in the disk's
+   * cache, which a crash treats like the page cache.
+   */
+  public void setSupportsDirectIo(boolean supports) {
+    supportsDirectIo = supports;
+  }
+
+  public long directWrites() {
+    return directWrites;
   }
 
   /** Whether the capacity is limited, so that writes may find the disk full. */
@@ -202,6 +216,16 @@ public final class MemoryStorage implements Storage {
   }
 
   @Override
+  public @Nullable StorageFile openDirect(String file) {
+    return supportsDirectIo && !copiesOnWrite ? new DirectHandle(lookUp(file), boot) : null;
+  }
+
+  @Override
+  public int blockBytes() {
+    return MemoryFile.SECTOR_BYTES;
+  }
+
+  @Override
   public StorageFile openToRead(String file) {
     return open(file);
   }
@@ -305,7 +329,25 @@ public final class MemoryStorage implements Storage {
     }
   }
 
-  private final class Handle implements StorageFile {
+  private final class DirectHandle extends Handle {
+    DirectHandle(MemoryFile file, int opened) {
+      super(file, opened);
+    }
+
+    @Override
+    public void write(ByteBuffer bytes, long offset) throws IOException {
+      int block = blockBytes();
+      if (offset % block != 0
+          || bytes.remaining() % block != 0
+          || bytes.alignmentOffset(bytes.position(), block) != 0) {
+        throw new IOException("a direct write is not aligned");
+      }
+      directWrites++;
+      super.write(bytes, offset);
+    }
+  }
+
+  private class Handle implements StorageFile {
     private final MemoryFile file;
     private final int opened;
 

@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.log.segment;
+
+import org.jspecify.annotations.NullMarked;
