@@ -1,0 +1,41 @@
+package io.quorate.logging;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.turbo.TurboFilter;
+import ch.qos.logback.core.spi.FilterReply;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Marker;
+
+/** Drops the log events of some threads, whatever levels and appenders are configured. */
+public final class MutedThreads extends TurboFilter implements AutoCloseable {
+  private final String namePrefix;
+
+  private MutedThreads(String namePrefix) {
+    this.namePrefix = namePrefix;
+  }
+
+  /** Mutes all threads whose name has this prefix, until the result is closed. */
+  public static MutedThreads named(String namePrefix) {
+    MutedThreads filter = new MutedThreads(namePrefix);
+    if (LoggerFactory.getILoggerFactory() instanceof LoggerContext loggers) {
+      loggers.addTurboFilter(filter);
+    }
+    return filter;
+  }
+
+  @Override
+  public void close() {
+    if (LoggerFactory.getILoggerFactory() instanceof LoggerContext loggers) {
+      loggers.getTurboFilterList().remove(this);
+    }
+  }
+
+  @Override
+  public FilterReply decide(
+      Marker marker, Logger logger, Level level, String format, Object[] values, Throwable cause) {
+    boolean muted = Thread.currentThread().getName().startsWith(namePrefix);
+    return muted ? FilterReply.DENY : FilterReply.NEUTRAL;
+  }
+}
