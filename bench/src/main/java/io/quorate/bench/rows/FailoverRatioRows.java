@@ -15,8 +15,8 @@ import io.quorate.loadgen.cluster.ScratchDirectory;
 import java.util.Set;
 
 /**
- * Write downtime after a fault compared with etcd, in alternating turns. Both systems have disks
- * and their default settings.
+ * Write downtime after the first fault of a new cluster, compared with etcd, in alternating turns.
+ * Both systems have disks and their default settings.
  */
 public final class FailoverRatioRows implements Experiment {
   @Override
@@ -39,19 +39,21 @@ public final class FailoverRatioRows implements Experiment {
 
   private static Result compare(Row row, Bench bench, int size, Fault fault)
       throws CommandException {
-    try (ScratchDirectory files = bench.dataDirectory();
-        KillableNodes nodes = KillableNodes.start(bench, size - 1, files.path());
-        EtcdCluster members = EtcdCluster.start(bench, size, files.path())) {
-      FailoverTrials ours = new FailoverTrials(bench, nodes, fault);
-      FailoverTrials etcd = new FailoverTrials(bench, members, fault);
-      int rounds = rounds(bench.plan());
-      for (int round = 1; round <= rounds; round++) {
-        bench.printProgress(row.id() + ", round " + round + " of " + rounds);
-        ours.run(round);
-        etcd.run(round);
+    Series ours = new Series();
+    Series etcd = new Series();
+    int rounds = rounds(bench.plan());
+    for (int round = 1; round <= rounds; round++) {
+      bench.printProgress(row.id() + ", round " + round + " of " + rounds);
+      try (ScratchDirectory files = bench.dataDirectory()) {
+        try (KillableNodes nodes = KillableNodes.start(bench, size - 1, files.path())) {
+          ours.add(FailoverTrials.first(bench, nodes, fault, round));
+        }
+        try (EtcdCluster members = EtcdCluster.start(bench, size, files.path())) {
+          etcd.add(FailoverTrials.first(bench, members, fault, round));
+        }
       }
-      return result(row, ours.seconds(), etcd.seconds());
     }
+    return result(row, ours, etcd);
   }
 
   /** Election timeouts are random, so each round beyond those of a quick run is doubled. */
@@ -67,6 +69,6 @@ public final class FailoverRatioRows implements Experiment {
         operands.describe()
             + " until the next confirmed write, in the median of "
             + operands.quorate().size()
-            + " rounds; disks, default settings");
+            + " rounds; new clusters, disks, default settings");
   }
 }

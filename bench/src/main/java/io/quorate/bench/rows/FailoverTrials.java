@@ -21,6 +21,9 @@ final class FailoverTrials {
    */
   private static final Duration MIN_UPTIME = Duration.ofMillis(2_500);
 
+  /** Time for the work after a start, which all servers do on the same cores. */
+  private static final Duration NEW_CLUSTER_IDLE = Duration.ofSeconds(4);
+
   /** Multiples of the golden ratio spread evenly over a second and over any heartbeat interval. */
   private static final double PHASE_STEP = (Math.sqrt(5) - 1) / 2;
 
@@ -48,18 +51,37 @@ final class FailoverTrials {
 
   /** Injects the fault under load, restarts its victims, and waits for the cluster to recover. */
   void run(int round) throws CommandException {
-    List<Integer> victims;
-    try (FailoverClients clients = FailoverClients.start(bench, servers)) {
-      clients.confirmedAfter(System.nanoTime());
-      bench.pause(loadBeforeFault(round, Duration.ofNanos(System.nanoTime() - recoveredNanos)));
-      victims = fault.victims(awaitRecovery(), servers.urls().size(), round);
-      seconds.add(secondsWithoutWrites(clients, victims));
-    }
-    for (int victim : victims) {
+    for (int victim : injectFault(round)) {
       servers.restart(victim);
     }
     awaitRecovery();
     recoveredNanos = System.nanoTime();
+  }
+
+  /**
+   * Measures the first failover of a new cluster, in seconds. Then kills all servers, because a
+   * graceful stop would wait for a transfer of the leadership.
+   */
+  static double first(Bench bench, KillableCluster servers, Fault fault, int round)
+      throws CommandException {
+    FailoverTrials trial = new FailoverTrials(bench, servers, fault);
+    bench.pause(NEW_CLUSTER_IDLE);
+    trial.injectFault(round);
+    for (int server = 0; server < servers.urls().size(); server++) {
+      servers.kill(server);
+    }
+    return trial.seconds.samples().median();
+  }
+
+  /** Records the downtime, and returns the victims. */
+  private List<Integer> injectFault(int round) throws CommandException {
+    try (FailoverClients clients = FailoverClients.start(bench, servers)) {
+      clients.confirmedAfter(System.nanoTime());
+      bench.pause(loadBeforeFault(round, Duration.ofNanos(System.nanoTime() - recoveredNanos)));
+      List<Integer> victims = fault.victims(awaitRecovery(), servers.urls().size(), round);
+      seconds.add(secondsWithoutWrites(clients, victims));
+      return victims;
+    }
   }
 
   /** How long the clients write before the fault, if the cluster recovered {@code uptime} ago. */
