@@ -135,6 +135,7 @@ final class BenchCommand extends LoadCommand {
             Machine.here(),
             tools,
             results.warmUps(),
+            results.costs(),
             results.all());
     String markdown = MarkdownReport.of(run);
     write(directory.resolve("bench.json"), JsonReport.of(run));

@@ -1,10 +1,13 @@
 package io.quorate.bench;
 
+import io.quorate.bench.results.OperationCost;
 import io.quorate.bench.results.Result;
 import io.quorate.bench.results.TableText;
 import io.quorate.charts.table.Table;
+import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The table of results in {@code bench.md}, with what a reader needs to repeat it. */
 final class MarkdownReport {
@@ -19,7 +22,7 @@ final class MarkdownReport {
     text.append(
         String.format(
             Locale.ROOT,
-            "Medians of %s, in turns of %d s, where two are compared; other rows describe their"
+            "Medians of %s, in turns of %d s, unless a row describes its"
                 + " own samples. Minimum and maximum in brackets.%n%n",
             run.rounds() == 1 ? "one round" : run.rounds() + " rounds",
             run.turnSeconds()));
@@ -31,7 +34,33 @@ final class MarkdownReport {
             .column("aim", result -> TableText.aim(result.row()))
             .column("verdict", result -> result.verdict().label())
             .column("behind it", Result::measured);
-    return text + table.markdown();
+    return text + table.markdown() + costs(run.costs());
+  }
+
+  private static String costs(List<OperationCost> costs) {
+    if (costs.isEmpty()) {
+      return "";
+    }
+    Table<OperationCost> table =
+        new Table<>(costs)
+            .column("row", OperationCost::row)
+            .column("system", OperationCost::system)
+            .column("process", OperationCost::process)
+            .column("system calls", cost -> count(cost.systemCalls()))
+            .column("thread switches", cost -> count(cost.threadSwitches()))
+            .column("allocated bytes", cost -> count(cost.allocatedBytes()));
+    String skipped =
+        costs.stream()
+            .map(OperationCost::skipped)
+            .filter(reason -> !reason.isEmpty())
+            .distinct()
+            .map(reason -> "\nSkipped: " + reason + "\n")
+            .collect(Collectors.joining());
+    return "\nCounts per operation:\n\n" + table.markdown() + skipped;
+  }
+
+  private static String count(@Nullable Double perOperation) {
+    return perOperation == null ? "-" : TableText.number(perOperation);
   }
 
   private static String tools(Run run) {

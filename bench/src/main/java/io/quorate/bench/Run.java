@@ -2,6 +2,7 @@ package io.quorate.bench;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.quorate.bench.results.Machine;
+import io.quorate.bench.results.OperationCost;
 import io.quorate.bench.results.Result;
 import io.quorate.bench.results.Versions;
 import io.quorate.bench.results.WarmUpTime;
@@ -32,4 +33,5 @@ record Run(
     Machine machine,
     Map<String, String> tools,
     List<WarmUpTime> warmUps,
+    List<OperationCost> costs,
     @JsonIgnore List<Result> results) {}

@@ -19,7 +19,7 @@ final class ReportTest {
           List.of(
               Result.measured(Row.GET, Samples.of(0.9, 0.99, 1.2), "99,000 / 100,000 requests/s"),
               Result.measured(Row.COLD_START, Samples.of(7.5), "one start"),
-              Result.measured(Row.LARGE_RATE, Samples.of(0.4), "40,000 / 100,000 keys/s"),
+              Result.measured(Row.RTT_PUT_20, Samples.of(1.1), "22 / 20 ms"),
               Result.skipped(Row.GET_NGINX, "nginx is not installed")));
 
   @Test
@@ -30,8 +30,8 @@ final class ReportTest {
                 + " | 99,000 / 100,000 requests/s |",
             "| cold start to ready, one node alone | 7.50 s | ≤ 1.50 s | ≤ 0.500 s"
                 + " | not met | one start |",
-            "| large store: write rate / Valkey | 0.400 | - | - | reported"
-                + " | 40,000 / 100,000 keys/s |",
+            "| median write at a round trip of 20 ms / the round trip | 1.10 | - | - | reported"
+                + " | 22 / 20 ms |",
             "| GET / nginx `return 200` | - | ≥ 1.00 | ≥ 1.15 | skipped"
                 + " | nginx is not installed |");
   }
@@ -44,6 +44,16 @@ final class ReportTest {
             "2 cores (a processor), Linux 6.1, a virtual machine 17",
             "wrk 4.1.0.",
             "Medians of 3 rounds, in turns of 5 s");
+  }
+
+  @Test
+  void reportsShowTheCountsPerOperationAndWhySomeAreMissing() {
+    assertThat(MarkdownReport.of(RUN).lines())
+        .contains(
+            "| alone | Quorate | leader | 12.0 | 3.50 | 2,000 |",
+            "| alone | Quorate | client | - | - | 900 |",
+            "Skipped: no perf");
+    assertThat(SyntheticRun.json().at("/costs/0/system_calls").doubleValue()).isEqualTo(12);
   }
 
   @Test

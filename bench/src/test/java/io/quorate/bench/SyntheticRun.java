@@ -3,6 +3,7 @@ package io.quorate.bench;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.bench.results.Machine;
 import io.quorate.bench.results.Operands;
+import io.quorate.bench.results.OperationCost;
 import io.quorate.bench.results.Result;
 import io.quorate.bench.results.Row;
 import io.quorate.bench.results.Target;
@@ -41,6 +42,9 @@ public final class SyntheticRun {
         new Machine(2, "Linux 6.1", "a processor", "a virtual machine 17"),
         Map.of("wrk", "4.1.0"),
         warmUps,
+        List.of(
+            new OperationCost("alone", "Quorate", "leader", 12.0, 3.5, 2_000.0, ""),
+            new OperationCost("alone", "Quorate", "client", null, null, 900.0, "no perf")),
         results);
   }
 

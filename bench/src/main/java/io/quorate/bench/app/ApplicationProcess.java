@@ -54,6 +54,10 @@ public final class ApplicationProcess implements AutoCloseable {
     }
   }
 
+  public long pid() {
+    return child.pid();
+  }
+
   /** Runs the load, and returns its operations per second. One failed call fails the turn. */
   public double perSecond(Application.Load load, Duration length) throws CommandException {
     // If the child has exited, this write fails silently, and its last line has the reason.

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A primary of Valkey and its replicas, each of which fsyncs every write. */
@@ -106,6 +107,19 @@ public final class ValkeyReplicas implements AutoCloseable {
     } catch (IOException failed) {
       throw CommandException.failed(Tool.VALKEY.command() + ": " + failed.getMessage());
     }
+  }
+
+  /** The process ID of a server itself, not of its guard. Server 0 is the primary. */
+  public long pid(int server) throws CommandException {
+    NodeProcess guard = servers.get(server);
+    Optional<String> shell = guard.process().info().command();
+    return guard
+        .process()
+        .children()
+        .filter(child -> !child.info().command().equals(shell))
+        .findFirst()
+        .orElseThrow(() -> CommandException.failed(guard.name() + " has exited"))
+        .pid();
   }
 
   /** These servers as a load target. */

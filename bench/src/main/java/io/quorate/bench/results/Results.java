@@ -13,6 +13,7 @@ import java.util.Set;
 public final class Results {
   private final Map<Row, Result> byRow = new EnumMap<>(Row.class);
   private final List<WarmUpTime> warmUps = new ArrayList<>();
+  private final List<OperationCost> costs = new ArrayList<>();
   private final PrintStream out;
 
   public Results(PrintStream out) {
@@ -31,6 +32,14 @@ public final class Results {
 
   public List<WarmUpTime> warmUps() {
     return List.copyOf(warmUps);
+  }
+
+  public void addCost(OperationCost cost) {
+    costs.add(cost);
+  }
+
+  public List<OperationCost> costs() {
+    return List.copyOf(costs);
   }
 
   public boolean has(Row row) {

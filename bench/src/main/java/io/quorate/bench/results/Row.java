@@ -17,19 +17,19 @@ import org.jspecify.annotations.Nullable;
 /** The rows of the table, in its order. */
 @SuppressWarnings("ImmutableEnumChecker") // A record of an enum and numbers, and a List.of.
 public enum Row {
-  YCSB_A("YCSB A (half reads), 32 threads", "Valkey", "", atLeast(1.5, 2), VALKEY),
-  YCSB_B("YCSB B (95 % reads), 32 threads", "Valkey", "", atLeast(1.3, 1.5), VALKEY),
+  YCSB_A("YCSB A (half reads), 32 threads", "Valkey", "", atLeast(1.35, 2), VALKEY),
+  YCSB_B("YCSB B (95 % reads), 32 threads", "Valkey", "", atLeast(1.25, 1.5), VALKEY),
   ASYNC("512 asynchronous puts", "Valkey", "", atLeast(1.5, 1.5), VALKEY),
   ONE_KEY("512 asynchronous puts of one key", "Valkey", "", atLeast(1, 1), VALKEY),
   COUNTER("one counter, 32 threads", "Valkey", "", atLeast(1.3, 1.3), VALKEY),
-  ALONE("puts from one thread", "Valkey", "", atLeast(1.1, 1.1), VALKEY),
+  ALONE("puts from one thread", "Valkey", "", atLeast(1.2, 1.2), VALKEY),
   LOCK("one lock, 32 threads", "etcd", "", atLeast(1.5, 1.5), ETCD),
   TRANSFER("transfers between accounts, 32 threads", "etcd", "", atLeast(3.5, 3.5), ETCD),
   SCAN("scans of 50 records, 8 threads", "etcd", "", atLeast(2, 2), ETCD),
   WATCH("puts that 100 watches see", "etcd", "", atLeast(2, 2), ETCD),
   LARGE_WAIT("large store: longest wait of a write", "", "s", atMost(0.25, 0.05), VALKEY),
   LARGE_MEMORY("large store: resident memory of the leader", "", "MB", atMost(1_050, 700), VALKEY),
-  LARGE_RATE("large store: write rate", "Valkey", "", null, VALKEY),
+  LARGE_RATE("large store: write rate", "Valkey", "", atLeast(0.85, 1), VALKEY),
   RTT_PUT_20("median write at a round trip of 20 ms", "the round trip", "", null),
   RTT_PUT_200("median write at a round trip of 200 ms", "the round trip", "", atMost(1.15, 1.05)),
   RTT_ETCD_20("median write at a round trip of 20 ms", "etcd", "", atMost(1, 0.95), ETCD),
@@ -43,7 +43,7 @@ public enum Row {
   FAILOVER_THREE("failover: three nodes, leader killed", "etcd", "", atMost(0.7, 0.5), ETCD),
   FAILOVER_FIVE(
       "failover: five nodes, leader and follower killed", "etcd", "", atMost(0.7, 0.5), ETCD),
-  FAILOVER_FROZEN("failover: three nodes, leader frozen", "etcd", "", atMost(1.1, 0.9), ETCD),
+  FAILOVER_FROZEN("failover: three nodes, leader frozen", "etcd", "", atMost(1, 0.9), ETCD),
   FAILOVER("failover of six nodes, leader killed", "", "s", atMost(3, 2.5)),
   FAILOVER_ETCD("failover of five etcd members, leader killed", "", "s", null, ETCD),
   IDLE_PROCESSOR("CPU use of an idle six-node cluster", "", "% of a core", atMost(4, 2)),

@@ -8,11 +8,14 @@ import io.quorate.bench.peers.KillableNodes;
 import io.quorate.bench.peers.RealDisk;
 import io.quorate.bench.peers.ValkeyReplicas;
 import io.quorate.bench.results.Operands;
+import io.quorate.bench.results.OperationCost;
 import io.quorate.bench.results.Result;
 import io.quorate.bench.results.Results;
 import io.quorate.bench.results.Row;
 import io.quorate.bench.results.Series;
+import io.quorate.bench.rows.CostMeter.Subject;
 import io.quorate.bench.tools.Bench;
+import io.quorate.bench.tools.Plan;
 import io.quorate.bench.tools.Tool;
 import io.quorate.command.CommandException;
 import io.quorate.loadgen.cluster.ScratchDirectory;
@@ -106,6 +109,18 @@ public final class ApplicationRows implements Experiment {
             warmUp(bench, client.getKey(), client.getValue(), rows));
       }
       for (Compared compared : rows) {
+        bench.printProgress(compared.row().id() + ", discarded round");
+        for (Store store : compared.stores()) {
+          ApplicationProcess client = Objects.requireNonNull(clients.get(store));
+          // The JVMs may recompile code after a change of the load, and counting slows them down.
+          if (valkey != null && compared.others().equals(VALKEY)) {
+            List<Subject> servers =
+                store == Store.QUORATE ? subjects(bench, nodes) : subjects(valkey);
+            countedTurn(bench, compared, store, client, servers).forEach(results::addCost);
+          } else {
+            client.perSecond(compared.load(), bench.plan().forApplications().turn());
+          }
+        }
         results.add(againstFastest(compared.row(), turns(bench, clients, compared)));
       }
     } finally {
@@ -148,23 +163,53 @@ public final class ApplicationRows implements Experiment {
         fastestFirst.stream()
             .map(operands -> operands.peer() + ": " + operands.describe())
             .collect(Collectors.joining("; "));
-    return Result.compared(row, fastestFirst.get(0), measured);
+    return Result.compared(
+        row, fastestFirst.get(0), measured + "; " + ours.samples().values().size() + " rounds");
   }
 
-  /** Round 0 is discarded: the JVMs may recompile code after a change of the load. */
+  private static List<Subject> subjects(Bench bench, KillableNodes nodes) throws CommandException {
+    int leader = nodes.urls().indexOf(nodes.awaitLeader(bench));
+    int follower = leader == 0 ? 1 : 0;
+    return List.of(
+        new Subject("leader", nodes.processes(leader).get(0).pid(), true),
+        new Subject("follower", nodes.processes(follower).get(0).pid(), true));
+  }
+
+  private static List<Subject> subjects(ValkeyReplicas valkey) throws CommandException {
+    return List.of(
+        new Subject("leader", valkey.pid(0), false), new Subject("follower", valkey.pid(1), false));
+  }
+
+  /** Runs one turn, and returns what an operation cost the client and these servers. */
+  private static List<OperationCost> countedTurn(
+      Bench bench, Compared compared, Store store, ApplicationProcess client, List<Subject> servers)
+      throws CommandException {
+    List<CostMeter> meters =
+        Stream.concat(Stream.of(new Subject("client", client.pid(), true)), servers.stream())
+            .map(subject -> new CostMeter(subject, bench.scratch()))
+            .toList();
+    try {
+      Duration turn = bench.plan().forApplications().turn();
+      double operations = client.perSecond(compared.load(), turn) * turn.toMillis() / 1e3;
+      return meters.stream()
+          .map(meter -> meter.stop(compared.row(), store.label(), operations))
+          .toList();
+    } finally {
+      meters.forEach(CostMeter::close);
+    }
+  }
+
   private static Map<Store, Series> turns(
       Bench bench, Map<Store, ApplicationProcess> clients, Compared compared)
       throws CommandException {
     Map<Store, Series> rates = new EnumMap<>(Store.class);
-    for (int round = 0; round <= bench.plan().rounds(); round++) {
-      bench.printRound(compared.row().id(), round);
+    Plan plan = bench.plan().forApplications();
+    for (int round = 1; round <= plan.rounds(); round++) {
+      bench.printProgress(compared.row().id() + ", round " + round + " of " + plan.rounds());
       for (Store store : compared.stores()) {
         double rate =
-            Objects.requireNonNull(clients.get(store))
-                .perSecond(compared.load(), bench.plan().turn());
-        if (round > 0) {
-          rates.computeIfAbsent(store, first -> new Series()).add(rate);
-        }
+            Objects.requireNonNull(clients.get(store)).perSecond(compared.load(), plan.turn());
+        rates.computeIfAbsent(store, first -> new Series()).add(rate);
       }
     }
     return rates;

@@ -22,6 +22,18 @@ public record Plan(int rounds, Duration turn, Duration warmup, Duration idle, lo
     return 3 * keys;
   }
 
+  /**
+   * The plan of the Java workloads, which also discard a first round. Three or four rounds become
+   * five shorter ones, which take the same time.
+   */
+  public Plan forApplications() {
+    if (rounds < QUICK_ROUNDS || rounds >= DEFAULT_ROUNDS) {
+      return this;
+    }
+    Duration shorter = turn.multipliedBy(rounds + 1L).dividedBy(DEFAULT_ROUNDS + 1L);
+    return new Plan(DEFAULT_ROUNDS, shorter, warmup, idle, keys);
+  }
+
   public static Plan full(int rounds) {
     return new Plan(
         rounds, Duration.ofSeconds(5), Duration.ofSeconds(20), Duration.ofSeconds(30), 1_000_000);

@@ -19,6 +19,7 @@ public enum Tool {
   NGINX("nginx", "apt-get install nginx, or brew install nginx", "-v"),
   ETCD("etcd", "apt-get install etcd-server, or brew install etcd", "--version"),
   OPENSSL("openssl", "apt-get install openssl, or brew install openssl", "version"),
+  PERF("perf", "apt-get install linux-perf; only on Linux", "--version"),
   JCMD("jcmd", "apt-get install openjdk-17-jdk-headless, or brew install openjdk", "-h");
 
   private static final List<Path> SYSTEM_DIRECTORIES =

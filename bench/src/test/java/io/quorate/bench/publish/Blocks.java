@@ -107,7 +107,16 @@ final class Blocks {
             + run.text("rounds")
             + ", in turns of "
             + run.text("turn_seconds")
-            + " s. [bench.json](../bench/published/bench.json) has every round.\n");
+            + " s"
+            + applicationRounds(run)
+            + ". [bench.json](../bench/published/bench.json) has every round.\n");
+  }
+
+  private static String applicationRounds(PublishedRun run) {
+    int rounds = run.samples(Row.YCSB_A).values().size();
+    return rounds > run.field("rounds").asInt()
+        ? "; " + rounds + " shorter ones for the Java workloads"
+        : "";
   }
 
   private static String warmUps(PublishedRun run) {

@@ -38,6 +38,14 @@ final class GeneratorTest {
   }
 
   @Test
+  void pageSaysIfTheJavaWorkloadsHadMoreRounds() {
+    json.withArray("/rows/0/samples").add(2.0).add(2.0);
+
+    assertThat(Blocks.ofPage(new PublishedRun(json)).get("run"))
+        .contains("Rounds: 3, in turns of 5 s; 5 shorter ones for the Java workloads.");
+  }
+
+  @Test
   void readmeShowsLossesToo() throws IOException {
     String readme =
         new MarkedText(Files.readString(PublishedFiguresTest.README))

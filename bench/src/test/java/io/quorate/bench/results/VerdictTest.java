@@ -44,7 +44,7 @@ final class VerdictTest {
 
   @Test
   void rowWithoutATargetIsReported() {
-    assertThat(Result.measured(Row.LARGE_RATE, Samples.of(0.4), "").verdict())
+    assertThat(Result.measured(Row.RTT_PUT_20, Samples.of(0.4), "").verdict())
         .isEqualTo(Verdict.REPORTED);
   }
 
