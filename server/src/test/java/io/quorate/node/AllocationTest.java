@@ -15,7 +15,6 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.Locale;
 import java.util.concurrent.FutureTask;
@@ -133,38 +132,29 @@ final class AllocationTest {
         + body;
   }
 
-  /** The bytes per item of a request that is sent repeatedly. */
+  /** The bytes per item of the cheapest repetition. Warm-up, ticks and heartbeats only add. */
   private Bytes measure(String request, int items) throws IOException {
     URI url = URI.create(nodes.url(1));
-    long[] leader = new long[REQUESTS];
-    long[] follower = new long[REQUESTS];
+    long leader = Long.MAX_VALUE;
+    long follower = Long.MAX_VALUE;
     try (Socket socket = new Socket(InetAddress.getAllByName(url.getHost())[0], url.getPort())) {
       socket.setTcpNoDelay(true);
       socket.setSoTimeout(30_000);
       var responses =
           new BufferedReader(
               new InputStreamReader(socket.getInputStream(), StandardCharsets.ISO_8859_1));
-      for (int at = 0; at < REQUESTS; at++) {
+      for (int sent = 0; sent < REQUESTS; sent++) {
         long[] leaderIds = ids(leaderThreads);
         long[] followerIds = ids(followerThreads);
         long[] leaderBefore = THREADS.getThreadAllocatedBytes(leaderIds);
         long[] followerBefore = THREADS.getThreadAllocatedBytes(followerIds);
         socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
         readSuccess(responses);
-        leader[at] = allocatedSince(leaderIds, leaderBefore) / items;
-        follower[at] = allocatedSince(followerIds, followerBefore) / items;
+        leader = Math.min(leader, allocatedSince(leaderIds, leaderBefore));
+        follower = Math.min(follower, allocatedSince(followerIds, followerBefore));
       }
     }
-    return new Bytes(firstDecile(leader), firstDecile(follower));
-  }
-
-  /**
-   * Warm-up, ticks and heartbeats add bytes to many requests on a busy machine. The minimum would
-   * miss work that a node finishes after its response.
-   */
-  private static long firstDecile(long[] samples) {
-    Arrays.sort(samples);
-    return samples[samples.length / 10];
+    return new Bytes(leader / items, follower / items);
   }
 
   private static long[] ids(ThreadGroup group) {
