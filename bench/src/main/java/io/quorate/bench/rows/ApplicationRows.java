@@ -164,7 +164,7 @@ public final class ApplicationRows implements Experiment {
             .map(operands -> operands.peer() + ": " + operands.describe())
             .collect(Collectors.joining("; "));
     return Result.compared(
-        row, fastestFirst.get(0), measured + "; " + ours.samples().values().size() + " rounds");
+        row, fastestFirst.get(0), measured + "; rounds: " + ours.samples().values().size());
   }
 
   private static List<Subject> subjects(Bench bench, KillableNodes nodes) throws CommandException {
