@@ -1,5 +1,6 @@
 package io.quorate.node;
 
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
@@ -21,16 +22,29 @@ final class InProcessChannels {
     return new LocalAddress("port-" + ((InetSocketAddress) address).getPort());
   }
 
+  /** A local channel prefers heap buffers, for which the pool would keep a chunk of the heap. */
+  private static void useDirectBuffers(LocalChannel channel) {
+    channel.config().setAllocator(ByteBufAllocator.DEFAULT);
+  }
+
   public static final class Server extends LocalServerChannel {
     @Override
     protected void doBind(SocketAddress address) throws Exception {
       super.doBind(local(address));
+    }
+
+    @Override
+    protected LocalChannel newLocalChannel(LocalChannel peer) {
+      LocalChannel accepted = super.newLocalChannel(peer);
+      useDirectBuffers(accepted);
+      return accepted;
     }
   }
 
   public static final class Client extends LocalChannel {
     @Override
     public ChannelFuture connect(SocketAddress address, ChannelPromise promise) {
+      useDirectBuffers(this);
       pipeline().addFirst(new DeferredFlushHandler());
       return super.connect(local(address), promise);
     }
