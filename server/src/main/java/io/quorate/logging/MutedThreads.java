@@ -12,17 +12,12 @@ import org.slf4j.Marker;
 public final class MutedThreads extends TurboFilter implements AutoCloseable {
   private final String namePrefix;
 
-  private MutedThreads(String namePrefix) {
+  /** Mutes all threads whose name has this prefix, until {@link #close}. */
+  public MutedThreads(String namePrefix) {
     this.namePrefix = namePrefix;
-  }
-
-  /** Mutes all threads whose name has this prefix, until the result is closed. */
-  public static MutedThreads named(String namePrefix) {
-    MutedThreads filter = new MutedThreads(namePrefix);
     if (LoggerFactory.getILoggerFactory() instanceof LoggerContext loggers) {
-      loggers.addTurboFilter(filter);
+      loggers.addTurboFilter(this);
     }
-    return filter;
   }
 
   @Override

@@ -47,7 +47,6 @@ final class FailoverRehearsal {
   private static final long RETRY_MILLIS = 50;
   private static final long MIN_FREE_HEAP_BYTES = 16 << 20;
 
-  private final boolean forwards;
   private final long deadlineNanos = System.nanoTime() + TIMEOUT_NANOS;
 
   /**
@@ -60,10 +59,6 @@ final class FailoverRehearsal {
       new LeaderConnections(
           InProcessChannels.Client.class, Credentials.UNSECURED, List.of(), TIMEOUT_NANOS, 1);
 
-  private FailoverRehearsal(boolean forwards) {
-    this.forwards = forwards;
-  }
-
   /** Rehearses in the background, unless the JVM is set up for a short life or is low on heap. */
   static void start(NodeConfig real) {
     // That is how HotSpot reports -XX:TieredStopAtLevel=1.
@@ -71,18 +66,18 @@ final class FailoverRehearsal {
     Runtime jvm = Runtime.getRuntime();
     long freeBytes = jvm.maxMemory() - jvm.totalMemory() + jvm.freeMemory();
     if (!shortLived && freeBytes >= MIN_FREE_HEAP_BYTES) {
-      THREADS.newThread(() -> new FailoverRehearsal(real.forwardsToLeader()).run()).start();
+      THREADS.newThread(() -> new FailoverRehearsal().run(real.forwardsToLeader())).start();
     }
   }
 
-  private void run() {
-    MutedThreads muted = MutedThreads.named(THREAD_PREFIX);
+  private void run(boolean forwards) {
+    MutedThreads muted = new MutedThreads(THREAD_PREFIX);
     Closeable nodes = () -> loop.shutdownGracefully(0, 0, TimeUnit.SECONDS).awaitUninterruptibly();
     try (muted;
         nodes) {
-      startNode(PORTS.get(2));
-      startNode(PORTS.get(1));
-      Runnable stopLeader = startNode(PORTS.get(0));
+      startNode(PORTS.get(2), forwards);
+      startNode(PORTS.get(1), forwards);
+      Runnable stopLeader = startNode(PORTS.get(0), forwards);
       writeUntilConfirmed(KEY_PATH + "?w=all");
       stopLeader.run();
       writeUntilConfirmed(KEY_PATH);
@@ -92,7 +87,7 @@ final class FailoverRehearsal {
   }
 
   /** Returns the action that stops the node. */
-  private Runnable startNode(int port) throws InvalidVariableException {
+  private Runnable startNode(int port, boolean forwards) throws InvalidVariableException {
     String url = url(port);
     String cluster = String.join(",", PORTS.stream().map(FailoverRehearsal::url).toList());
     // Only nodes with a DATA_DIR hold elections. Nothing opens this one.
