@@ -1,8 +1,5 @@
 package io.quorate.client;
 
-import io.quorate.client.lock.LockCalls;
-import io.quorate.client.lock.LockClaim;
-import io.quorate.client.lock.Releaser;
 import io.quorate.client.lock.Renewer;
 import io.quorate.client.lock.Validity;
 import java.time.Duration;

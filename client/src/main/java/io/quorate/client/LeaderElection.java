@@ -1,8 +1,6 @@
 package io.quorate.client;
 
 import io.quorate.client.call.Retries;
-import io.quorate.client.lock.LockClaim;
-import io.quorate.client.lock.Locks;
 import io.quorate.client.thread.ClientThreads;
 import io.quorate.client.thread.Completion;
 import java.lang.System.Logger.Level;

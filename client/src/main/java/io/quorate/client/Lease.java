@@ -4,7 +4,6 @@ import io.quorate.client.call.Call;
 import io.quorate.client.call.Calls;
 import io.quorate.client.call.Dispatcher;
 import io.quorate.client.call.Retries;
-import io.quorate.client.lock.Releaser;
 import io.quorate.client.lock.Renewer;
 import io.quorate.client.lock.Validity;
 import java.nio.charset.StandardCharsets;

@@ -72,9 +72,11 @@ public final class PrefixCache implements AutoCloseable {
 
   PrefixCache(QuorateClient client, Watches watches, String prefix) {
     entries = new Entries(client, Listing.of(prefix));
-    watch = watches.loadAndOpen(WatchFilter.prefix(prefix), entries::load, entries::apply);
+    watch =
+        new Watch(watches.loadAndOpen(WatchFilter.prefix(prefix), entries::load, entries::apply));
   }
 
+  /** The local entry for a whole key; empty if the key is absent, or lacks the prefix. */
   public Optional<KeyValue> get(String key) {
     return entries.get(key);
   }

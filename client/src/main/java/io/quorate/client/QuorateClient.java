@@ -14,11 +14,6 @@ import io.quorate.client.http.Credentials;
 import io.quorate.client.http.JsonObject;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Transport;
-import io.quorate.client.lock.HolderTracker;
-import io.quorate.client.lock.LockCalls;
-import io.quorate.client.lock.LockClaim;
-import io.quorate.client.lock.LockWait;
-import io.quorate.client.lock.Locks;
 import io.quorate.client.thread.ClientThreads;
 import io.quorate.client.watch.WatchFilter;
 import io.quorate.client.watch.Watches;
@@ -47,6 +42,10 @@ import org.jspecify.annotations.Nullable;
  * <p>A call finds the leader, and retries until its timeout. A write is applied at most once. It
  * fails with a {@link NotAppliedException} or an {@link UnknownOutcomeException}. An interrupt ends
  * a call in the same way, and the thread stays interrupted.
+ *
+ * <p>Besides the exceptions that it lists, each call can throw a {@link RejectedException} if a
+ * node refuses the request, such as for a missing role, and an {@link UnavailableException} if no
+ * node serves it in time.
  */
 public final class QuorateClient implements AutoCloseable {
 
@@ -97,6 +96,8 @@ public final class QuorateClient implements AutoCloseable {
   /**
    * Starts with any nodes of the cluster. A string may list several, separated by commas. Nothing
    * is sent before the first call.
+   *
+   * @throws IllegalArgumentException if a URL is malformed
    */
   public static ClientBuilder builder(String... urls) {
     return new ClientBuilder(urls);
@@ -112,44 +113,81 @@ public final class QuorateClient implements AutoCloseable {
     return timeout;
   }
 
+  /** As {@link #put(String, byte[])}, with the text as UTF-8. */
   public WriteResult put(String key, String value) {
     return write(Operation.put(key, value));
   }
 
+  /**
+   * Stores a value that does not expire, and returns once the cluster's write quorum has it. For a
+   * condition, a time to live or another quorum, use {@link #write(Operation, Quorum)}.
+   *
+   * @throws NotAppliedException if nothing was written
+   * @throws UnknownOutcomeException if the write may have been applied
+   */
   public WriteResult put(String key, byte[] value) {
     return write(Operation.put(key, value));
   }
 
+  /**
+   * Deletes a key, and succeeds also if it is absent. For a condition, use {@link #write(Operation,
+   * Quorum)}.
+   *
+   * @throws NotAppliedException if nothing was deleted
+   * @throws UnknownOutcomeException if the key may have been deleted
+   */
   public WriteResult delete(String key) {
     return write(Operation.delete(key));
   }
 
+  /** As {@link #write(Operation, Quorum)}, with the cluster's write quorum. */
   public WriteResult write(Operation operation) {
     return write(operation, Quorum.DEFAULT);
   }
 
-  /** Returns once this many followers have the write. */
+  /**
+   * Writes one key with the options of the operation, and returns once the quorum has the write. To
+   * write several keys atomically, use {@link #batch(List, Quorum)}.
+   *
+   * @throws ConditionFailedException if the condition does not hold, or the lease does not exist
+   * @throws UnknownOutcomeException if the write may have been applied
+   */
   public WriteResult write(Operation operation, Quorum quorum) {
     return dispatcher.run(calls.write(operation, quorum));
   }
 
+  /** As {@link #batch(List, Quorum)}, with the cluster's write quorum. */
   public WriteResult batch(List<Operation> operations) {
     return batch(operations, Quorum.DEFAULT);
   }
 
   /**
-   * Applies all operations or none: up to 1,000, which write each key at most once. For the results
-   * of gets and adds, use {@link #execute}.
+   * Applies all operations or none, in one request. Choose this if you know the writes and their
+   * conditions in advance. For the results of gets and adds, use {@link #execute(List, Quorum)}. To
+   * compute writes from current values, use {@link #transact(Function, Quorum)}.
+   *
+   * @param operations up to 1,000, which write each key at most once
+   * @throws IllegalArgumentException if there are only gets and checks
+   * @throws ConditionFailedException if a condition does not hold; its index names the operation
+   * @throws UnknownOutcomeException if the whole batch may have been applied
    */
   public WriteResult batch(List<Operation> operations, Quorum quorum) {
     return dispatcher.run(calls.batch(operations, quorum));
   }
 
+  /** As {@link #execute(List, Quorum)}, with the cluster's write quorum. */
   public BatchResult execute(List<Operation> operations) {
     return execute(operations, Quorum.DEFAULT);
   }
 
-  /** As {@link #batch}, with the values of gets and the sums of adds. The batch need not write. */
+  /**
+   * As {@link #batch(List, Quorum)}, but returns the values of gets and the sums of adds, and need
+   * not write. Choose this to read and write in one request, if no write depends on what is read. A
+   * retry can {@linkplain BatchResult#readsLost lose the reads} of a batch that writes.
+   *
+   * @throws ConditionFailedException if a condition does not hold; its index names the operation
+   * @throws UnknownOutcomeException if the batch writes, and may have been applied
+   */
   public BatchResult execute(List<Operation> operations, Quorum quorum) {
     return dispatcher.run(calls.execute(operations, quorum));
   }
@@ -159,6 +197,7 @@ public final class QuorateClient implements AutoCloseable {
     return dispatcher.run(calls.executeJson(items, quorum));
   }
 
+  /** As {@link #transact(Function, Quorum)}, with the cluster's write quorum. */
   public <T extends @Nullable Object> T transact(Function<Transaction, T> function) {
     return transact(function, Quorum.DEFAULT);
   }
@@ -167,16 +206,22 @@ public final class QuorateClient implements AutoCloseable {
    * Runs a function as a strictly serializable transaction of up to 1,000 keys, and returns its
    * result, which may be null. If the function throws, nothing is written.
    *
+   * <p>Choose this if writes depend on the values of several keys. Each read takes a request, and
+   * so does the commit. If you know the writes in advance, {@link #batch(List, Quorum)} takes only
+   * one.
+   *
    * @param function called again whenever a key that it has read has changed, so it should have no
    *     other effects. Such an attempt may see keys from different moments; its result or exception
    *     is discarded
    * @throws ConditionFailedException if there were conflicts until the timeout, or a put's lease
    *     does not exist
+   * @throws UnknownOutcomeException if the commit may have been applied
    */
   public <T extends @Nullable Object> T transact(Function<Transaction, T> function, Quorum quorum) {
     return Transaction.run(this, function, quorum);
   }
 
+  /** As {@link #deletePrefix(String, Quorum)}, with the cluster's write quorum. */
   public long deletePrefix(String prefix) {
     return deletePrefix(prefix, Quorum.DEFAULT);
   }
@@ -187,7 +232,6 @@ public final class QuorateClient implements AutoCloseable {
    * @throws UnknownOutcomeException also if only some steps have succeeded
    */
   public long deletePrefix(String prefix, Quorum quorum) {
-
     long deleted = 0;
     for (String after = ""; after != null; ) {
       try {
@@ -204,16 +248,18 @@ public final class QuorateClient implements AutoCloseable {
     return deleted;
   }
 
+  /** As {@link #update(String, Function, Quorum)}, with the cluster's write quorum. */
   public byte[] update(String key, Function<Optional<KeyValue>, byte[]> function) {
     return update(key, function, Quorum.DEFAULT);
   }
 
   /**
    * Replaces the value with a function of it, loses no concurrent update, and returns the new
-   * value. The time to live is kept.
+   * value. The time to live is kept. For several keys, use {@link #transact(Function, Quorum)}.
    *
    * @param function called again whenever another client was faster
    * @throws ConditionFailedException if others were faster until the timeout
+   * @throws UnknownOutcomeException if the write may have been applied
    */
   public byte[] update(String key, Function<Optional<KeyValue>, byte[]> function, Quorum quorum) {
     Retries retries = new Retries(timeout);
@@ -234,15 +280,18 @@ public final class QuorateClient implements AutoCloseable {
     }
   }
 
+  /** As {@link #increment(String, long, Quorum)}, with the cluster's write quorum. */
   public long increment(String key, long amount) {
     return increment(key, amount, Quorum.DEFAULT);
   }
 
   /**
-   * Adds to a decimal integer, and returns the sum. An absent key counts as 0.
+   * Adds to a decimal integer, and returns the sum. An absent key counts as 0. The leader adds, so
+   * concurrent calls do not conflict as those of {@link #update} do.
    *
    * @throws NumberFormatException if the value is not a 64-bit integer
    * @throws ArithmeticException if the sum is not
+   * @throws UnknownOutcomeException if the addition may have been applied
    */
   public long increment(String key, long amount, Quorum quorum) {
     try {
@@ -269,7 +318,10 @@ public final class QuorateClient implements AutoCloseable {
     return Long.parseLong(new String(sum, StandardCharsets.US_ASCII));
   }
 
-  /** The newest confirmed value. Linearizable. */
+  /**
+   * The newest confirmed value; empty if the key is absent. Linearizable. If the latest writes of
+   * other clients do not matter, {@link #getFromFollower} and {@link #cache} relieve the leader.
+   */
   public Optional<KeyValue> get(String key) {
     return dispatcher.run(calls.get(key));
   }
@@ -343,22 +395,27 @@ public final class QuorateClient implements AutoCloseable {
 
   /** Watches the writes to keys with this prefix that are confirmed from now on. */
   public Watch watch(String prefix, Consumer<List<Event>> listener) {
-    return watches.open(WatchFilter.prefix(prefix), null, listener, null);
+    return new Watch(watches.open(WatchFilter.prefix(prefix), null, listener, null));
   }
 
-  /** Watches the writes after a revision, such as that of a {@link Page}. */
+  /**
+   * Watches the writes after a revision, such as that of a {@link Page}. Choose this to continue a
+   * listing or an earlier watch without a gap.
+   *
+   * @throws HistoryGoneException if the nodes no longer have all writes after the revision
+   */
   public Watch watch(String prefix, Revision after, Consumer<List<Event>> listener) {
-    return watches.open(WatchFilter.prefix(prefix), after, listener, null);
+    return new Watch(watches.open(WatchFilter.prefix(prefix), after, listener, null));
   }
 
   /** Watches exactly one key from now on. */
   public Watch watchKey(String key, Consumer<List<Event>> listener) {
-    return watches.open(WatchFilter.key(key), null, listener, null);
+    return new Watch(watches.open(WatchFilter.key(key), null, listener, null));
   }
 
-  /** Watches exactly one key after a revision. */
+  /** As {@link #watch(String, Revision, Consumer)}, for exactly one key. */
   public Watch watchKey(String key, Revision after, Consumer<List<Event>> listener) {
-    return watches.open(WatchFilter.key(key), after, listener, null);
+    return new Watch(watches.open(WatchFilter.key(key), after, listener, null));
   }
 
   /** Loads the keys with this prefix, and keeps them current until the cache is closed. */
@@ -366,6 +423,7 @@ public final class QuorateClient implements AutoCloseable {
     return new PrefixCache(this, watches, prefix);
   }
 
+  /** As {@link #lease(String, Duration, Quorum)}, with the cluster's write quorum. */
   public Lease lease(String name, Duration ttl) {
     return lease(name, ttl, Quorum.DEFAULT);
   }
@@ -382,6 +440,7 @@ public final class QuorateClient implements AutoCloseable {
     return lease(name, ttl, Duration.ZERO, quorum);
   }
 
+  /** As {@link #lease(String, Duration, Duration, Quorum)}, with the cluster's write quorum. */
   public Lease lease(String name, Duration ttl, Duration grace) {
     return lease(name, ttl, grace, Quorum.DEFAULT);
   }
@@ -400,11 +459,14 @@ public final class QuorateClient implements AutoCloseable {
   }
 
   /**
-   * Waits until it has taken a lock. Waiters get it in the order of their arrival.
+   * Waits until it has taken a lock. Waiters get it in the order of their arrival. To limit the
+   * wait, use {@link #tryLock}.
    *
    * @param name the key that represents the lock
    * @param ttl how long the lock outlasts a holder that has failed; longer than a failover, such as
    *     10 s
+   * @throws IllegalArgumentException unless the time to live is from a second to a year
+   * @throws InterruptedException if the thread is interrupted while it waits
    */
   public FencedLock lock(String name, Duration ttl) throws InterruptedException {
     return lock(name, "", ttl);
@@ -445,15 +507,25 @@ public final class QuorateClient implements AutoCloseable {
    */
   public Watch watchHolder(String name, Consumer<Optional<String>> listener) {
     HolderTracker tracker = new HolderTracker(this, name, listener);
-    return watches.loadAndOpen(WatchFilter.key(name), tracker::load, tracker::apply);
+    return new Watch(watches.loadAndOpen(WatchFilter.key(name), tracker::load, tracker::apply));
   }
 
+  /**
+   * As {@link #campaign(String, String, Duration, Quorum, LeaderElection.Task)}, with the cluster's
+   * write quorum.
+   */
   public LeaderElection campaign(
       String name, String value, Duration ttl, LeaderElection.Task task) {
     return campaign(name, value, ttl, Quorum.DEFAULT, task);
   }
 
-  /** Joins an election, and returns at once. The task runs whenever this candidate has the lock. */
+  /**
+   * Joins an election, and returns at once. The task runs whenever this candidate has the lock.
+   * Choose this over {@link #lock} for work that one instance should always be doing. {@link
+   * LeaderElection#done} reports a refusal by the cluster.
+   *
+   * @throws IllegalArgumentException unless the time to live is from a second to a year
+   */
   public LeaderElection campaign(
       String name, String value, Duration ttl, Quorum quorum, LeaderElection.Task task) {
     return locks.start(new LeaderElection(this, caller.threads(), name, value, ttl, quorum, task));

@@ -1,21 +1,12 @@
 package io.quorate.client.call;
 
 import io.quorate.client.BatchResult;
-import io.quorate.client.FencedLock;
 import io.quorate.client.KeyValue;
-import io.quorate.client.LeaderElection;
-import io.quorate.client.Lease;
 import io.quorate.client.Operation;
-import io.quorate.client.QuorateClient;
 import io.quorate.client.Quorum;
 import io.quorate.client.Revision;
-import io.quorate.client.Watch;
 import io.quorate.client.http.JsonObject;
 import io.quorate.client.http.Request;
-import io.quorate.client.lock.LockCalls;
-import io.quorate.client.lock.Releaser;
-import io.quorate.client.lock.Validity;
-import io.quorate.client.watch.Subscription;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * must not see.
  */
 public abstract class Access {
-  /** Set while {@link QuorateClient} is initialized, and so before any other use. */
+  /** Set while {@code QuorateClient} is initialized, and so before any other use. */
   private static @Nullable Access instance;
 
   public static void install(Access access) {
@@ -47,16 +38,4 @@ public abstract class Access {
   public abstract long sizeBytes(KeyValue entry);
 
   public abstract BatchResult newBatchResult(List<Item> items, JsonObject response);
-
-  public abstract Watch newWatch(Subscription subscription);
-
-  public abstract FencedLock startLock(LockCalls calls, Revision acquired, Validity validity);
-
-  public abstract Releaser releaser(FencedLock lock);
-
-  public abstract Releaser releaser(Lease lease);
-
-  public abstract void start(LeaderElection election);
-
-  public abstract void stop(LeaderElection election);
 }

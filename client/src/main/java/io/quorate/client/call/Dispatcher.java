@@ -6,7 +6,6 @@ import io.quorate.client.UnavailableException;
 import io.quorate.client.cluster.Router;
 import io.quorate.client.cluster.Router.Route;
 import io.quorate.client.http.Transport;
-import io.quorate.client.lock.Renewer;
 import io.quorate.client.thread.Callbacks;
 import io.quorate.client.thread.ClientThreads;
 import java.lang.ref.WeakReference;
@@ -221,8 +220,8 @@ public final class Dispatcher {
   }
 
   /**
-   * Starts a call for a {@link Renewer}. It never blocks, and shares no budget, order or connection
-   * with the application's calls.
+   * Starts a call that renews a lock or a lease. It never blocks, and shares no budget, order or
+   * connection with the application's calls.
    */
   public <T> CompletableFuture<T> submitRenewal(Call<T> call) {
     Reporter.Observation observation = caller.observeInBackground(CallReport.Kind.RENEWAL);

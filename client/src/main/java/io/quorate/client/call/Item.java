@@ -2,7 +2,6 @@ package io.quorate.client.call;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.quorate.client.Lease;
 import io.quorate.client.Operation;
 import io.quorate.client.http.JsonObject;
 import io.quorate.client.http.Request;
@@ -24,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param grace empty unless {@code ttl} is a duration
  * @param match the revision that the key must have, or {@link #ANY}
  * @param lease the key of the lease
- * @param leaseEnded null unless the lease was given as a {@link Lease}
+ * @param leaseEnded null unless the lease was given as a {@code Lease}
  * @param expected the value that the key must have; null for no such condition
  */
 @SuppressWarnings("ArrayRecordComponent") // sent, never compared

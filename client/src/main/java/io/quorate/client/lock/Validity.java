@@ -1,15 +1,14 @@
 package io.quorate.client.lock;
 
-import io.quorate.client.Lease;
 import io.quorate.client.thread.Callbacks;
 import io.quorate.client.thread.Completion;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The time during which a lock or a {@link Lease} is certainly held, by this machine's monotonic
- * clock. When that time runs out, a strict validity ends. A resumable one only lapses, and a later
- * renewal makes it valid again. Thread-safe.
+ * The time during which a lock or a lease is certainly held, by this machine's monotonic clock.
+ * When that time runs out, a strict validity ends. A resumable one only lapses, and a later renewal
+ * makes it valid again. Thread-safe.
  */
 public final class Validity {
   /**
@@ -25,7 +24,7 @@ public final class Validity {
   private long endNanos;
 
   /** A strict validity. */
-  Validity(Duration ttl, long sentNanos, Callbacks callbacks) {
+  public Validity(Duration ttl, long sentNanos, Callbacks callbacks) {
     this(ttl, sentNanos, /* resumable= */ false, callbacks);
   }
 
@@ -75,7 +74,7 @@ public final class Validity {
   }
 
   /** Runs the client's own code at {@link #end}, on the same thread. */
-  void whenEnded(Runnable action) {
+  public void whenEnded(Runnable action) {
     lost.thenRun(action);
   }
 

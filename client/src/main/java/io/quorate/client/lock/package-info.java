@@ -1,4 +1,4 @@
-/** Waits for locks, and renews and releases locks and leases. */
+/** Tracks how long a lock or a lease is valid, and schedules its renewals. */
 @NullMarked
 package io.quorate.client.lock;
 

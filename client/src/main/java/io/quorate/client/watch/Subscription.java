@@ -4,7 +4,6 @@ import io.quorate.client.Event;
 import io.quorate.client.HistoryGoneException;
 import io.quorate.client.Revision;
 import io.quorate.client.UnavailableException;
-import io.quorate.client.Watch;
 import io.quorate.client.call.Access;
 import io.quorate.client.thread.Completion;
 import java.lang.System.Logger.Level;
@@ -19,7 +18,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The inside of a {@link Watch}: its cursor, and the events that wait for its listener. It can move
+ * The inside of a {@code Watch}: its cursor, and the events that wait for its listener. It can move
  * to any stream that is not past its cursor, and skips what it already has.
  *
  * <p>Guarded by the lock of its {@link Watches}. Only {@link #position}, {@link #isConnected},

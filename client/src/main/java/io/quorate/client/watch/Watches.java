@@ -4,8 +4,6 @@ import io.quorate.client.Event;
 import io.quorate.client.HistoryGoneException;
 import io.quorate.client.Revision;
 import io.quorate.client.UnavailableException;
-import io.quorate.client.Watch;
-import io.quorate.client.call.Access;
 import io.quorate.client.call.Caller;
 import io.quorate.client.thread.ClientThreads;
 import io.quorate.client.thread.FailureLog;
@@ -76,7 +74,7 @@ public final class Watches {
    * Fixes the watch's start on the calling thread, so that no later write is missed. The first few
    * watches get a stream at once, and the others with the scheduler's next round.
    */
-  public Watch open(
+  public Subscription open(
       WatchFilter filter,
       @Nullable Revision after,
       Consumer<List<Event>> listener,
@@ -101,7 +99,7 @@ public final class Watches {
    * Watches after the revision that {@code load} returns, and loads again if it cannot go on. The
    * listener then gets an empty list.
    */
-  public Watch loadAndOpen(
+  public Subscription loadAndOpen(
       WatchFilter filter, Supplier<Revision> load, Consumer<List<Event>> listener) {
     for (int attempt = 0; attempt < 2; attempt++) {
       try {
@@ -114,7 +112,8 @@ public final class Watches {
         "writes arrive faster than the keys can be loaded; raise BACKLOG_BYTES");
   }
 
-  private synchronized Watch register(Subscription added, WatchConnector.@Nullable Source source) {
+  private synchronized Subscription register(
+      Subscription added, WatchConnector.@Nullable Source source) {
     if (closed) {
       if (source != null) {
         source.response().close();
@@ -130,7 +129,7 @@ public final class Watches {
     } else {
       startStream(source, List.of(added));
     }
-    return Access.get().newWatch(added);
+    return added;
   }
 
   synchronized void remove(Subscription ended) {

@@ -1,20 +1,10 @@
-package io.quorate.client.lock;
+package io.quorate.client;
 
-import io.quorate.client.ConditionFailedException;
-import io.quorate.client.Event;
-import io.quorate.client.FencedLock;
-import io.quorate.client.KeyValue;
-import io.quorate.client.Operation;
-import io.quorate.client.QuorateClient;
-import io.quorate.client.UnavailableException;
-import io.quorate.client.UnknownOutcomeException;
-import io.quorate.client.Watch;
-import io.quorate.client.WriteResult;
-import io.quorate.client.call.Access;
+import io.quorate.client.QueueCall.Granted;
+import io.quorate.client.QueueCall.NotGranted;
 import io.quorate.client.call.Failures;
 import io.quorate.client.call.Retries;
-import io.quorate.client.lock.QueueCall.Granted;
-import io.quorate.client.lock.QueueCall.NotGranted;
+import io.quorate.client.lock.Validity;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -28,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * One thread's wait for a lock: in the leader's queue, or else by trying again whenever the key may
  * be free. However the wait ends, it leaves no key that nobody holds.
  */
-public final class LockWait {
+final class LockWait {
 
   /** Short enough for a proxy's idle timeout, and to get away from a frozen leader. */
   private static final Duration MAX_POLL = Duration.ofSeconds(2);
@@ -57,7 +47,7 @@ public final class LockWait {
   /** Whether a write has created the key, or may yet do so, without yielding a lock. */
   private boolean inDoubt;
 
-  public LockWait(QuorateClient client, LockCalls calls, Duration wait) {
+  LockWait(QuorateClient client, LockCalls calls, Duration wait) {
     this.client = client;
     this.calls = calls;
     this.claim = calls.claim();
@@ -196,7 +186,7 @@ public final class LockWait {
       return null;
     }
     inDoubt = wasInDoubt;
-    return Access.get().startLock(calls, written.revision(), validity);
+    return new FencedLock(calls, written.revision(), validity).start();
   }
 
   private void cleanUp(@Nullable FencedLock lock) {
@@ -209,7 +199,7 @@ public final class LockWait {
         .threads()
         .schedule(
             () -> {
-              if (lock == null || Access.get().releaser(lock).isReleased()) {
+              if (lock == null || lock.releaser().isReleased()) {
                 calls.releaseAsync();
               }
             },

@@ -1,8 +1,5 @@
-package io.quorate.client.lock;
+package io.quorate.client;
 
-import io.quorate.client.KeyValue;
-import io.quorate.client.Operation;
-import io.quorate.client.Quorum;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
@@ -15,18 +12,18 @@ import java.util.regex.Pattern;
  * @param content what the lock's key holds for this claim: a line that is unique to it, and then
  *     the application's value, if there is one
  */
-public record LockClaim(String name, String content, Duration ttl, Quorum quorum) {
+record LockClaim(String name, String content, Duration ttl, Quorum quorum) {
 
   private static final Pattern FIRST_LINE =
       Pattern.compile("\\Alock [-0-9a-f]{36} of process [0-9]+(?:\n|\\z)");
 
-  public static LockClaim of(String name, String value, Duration ttl, Quorum quorum) {
+  static LockClaim of(String name, String value, Duration ttl, Quorum quorum) {
     checkTtl(ttl);
     String owner = "lock " + UUID.randomUUID() + " of process " + ProcessHandle.current().pid();
     return new LockClaim(name, value.isEmpty() ? owner : owner + '\n' + value, ttl, quorum);
   }
 
-  public static void checkTtl(Duration ttl) {
+  static void checkTtl(Duration ttl) {
     if (ttl.compareTo(Duration.ofSeconds(1)) < 0 || ttl.toDays() > 365) {
       throw new IllegalArgumentException(
           "the time to live of a lock is from a second to a year, not " + ttl);
@@ -36,11 +33,11 @@ public record LockClaim(String name, String content, Duration ttl, Quorum quorum
   /**
    * The application's value in a lock's key; all of it if another kind of client has written it.
    */
-  public static String valueOf(KeyValue entry) {
+  static String valueOf(KeyValue entry) {
     return FIRST_LINE.matcher(entry.text()).replaceFirst("");
   }
 
-  public Operation put() {
+  Operation put() {
     return Operation.put(name, content).ttl(ttl);
   }
 

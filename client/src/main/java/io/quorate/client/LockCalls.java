@@ -1,10 +1,5 @@
-package io.quorate.client.lock;
+package io.quorate.client;
 
-import io.quorate.client.ConditionFailedException;
-import io.quorate.client.KeyValue;
-import io.quorate.client.Operation;
-import io.quorate.client.Revision;
-import io.quorate.client.WriteResult;
 import io.quorate.client.call.Call;
 import io.quorate.client.call.Caller;
 import io.quorate.client.call.Calls;
@@ -19,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * The requests of one claim to a lock. No call of the application can delay them: a blocking one
  * has a connection to itself, and the others share those of renewals.
  */
-public record LockCalls(
+record LockCalls(
     LockClaim claim, Calls calls, Caller caller, Dispatcher dispatcher, Duration timeout) {
 
   LockCalls withTimeout(Duration other) {
@@ -31,12 +26,12 @@ public record LockCalls(
   }
 
   /** The revision of the lock's key; null unless the key is this claim's. */
-  public @Nullable Revision ownRevision() {
+  @Nullable Revision ownRevision() {
     return get().filter(claim::owns).map(KeyValue::revision).orElse(null);
   }
 
   /** As {@link #ownRevision}. */
-  public CompletableFuture<Optional<Revision>> ownRevisionAsync() {
+  CompletableFuture<Optional<Revision>> ownRevisionAsync() {
     return dispatcher
         .submitRenewal(calls.get(claim.name()))
         .thenApply(entry -> entry.filter(claim::owns).map(KeyValue::revision));
@@ -54,7 +49,7 @@ public record LockCalls(
   }
 
   /** As {@link #write}. */
-  public CompletableFuture<WriteResult> writeAsync(Operation operation) {
+  CompletableFuture<WriteResult> writeAsync(Operation operation) {
     return dispatcher.submitRenewal(guarded(operation));
   }
 
@@ -63,7 +58,7 @@ public record LockCalls(
   }
 
   /** One of the operations must have a condition on the revision of the lock's key. */
-  public WriteResult batch(List<Operation> operations) {
+  WriteResult batch(List<Operation> operations) {
     return caller.run(calls.batch(operations, claim.quorum()).guardedByLock(), timeout);
   }
 
@@ -72,7 +67,7 @@ public record LockCalls(
    *
    * @param known the latest known revision of the key; null for none
    */
-  public void release(@Nullable Revision known) {
+  void release(@Nullable Revision known) {
 
     Revision revision = known == null ? ownRevision() : known;
     while (revision != null && !tryDelete(revision)) {

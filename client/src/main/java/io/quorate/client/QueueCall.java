@@ -1,7 +1,5 @@
-package io.quorate.client.lock;
+package io.quorate.client;
 
-import io.quorate.client.CallReport;
-import io.quorate.client.WriteResult;
 import io.quorate.client.call.Attempts;
 import io.quorate.client.call.Call;
 import io.quorate.client.call.DecodedResponse;

@@ -1,10 +1,5 @@
-package io.quorate.client.lock;
+package io.quorate.client;
 
-import io.quorate.client.FencedLock;
-import io.quorate.client.LeaderElection;
-import io.quorate.client.Lease;
-import io.quorate.client.UnavailableException;
-import io.quorate.client.call.Access;
 import io.quorate.client.call.Failures;
 import java.time.Duration;
 import java.util.HashSet;
@@ -17,9 +12,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The locks that one client holds or waits for, its leases and its elections. Thread-safe. */
-public final class Locks {
+final class Locks {
 
-  public static final Duration FOREVER = Duration.ofDays(Integer.MAX_VALUE);
+  static final Duration FOREVER = Duration.ofDays(Integer.MAX_VALUE);
 
   /** A waiting thread. Keeps the interrupt from {@link #close} apart from the application's. */
   private static final class Waiter {
@@ -60,12 +55,12 @@ public final class Locks {
 
   private boolean closed;
 
-  public Optional<FencedLock> acquire(String name, LockWait wait) throws InterruptedException {
+  Optional<FencedLock> acquire(String name, LockWait wait) throws InterruptedException {
     Waiter waiter = enter(Waiter.State.WAITING);
     try {
       FencedLock lock = wait.acquire(waiter::onWaitEnded);
       if (lock != null) {
-        releaseOnClose(Access.get().releaser(lock));
+        releaseOnClose(lock.releaser());
       }
       checkOpen();
       return Optional.ofNullable(lock);
@@ -82,11 +77,11 @@ public final class Locks {
   }
 
   /** Creates a lease. {@link #close} does not interrupt that, which could leave its key behind. */
-  public Lease open(Supplier<Lease> creation) {
+  Lease open(Supplier<Lease> creation) {
     Waiter waiter = enter(Waiter.State.UNINTERRUPTIBLE);
     try {
       Lease lease = creation.get();
-      releaseOnClose(Access.get().releaser(lease));
+      releaseOnClose(lease.releaser());
       checkOpen();
       return lease;
     } finally {
@@ -117,20 +112,20 @@ public final class Locks {
     }
   }
 
-  public synchronized LeaderElection start(LeaderElection election) {
+  synchronized LeaderElection start(LeaderElection election) {
     checkOpen();
     elections.add(election);
     election.done().whenComplete((result, failure) -> elections.remove(election));
-    Access.get().start(election);
+    election.start();
     return election;
   }
 
   /** Ends the waits first, so that none gets a lock when the client can no longer release it. */
-  public void close() {
+  void close() {
     List<Waiter> waiters;
     synchronized (this) {
       closed = true;
-      elections.forEach(Access.get()::stop);
+      elections.forEach(LeaderElection::stop);
       waiting.forEach(Waiter::wake);
       waiters = List.copyOf(waiting);
     }

@@ -1,13 +1,13 @@
-package io.quorate.client.lock;
+package io.quorate.client;
 
-import io.quorate.client.Quorum;
+import io.quorate.client.lock.Validity;
 import java.util.concurrent.CompletableFuture;
 
 /**
  * Deletes the key of a lock or a lease, once. Every caller waits for that: the end of the validity
  * wakes the application, which may then close the client or exit. Thread-safe.
  */
-public final class Releaser {
+final class Releaser {
 
   private final Validity validity;
   private final Quorum quorum;
@@ -21,7 +21,7 @@ public final class Releaser {
 
   private volatile boolean released;
 
-  public Releaser(Validity validity, Quorum quorum, Runnable delete) {
+  Releaser(Validity validity, Quorum quorum, Runnable delete) {
     this.validity = validity;
     this.quorum = quorum;
     this.delete = delete;
@@ -43,7 +43,7 @@ public final class Releaser {
   }
 
   /** Runs an action when the validity ends. */
-  public void whenEnded(Runnable action) {
+  void whenEnded(Runnable action) {
     validity.whenEnded(action);
   }
 
@@ -52,7 +52,7 @@ public final class Releaser {
   }
 
   /** Ends the validity and the renewals. The key stays until {@link #release}, or its expiry. */
-  public void resign() {
+  void resign() {
     if (!validity.hasEnded()) {
       resigned = true;
     }
@@ -60,7 +60,7 @@ public final class Releaser {
   }
 
   /** Resigns, and deletes the key unless it was lost before. Returns false if that has failed. */
-  public boolean release() {
+  boolean release() {
     released = true;
     resign();
     synchronized (this) {

@@ -1,6 +1,4 @@
-package io.quorate.client.lock;
-
-import io.quorate.client.QuorateException;
+package io.quorate.client;
 
 /** Deletes a key that would otherwise stay until its time to live has passed. */
 final class Cleanup {

@@ -1,10 +1,5 @@
-package io.quorate.client.lock;
+package io.quorate.client;
 
-import io.quorate.client.Event;
-import io.quorate.client.KeyValue;
-import io.quorate.client.Page;
-import io.quorate.client.QuorateClient;
-import io.quorate.client.Revision;
 import io.quorate.client.watch.Subscription;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Reports the changes of a lock's holder, and hides its renewals. Its {@link Subscription} makes
  * one call at a time.
  */
-public final class HolderTracker {
+final class HolderTracker {
 
   private final QuorateClient client;
   private final String name;
@@ -32,7 +27,7 @@ public final class HolderTracker {
   private boolean loadUnreported;
   private boolean reported;
 
-  public HolderTracker(QuorateClient client, String name, Consumer<Optional<String>> listener) {
+  HolderTracker(QuorateClient client, String name, Consumer<Optional<String>> listener) {
     this.client = client;
     this.name = name;
     this.listener = listener;
@@ -41,7 +36,7 @@ public final class HolderTracker {
   /**
    * Reads the holder with a listing, which names a revision to watch after even if there is none.
    */
-  public Revision load() {
+  Revision load() {
     Page page = client.page(name, "", 1, true);
     loaded = page.entries().stream().filter(each -> each.key().equals(name)).findAny().orElse(null);
     loadUnreported = true;
@@ -52,7 +47,7 @@ public final class HolderTracker {
     return page.revision();
   }
 
-  public void apply(List<Event> events) {
+  void apply(List<Event> events) {
     if (loadUnreported) {
       loadUnreported = false;
       update(loaded);
