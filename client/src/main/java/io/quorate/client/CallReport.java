@@ -56,6 +56,7 @@ public record CallReport(
     UNKNOWN
   }
 
+  /** The class of the {@link #failure}, with few enough values for the label of a metric. */
   public Outcome outcome() {
     Throwable cause = failure.orElse(null);
     if (cause == null) {

@@ -88,6 +88,7 @@ public record ClusterStatus(
    */
   public record Problem(String node, String kind, String detail, String remedy, boolean warning) {}
 
+  /** Copies the lists. */
   public ClusterStatus {
     nodes = List.copyOf(nodes);
     zones = List.copyOf(zones);

@@ -7,10 +7,12 @@ public final class ConditionFailedException extends NotAppliedException {
   private final int index;
   private final boolean leaseMissing;
 
+  /** For the operation at this {@link #index}. */
   public ConditionFailedException(String message, int index) {
     this(message, index, false);
   }
 
+  /** For the operation at this {@link #index}, whose lease may be the cause. */
   public ConditionFailedException(String message, int index, boolean leaseMissing) {
     super(message);
     this.leaseMissing = leaseMissing;

@@ -4,6 +4,7 @@ package io.quorate.client;
 public final class HistoryGoneException extends NotAppliedException {
   private static final long serialVersionUID = 1;
 
+  /** With a message that says which writes are gone. */
   public HistoryGoneException(String message) {
     super(message);
   }

@@ -49,6 +49,7 @@ public final class KeyValue {
     this.lease = json.getString("lease");
   }
 
+  /** The whole key, including the prefix of a listing or a watch. */
   public String key() {
     return key;
   }
@@ -63,6 +64,7 @@ public final class KeyValue {
     return new String(value, StandardCharsets.UTF_8);
   }
 
+  /** The revision of the write, for {@link Operation#ifMatch} or the start of a watch. */
   public Revision revision() {
     return revision;
   }

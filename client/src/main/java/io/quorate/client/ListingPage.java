@@ -13,6 +13,7 @@ import java.util.Optional;
  */
 public record ListingPage(
     List<KeyValue> entries, List<String> prefixes, Optional<Listing> next, Revision revision) {
+  /** Copies the lists. */
   public ListingPage {
     entries = List.copyOf(entries);
     prefixes = List.copyOf(prefixes);

@@ -4,6 +4,7 @@ package io.quorate.client;
 public final class LockLostException extends NotAppliedException {
   private static final long serialVersionUID = 1;
 
+  /** With a message that names the lock. */
   public LockLostException(String message) {
     super(message);
   }

@@ -180,10 +180,15 @@ public final class Operation {
     return withCondition(revision.toString(), false, null);
   }
 
+  /** Applies only if the key exists, with any value. See {@link #ifMatch}. */
   public Operation ifPresent() {
     return withCondition(Item.ANY, false, null);
   }
 
+  /**
+   * Applies only if the key does not exist, so that one of several creators wins. See {@link
+   * #ifMatch}.
+   */
   public Operation ifAbsent() {
     return withCondition("", true, null);
   }

@@ -10,6 +10,7 @@ import java.util.Optional;
  * @param revision a watch after this revision misses no change to the page
  */
 public record Page(List<KeyValue> entries, Optional<String> next, Revision revision) {
+  /** Copies the entries. */
   public Page {
     entries = List.copyOf(entries);
   }

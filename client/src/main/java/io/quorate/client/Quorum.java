@@ -20,6 +20,7 @@ public final class Quorum {
   /** A majority of the followers, which in a cluster of three is both. See {@link #AUTO}. */
   public static final Quorum MAJORITY = new Quorum("majority");
 
+  /** Every follower, so no write is confirmed while one is down. */
   public static final Quorum ALL = new Quorum("all");
 
   private final String parameter;
@@ -36,11 +37,21 @@ public final class Quorum {
     this.zones = zones;
   }
 
+  /**
+   * This many followers. With 0, a failover can lose a confirmed write. {@link #AUTO} adapts to the
+   * size of the cluster instead.
+   *
+   * @throws IllegalArgumentException if the number is negative
+   */
   public static Quorum of(int followers) {
     return parse(Integer.toString(followers));
   }
 
-  /** Parses a number, {@code auto}, {@code majority} or {@code all}. */
+  /**
+   * Parses a number, {@code auto}, {@code majority} or {@code all}.
+   *
+   * @throws IllegalArgumentException for any other text
+   */
   public static Quorum parse(String text) {
     if (!text.matches("[0-9]{1,9}|auto|majority|all")) {
       throw new IllegalArgumentException(

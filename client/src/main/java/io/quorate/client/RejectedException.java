@@ -6,6 +6,7 @@ public final class RejectedException extends NotAppliedException {
 
   private final int status;
 
+  /** For a response with this HTTP status. */
   public RejectedException(int status, String message) {
     super(message);
     this.status = status;

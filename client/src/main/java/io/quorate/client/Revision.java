@@ -7,7 +7,11 @@ public record Revision(long epoch, long version) implements Comparable<Revision>
   /** Precedes every write. */
   public static final Revision NONE = new Revision(0, 0);
 
-  /** Parses {@code epoch.version}, also in the quotes of an entity tag. */
+  /**
+   * Parses {@code epoch.version}, also in the quotes of an entity tag.
+   *
+   * @throws IllegalArgumentException for any other text
+   */
   public static Revision parse(String text) {
     Revision revision = Results.tryParseRevision(text);
     if (revision == null) {
@@ -16,6 +20,7 @@ public record Revision(long epoch, long version) implements Comparable<Revision>
     return revision;
   }
 
+  /** Whether this revision is the later one: by its epoch, and then by its version. */
   public boolean isAfter(Revision other) {
     return compareTo(other) > 0;
   }

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One attempt of {@link QuorateClient#transact}. It remembers its reads, and holds its writes back
- * until the commit. Not thread-safe, and valid only until the function returns.
+ * until the commit. Not thread-safe, and valid only until the function returns: later, each method
+ * throws an {@link IllegalStateException}.
  */
 public final class Transaction {
   private final QuorateClient client;
@@ -65,20 +66,25 @@ public final class Transaction {
     return Collections.unmodifiableMap(found);
   }
 
+  /** As {@link #put(String, byte[])}, with the text as UTF-8. */
   public void put(String key, String value) {
     write(Operation.put(key, value));
   }
 
+  /** Stores the value at the commit. For a time to live or a lease, use {@link #write}. */
   public void put(String key, byte[] value) {
     write(Operation.put(key, value));
   }
 
+  /** Deletes the key at the commit, if it exists. */
   public void delete(String key) {
     write(Operation.delete(key));
   }
 
   /**
    * Adds a delete, or a put with any time to live or lease. It replaces earlier writes of its key.
+   *
+   * @throws IllegalArgumentException for another kind of operation, or one with a condition
    */
   public void write(Operation operation) {
     checkOpen();

@@ -8,10 +8,12 @@ public final class UnavailableException extends NotAppliedException {
 
   private final Diagnosis diagnosis;
 
+  /** With the diagnosis {@link Diagnosis#OTHER}. */
   public UnavailableException(String message) {
     this(message, Diagnosis.OTHER);
   }
 
+  /** With the likely cause. */
   public UnavailableException(String message, Diagnosis diagnosis) {
     super(message);
     this.diagnosis = diagnosis;

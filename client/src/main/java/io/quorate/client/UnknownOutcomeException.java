@@ -4,6 +4,7 @@ package io.quorate.client;
 public final class UnknownOutcomeException extends QuorateException {
   private static final long serialVersionUID = 1;
 
+  /** With a message that says why the write is in doubt. */
   public UnknownOutcomeException(String message) {
     super(message);
   }

@@ -55,10 +55,12 @@ public final class QuorateExtension
     this(1);
   }
 
+  /** A cluster of this many nodes. A failover needs three. */
   public QuorateExtension(int nodes) {
     this(QuorateCluster.builder(nodes));
   }
 
+  /** A cluster with these settings, such as configuration variables. */
   public QuorateExtension(ClusterBuilder settings) {
     this.settings = settings;
   }

@@ -16,10 +16,12 @@ public final class QuorateNode {
     this.run = EmbeddedNode.start(variables);
   }
 
+  /** The base URL, for a client or for plain HTTP. */
   public String url() {
     return url;
   }
 
+  /** False after {@link #stop} or {@link #kill}, until {@link #start}. */
   public boolean isRunning() {
     return run.isRunning();
   }
