@@ -64,6 +64,7 @@ final class ExampleProjectIT {
     assertThat(module.exports())
         .map(ModuleDescriptor.Exports::source)
         .containsExactlyInAnyOrder("io.quorate.client", "io.quorate.client.http");
+    assertThat(module.requires()).map(ModuleDescriptor.Requires::name).contains("jdk.crypto.ec");
     Cluster cluster = nodes.processes(ClusterPlan.of(2));
     String source =
         ExampleProject.ROOT
