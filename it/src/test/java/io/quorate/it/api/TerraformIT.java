@@ -5,10 +5,13 @@ import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.client.FencedLock;
+import io.quorate.client.KeyValue;
 import io.quorate.client.Operation;
 import io.quorate.client.QuorateClient;
 import io.quorate.it.Nodes;
 import io.quorate.it.support.client.Access;
+import io.quorate.it.support.client.LossyProxy;
+import io.quorate.it.support.client.LossyProxy.Action;
 import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.util.Command;
@@ -19,6 +22,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -60,17 +66,72 @@ final class TerraformIT {
   }
 
   private QuorateClient init(ClusterPlan plan) throws IOException {
+    Cluster cluster = start(plan);
+    init(cluster.follower(1).url());
+    return QuorateClient.connect(cluster.leader().url());
+  }
+
+  private Cluster start(ClusterPlan plan) {
     assumeTrue(!Access.isSecured(), "the recipe presents no credentials");
     Cluster cluster = nodes.processes(plan);
     cluster.awaitStreaming();
+    return cluster;
+  }
+
+  private void init(String url) throws IOException {
     String page = Files.readString(Path.of("../docs/build/recipes.md"));
     String backend = page.split("```hcl", 2)[1].split("```", 2)[0];
     Files.writeString(
         directory.resolve("main.tf"),
-        backend.replace("http://127.0.0.1:8080", cluster.follower(1).url())
+        backend.replace("http://127.0.0.1:8080", url)
             + "output \"content\" {\n value = file(\"content\")\n sensitive = true\n}\n");
     Command.output(terraform("init"));
-    return QuorateClient.connect(cluster.leader().url());
+  }
+
+  @Test
+  void unlockWhoseResponseIsLostSparesTheNextLock() throws IOException {
+    String url = start(ClusterPlan.of(1)).leader().url();
+    try (QuorateClient client = QuorateClient.connect(url)) {
+      var unlocks = new AtomicInteger();
+      var lost = new AtomicBoolean();
+      Function<String, Action> loseFirstUnlock =
+          message -> {
+            if (message.startsWith("DELETE ")) {
+              unlocks.incrementAndGet();
+            } else if (message.startsWith("HTTP/") && unlocks.get() > 0 && !lost.getAndSet(true)) {
+              client.write(Operation.put(LOCK, "next run").ifAbsent());
+              return Action.DROP;
+            }
+            return Action.FORWARD;
+          };
+      try (var proxy = new LossyProxy(url, loseFirstUnlock)) {
+        init(proxy.url());
+        apply(3);
+      }
+      assertThat(client.get(LOCK).map(KeyValue::text)).contains("next run");
+      assertThat(unlocks).hasValue(1);
+    }
+  }
+
+  @Test
+  void runWaitsForTheLock() throws IOException {
+    String url = start(ClusterPlan.of(1)).leader().url();
+    try (QuorateClient client = QuorateClient.connect(url)) {
+      var overtaken = new AtomicBoolean();
+      Function<String, Action> lockFirst =
+          message -> {
+            if (message.startsWith("PUT /v1/kv/" + LOCK)) {
+              client.write(Operation.put(LOCK, "other run").ttl(Duration.ofSeconds(3)));
+              overtaken.set(true);
+            }
+            return Action.FORWARD;
+          };
+      try (var proxy = new LossyProxy(url, lockFirst)) {
+        init(proxy.url());
+        assertThat(apply(3).status()).isZero();
+      }
+      assertThat(overtaken).isTrue();
+    }
   }
 
   @Test

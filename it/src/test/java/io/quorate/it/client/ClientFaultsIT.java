@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.client.Revision;
 import io.quorate.it.Nodes;
-import io.quorate.it.client.LossyProxy.Action;
+import io.quorate.it.support.client.LossyProxy.Action;
 import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.cluster.Leadership;

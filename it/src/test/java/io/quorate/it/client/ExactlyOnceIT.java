@@ -3,6 +3,7 @@ package io.quorate.it.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.it.Nodes;
+import io.quorate.it.support.client.LossyProxy;
 import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.cluster.NodeHandle;
 import io.quorate.it.support.cluster.Replicas;

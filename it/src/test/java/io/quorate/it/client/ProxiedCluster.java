@@ -1,6 +1,7 @@
 package io.quorate.it.client;
 
 import io.quorate.it.Nodes;
+import io.quorate.it.support.client.LossyProxy;
 import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.cluster.NodeHandle;

@@ -1,4 +1,4 @@
-package io.quorate.it.client;
+package io.quorate.it.support.client;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,8 +12,8 @@ import java.util.concurrent.Executors;
 import java.util.function.Function;
 
 /** A TCP proxy that can lose a message with its connection, or respond in place of the node. */
-final class LossyProxy implements AutoCloseable {
-  enum Action {
+public final class LossyProxy implements AutoCloseable {
+  public enum Action {
     FORWARD,
     DROP,
     /** Responds to a request with status 200 and a maintenance page. */
@@ -33,13 +33,13 @@ final class LossyProxy implements AutoCloseable {
   /**
    * @param faults called with the bytes of each read, in both directions
    */
-  LossyProxy(String nodeUrl, Function<String, Action> faults) throws IOException {
+  public LossyProxy(String nodeUrl, Function<String, Action> faults) throws IOException {
     this.nodePort = URI.create(nodeUrl).getPort();
     this.faults = faults;
     threads.execute(this::accept);
   }
 
-  String url() {
+  public String url() {
     return "http://127.0.0.1:" + listening.getLocalPort();
   }
 
