@@ -1,6 +1,7 @@
 package io.quorate.it.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.command.LoopbackPort;
 import io.quorate.it.Nodes;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -123,6 +125,30 @@ final class ArchiveIT {
         .contains(cluster.follower(2).id(), "streaming", "1 more node may fail");
     cluster.leader().client().patchConfig("{\"min_delay_ms\":10000,\"max_delay_ms\":10000}");
     assertThat(quorate.status("quorate put k v --timeout 4s")).isEqualTo(5);
+  }
+
+  @Test
+  @Tag("soak")
+  void scheduledBackupTakesOnlyJavaHomeFromTheNode() {
+    assumeTrue(OS.LINUX.isCurrentOs(), "systemd needs Linux");
+    Path units = quorate.home().resolve("systemd");
+    assertThat(units.resolve("quorate-backup.service"))
+        .content()
+        .contains("LoadCredential=node.env:/etc/quorate/node.env");
+    quorate.set("UNITS", units.toString());
+    quorate.set("QUORATE_URL", nodes.processes(ClusterPlan.of(0)).leader().url());
+
+    quorate.output(
+        """
+        set -e
+        ln -s /bin/false bin/java
+        ln -s "$JAVA_HOME" 'my java'
+        printf '%s\r\n' JAVA_HOME=/old " JAVA_HOME='$PWD/my java'" '#JAVA_HOME=/next' JAVA_TOOL_OPTIONS=-Xnode >node.env
+        unset JAVA_HOME
+        CREDENTIALS_DIRECTORY=$PWD BACKUP_DIR=. NAME=quorate KEEP=7 bash "$UNITS/backup.sh"
+        """);
+
+    assertThat(directory).isDirectoryContaining("glob:**/quorate-*.snapshot");
   }
 
   @Test
