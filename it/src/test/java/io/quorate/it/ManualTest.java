@@ -44,7 +44,8 @@ final class ManualTest {
   static List<Path> pages() throws IOException {
     try (Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
       Stream<Path> others =
-          Stream.of("README.md", "CHANGELOG.md", "CONTRIBUTING.md", "charts/README.md")
+          Stream.of(
+                  "README.md", "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md", "charts/README.md")
               .map(ROOT::resolve);
       return Stream.concat(others, docs.filter(file -> file.toString().endsWith(".md"))).toList();
     }
