@@ -1,0 +1,54 @@
+package io.quorate.it.release;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code .ci/run} on a machine that has only Docker. Fakes replace the programs that it starts. */
+final class CiScriptIT {
+  private static final String RUN = "env -i PATH=\"$PWD/bin\" CI=$strict checkout/.ci/run";
+
+  private Shell shell;
+
+  @BeforeEach
+  void createMachine(@TempDir Path directory) {
+    shell = new Shell(directory);
+    shell.output(
+        """
+        mkdir -p bin checkout/.ci
+        cp "$CHECKOUT/.ci/run" checkout/.ci
+        for tool in bash date dirname id mkdir; do ln -s "$(command -v $tool)" bin; done
+        for fake in bin/docker checkout/{mvnw,.ci/summary,.ci/leftovers}; do
+          printf '#!/bin/sh\\necho "$0 $*"\\n' >$fake
+          chmod +x $fake
+        done
+        """);
+  }
+
+  @Test
+  void checksWithoutToolsAreListedAsSkippedButFailInCi() {
+    assertThat(shell.output(RUN))
+        .contains("verify -Pci,lint -Dit.docker=required", "skipped: the model check; install spin")
+        .doesNotContain("it.browser", "quorate.releases");
+    assertThat(shell.output(1, "strict=true; " + RUN))
+        .endsWith("install chromium and chromedriver")
+        .doesNotContain("verify");
+  }
+
+  @Test
+  void failedBuildFailsTheRunAfterTheCleanup() {
+    shell.output("echo '[ $3 != verify ] || exit 7' >>checkout/mvnw");
+
+    assertThat(shell.output(7, RUN + " soak")).containsSubsequence("-Psoak,lint", "leftovers");
+  }
+
+  @Test
+  void missingEngineIsReportedBeforeTheBuild() {
+    assertThat(shell.output(1, "rm bin/docker; " + RUN))
+        .startsWith("cannot reach a Docker engine")
+        .hasLineCount(1);
+  }
+}
