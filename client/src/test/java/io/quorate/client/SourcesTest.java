@@ -103,7 +103,7 @@ final class SourcesTest {
       var task =
           (JavacTask) compiler.getTask(null, files, null, List.of("-proc:none"), null, sources);
       for (CompilationUnitTree unit : task.parse()) {
-        String layer = unit.getPackageName().toString();
+        String layer = String.valueOf(unit.getPackageName());
         unit.getImports()
             .forEach(line -> checkImport(layer, line.getQualifiedIdentifier().toString()));
         if (DOCUMENTED.contains(layer)) {
