@@ -14,6 +14,8 @@ COPY client/pom.xml client/
 COPY command/pom.xml command/
 COPY server/pom.xml server/
 COPY charts/pom.xml charts/
+COPY load/pom.xml load/
+COPY checker/pom.xml checker/
 COPY loadgen/pom.xml loadgen/
 COPY cli/pom.xml cli/
 COPY core/src/main/java/io/quorate/core/package-info.java core/src/main/java/io/quorate/core/
@@ -26,6 +28,8 @@ COPY client/src/main client/src/main
 COPY command/src/main command/src/main
 COPY server/src/main server/src/main
 COPY charts/src/main charts/src/main
+COPY load/src/main load/src/main
+COPY checker/src/main checker/src/main
 COPY loadgen/src/main loadgen/src/main
 COPY cli/src/main cli/src/main
 COPY docs/learn/lab.md docs/learn/

@@ -17,6 +17,8 @@
     <module>command</module>
     <module>testkit</module>
     <module>charts</module>
+    <module>load</module>
+    <module>checker</module>
     <module>loadgen</module>
     <module>cli</module>
     <module>it</module>
@@ -113,6 +115,16 @@
       <dependency>
         <groupId>io.quorate</groupId>
         <artifactId>charts</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>load</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>checker</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -14,6 +14,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>command</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>

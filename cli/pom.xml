@@ -31,10 +31,7 @@
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>loadgen</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.quorate</groupId>
-      <artifactId>charts</artifactId>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>

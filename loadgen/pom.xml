@@ -28,6 +28,14 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
+      <artifactId>load</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>checker</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
       <artifactId>server</artifactId>
       <scope>runtime</scope>
     </dependency>
@@ -44,13 +52,15 @@
       <artifactId>HdrHistogram</artifactId>
     </dependency>
     <dependency>
-      <!-- Reads Compose files. -->
-      <groupId>org.yaml</groupId>
-      <artifactId>snakeyaml</artifactId>
+      <groupId>io.quorate</groupId>
+      <artifactId>command</artifactId>
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>command</artifactId>
+      <artifactId>load</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
     </dependency>
   </dependencies>
   <build>

@@ -2,7 +2,7 @@ package io.quorate.bench;
 
 import io.quorate.bench.results.Result;
 import io.quorate.bench.results.TableText;
-import io.quorate.charts.table.Table;
+import io.quorate.command.table.Table;
 import java.util.Locale;
 import java.util.stream.Collectors;
 

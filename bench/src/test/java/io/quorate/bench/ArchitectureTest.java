@@ -30,7 +30,7 @@ final class ArchitectureTest {
               "io.quorate.bench.tools"),
           List.of(
               "io.quorate.loadgen",
-              "io.quorate.loadgen.external",
+              "io.quorate.checker.external",
               "io.quorate.loadgen.sweep",
               "io.quorate.loadgen.sweep.quorate",
               "io.quorate.loadgen.sweep.report",
@@ -44,8 +44,8 @@ final class ArchitectureTest {
               "io.quorate.loadgen.workload",
               "io.quorate.loadgen.client",
               "io.quorate.loadgen.flags",
-              "io.quorate.loadgen.process",
-              "io.quorate.loadgen.verdict"));
+              "io.quorate.command.process",
+              "io.quorate.checker.verdict"));
 
   private static final ArchRule NOTHING_OF_THE_SERVER =
       noClasses()

@@ -18,6 +18,12 @@ public enum Statistic {
   /** Those that are drawn against the quorum, and have a prediction and a residual. */
   public static final List<Statistic> PREDICTED = List.of(MEAN, P50, P90, P99);
 
+  /** Explains the mark of an unreliable figure in a terminal's table. */
+  public static final String FEW =
+      "~ fewer than "
+          + Sweep.MIN_SAMPLES_BEYOND
+          + " samples lie beyond this percentile: unreliable";
+
   /** More than the rounding error of doubles, at the counts where it matters. */
   private static final double ROUNDING = 1e-6;
 

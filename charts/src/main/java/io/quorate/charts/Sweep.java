@@ -9,6 +9,7 @@ import io.quorate.charts.json.Expect;
 import io.quorate.charts.json.MayBeAbsent;
 import io.quorate.charts.json.Min;
 import io.quorate.charts.json.Unit;
+import io.quorate.command.table.Cell;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -317,6 +318,11 @@ public record Sweep(
         case P999 -> p999;
         case MAX -> max;
       };
+    }
+
+    /** One figure for a table, in milliseconds. */
+    public Cell cell(Statistic statistic) {
+      return Cell.of(Numbers.ms(of(statistic).us())).unreliableIf(isUnreliable(statistic));
     }
 
     /** Whether so few samples lie beyond the percentile that it is unreliable. */

@@ -1,13 +1,13 @@
 package io.quorate.cli;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.quorate.charts.table.Table;
 import io.quorate.client.ClusterStatus;
 import io.quorate.client.QuorateClient;
 import io.quorate.command.ClientCommand;
 import io.quorate.command.CommandException;
 import io.quorate.command.ExitStatus;
 import io.quorate.command.Terminal;
+import io.quorate.command.table.Table;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Function;

@@ -1,8 +1,8 @@
 package io.quorate.loadgen;
 
+import io.quorate.charts.Statistic;
 import io.quorate.charts.Sweep;
 import io.quorate.charts.json.Json;
-import io.quorate.charts.table.Table;
 import io.quorate.client.Quorum;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.ClusterOptions;
@@ -247,7 +247,7 @@ final class DriveCommand extends LoadCommand {
         nanos.getMaxValue() / 1e6,
         recording.failed());
     if (few) {
-      out.println(Table.FEW);
+      out.println(Statistic.FEW);
     }
     recording.failures().forEach(line -> out.println("failed: " + line));
     return recording.failed() == 0 ? 0 : ExitStatus.FAILED;

@@ -1,12 +1,12 @@
 package io.quorate.loadgen;
 
 import io.quorate.charts.Topology;
+import io.quorate.checker.external.TargetFile;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.ClusterOptions;
 import io.quorate.command.CommandException;
 import io.quorate.command.Terminal;
 import io.quorate.command.credentials.CommandCredentials;
-import io.quorate.loadgen.external.TargetFile;
 import io.quorate.loadgen.flags.Flags;
 import io.quorate.loadgen.load.Quota;
 import io.quorate.loadgen.sweep.plan.SweepPlan;

@@ -1,14 +1,14 @@
 package io.quorate.loadgen;
 
 import io.quorate.charts.AtomicFile;
+import io.quorate.checker.compose.TargetDraft;
+import io.quorate.checker.external.CommandTemplate;
+import io.quorate.checker.external.RouteFinder;
 import io.quorate.command.CommandException;
 import io.quorate.command.ExitStatus;
 import io.quorate.command.Terminal;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.StopSignal;
-import io.quorate.loadgen.compose.TargetDraft;
-import io.quorate.loadgen.external.CommandTemplate;
-import io.quorate.loadgen.external.RouteFinder;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

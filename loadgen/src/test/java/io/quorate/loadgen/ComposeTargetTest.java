@@ -2,11 +2,11 @@ package io.quorate.loadgen;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.checker.compose.TargetDraft;
+import io.quorate.checker.external.TargetFile;
 import io.quorate.command.CommandException;
 import io.quorate.command.ExitStatus;
 import io.quorate.loadgen.client.StopSignal;
-import io.quorate.loadgen.compose.TargetDraft;
-import io.quorate.loadgen.external.TargetFile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

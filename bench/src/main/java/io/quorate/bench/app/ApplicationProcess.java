@@ -2,8 +2,8 @@ package io.quorate.bench.app;
 
 import io.quorate.bench.tools.Bench;
 import io.quorate.command.CommandException;
+import io.quorate.command.process.Launcher;
 import io.quorate.loadgen.cluster.NodeProcess;
-import io.quorate.loadgen.process.Launcher;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;

@@ -5,7 +5,7 @@ import io.quorate.bench.results.Row;
 import io.quorate.bench.results.TableText;
 import io.quorate.bench.results.WarmUpTime;
 import io.quorate.bench.tools.Samples;
-import io.quorate.charts.table.Table;
+import io.quorate.command.table.Table;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;

@@ -4,7 +4,7 @@ import io.quorate.charts.EnumNames;
 import io.quorate.charts.Numbers;
 import io.quorate.charts.Statistic;
 import io.quorate.charts.Sweep;
-import io.quorate.charts.table.Table;
+import io.quorate.command.table.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

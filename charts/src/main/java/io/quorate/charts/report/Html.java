@@ -1,7 +1,7 @@
 package io.quorate.charts.report;
 
-import io.quorate.charts.table.Cell;
-import io.quorate.charts.table.Table;
+import io.quorate.command.table.Cell;
+import io.quorate.command.table.Table;
 import java.util.List;
 
 /** Builds HTML. Escapes every text, except what {@link #raw} adds. */

@@ -2,8 +2,8 @@ package io.quorate.charts.report;
 
 import io.quorate.charts.Mismatches;
 import io.quorate.charts.Numbers;
-import io.quorate.charts.table.Cell;
-import io.quorate.charts.table.Table;
+import io.quorate.command.table.Cell;
+import io.quorate.command.table.Table;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

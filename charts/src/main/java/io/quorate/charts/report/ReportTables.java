@@ -11,8 +11,8 @@ import io.quorate.charts.model.Residuals;
 import io.quorate.charts.model.StalenessPrediction;
 import io.quorate.charts.plot.Caption;
 import io.quorate.charts.summary.StalenessTable;
-import io.quorate.charts.table.Cell;
-import io.quorate.charts.table.Table;
+import io.quorate.command.table.Cell;
+import io.quorate.command.table.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -83,7 +83,7 @@ final class ReportTables {
       Function<Staleness, Double> measured = row -> row.timeToVisible().of(statistic).us();
       Function<Staleness, Double> expected = row -> predicted.apply(row).at(statistic);
       table
-          .cells(statistic.label(), row -> Cell.ms(row.timeToVisible(), statistic))
+          .cells(statistic.label(), row -> row.timeToVisible().cell(statistic))
           .column("predicted", row -> Numbers.ms(expected.apply(row)))
           .column("residual", row -> Numbers.signedMs(measured.apply(row) - expected.apply(row)));
     }
@@ -179,7 +179,7 @@ final class ReportTables {
       String mark = result.isSpreadUnreliable(statistic) ? Html.FEW_MARK : "";
       notes.add(Numbers.ms(low) + "–" + Numbers.ms(high) + mark);
     }
-    return Cell.ms(latency, statistic).withNotes(notes);
+    return latency.cell(statistic).withNotes(notes);
   }
 
   private static List<String> bracketed(

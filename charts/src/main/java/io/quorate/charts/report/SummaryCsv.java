@@ -6,7 +6,7 @@ import io.quorate.charts.Statistic;
 import io.quorate.charts.Sweep;
 import io.quorate.charts.model.Residual;
 import io.quorate.charts.model.Residuals;
-import io.quorate.charts.table.Table;
+import io.quorate.command.table.Table;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Objects;

@@ -4,7 +4,7 @@ import io.quorate.charts.AtomicFile;
 import io.quorate.charts.Audit;
 import io.quorate.charts.EnumNames;
 import io.quorate.charts.Numbers;
-import io.quorate.charts.table.Table;
+import io.quorate.command.table.Table;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

@@ -7,7 +7,7 @@ import io.quorate.charts.Topology;
 import io.quorate.charts.model.StalenessPrediction;
 import io.quorate.charts.model.ZoneCost;
 import io.quorate.charts.plot.Pictures;
-import io.quorate.charts.table.Table;
+import io.quorate.command.table.Table;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

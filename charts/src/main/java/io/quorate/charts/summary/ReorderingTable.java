@@ -3,7 +3,7 @@ package io.quorate.charts.summary;
 import io.quorate.charts.Numbers;
 import io.quorate.charts.Reordering;
 import io.quorate.charts.Sweep;
-import io.quorate.charts.table.Table;
+import io.quorate.command.table.Table;
 import java.util.ArrayList;
 import java.util.List;
 

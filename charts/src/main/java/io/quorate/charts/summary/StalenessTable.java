@@ -5,7 +5,7 @@ import io.quorate.charts.Staleness;
 import io.quorate.charts.Statistic;
 import io.quorate.charts.Sweep;
 import io.quorate.charts.model.StalenessPrediction;
-import io.quorate.charts.table.Table;
+import io.quorate.command.table.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -6,8 +6,7 @@ import io.quorate.charts.Statistic;
 import io.quorate.charts.Sweep;
 import io.quorate.charts.Topology;
 import io.quorate.charts.model.ZoneCost;
-import io.quorate.charts.table.Cell;
-import io.quorate.charts.table.Table;
+import io.quorate.command.table.Table;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -36,8 +35,8 @@ public final class ZoneTable {
     for (Statistic statistic : List.of(Statistic.P50, Statistic.P99)) {
       int width = statistic == Statistic.P50 ? 10 : 12;
       table
-          .cells(statistic.label(), width, cost -> Cell.ms(cost.plainLatency(), statistic))
-          .cells("zones=2", 9, cost -> Cell.ms(cost.zonedLatency(), statistic))
+          .cells(statistic.label(), width, cost -> cost.plainLatency().cell(statistic))
+          .cells("zones=2", 9, cost -> cost.zonedLatency().cell(statistic))
           .column("cost", 9, cost -> Numbers.signedMs(cost.measured(statistic)))
           .column("predicted", 9, cost -> signedMs(cost.predicted(sweep, statistic)));
     }

@@ -1,7 +1,7 @@
 package io.quorate.cli.job;
 
 import io.quorate.cli.job.SignalRelay.Signal;
-import io.quorate.loadgen.process.Launcher;
+import io.quorate.command.process.Launcher;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

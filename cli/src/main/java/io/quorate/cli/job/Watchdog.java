@@ -1,7 +1,7 @@
 package io.quorate.cli.job;
 
 import io.quorate.client.http.Threads;
-import io.quorate.loadgen.process.Launcher;
+import io.quorate.command.process.Launcher;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

@@ -3,6 +3,7 @@ package io.quorate.it.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.command.LoopbackPort;
+import io.quorate.command.process.Launcher;
 import io.quorate.it.Nodes;
 import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.ClusterPlan;
@@ -10,7 +11,6 @@ import io.quorate.it.support.cluster.NodeHandle;
 import io.quorate.it.support.util.Command;
 import io.quorate.it.support.util.Eventually;
 import io.quorate.it.support.util.Jars;
-import io.quorate.loadgen.process.Launcher;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.quorate.it.cli;
 
+import io.quorate.command.process.Launcher;
 import io.quorate.it.support.util.Command;
-import io.quorate.loadgen.process.Launcher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,11 +2,11 @@ package io.quorate.it.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.command.process.Launcher;
 import io.quorate.it.Nodes;
 import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.util.Command;
 import io.quorate.it.support.util.Eventually;
-import io.quorate.loadgen.process.Launcher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

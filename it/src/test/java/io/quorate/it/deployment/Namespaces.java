@@ -2,8 +2,8 @@ package io.quorate.it.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.command.process.Launcher;
 import io.quorate.it.support.util.Command;
-import io.quorate.loadgen.process.Launcher;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

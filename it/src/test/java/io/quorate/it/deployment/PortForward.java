@@ -1,8 +1,8 @@
 package io.quorate.it.deployment;
 
 import io.quorate.command.LoopbackPort;
+import io.quorate.command.process.Launcher;
 import io.quorate.it.support.util.Command;
-import io.quorate.loadgen.process.Launcher;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;

@@ -2,6 +2,7 @@ package io.quorate.it.support.process;
 
 import io.quorate.command.CommandException;
 import io.quorate.command.LoopbackPort;
+import io.quorate.command.process.Launcher;
 import io.quorate.it.support.client.Access;
 import io.quorate.it.support.client.NodeClient;
 import io.quorate.it.support.cluster.ClusterPlan;
@@ -13,7 +14,6 @@ import io.quorate.it.support.util.Jars;
 import io.quorate.it.support.util.Unchecked;
 import io.quorate.loadgen.client.StopSignal;
 import io.quorate.loadgen.cluster.NodeProcess;
-import io.quorate.loadgen.process.Launcher;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package io.quorate.it.support.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.command.process.Launcher;
 import io.quorate.it.support.util.Eventually;
-import io.quorate.loadgen.process.Launcher;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -2,7 +2,7 @@ package io.quorate.it.support.util;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.loadgen.process.Launcher;
+import io.quorate.command.process.Launcher;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;

@@ -1,5 +1,0 @@
-/** The model of every table, and its forms as text, Markdown and CSV. */
-@NullMarked
-package io.quorate.charts.table;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.quorate.charts.table;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,269 @@
+package io.quorate.checker.compose;
+
+import io.quorate.checker.external.SettingsFile;
+import io.quorate.command.CommandException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.DumperOptions;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.constructor.SafeConstructor;
+import org.yaml.snakeyaml.error.MarkedYAMLException;
+import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.nodes.Tag;
+import org.yaml.snakeyaml.representer.Representer;
+import org.yaml.snakeyaml.resolver.Resolver;
+
+/** Reads the services of Compose files, or of what {@code docker compose config} makes of them. */
+final class ComposeFile {
+  /** In the order in which Compose looks for them. */
+  private static final List<String> NAMES =
+      List.of("compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml");
+
+  private static final Pattern PORTS =
+      Pattern.compile(
+          "(?:(?:(.*):)?(?:(\\d{1,5})(?:-\\d+)?)?:)?(\\d{1,5})(?:-(\\d{1,5}))?(?:/tcp)?");
+  private static final Pattern WORD = Pattern.compile("(?:[^\\s\"']++|\"[^\"]*\"|'[^']*')++");
+  private static final List<String> LOOPBACK = List.of("", "0.0.0.0", "127.0.0.1");
+  private static final int MAX_ALIASES = 500;
+  private static final int MAX_EXTENDS = 10;
+  private static final int MAX_RANGE = 50;
+
+  private final Path file;
+  private final Variables variables;
+
+  /** The definitions of each service; a later one overrides an earlier one. */
+  private final Map<String, List<Map<?, ?>>> definitions = new LinkedHashMap<>();
+
+  /**
+   * @param file the main file, which messages name and relative paths start from
+   */
+  ComposeFile(Path file, Variables variables) {
+    this.file = file;
+    this.variables = variables;
+  }
+
+  /** The given file or the usual one of a directory, and the override that Compose would add. */
+  static List<Path> locate(Path given) throws CommandException {
+    Path main =
+        Files.isDirectory(given)
+            ? NAMES.stream().map(given::resolve).filter(Files::exists).findFirst().orElse(null)
+            : given;
+    if (main == null || !Files.isRegularFile(main)) {
+      throw CommandException.badUsage(
+          given.toAbsolutePath().normalize()
+              + ": found no Compose file; name one, such as quorate target docker-compose.yml");
+    }
+    String name = String.valueOf(main.getFileName());
+    Stream<Path> override =
+        Stream.of(".override.yml", ".override.yaml")
+            .filter(ending -> NAMES.contains(name))
+            .map(ending -> main.resolveSibling(name.replaceFirst("\\.ya?ml$", ending)))
+            .filter(Files::isRegularFile)
+            .limit(1);
+    return Stream.concat(Stream.of(main), override).toList();
+  }
+
+  void add(Path source) throws CommandException {
+    add(source, SettingsFile.text(source.toString(), source, "Compose file"));
+  }
+
+  void add(Path source, String yaml) throws CommandException {
+    Map<?, ?> services = services(source, yaml);
+    for (Map.Entry<?, ?> service : services.entrySet()) {
+      String name = text(service.getKey());
+      if (!name.matches("\\w[\\w.-]*")) {
+        throw CommandException.flag(
+            source + ": services", name, "a name of letters, digits, '.', '_' and '-'");
+      }
+      definitions
+          .computeIfAbsent(name, first -> new ArrayList<>())
+          .addAll(withBases(source, services, map(service.getValue()), 0));
+    }
+  }
+
+  private List<Map<?, ?>> withBases(Path source, Map<?, ?> services, Map<?, ?> service, int depth)
+      throws CommandException {
+    List<Map<?, ?>> all = new ArrayList<>();
+    Object base = service.get("extends");
+    if (base != null) {
+      if (depth == MAX_EXTENDS) {
+        throw CommandException.badUsage(
+            source + ": services extend each other in a circle; remove one extends");
+      }
+      String other = text(map(base).get("file"));
+      Path from = other.isEmpty() ? source : sibling(source, other);
+      Map<?, ?> among =
+          other.isEmpty()
+              ? services
+              : services(from, SettingsFile.text(source + ": extends", from, "Compose file"));
+      String name = text(base instanceof Map<?, ?> reference ? reference.get("service") : base);
+      all.addAll(withBases(from, among, map(among.get(name)), depth + 1));
+    }
+    all.add(service);
+    return all;
+  }
+
+  private static Path sibling(Path source, String name) throws CommandException {
+    try {
+      return source.resolveSibling(name);
+    } catch (InvalidPathException invalid) {
+      throw CommandException.flag(source.toString(), name, "the name of a file");
+    }
+  }
+
+  private static Map<?, ?> services(Path source, String yaml) throws CommandException {
+    LoaderOptions options = new LoaderOptions();
+    options.setMaxAliasesForCollections(MAX_ALIASES);
+    DumperOptions unused = new DumperOptions();
+    // All scalars stay text: YAML 1.1 would read the ports 8001:22 as a number in base 60.
+    Resolver resolver =
+        new Resolver() {
+          @Override
+          protected void addImplicitResolvers() {
+            addImplicitResolver(Tag.MERGE, MERGE, "<");
+            addImplicitResolver(Tag.NULL, NULL, "~nN\0");
+            addImplicitResolver(Tag.NULL, EMPTY, null);
+          }
+        };
+    Object document;
+    try {
+      document =
+          new Yaml(new SafeConstructor(options), new Representer(unused), unused, options, resolver)
+              .load(yaml);
+    } catch (YAMLException invalid) {
+      String problem =
+          invalid instanceof MarkedYAMLException marked && marked.getProblemMark() != null
+              ? ":" + (marked.getProblemMark().getLine() + 1) + ": " + marked.getProblem()
+              : ": " + invalid.getMessage();
+      throw CommandException.badUsage(
+          source + problem.replaceAll("\\p{Cc}+", " ") + "; correct the YAML");
+    }
+    Map<?, ?> services = map(map(document).get("services"));
+    if (services.isEmpty() && NAMES.contains(String.valueOf(source.getFileName()))) {
+      throw CommandException.badUsage(source + ": has no services; name the store's Compose file");
+    }
+    return services;
+  }
+
+  List<Service> services() throws CommandException {
+    List<Service> services = new ArrayList<>();
+    for (Map.Entry<String, List<Map<?, ?>>> each : definitions.entrySet()) {
+      services.add(service(each.getKey(), each.getValue()));
+    }
+    return services;
+  }
+
+  private Service service(String name, List<Map<?, ?>> layers) throws CommandException {
+    Map<Object, @Nullable Object> merged = new LinkedHashMap<>();
+    Map<String, String> environment = new LinkedHashMap<>();
+    List<Service.Port> ports = new ArrayList<>();
+    for (Map<?, ?> layer : layers) {
+      merged.putAll(layer);
+      for (Object entry : list(layer.get("env_file"))) {
+        String path = text(entry instanceof Map<?, ?> fields ? fields.get("path") : entry);
+        environment.putAll(variables.read(sibling(file, path)));
+      }
+      list(layer.get("ports")).forEach(port -> ports.addAll(ports(port)));
+      list(layer.get("expose")).forEach(port -> ports.addAll(ports(port)));
+    }
+    layers.forEach(layer -> addEnvironment(layer.get("environment"), environment));
+    Object build = merged.get("build");
+    String replicas = text(map(merged.get("deploy")).get("replicas")) + text(merged.get("scale"));
+    return new Service(
+        name,
+        build == null
+            ? text(merged.get("image"))
+            : text(build) + text(map(build).get("context")) + text(map(build).get("dockerfile")),
+        build != null,
+        Stream.of(name, text(merged.get("container_name")), text(merged.get("hostname")))
+            .filter(host -> !host.isEmpty())
+            .toList(),
+        environment,
+        words(merged.get("command")),
+        ports,
+        text(merged.get("network_mode")).equals("host"),
+        !replicas.matches("1*"),
+        !list(merged.get("profiles")).isEmpty());
+  }
+
+  private void addEnvironment(@Nullable Object given, Map<String, String> into) {
+    if (given instanceof Map<?, ?> map) {
+      map.forEach(
+          (name, value) ->
+              into.put(text(name), value == null ? inherited(text(name)) : text(value)));
+      return;
+    }
+    for (Object entry : list(given)) {
+      String[] parts = text(entry).split("=", 2);
+      into.put(parts[0], parts.length == 2 ? parts[1] : inherited(parts[0]));
+    }
+  }
+
+  private String inherited(String name) {
+    return variables.values().getOrDefault(name, "");
+  }
+
+  private List<Service.Port> ports(Object entry) {
+    String mapping =
+        entry instanceof Map<?, ?> fields
+            ? text(fields.get("host_ip"))
+                + ":"
+                + text(fields.get("published"))
+                + ":"
+                + text(fields.get("target"))
+            : text(entry);
+    Matcher parts = PORTS.matcher(mapping.strip());
+    if (!parts.matches()) {
+      return List.of();
+    }
+    boolean reachable =
+        parts.group(2) != null && LOOPBACK.contains(Objects.requireNonNullElse(parts.group(1), ""));
+    int first = Integer.parseInt(parts.group(3));
+    int last = parts.group(4) == null ? first : Integer.parseInt(parts.group(4));
+    List<Service.Port> ports = new ArrayList<>();
+    for (int step = 0; step <= Math.min(last - first, MAX_RANGE); step++) {
+      ports.add(
+          new Service.Port(reachable ? Integer.parseInt(parts.group(2)) + step : 0, first + step));
+    }
+    return ports;
+  }
+
+  private List<String> words(@Nullable Object command) {
+    return command instanceof List<?> list
+        ? list.stream().map(this::text).toList()
+        : WORD.matcher(text(command))
+            .results()
+            .map(word -> word.group().replaceAll("\"([^\"]*)\"|'([^']*)'", "$1$2"))
+            .toList();
+  }
+
+  /** A scalar with its variables substituted; empty for anything else. */
+  private String text(@Nullable Object value) {
+    return value == null || value instanceof Map || value instanceof Collection
+        ? ""
+        : variables.fill(value.toString());
+  }
+
+  private static Map<?, ?> map(@Nullable Object value) {
+    return value instanceof Map<?, ?> map ? map : Map.of();
+  }
+
+  private static List<?> list(@Nullable Object value) {
+    return value instanceof List<?> list
+        ? list.stream().filter(Objects::nonNull).toList()
+        : Optional.ofNullable(value).stream().toList();
+  }
+}

@@ -1,0 +1,71 @@
+package io.quorate.checker.compose;
+
+import io.quorate.checker.external.SettingsFile;
+import io.quorate.command.CommandException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Compose's substitution of variables, for a machine without Docker. */
+record Variables(Map<String, String> values) {
+  /** A default may contain one further reference. */
+  private static final Pattern REFERENCE =
+      Pattern.compile(
+          "\\$(?:\\$|([A-Za-z_]\\w*)|\\{(\\w+)(?:(:?)([-+?])((?:\\$\\{[^}]*+}|[^}])*+))?})");
+
+  private static final Pattern ASSIGNMENT =
+      Pattern.compile(
+          "\\s*(?:export\\s+)?([\\w.-]+)\\s*[=:]\\s*(?:\"([^\"]*)\"|'([^']*)'|(.*?))\\s*(?:\\s#.*)?");
+
+  /** The assignments of a file such as {@code .env}; none if the file does not exist. */
+  Map<String, String> read(Path file) throws CommandException {
+    Map<String, String> found = new LinkedHashMap<>();
+    if (!Files.isRegularFile(file)) {
+      return found;
+    }
+    for (String line :
+        SettingsFile.text(file.toString(), file, "file of variables").lines().toList()) {
+      Matcher parts = ASSIGNMENT.matcher(line);
+      if (parts.matches()) {
+        found.put(
+            parts.group(1),
+            parts.group(3) != null
+                ? parts.group(3)
+                : over(found).fill(Objects.requireNonNullElse(parts.group(2), parts.group(4))));
+      }
+    }
+    return found;
+  }
+
+  /** These variables, and the defaults that they do not override. */
+  Variables over(Map<String, String> defaults) {
+    Map<String, String> all = new LinkedHashMap<>(defaults);
+    all.putAll(values);
+    return new Variables(all);
+  }
+
+  String fill(String text) {
+    return REFERENCE
+        .matcher(text)
+        .replaceAll(
+            match -> {
+              String name = match.group(1) != null ? match.group(1) : match.group(2);
+              if (name == null) {
+                return "\\$";
+              }
+              String value = values.getOrDefault(name, "");
+              boolean isSet =
+                  ":".equals(match.group(3)) ? !value.isEmpty() : values.containsKey(name);
+              return Matcher.quoteReplacement(
+                  switch (Objects.requireNonNullElse(match.group(4), "")) {
+                    case "-" -> isSet ? value : fill(match.group(5));
+                    case "+" -> isSet ? fill(match.group(5)) : "";
+                    default -> value;
+                  });
+            });
+  }
+}

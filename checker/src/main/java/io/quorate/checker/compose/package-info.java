@@ -1,0 +1,5 @@
+/** Derives a target file from a student's Compose file. */
+@NullMarked
+package io.quorate.checker.compose;
+
+import org.jspecify.annotations.NullMarked;

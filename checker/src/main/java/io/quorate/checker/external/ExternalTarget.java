@@ -1,0 +1,294 @@
+package io.quorate.checker.external;
+
+import io.quorate.charts.Audit;
+import io.quorate.charts.Numbers;
+import io.quorate.charts.Sweep;
+import io.quorate.checker.verdict.AgreementCheck;
+import io.quorate.checker.verdict.Evidence;
+import io.quorate.client.http.NodeUrl;
+import io.quorate.command.CommandException;
+import io.quorate.loadgen.client.HttpClient;
+import io.quorate.loadgen.client.StopSignal;
+import io.quorate.loadgen.load.PassRecording;
+import io.quorate.loadgen.load.StalenessLoad;
+import io.quorate.loadgen.load.Traffic;
+import io.quorate.loadgen.sweep.plan.Pass;
+import io.quorate.loadgen.sweep.plan.SweepPlan;
+import io.quorate.loadgen.sweep.plan.SweepSettings;
+import io.quorate.loadgen.sweep.progress.SweepOutput;
+import io.quorate.loadgen.sweep.store.MismatchCounter;
+import io.quorate.loadgen.sweep.store.SweepTarget;
+import io.quorate.loadgen.workload.Mix;
+import io.quorate.loadgen.workload.WriteLog;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A store other than Quorate, as the target of a sweep. Each quorum is examined before its first
+ * block, which also warms the store up.
+ */
+public final class ExternalTarget implements SweepTarget, AutoCloseable {
+  /** Every block adds keys to the store's dump, and ends with a wait for the longest delay. */
+  private static final int MAX_BLOCKS = 5;
+
+  private final TargetFile file;
+  private final HttpClient http;
+  private final SweepPlan plan;
+  private final SweepOutput output;
+  private final WriteLog log;
+  private final TemplateProtocol protocol;
+  private final RunningStore store;
+  private final Evidence evidence;
+  private final Auditor auditor;
+  private final Set<Integer> examined = new HashSet<>();
+  private @Nullable String failure;
+
+  /** A store that restarts for each quorum is not interleaved: a pass is one block. */
+  public static SweepPlan plan(TargetFile file, SweepSettings settings, Set<Integer> quorums)
+      throws CommandException {
+    if (file.quorum instanceof TargetFile.Fixed && quorums.size() > 1) {
+      throw CommandException.badUsage(
+          file.leaderLine.file()
+              + ": nothing sets the quorum; add quorum.request, quorum.command or quorum.server, or name the store's own quorum, such as -w 3");
+    }
+    return new SweepPlan(
+        settings,
+        file.topology(),
+        quorums,
+        false,
+        file.restarts() ? 1 : MAX_BLOCKS,
+        quorums.size() * Auditor.seconds(file, quorums.size()));
+  }
+
+  /**
+   * Sets the largest quorum, and runs the trial.
+   *
+   * @param commandLog receives the output of the file's commands
+   * @throws TargetException if the trial fails
+   */
+  public ExternalTarget(
+      TargetFile file, HttpClient http, SweepPlan plan, Path commandLog, SweepOutput output)
+      throws TargetException {
+    this.file = file;
+    this.http = http;
+    this.plan = plan;
+    this.output = output;
+    StopSignal stop = output.context().stop();
+    StoreClient client = new StoreClient(http, file, plan.settings().timeout(), stop);
+    StoreCommands commands = new StoreCommands(commandLog, file.startup, stop, output::print);
+    QuorumSwitch quorumSwitch = new QuorumSwitch(file, client, commands);
+    try {
+      store =
+          new RunningStore(file, client, commands, quorumSwitch, Collections.max(plan.quorums()));
+    } catch (TargetException failed) {
+      quorumSwitch.close();
+      String message = failed.getMessage() + commands.outputTail();
+      // The corrected file can then be run with the same --out.
+      commandLog.toFile().delete();
+      throw new TargetException(stop.isRequested() ? StopSignal.STOPPED : message);
+    }
+    evidence = new Evidence(file.topology(), plan.quorums(), file.restarts());
+    auditor = new Auditor(store, evidence);
+    log = new WriteLog(plan.settings().workload());
+    protocol = new TemplateProtocol(file, client, log, auditor);
+  }
+
+  @Override
+  public Description describe() {
+    return new Description(file.leader, file.topology(), null, file.name, false);
+  }
+
+  @Override
+  public Traffic connect(int workers, Mix mix) {
+    return new Traffic(
+        http,
+        new Traffic.Config(file.leader, List.of(), workers, mix, null, plan.settings().timeout()),
+        log,
+        protocol);
+  }
+
+  @Override
+  public StalenessLoad stalenessLoad(int writeQuorum, PassRecording into) {
+    throw new IllegalStateException("--target excludes --staleness");
+  }
+
+  @Override
+  public @Nullable String prepare(Pass pass) {
+    attempt(() -> store.switchTo(pass.quorum()));
+    if (failure == null && examined.add(pass.quorum())) {
+      announce("checking w=" + pass.quorum(), Auditor.seconds(file, plan.quorums().size()));
+      attemptOnRunningStore(auditor::examine);
+    }
+    protocol.beginBlock();
+    return failure;
+  }
+
+  private void announce(String step, double seconds) {
+    output.details().print(step);
+    output.step(step, seconds);
+  }
+
+  @Override
+  public void endBlock(Pass pass) {
+    if (pass.load() != Sweep.Load.LIGHT) {
+      evidence.concurrency().addLoad(pass.quorum(), protocol.latenciesMs());
+    }
+    attemptOnRunningStore(
+        () -> {
+          store.quorumSwitch.checkRunning();
+          auditor.compare(AgreementCheck.Writes.LOAD, protocol.block());
+        });
+  }
+
+  /** These experiments may damage the store, so they come after all measurements. */
+  @Override
+  public void finish(boolean complete) {
+    attempt(auditor::checkAlive);
+    if (!complete) {
+      return;
+    }
+    TargetFile.FollowerCommands followerCommands = file.followerCommands;
+    if (followerCommands != null) {
+      attempt(() -> stopFollower(new OutageExperiment(store, followerCommands)));
+    }
+    attempt(() -> evidence.add(Audit.Question.FOLLOWER_WRITES, FollowerWriteExperiment.run(store)));
+    attempt(this::checkSetting);
+  }
+
+  private void stopFollower(OutageExperiment outage) throws TargetException {
+    announce("stopping a follower", file.settle.toMillis() / 1e3);
+    outage.run();
+    evidence.add(Audit.Question.OUTAGE, outage.verdict());
+    evidence.add(Audit.Question.CATCH_UP, outage.catchUp());
+    if (outage.confirmedAny()) {
+      evidence.ruleOutLargestConstant();
+    }
+  }
+
+  private void checkSetting() throws TargetException {
+    if (file.quorum instanceof TargetFile.ByCommand by && evidence.mayHaveLargestConstant()) {
+      announce("checking that the quorum setting reaches the store", file.settle.toMillis() / 1e3);
+      if (SettingExperiment.isEchoed(evidence.probes())
+          || SettingExperiment.refusesImpossibleQuorum(store, by)) {
+        evidence.ruleOutLargestConstant();
+      }
+    }
+  }
+
+  private interface Step {
+    void run() throws TargetException;
+  }
+
+  /** As {@link #attempt}, and if the step fails, a crash is looked for as the cause. */
+  private void attemptOnRunningStore(Step step) {
+    attempt(
+        () -> {
+          try {
+            step.run();
+          } catch (TargetException failed) {
+            if (!evidence.stability().hasCrashed()) {
+              auditor.checkAlive();
+            }
+            throw failed;
+          }
+        });
+  }
+
+  /** Runs a step unless an earlier one has failed. */
+  private void attempt(Step step) {
+    try {
+      if (failure == null) {
+        step.run();
+      }
+    } catch (TargetException failed) {
+      failure =
+          output.context().stop().isRequested()
+              ? StopSignal.STOPPED
+              : failed.getMessage() + store.commands.outputTail();
+    }
+  }
+
+  @Override
+  public @Nullable String failure() {
+    return failure;
+  }
+
+  @Override
+  public List<? extends MismatchCounter.Replica> replicas() {
+    return store.nodes();
+  }
+
+  @Override
+  public List<String> writtenKeys() {
+    return protocol.block().keys();
+  }
+
+  /** The store's quorum before the sweep is unknown. */
+  @Override
+  public boolean restore() {
+    if (file.quorum instanceof TargetFile.ByRequest
+        || (file.quorum instanceof TargetFile.ByCommand by && !by.foreground())) {
+      output.print("the store keeps the sweep's keys, and w=" + store.quorum());
+    }
+    return true;
+  }
+
+  @Override
+  public Sweep.@Nullable Proof prove() {
+    return evidence.agreement().proof();
+  }
+
+  @Override
+  public long unconfirmedWrites() {
+    return log.unconfirmedWrites();
+  }
+
+  @Override
+  public Findings findings(boolean complete) {
+    String gap = null;
+    if (!complete) {
+      gap = "the sweep did not run to its end";
+    } else if (log.unconfirmedWrites() > protocol.writes() / 10) {
+      gap = "more than a tenth of the writes failed";
+    }
+    return new Findings(List.of(), List.of(), null, evidence.audit(file.name, gap, notes()));
+  }
+
+  private List<String> notes() {
+    List<String> notes = new ArrayList<>();
+    List<NodeUrl> reachable = store.followers().stream().map(StoreNode::url).toList();
+    int followers = file.topology().followers();
+    if (reachable.size() < followers) {
+      String urls =
+          file.followers.stream()
+              .filter(url -> !reachable.contains(url))
+              .map(NodeUrl::toString)
+              .collect(Collectors.joining(", "));
+      notes.add(
+          "The checks are reduced: this machine cannot reach "
+              + (followers - reachable.size())
+              + " of "
+              + Numbers.count(followers, "follower")
+              + (urls.isEmpty() ? "" : " (" + urls + ")")
+              + ". Publish their ports, and list their URLs in the target file.");
+    }
+    if (protocol.firstFailure() != null) {
+      notes.add(
+          Numbers.count(log.unconfirmedWrites(), "write")
+              + " failed, whose keys are not compared. The first: "
+              + protocol.firstFailure());
+    }
+    return notes;
+  }
+
+  @Override
+  public void close() {
+    store.quorumSwitch.close();
+  }
+}

@@ -1,0 +1,286 @@
+package io.quorate.checker.external;
+
+import io.quorate.charts.Audit;
+import io.quorate.charts.Numbers;
+import io.quorate.command.Durations;
+import io.quorate.loadgen.client.Response;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stops one of N followers. Writes with w=N-1 must then succeed, and writes with w=N must not.
+ * Starts the follower again however that ends, and sees whether it catches up.
+ */
+final class OutageExperiment {
+  /** With w=N-1. One of them may fail by chance. */
+  private static final int WRITES = 3;
+
+  /** A node that does not respond for this long is down, or paused. */
+  private static final Duration SILENCE = Duration.ofSeconds(3);
+
+  private static final Duration MIN_PATIENCE = Duration.ofSeconds(6);
+
+  private final RunningStore store;
+  private final TargetFile file;
+  private final StoreClient client;
+  private final TargetFile.FollowerCommands commands;
+  private final int followers;
+
+  /** How long a write may take: the store's own timeout must be able to expire. */
+  private final Duration patience;
+
+  private final List<String> evidence = new ArrayList<>();
+
+  /** The keys that were confirmed since the follower was stopped. */
+  private final List<String> missed = new ArrayList<>();
+
+  /** Invariant: true from before the stop command until the start command has run. */
+  private boolean stopped;
+
+  /** Null if this machine cannot reach the follower that was stopped. */
+  private @Nullable StoreNode victim;
+
+  private boolean anyConfirmed;
+  private Audit.@Nullable Verdict verdict;
+  private Audit.@Nullable Verdict catchUp;
+
+  OutageExperiment(RunningStore store, TargetFile.FollowerCommands commands) {
+    this.store = store;
+    this.commands = commands;
+    file = store.file;
+    client = store.client;
+    followers = file.topology().followers();
+    patience = Collections.max(List.of(MIN_PATIENCE, file.settle.multipliedBy(2)));
+  }
+
+  /**
+   * @throws TargetException only if the user stops the sweep
+   */
+  void run() throws TargetException {
+    List<Integer> quorums =
+        file.quorum instanceof TargetFile.Fixed
+            ? List.of(store.quorum())
+            : followers > 1 ? List.of(followers - 1, followers) : List.of(followers);
+    try {
+      for (int quorum : quorums) {
+        if (stopped && !file.restarts()) {
+          store.quorumSwitch.set(quorum);
+        } else {
+          startFollower();
+          store.switchTo(quorum);
+          stopFollower();
+        }
+        write(quorum);
+      }
+      if (verdict == null) {
+        verdict = verdict(Audit.Outcome.PASS, "quorum_enforced", summary(quorums));
+      }
+      startFollower();
+    } catch (TargetException failed) {
+      client.pause(StoreClient.POLL);
+      if (verdict == null) {
+        verdict =
+            verdict(
+                Audit.Outcome.INCONCLUSIVE,
+                "incomplete",
+                "The experiment failed: "
+                    + String.valueOf(failed.getMessage()).replaceAll("\n +", "; "));
+      }
+    } finally {
+      if (stopped) {
+        store.commands.restore(commands.start(), store.quorum());
+      }
+    }
+  }
+
+  private String summary(List<Integer> quorums) {
+    List<String> sentences = new ArrayList<>();
+    for (int quorum : quorums) {
+      sentences.add(
+          "Writes with w=" + quorum + (quorum < followers ? " succeed." : " are not confirmed."));
+    }
+    return String.join(" ", sentences);
+  }
+
+  private void stopFollower() throws TargetException {
+    stopped = true;
+    store.commands.runToEnd(commands.stop(), store.quorum());
+    boolean allReachable = store.followers().size() == followers;
+    // A signal may take a moment to end the process.
+    Deadline deadline = Deadline.after(SILENCE);
+    List<StoreNode> silent;
+    do {
+      client.pause(StoreClient.POLL);
+      silent = store.nodes().stream().filter(node -> !node.responds(SILENCE)).toList();
+    } while (silent.isEmpty() && !deadline.hasPassed());
+    if (silent.size() > 1 || silent.contains(store.nodes().get(0))) {
+      throw commands
+          .stop()
+          .failure("the command must stop one follower, but stopped " + StoreNode.names(silent));
+    }
+    if (silent.isEmpty() && allReachable) {
+      throw commands.stop().failure("every follower still responds after the command");
+    }
+    victim = silent.isEmpty() ? null : silent.get(0);
+  }
+
+  private void write(int quorum) throws TargetException {
+    if (quorum < followers) {
+      expectConfirmations(quorum);
+    } else {
+      expectRefusal(quorum);
+    }
+  }
+
+  private void expectConfirmations(int quorum) throws TargetException {
+    int failed = 0;
+    for (int sent = 0; sent < WRITES && failed < 2; sent++) {
+      String key = client.newKey();
+      if (client.isConfirmed(send(key, quorum))) {
+        anyConfirmed = true;
+        missed.add(key);
+      } else {
+        failed++;
+      }
+    }
+    if (failed > 1) {
+      verdict =
+          verdict(
+              Audit.Outcome.FAIL,
+              "needs_all_followers",
+              "Writes with w="
+                  + quorum
+                  + " fail, or take more than "
+                  + Durations.format(patience)
+                  + ", although "
+                  + running()
+                  + ".");
+    }
+  }
+
+  private void expectRefusal(int quorum) throws TargetException {
+    String key = client.newKey();
+    Response response = send(key, quorum);
+    if (!client.isConfirmed(response)) {
+      return;
+    }
+    Response usual = store.trial().confirmation();
+    if (file.success != null || Acknowledgements.resembles(usual, response)) {
+      anyConfirmed = true;
+      missed.add(key);
+      verdict =
+          verdict(
+              Audit.Outcome.FAIL,
+              "confirms_without_quorum",
+              "It confirmed a write with w="
+                  + quorum
+                  + ", although "
+                  + running()
+                  + (victim == null
+                      ? ". Not all followers could be read, so this holds only if follower.stop has stopped one."
+                      : "."));
+    } else if (verdict == null) {
+      evidence.add("With all followers: " + TargetException.printable(usual.describe()));
+      verdict =
+          verdict(
+              Audit.Outcome.INCONCLUSIVE,
+              "unclear_response",
+              "The response to a write with w="
+                  + quorum
+                  + " is neither the usual confirmation nor a known kind of error. Let write.success say what a confirmation contains.");
+    }
+  }
+
+  private Response send(String key, int quorum) throws TargetException {
+    Response response = client.await(client.write(key, Trial.VALUE), patience);
+    client.pause(Duration.ZERO);
+    evidence.add("w=" + quorum + ": " + TargetException.printable(response.describe()));
+    return response;
+  }
+
+  private String running() {
+    return (followers - 1) + " of " + followers + " followers were running";
+  }
+
+  private void startFollower() throws TargetException {
+    if (!stopped) {
+      return;
+    }
+    stopped = false;
+    if (!store.commands.restore(commands.start(), store.quorum())) {
+      catchUp = unknown("not_restarted", "The command follower.start failed; see commands.log.");
+      throw commands.start().failure("the follower could not be started again");
+    }
+    if (victim != null && !victim.awaitResponse(Deadline.after(file.startup))) {
+      catchUp = unknown("not_restarted", victim.name() + " does not respond after follower.start.");
+      throw commands.start().failure(victim.name() + " does not respond after the command");
+    }
+    if (catchUp == null) {
+      catchUp = judgeCatchUp();
+    }
+    missed.clear();
+  }
+
+  private Audit.Verdict judgeCatchUp() throws TargetException {
+    StoreNode follower = victim;
+    if (follower == null) {
+      return unknown("followers_unreachable", "This machine cannot reach the stopped follower.");
+    }
+    if (missed.isEmpty()) {
+      return unknown("too_few_writes", "No write was confirmed while the follower was stopped.");
+    }
+    // Some leaders notice a follower's gap only with the next write.
+    client.await(client.write(client.newKey(), TextValues.label(1)), patience);
+    Deadline deadline = Deadline.after(file.settle);
+    int lacking;
+    do {
+      client.pause(StoreClient.POLL);
+      lacking = missed.size() - follower.read(missed).map(Map::size).orElse(0);
+    } while (lacking > 0 && !deadline.hasPassed());
+    String writes = Numbers.count(missed.size(), "write") + " that it missed";
+    return lacking == 0
+        ? new Audit.Verdict(
+            Audit.Outcome.PASS,
+            "caught_up",
+            follower.name() + " has the " + writes + ".",
+            List.of())
+        : new Audit.Verdict(
+            Audit.Outcome.FAIL,
+            "stays_behind",
+            "After "
+                + Durations.format(file.settle)
+                + ", "
+                + follower.name()
+                + " still lacks "
+                + lacking
+                + " of the "
+                + writes
+                + ".",
+            List.of());
+  }
+
+  private static Audit.Verdict unknown(String finding, String summary) {
+    return new Audit.Verdict(Audit.Outcome.INCONCLUSIVE, finding, summary, List.of());
+  }
+
+  private Audit.Verdict verdict(Audit.Outcome outcome, String finding, String summary) {
+    return new Audit.Verdict(outcome, finding, summary, evidence.stream().distinct().toList());
+  }
+
+  Audit.@Nullable Verdict verdict() {
+    return verdict;
+  }
+
+  Audit.@Nullable Verdict catchUp() {
+    return catchUp;
+  }
+
+  /** Whether the store confirmed a write without one follower, and so has no quorum of N. */
+  boolean confirmedAny() {
+    return anyConfirmed;
+  }
+}

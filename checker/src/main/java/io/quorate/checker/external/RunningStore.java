@@ -1,0 +1,53 @@
+package io.quorate.checker.external;
+
+import java.util.List;
+
+/** Another store with its current quorum, and the trial that has shown it to be up. */
+final class RunningStore {
+  final TargetFile file;
+  final StoreClient client;
+  final StoreCommands commands;
+  final QuorumSwitch quorumSwitch;
+  private Trial trial;
+
+  /** Sets the first quorum, and runs the trial. */
+  RunningStore(
+      TargetFile file,
+      StoreClient client,
+      StoreCommands commands,
+      QuorumSwitch quorumSwitch,
+      int quorum)
+      throws TargetException {
+    this.file = file;
+    this.client = client;
+    this.commands = commands;
+    this.quorumSwitch = quorumSwitch;
+    quorumSwitch.set(quorum);
+    trial = new Trial(file, client, quorumSwitch, null);
+  }
+
+  int quorum() {
+    return quorumSwitch.current();
+  }
+
+  /** Sets another quorum, and repeats the trial: some stores also clear their data on a request. */
+  void switchTo(int quorum) throws TargetException {
+    if (quorum != quorum()) {
+      quorumSwitch.set(quorum);
+      trial = new Trial(file, client, quorumSwitch, trial);
+    }
+  }
+
+  Trial trial() {
+    return trial;
+  }
+
+  /** The leader, then the followers that this machine can reach. */
+  List<StoreNode> nodes() {
+    return trial.nodes();
+  }
+
+  List<StoreNode> followers() {
+    return nodes().stream().skip(1).toList();
+  }
+}

@@ -1,0 +1,135 @@
+package io.quorate.checker.external;
+
+import io.quorate.command.CommandException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The syntax of a target file: lines of {@code name = value} or {@code name: value}, and comments
+ * after {@code #}. Accepts what editors and word processors make of that: byte order marks, UTF-16,
+ * any line ending, curly quotes and non-breaking spaces.
+ */
+public final class SettingsFile {
+  private static final int MAX_BYTES = 64 << 10;
+  private static final Pattern LINE = Pattern.compile("([\\w.-]+)\\s*[=:]\\s*(.*)");
+  private static final Pattern QUOTED_OR_COMMENT =
+      Pattern.compile("(\"(?:[^\"\\\\]++|\\\\.)*+\"|'[^']*')|(?:^|\\s)#.*");
+
+  private final Path file;
+  private final List<Setting> settings = new ArrayList<>();
+
+  /** Reads the file, and refuses any name but these. */
+  SettingsFile(Path file, List<String> names) throws CommandException {
+    this.file = file;
+    int number = 0;
+    for (String raw : normalize(text("--target", file, "target file")).lines().toList()) {
+      number++;
+      String text = QUOTED_OR_COMMENT.matcher(raw).replaceAll("$1").strip();
+      if (text.isEmpty()) {
+        continue;
+      }
+      Matcher line = LINE.matcher(text);
+      if (!line.matches()) {
+        throw CommandException.badUsage(
+            file
+                + ":"
+                + number
+                + ": not a setting; write one on each line, such as leader = http://localhost:8000 (see docs/learn/target.md)");
+      }
+      Setting setting =
+          new Setting(
+              file,
+              number,
+              line.group(1).toLowerCase(Locale.ROOT).replaceAll("[_-]", "."),
+              line.group(2));
+      if (!names.contains(setting.name())) {
+        throw CommandException.flag(
+            setting.place(), line.group(1), "one of " + String.join(", ", names));
+      }
+      if (setting.value().isEmpty()) {
+        throw setting.invalid("a value on the same line");
+      }
+      settings.add(setting);
+    }
+  }
+
+  /**
+   * Reads a small file in any encoding that editors use.
+   *
+   * @param origin the flag or the file that names it, for messages
+   * @param kind what it is, for messages
+   */
+  public static String text(String origin, Path file, String kind) throws CommandException {
+    try (InputStream in = Files.newInputStream(file)) {
+      byte[] bytes = in.readNBytes(MAX_BYTES + 1);
+      if (bytes.length > MAX_BYTES) {
+        throw CommandException.flag(origin, file.toString(), "a " + kind + " of at most 64 KiB");
+      }
+      return decode(bytes).replaceFirst("^\\uFEFF", "");
+    } catch (IOException unreadable) {
+      throw CommandException.flag(
+          origin, file.toString(), "a file that exists and can be read (see docs/learn/target.md)");
+    }
+  }
+
+  private static String decode(byte[] bytes) {
+    if (bytes.length > 1 && (bytes[0] == (byte) 0xFF || bytes[1] == 0)) {
+      return new String(bytes, StandardCharsets.UTF_16LE);
+    }
+    if (bytes.length > 1 && (bytes[0] == (byte) 0xFE || bytes[0] == 0)) {
+      return new String(bytes, StandardCharsets.UTF_16BE);
+    }
+    try {
+      return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+    } catch (CharacterCodingException notUtf8) {
+      return new String(bytes, Charset.forName("windows-1252"));
+    }
+  }
+
+  private static String normalize(String text) {
+    return text.replaceAll("[\\p{Cf}\\x1A]", "")
+        .replaceAll("\\h", " ")
+        .replaceAll("[“”„]", "\"")
+        .replaceAll("[‘’]", "'");
+  }
+
+  List<Setting> all(String... names) {
+    return settings.stream().filter(setting -> List.of(names).contains(setting.name())).toList();
+  }
+
+  /** The only setting with any of these names, or null. */
+  @Nullable Setting optional(String... names) throws CommandException {
+    List<Setting> found = all(names);
+    if (found.size() > 1) {
+      throw CommandException.badUsage(
+          found.get(1).place()
+              + ": "
+              + found.get(1).name()
+              + " conflicts with line "
+              + found.get(0).line()
+              + "; keep one of the two");
+    }
+    return found.isEmpty() ? null : found.get(0);
+  }
+
+  Setting required(String name, String example) throws CommandException {
+    Setting setting = optional(name);
+    if (setting == null) {
+      throw CommandException.badUsage(
+          file + ": " + name + " is missing; add a line such as " + name + " = " + example);
+    }
+    return setting;
+  }
+}

@@ -1,0 +1,244 @@
+package io.quorate.checker.external;
+
+import io.quorate.charts.Topology;
+import io.quorate.client.http.NodeUrl;
+import io.quorate.command.CommandException;
+import io.quorate.command.Durations;
+import io.quorate.loadgen.flags.Flags;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** The description of another store. {@code docs/learn/target.md} lists the settings. */
+public final class TargetFile {
+  private static final List<String> NAMES =
+      List.of(
+          "name",
+          "leader",
+          "followers",
+          "delay",
+          "write",
+          "write.success",
+          "read",
+          "read.value",
+          "follower.read",
+          "follower.read.value",
+          "quorum.request",
+          "quorum.command",
+          "quorum.server",
+          "follower.stop",
+          "follower.start",
+          "header",
+          "startup",
+          "settle");
+  private static final String WRITE_EXAMPLE =
+      "POST /set {\"key\": \"{key}\", \"value\": \"{value}\"}";
+  private static final String READ_EXAMPLE = "GET /get/{key}";
+  private static final int MAX_FOLLOWERS = 50;
+  private static final double MAX_DELAY_MS = 10_000;
+  private static final Duration STARTUP = Duration.ofMinutes(2);
+  private static final Duration SETTLE = Duration.ofSeconds(10);
+  private static final Pattern PORTS = Pattern.compile("(.*:)(\\d{1,5})\\p{Pd}(\\d{1,5})(/.*)?");
+  private static final Pattern DELAY =
+      Pattern.compile(
+          "(?i)(?:(\\d+(?:\\.\\d+)?) *(m?s)? *(?:\\p{Pd}|to|\\.\\.) *)?(\\d+(?:\\.\\d+)?) *(m?s)");
+
+  /**
+   * How to read a node.
+   *
+   * @param value where the value is; null if the trial is to find it
+   */
+  record Read(RequestTemplate request, @Nullable Setting value) {}
+
+  /** How the quorum is set. */
+  sealed interface Quorum {}
+
+  record ByRequest(RequestTemplate request) implements Quorum {}
+
+  /** By a command that exits, or by one that is the store and stays in the foreground. */
+  record ByCommand(CommandTemplate command, boolean foreground) implements Quorum {}
+
+  record Fixed() implements Quorum {}
+
+  /** Stop one follower, and start it again. Both commands exit. */
+  record FollowerCommands(CommandTemplate stop, CommandTemplate start) {}
+
+  final String name;
+  final Setting leaderLine;
+  final NodeUrl leader;
+
+  /** Empty if the file gives only their number. */
+  final List<NodeUrl> followers = new ArrayList<>();
+
+  final RequestTemplate write;
+  final @Nullable Setting success;
+  final Read leaderRead;
+  final Read followerRead;
+  final Quorum quorum;
+  final @Nullable FollowerCommands followerCommands;
+  final Duration startup;
+  final Duration settle;
+  private final Topology topology;
+  private final Map<String, String> headers = new LinkedHashMap<>();
+
+  /** Reads and validates the file. */
+  public TargetFile(Path path) throws CommandException {
+    SettingsFile file = new SettingsFile(path, NAMES);
+    Setting named = file.optional("name");
+    name = named == null ? String.valueOf(path.getFileName()) : named.unquoted();
+    leaderLine = file.required("leader", "http://localhost:8000");
+    leader = url(leaderLine, leaderLine.unquoted());
+    int count = parseFollowers(file.required("followers", "http://localhost:8001-8005"));
+    topology = parseDelay(file.required("delay", "0-1000 ms"), count);
+    for (Setting header : file.all("header")) {
+      if (!header.unquoted().matches("[\\w-]+:[ -~]+")) {
+        throw header.invalid("a field such as X-Api-Key: secret");
+      }
+      String[] field = header.unquoted().split(": *", 2);
+      headers.put(field[0], field[1]);
+    }
+    Setting writeLine = file.required("write", WRITE_EXAMPLE);
+    if (!Placeholders.in(writeLine.value()).equals(Set.of("key", "value"))) {
+      throw writeLine.invalid("a request with {key} and {value}, such as " + WRITE_EXAMPLE);
+    }
+    write = new RequestTemplate(writeLine, headers, WRITE_EXAMPLE);
+    success = file.optional("write.success");
+    leaderRead =
+        new Read(parseRead(file.required("read", READ_EXAMPLE)), file.optional("read.value"));
+    Setting ownRead = file.optional("follower.read");
+    Setting ownValue = file.optional("follower.read.value");
+    followerRead =
+        ownRead == null
+            ? new Read(leaderRead.request(), ownValue == null ? leaderRead.value() : ownValue)
+            : new Read(parseRead(ownRead), ownValue);
+    quorum = parseQuorum(file.optional("quorum.request", "quorum.command", "quorum.server"));
+    followerCommands =
+        file.all("follower.stop", "follower.start").isEmpty()
+            ? null
+            : new FollowerCommands(
+                CommandTemplate.parse(
+                    file.required("follower.stop", "docker compose kill follower1")),
+                CommandTemplate.parse(
+                    file.required("follower.start", "docker compose start follower1")));
+    startup = duration(file.optional("startup"), STARTUP);
+    settle = duration(file.optional("settle"), SETTLE.plus(longestDelay().multipliedBy(count)));
+  }
+
+  private static NodeUrl url(Setting setting, String text) throws CommandException {
+    NodeUrl url = NodeUrl.parseWithPath(text.contains("://") ? text : "http://" + text);
+    if (url == null) {
+      throw CommandException.flag(
+          setting.place() + ": " + setting.name(), text, NodeUrl.EXPECTED_FORMAT);
+    }
+    return url;
+  }
+
+  /** Collects the followers' URLs, and returns how many followers there are. */
+  private int parseFollowers(Setting setting) throws CommandException {
+    if (setting.unquoted().matches("\\d+")) {
+      return Flags.integer(setting.place() + ": followers", setting.unquoted(), 1, MAX_FOLLOWERS);
+    }
+    String list = setting.value().replaceFirst("^\\[(.*)]$", "$1");
+    for (String word :
+        Pattern.compile("[^ ,;\"']+")
+            .matcher(list)
+            .results()
+            .map(match -> match.group())
+            .toList()) {
+      Matcher ports = PORTS.matcher(word);
+      if (!ports.matches()) {
+        followers.add(url(setting, word));
+        continue;
+      }
+      int first = Integer.parseInt(ports.group(2));
+      int last = Integer.parseInt(ports.group(3));
+      if (last < first || last - first >= MAX_FOLLOWERS) {
+        throw setting.invalid("a range of at most " + MAX_FOLLOWERS + " ports, such as 8001-8005");
+      }
+      for (int port = first; port <= last; port++) {
+        followers.add(
+            url(setting, ports.group(1) + port + Objects.requireNonNullElse(ports.group(4), "")));
+      }
+    }
+    if (followers.isEmpty()
+        || followers.size() > MAX_FOLLOWERS
+        || followers.contains(leader)
+        || Set.copyOf(followers).size() < followers.size()) {
+      throw setting.invalid("1 to " + MAX_FOLLOWERS + " different URLs, without the leader's");
+    }
+    return followers.size();
+  }
+
+  private static Topology parseDelay(Setting setting, int followers) throws CommandException {
+    Matcher range = DELAY.matcher(setting.unquoted());
+    if (range.matches()) {
+      double maxMs = milliseconds(range.group(3), range.group(4));
+      double minMs =
+          range.group(1) == null
+              ? maxMs
+              : milliseconds(
+                  range.group(1), Objects.requireNonNullElse(range.group(2), range.group(4)));
+      if (minMs <= maxMs && maxMs <= MAX_DELAY_MS) {
+        return Topology.uniform(followers, minMs, maxMs);
+      }
+    }
+    throw setting.invalid("a range with a unit, up to 10 s, such as 0-1000 ms or 0.1-1 ms");
+  }
+
+  private static double milliseconds(String number, String unit) {
+    return new BigDecimal(number).movePointRight(unit.equalsIgnoreCase("s") ? 3 : 0).doubleValue();
+  }
+
+  private RequestTemplate parseRead(Setting setting) throws CommandException {
+    if (!Set.of("key").containsAll(Placeholders.in(setting.value()))) {
+      throw setting.invalid("no placeholder but {key}");
+    }
+    return new RequestTemplate(setting, headers, READ_EXAMPLE);
+  }
+
+  private Quorum parseQuorum(@Nullable Setting setting) throws CommandException {
+    if (setting == null) {
+      return new Fixed();
+    }
+    if (Collections.disjoint(Placeholders.in(setting.value()), Placeholders.ofQuorum(1).keySet())) {
+      throw setting.invalid("{w} where the quorum goes, or {w+1} if the store counts its leader");
+    }
+    return setting.name().equals("quorum.request")
+        ? new ByRequest(new RequestTemplate(setting, headers, "POST /config {\"quorum\": {w}}"))
+        : new ByCommand(CommandTemplate.parse(setting), setting.name().equals("quorum.server"));
+  }
+
+  private static Duration duration(@Nullable Setting setting, Duration preset)
+      throws CommandException {
+    return setting == null
+        ? preset
+        : Durations.parse(
+            setting.place() + ": " + setting.name(),
+            setting.unquoted().replace(" ", ""),
+            Flags.MAX_TIMEOUT);
+  }
+
+  /** The followers, with the delay that the store injects. */
+  public Topology topology() {
+    return topology;
+  }
+
+  Duration longestDelay() {
+    return Duration.ofNanos(Math.round(topology.maxMs() * 1e6));
+  }
+
+  /** Whether setting the quorum may restart the store. */
+  boolean restarts() {
+    return quorum instanceof ByCommand;
+  }
+}

@@ -1,0 +1,163 @@
+package io.quorate.checker.verdict;
+
+import io.quorate.charts.Audit;
+import io.quorate.charts.Audit.Question;
+import io.quorate.charts.Topology;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** All that has been observed of a store, and the verdicts that follow from it together. */
+public final class Evidence {
+  private final Topology delays;
+  private final Set<Integer> quorums;
+  private final boolean setByCommand;
+  private final List<Probe> probes = new ArrayList<>();
+  private final AgreementCheck agreement;
+  private final RetentionCheck retention = new RetentionCheck();
+  private final ConcurrencyCheck concurrency;
+  private final StabilityCheck stability = new StabilityCheck();
+
+  /** The verdicts of the experiments that decide on their own. */
+  private final Map<Question, Audit.Verdict> decided = new EnumMap<>(Question.class);
+
+  /** Whether the store is known not to have the constant quorum N. */
+  private boolean constantRuledOut;
+
+  /**
+   * Begins without observations.
+   *
+   * @param quorums those that the sweep examines
+   * @param setByCommand whether a constant in a start script could hide the quorum setting
+   */
+  public Evidence(Topology delays, Set<Integer> quorums, boolean setByCommand) {
+    this.delays = delays;
+    this.quorums = quorums;
+    this.setByCommand = setByCommand;
+    agreement = new AgreementCheck(delays.followers());
+    concurrency = new ConcurrencyCheck(delays, Collections.max(quorums));
+  }
+
+  public Set<Integer> quorums() {
+    return quorums;
+  }
+
+  public List<Probe> probes() {
+    return probes;
+  }
+
+  public AgreementCheck agreement() {
+    return agreement;
+  }
+
+  public RetentionCheck retention() {
+    return retention;
+  }
+
+  public ConcurrencyCheck concurrency() {
+    return concurrency;
+  }
+
+  public StabilityCheck stability() {
+    return stability;
+  }
+
+  public boolean needsConcurrentRound(int quorum, int attempts) {
+    return quorum == Collections.max(quorums) && concurrency.needsRound(attempts, probes);
+  }
+
+  public void add(Question question, Audit.@Nullable Verdict verdict) {
+    if (verdict != null) {
+      decided.put(question, verdict);
+    }
+  }
+
+  /** Whether a correct store with the constant quorum N would explain the failures so far. */
+  public boolean mayHaveLargestConstant() {
+    return mayHaveLargestConstant(LatencyCheck.judge(delays, probes));
+  }
+
+  private boolean mayHaveLargestConstant(Audit.Verdict latency) {
+    Audit.Verdict outage = decided.get(Question.OUTAGE);
+    boolean needsAll =
+        latency.outcome() == Audit.Outcome.INCONCLUSIVE
+            && outage != null
+            && outage.outcome() == Audit.Outcome.FAIL;
+    return setByCommand && !constantRuledOut && (needsAll || LatencyCheck.waitsForAll(latency));
+  }
+
+  public void ruleOutLargestConstant() {
+    constantRuledOut = true;
+  }
+
+  /**
+   * The verdicts so far.
+   *
+   * @param gap why the sweep is not enough to pass a store, or null
+   */
+  public Audit audit(String store, @Nullable String gap, List<String> notes) {
+    Map<Question, Audit.Verdict> verdicts = new EnumMap<>(Question.class);
+    Audit.Verdict latency = LatencyCheck.judge(delays, probes);
+    verdicts.put(Question.LATENCY, latency);
+    verdicts.put(Question.QUORUM, QuorumCheck.judge(delays, probes));
+    verdicts.put(Question.AGREEMENT, agreement.judge());
+    verdicts.put(Question.RETENTION, retention.judge());
+    verdicts.put(Question.CONCURRENCY, concurrency.judge(probes, latency));
+    verdicts.put(Question.STABILITY, stability.judge());
+    verdicts.putAll(decided);
+    if (mayHaveLargestConstant(latency) || (setByCommand && LatencyCheck.ignoresQuorum(latency))) {
+      excuseConstant(verdicts, latency);
+    }
+    if (gap != null || Probe.byQuorum(probes).size() < quorums.size()) {
+      String summary =
+          "The check is incomplete, because "
+              + (stability.hasCrashed()
+                  ? "the store crashed"
+                  : Objects.requireNonNullElse(gap, "at some quorum no write was confirmed"))
+              + ".";
+      verdicts.replaceAll(
+          (question, verdict) ->
+              verdict.outcome() == Audit.Outcome.PASS && !decided.containsKey(question)
+                  ? inconclusive(verdict, "incomplete", summary)
+                  : verdict);
+    }
+    verdicts.replaceAll((question, verdict) -> Remedies.addTo(verdict));
+    return Audit.of(store, verdicts, notes);
+  }
+
+  /** Most likely the store never got the setting, because a Compose file has a constant. */
+  private void excuseConstant(Map<Question, Audit.Verdict> verdicts, Audit.Verdict latency) {
+    for (Question question : List.of(Question.QUORUM, Question.OUTAGE)) {
+      verdicts.computeIfPresent(
+          question,
+          (same, verdict) ->
+              inconclusive(
+                  verdict, "quorum_not_set", "The command does not seem to change the quorum."));
+    }
+    if (latency.outcome() == Audit.Outcome.INCONCLUSIVE) {
+      return;
+    }
+    String observed =
+        LatencyCheck.waitsForAll(latency)
+            ? "The store behaves as with w="
+                + delays.followers()
+                + ", whichever quorum is set: it has that constant, or it waits for all followers."
+            : latency.summary();
+    verdicts.put(
+        Question.LATENCY,
+        inconclusive(
+            latency,
+            "quorum_not_set",
+            observed
+                + " Check that the setting in the target file reaches it, and that no Compose file has a constant."));
+  }
+
+  private static Audit.Verdict inconclusive(Audit.Verdict verdict, String finding, String summary) {
+    return new Audit.Verdict(Audit.Outcome.INCONCLUSIVE, finding, summary, verdict.evidence());
+  }
+}

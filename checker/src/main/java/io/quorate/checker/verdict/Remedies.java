@@ -1,0 +1,61 @@
+package io.quorate.checker.verdict;
+
+import io.quorate.charts.Audit;
+import org.jspecify.annotations.Nullable;
+
+/** For each finding that a student can act on, two sentences: the usual causes, and the remedy. */
+public final class Remedies {
+  private Remedies() {}
+
+  public static Audit.Verdict addTo(Audit.Verdict verdict) {
+    return verdict.withRemedy(of(verdict.finding()));
+  }
+
+  private static @Nullable String of(String finding) {
+    return switch (finding) {
+      case "waits_for_all" ->
+          "Usually the leader uses gather or join, or breaks at the quorum inside \"with ThreadPoolExecutor\", whose exit waits for the other calls; a constant that overrides the quorum setting looks the same. Respond at the w-th acknowledgement, and let the other calls finish in a pool or in tasks that outlive the request.";
+      case "waits_for_none" ->
+          "Usually the leader starts replication in the background and responds at once, or lacks an await. Count the followers' acknowledgements, and respond only after the w-th.";
+      case "sequential", "sequential_all" ->
+          "Usually a loop sleeps or awaits each call before it starts the next, or a blocking call runs inside an async function. Start all calls first, each with its own delay, and then take the first w to complete.";
+      case "fixed_order" ->
+          "Usually the leader calls only the first w followers, or awaits the calls in the order of its list. Call all followers, and take the results in the order of completion, as as_completed does.";
+      case "counts_leader" ->
+          "Usually the count of acknowledgements starts at 1, for the leader's own copy. Start it at 0, or, if the quorum is meant to count the leader, write {w+1} in the target file.";
+      case "shared_delay" ->
+          "Usually the leader draws the delay, or sleeps, once before it calls the followers. Draw a new delay inside each follower's call.";
+      case "ignores_quorum" ->
+          "Usually the quorum is copied at start-up, or the request changes a local variable or has another field name. Read the current setting for each write, and check the quorum line of the target file.";
+      case "too_few_followers" ->
+          "Usually the leader counts itself or failed calls as acknowledgements, or a follower responds before it stores the value or after it has ignored it. Count only successful responses, and let a follower respond after it has stored the write.";
+      case "older_overwrites_newer" ->
+          "Usually the followers apply writes in the order of arrival, or versions come from a clock or are assigned outside the leader's lock. Give each write the next number while the leader stores it under one lock, and let a follower replace a value only with a higher version.";
+      case "writes_missing" ->
+          "Usually the leader cancels the remaining calls at the quorum, or a follower compares versions across all keys and drops a late write. Let every call finish in the background, and compare versions for each key separately.";
+      case "diverged" ->
+          "Usually a follower ignores an overwrite, or a call is cancelled or times out and is not repeated. Send every write to every follower with a version, and keep the highest version of each key.";
+      case "overwrites_lost" ->
+          "Usually versions are compared the wrong way round or as text, two writes get the same timestamp, or a key is stored only if it is absent. Number the writes with a counter, and replace a value whenever the new number is higher.";
+      case "writes_lost" ->
+          "Usually the leader replicates a write without storing it, or concurrent requests share a variable or replace the whole map. Store each write on the leader, under a lock, before confirming it.";
+      case "one_at_a_time" ->
+          "Usually the leader holds a lock while it replicates, runs a server with one thread, or makes a blocking call inside an async function. Lock only to assign the version and store the value, and use a threaded server or await the calls.";
+      case "queued" ->
+          "Usually all writes share a small pool of threads or connections, which slow followers occupy after the quorum, or the CPU is busy. To measure the quorum instead of the queue, make the pool much larger than clients times followers.";
+      case "crashed" ->
+          "Usually an exception ends the process, a map is changed by two threads at once, or threads deadlock or run out. Find the last error in the store's log, and guard shared data with a lock that is not held during calls.";
+      case "writes_fail" ->
+          "Usually a handler throws when requests overlap, or calls to the followers time out because the limit is close to the delay or includes a pool's queue. Find the first error in the store's log, and keep timeouts well above the longest delay.";
+      case "accepts_writes" ->
+          "Usually all nodes run the same write handler without checking their role, or the leader replicates through the clients' route. Give replication its own route, and let a follower refuse a client's write with 403, or forward it to the leader.";
+      case "needs_all_followers" ->
+          "Usually the exception of one failed call fails the whole request, or the leader waits for or retries a follower that it does not need. Catch each call's error, and respond as soon as w other calls have succeeded.";
+      case "confirms_without_quorum" ->
+          "Usually the leader counts failed calls or itself, lowers the quorum to the followers that respond, or reports success after a timeout. Respond with an error such as 503 unless w followers have acknowledged; if the body already says so, set write.success in the target file.";
+      case "stays_behind" ->
+          "Usually the leader sends each write once, and a follower starts empty. The assignment does not ask for more, but a follower could fetch the leader's data when it starts, and keep the higher version of each key.";
+      default -> null;
+    };
+  }
+}

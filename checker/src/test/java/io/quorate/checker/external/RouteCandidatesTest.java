@@ -1,0 +1,34 @@
+package io.quorate.checker.external;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.charts.json.Json;
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Test;
+
+final class RouteCandidatesTest {
+  private static final String BODY =
+      "'requestBody': {'content': {'application/json': {'schema': {'$ref': '#/components/schemas/Item'}}}}";
+
+  @Test
+  void describedRoutesComeFirstAndThoseBetweenNodesNever() {
+    JsonNode api =
+        Json.parse(
+            ("{'paths': {'/replicate': {'post': {"
+                    + BODY
+                    + "}}, '/items': {'post': {"
+                    + BODY
+                    + "}, 'get': {}}, '/items/{item}': {'get': {}, 'put': {'parameters': [{'in': 'query', 'name': 'val'}]}}},"
+                    + "'components': {'schemas': {'Item': {'properties': {'k': {}, 'new_value': {}, 'ttl': {}}}}}}")
+                .replace('\'', '"')
+                .getBytes(StandardCharsets.UTF_8));
+    assertThat(RouteCandidates.writes(api))
+        .startsWith(
+            "POST /items {\"k\": \"{key}\", \"new_value\": \"{value}\"}",
+            "PUT /items/{key}?val={value}",
+            "POST /{key}/{value}")
+        .noneMatch(route -> route.contains("replicate"));
+    assertThat(RouteCandidates.reads(api)).startsWith("GET /items/{key}").contains("GET /items");
+  }
+}

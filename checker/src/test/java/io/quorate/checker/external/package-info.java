@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.checker.external;
+
+import org.jspecify.annotations.NullMarked;

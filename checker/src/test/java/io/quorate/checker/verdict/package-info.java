@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.checker.verdict;
+
+import org.jspecify.annotations.NullMarked;

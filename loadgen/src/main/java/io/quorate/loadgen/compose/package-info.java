@@ -1,5 +1,0 @@
-/** Derives a target file from a student's Compose file. */
-@NullMarked
-package io.quorate.loadgen.compose;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Child processes of the tools and the integration tests. */
-@NullMarked
-package io.quorate.loadgen.process;
-
-import org.jspecify.annotations.NullMarked;

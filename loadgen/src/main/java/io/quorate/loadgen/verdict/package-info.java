@@ -1,5 +1,0 @@
-/** Judges what was observed of another store. No I/O and no clock. */
-@NullMarked
-package io.quorate.loadgen.verdict;
-
-import org.jspecify.annotations.NullMarked;

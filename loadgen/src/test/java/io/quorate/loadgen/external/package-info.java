@@ -1,4 +1,0 @@
-@NullMarked
-package io.quorate.loadgen.external;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.quorate.loadgen.process;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.quorate.loadgen.verdict;
-
-import org.jspecify.annotations.NullMarked;
