@@ -18,6 +18,9 @@ final class ExistingKeys {
   /** Common to all keys, and so within the prefix of a token that may write them. */
   private final String prefix;
 
+  /** Whether a key with an empty value counts as absent. */
+  private final boolean onlyWithValue;
+
   /** Invariant: has all existing keys above the last one looked up, through {@link #pageEnd}. */
   private Set<String> page = Set.of();
 
@@ -25,8 +28,9 @@ final class ExistingKeys {
   private byte @Nullable [] pageEnd = {};
 
   /** Prepares to look up keys from {@code first} through {@code last}. */
-  ExistingKeys(QuorateClient client, String first, String last) {
+  ExistingKeys(QuorateClient client, String first, String last, boolean onlyWithValue) {
     this.client = client;
+    this.onlyWithValue = onlyWithValue;
     int[] codePoints = first.codePoints().toArray();
     int common = Arrays.mismatch(codePoints, last.codePoints().toArray());
     this.prefix = common < 0 ? first : new String(codePoints, 0, common);
@@ -39,12 +43,20 @@ final class ExistingKeys {
     }
     // A listing can only begin after a key, so the key itself takes a read.
     listAfter(key);
-    return client.get(key).isPresent();
+    return client.get(key).filter(this::counts).isPresent();
+  }
+
+  private boolean counts(KeyValue stored) {
+    return !onlyWithValue || stored.value().length > 0;
   }
 
   private void listAfter(String key) {
-    Page listed = client.page(prefix, key, PAGE_KEYS, false);
-    page = listed.entries().stream().map(KeyValue::key).collect(Collectors.toSet());
+    Page listed = client.page(prefix, key, PAGE_KEYS, /* values= */ onlyWithValue);
+    page =
+        listed.entries().stream()
+            .filter(this::counts)
+            .map(KeyValue::key)
+            .collect(Collectors.toSet());
     pageEnd = listed.next().map(next -> next.getBytes(StandardCharsets.UTF_8)).orElse(null);
   }
 }

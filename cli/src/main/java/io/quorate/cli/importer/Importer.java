@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks a spool against the cluster, and then writes it. */
 public final class Importer {
-  /** Finds the entries that the cluster is most likely to refuse. */
+  /** Counts entries, and finds those that the cluster is most likely to refuse. */
   private static final class Survey implements Spool.Visitor {
     @Nullable DumpEntry first;
     @Nullable DumpEntry last;
@@ -22,10 +22,12 @@ public final class Importer {
     @Nullable DumpEntry leased;
     @Nullable DumpEntry withGrace;
     long keys;
+    boolean hasEmptyValue;
 
     @Override
     public void visit(DumpEntry entry) {
       keys++;
+      hasEmptyValue |= entry.value().length == 0;
       first = first == null ? entry : first;
       last = entry;
       largest = largest == null || entry.value().length > largest.value().length ? entry : largest;
@@ -61,8 +63,14 @@ public final class Importer {
     Survey survey = new Survey();
     spool.forEach(survey);
     tally.add(Tally.Count.REPEATED, spool.added() - survey.keys);
+    if (survey.keys == 0) {
+      return;
+    }
     for (DumpEntry sample : survey.samples()) {
       writer.probe(sample);
+    }
+    if (survey.hasEmptyValue && !ifAbsent) {
+      warnOfErasedValues(spool, survey);
     }
     try {
       // A lease has to exist before its keys.
@@ -85,12 +93,31 @@ public final class Importer {
     }
   }
 
+  private ExistingKeys existingKeys(Survey survey, boolean onlyWithValue) {
+    String first = Objects.requireNonNull(survey.first).keyText();
+    String last = Objects.requireNonNull(survey.last).keyText();
+    return new ExistingKeys(client, first, last, onlyWithValue);
+  }
+
+  /** An export that has left out the values can look like one of empty values. */
+  private void warnOfErasedValues(Spool spool, Survey survey) throws CommandException {
+    ExistingKeys withValue = existingKeys(survey, /* onlyWithValue= */ true);
+    long now = System.currentTimeMillis();
+    Survey erasing = new Survey();
+    spool.forEach(
+        entry -> {
+          if (entry.value().length == 0 && entry.millisLeft(now) > 0 && withValue.contains(entry)) {
+            erasing.visit(entry);
+          }
+        });
+    if (erasing.first != null) {
+      tally.warnOfErasedValues(erasing.keys, erasing.first);
+    }
+  }
+
   private void write(Spool spool, Survey survey, Predicate<DumpEntry> selected)
       throws CommandException {
-    if (survey.first == null || survey.last == null) {
-      return;
-    }
-    ExistingKeys existing = new ExistingKeys(client, survey.first.keyText(), survey.last.keyText());
+    ExistingKeys existing = existingKeys(survey, /* onlyWithValue= */ false);
     spool.forEach(
         entry -> {
           if (!selected.test(entry)) {

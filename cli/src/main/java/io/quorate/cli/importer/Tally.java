@@ -75,6 +75,15 @@ public final class Tally {
     return true;
   }
 
+  void warnOfErasedValues(long count, DumpEntry first) {
+    err.println(
+        "warning: the input empties "
+            + keys(count)
+            + " with a value in the cluster, starting with '"
+            + first.keyText().replaceAll("\\p{Cntrl}", "?")
+            + "'; if the export has left out the values, as --keys-only does, repeat it with them");
+  }
+
   /** Names what the user may expect in the cluster, and will not find. */
   public void printWarnings() {
     if (checked == 0) {

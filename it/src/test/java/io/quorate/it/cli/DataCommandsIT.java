@@ -155,6 +155,21 @@ final class DataCommandsIT {
   }
 
   @Test
+  void importWarnsOnlyIfItEmptiesAValue() {
+    try (QuorateClient client = start(ClusterPlan.of(0))) {
+      run(0, line("a", "1") + line("b", "") + line("c", "3") + line("d", "4"), "import");
+      String mixed = line("a", "") + line("b", "") + line("c", "") + line("d", "5") + line("e", "");
+      assertThat(run(0, mixed, "import --dry-run")).contains("empties 2 keys", "'a'");
+      assertThat(run(0, mixed, "import --if-absent")).doesNotContain("warning");
+
+      String keysOnly = "{\"header\":{},\"kvs\":[{\"key\":\"YQ==\"}],\"count\":1}";
+      assertThat(run(0, keysOnly, "import")).contains("warning: the input empties 1 key ");
+      assertThat(client.get("a").orElseThrow().value()).isEmpty();
+      assertThat(run(0, keysOnly, "import")).doesNotContain("warning");
+    }
+  }
+
+  @Test
   void exportThatBreaksOffCannotBeImported() {
     ProcessNode node = nodes.processes(ClusterPlan.of(0)).leader();
     url = node.url();
