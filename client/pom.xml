@@ -164,26 +164,10 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.4.0</version>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>jar-no-fork</goal>
-                </goals>
-              </execution>
-            </executions>
           </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-javadoc-plugin</artifactId>
-            <version>3.12.0</version>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>jar</goal>
-                </goals>
-              </execution>
-            </executions>
             <configuration>
               <!-- The packages that the module exports. -->
               <sourceFileIncludes>
@@ -191,10 +175,6 @@
                 <include>io/quorate/client/http/*.java</include>
               </sourceFileIncludes>
               <additionalOptions>-sourcepath '${project.build.sourceDirectory}'</additionalOptions>
-              <doclint>all,-missing</doclint>
-              <legacyMode>true</legacyMode>
-              <quiet>true</quiet>
-              <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
             </configuration>
           </plugin>
         </plugins>
