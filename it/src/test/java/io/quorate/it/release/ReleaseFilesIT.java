@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quorate.client.Operation;
 import io.quorate.client.QuorateClient;
+import io.quorate.client.Quorum;
 import io.quorate.command.LoopbackPort;
 import io.quorate.command.process.Launcher;
 import io.quorate.it.support.util.Command;
@@ -73,7 +75,7 @@ final class ReleaseFilesIT {
   private void serve(String script) {
     start(script);
     try (QuorateClient client = QuorateClient.builder(url).timeout(Duration.ofMinutes(2)).build()) {
-      client.put("serving", "yes");
+      client.write(Operation.put("serving", "yes"), Quorum.ALL);
       assertThat(client.get("serving").orElseThrow().text()).isEqualTo("yes");
     }
   }
@@ -128,7 +130,8 @@ final class ReleaseFilesIT {
 
   @Test
   void mavenProjectResolvesAndRunsTheClientAndTheTestKit() throws IOException {
-    serve(SERVER);
+    serve(
+        "exec \"$JAVA_HOME/bin/java\" -jar \"$RELEASE/loadgen.jar\" cluster --followers 2 --port $PORT");
     shell.set("LIBRARIES", System.getProperty("quorate.repository"));
     shell.output(
         "cp -R \"$CHECKOUT\"/docs/examples/java-client/{pom.xml,src} .; unzip \"$RELEASE/$NAME-maven.zip\"");
