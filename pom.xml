@@ -17,6 +17,8 @@
     <module>command</module>
     <module>testkit</module>
     <module>charts</module>
+    <module>load</module>
+    <module>checker</module>
     <module>loadgen</module>
     <module>cli</module>
     <module>it</module>
@@ -113,6 +115,16 @@
       <dependency>
         <groupId>io.quorate</groupId>
         <artifactId>charts</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>load</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>checker</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -485,6 +497,36 @@
               <phase>process-sources</phase>
             </execution>
           </executions>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-source-plugin</artifactId>
+          <version>3.4.0</version>
+          <executions>
+            <execution>
+              <goals>
+                <goal>jar-no-fork</goal>
+              </goals>
+            </execution>
+          </executions>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-javadoc-plugin</artifactId>
+          <version>3.12.0</version>
+          <executions>
+            <execution>
+              <goals>
+                <goal>jar</goal>
+              </goals>
+            </execution>
+          </executions>
+          <configuration>
+            <doclint>all,-missing</doclint>
+            <legacyMode>true</legacyMode>
+            <quiet>true</quiet>
+            <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+          </configuration>
         </plugin>
       </plugins>
     </pluginManagement>

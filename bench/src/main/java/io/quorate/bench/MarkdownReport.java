@@ -3,7 +3,7 @@ package io.quorate.bench;
 import io.quorate.bench.results.OperationCost;
 import io.quorate.bench.results.Result;
 import io.quorate.bench.results.TableText;
-import io.quorate.charts.table.Table;
+import io.quorate.command.table.Table;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
