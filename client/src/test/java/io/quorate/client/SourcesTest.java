@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 final class SourcesTest {
   private static final String API = "io.quorate.client";
-  private static final Set<String> DOCUMENTED = Set.of(API);
+  private static final Set<String> DOCUMENTED = Set.of(API, API + ".http");
 
   /** From the top down, as docs/internals/client.md lists them. */
   private static final List<String> LAYERS =

@@ -14,6 +14,7 @@ public final class Exchange {
     /** Checked just before the request is written. */
     boolean isCancelled();
 
+    /** The complete response has arrived, with any status. */
     void onResponse(Response response);
 
     /** The failure is a {@link NotSentException} if the node has not seen the request. */

@@ -102,6 +102,7 @@ public final class JsonObject {
     return objects.toArray(new JsonObject[0]);
   }
 
+  /** Whether the field is present, and not null. */
   public boolean has(String name) {
     return fields.containsKey(name) && !isNull(name);
   }
@@ -111,22 +112,27 @@ public final class JsonObject {
     return fields.get(name) == JsonToken.VALUE_NULL;
   }
 
+  /** Whether the field is an array that does not begin with a string. */
   public boolean isArray(String name) {
     return fields.get(name) instanceof JsonObject[] || fields.get(name) instanceof long[];
   }
 
+  /** A string; null if it is missing. */
   public @Nullable String getString(String name) {
     return fields.get(name) instanceof String text ? text : null;
   }
 
+  /** A string; the fallback if it is missing. */
   public String getString(String name, String fallback) {
     return Objects.requireNonNullElse(getString(name), fallback);
   }
 
+  /** An integer; the fallback if it is missing. */
   public long getLong(String name, long fallback) {
     return fields.get(name) instanceof Long number ? number : fallback;
   }
 
+  /** A boolean; the fallback if it is missing. */
   public boolean getBoolean(String name, boolean fallback) {
     return fields.get(name) instanceof Boolean flag ? flag : fallback;
   }

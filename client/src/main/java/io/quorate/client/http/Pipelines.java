@@ -55,6 +55,7 @@ public final class Pipelines {
     this.loop = new SingleThreadIoEventLoop(null, threads, NioIoHandler.newFactory());
   }
 
+  /** The event loop that owns the connections. */
   public ScheduledExecutorService loop() {
     return loop;
   }

@@ -13,6 +13,11 @@ import java.util.Map;
 public record Request(String method, String target, Map<String, String> headers, byte[] body) {
   private static final String HEX_DIGITS = "0123456789ABCDEF";
 
+  /**
+   * Copies the headers, but not the body.
+   *
+   * @throws IllegalArgumentException if the target is empty, or not percent-encoded
+   */
   public Request {
     if (target.isEmpty() || !isVisibleAscii(target)) {
       throw new IllegalArgumentException("the request target is not percent-encoded: " + target);
@@ -20,10 +25,12 @@ public record Request(String method, String target, Map<String, String> headers,
     headers = Map.copyOf(headers);
   }
 
+  /** A request without headers or body. For a key, use {@link #ofKey}, which encodes it. */
   public static Request of(String method, String target) {
     return new Request(method, target, Map.of(), new byte[0]);
   }
 
+  /** As {@link #of}, with the method GET. */
   public static Request get(String target) {
     return of("GET", target);
   }
@@ -46,6 +53,7 @@ public record Request(String method, String target, Map<String, String> headers,
     return closed.contains("//") || closed.contains("/./") || closed.contains("/../");
   }
 
+  /** A PATCH with a JSON body, such as a change of the settings. */
   public static Request patchJson(String target, String json) {
     return of("PATCH", target)
         .withHeader("Content-Type", "application/json")
@@ -58,6 +66,7 @@ public record Request(String method, String target, Map<String, String> headers,
     return new Request(method, target + separator + name + "=" + encode(value), headers, body);
   }
 
+  /** Adds a header, or replaces the one with exactly this name. */
   public Request withHeader(String name, String value) {
     if (headers.isEmpty()) {
       return new Request(method, target, Map.of(name, value), body);

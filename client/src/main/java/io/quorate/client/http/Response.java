@@ -19,6 +19,7 @@ public record Response(int status, Map<String, String> headers, byte[] body) {
     return Objects.requireNonNullElse(headers.get(name.toLowerCase(Locale.ROOT)), "");
   }
 
+  /** The body, decoded as UTF-8. */
   public String text() {
     return new String(body, StandardCharsets.UTF_8);
   }

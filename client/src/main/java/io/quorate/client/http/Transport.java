@@ -70,6 +70,7 @@ public final class Transport implements AutoCloseable {
     this.resolver = resolver;
   }
 
+  /** The token and the TLS settings that requests use. */
   public Credentials credentials() {
     return credentials;
   }
