@@ -28,6 +28,27 @@ public final class ProcFile {
     return cpuSeconds(read(pid, "stat"));
   }
 
+  /** CPU time of the JIT compilers of all descendants of this process; 0 without {@code /proc}. */
+  static double compilerSeconds() {
+    return ProcessHandle.current()
+        .descendants()
+        .mapToDouble(each -> compilerSeconds(each.pid()))
+        .sum();
+  }
+
+  static double compilerSeconds(long pid) {
+    double seconds = 0;
+    try (var threads = Files.newDirectoryStream(Path.of("/proc", Long.toString(pid), "task"))) {
+      for (Path thread : threads) {
+        String stat = Files.readString(thread.resolve("stat"));
+        seconds += stat.contains(" CompilerThre") ? cpuSeconds(stat) : 0;
+      }
+    } catch (IOException | CommandException ended) {
+      // A process that has ended compiles nothing.
+    }
+    return seconds;
+  }
+
   /** Whether {@code /proc} is available. */
   public static boolean isAvailable() {
     return Files.isReadable(Path.of("/proc/self/stat"));

@@ -4,16 +4,20 @@ import io.quorate.command.CommandException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.DoubleSupplier;
 
-/** Loads servers until throughput stops rising, so that JIT compilation is not measured. */
+/** Loads servers until they have compiled their code, so that the JIT compiler is not measured. */
 public final class WarmUp {
   private static final Duration WINDOW = Duration.ofSeconds(2);
-  private static final int MAX_WINDOWS = 30;
+  private static final int MAX_WINDOWS = 45;
 
   /** How many windows are compared with as many before them: a single one is too uneven. */
   private static final int COMPARED = 3;
 
   private static final double GROWTH = 1.03;
+
+  /** On an uneven host, rates can stop rising long before the compilers use less than this. */
+  private static final double QUIET_COMPILER_CORES = 0.1;
 
   /** Loads for {@code length}, and returns the requests completed per second. */
   public interface Load {
@@ -23,13 +27,21 @@ public final class WarmUp {
   private WarmUp() {}
 
   /**
-   * Runs until three windows gain less than 3 % over the previous three, or for a minute. Returns
-   * how long it ran.
+   * Runs until three windows gain less than 3 % over the previous three and the compilers are
+   * quiet, or for 90 seconds. Returns how long it ran.
    */
   public static Duration run(Load load) throws CommandException {
+    return run(load, ProcFile::compilerSeconds);
+  }
+
+  static Duration run(Load load, DoubleSupplier compilerSeconds) throws CommandException {
     List<Double> rates = new ArrayList<>();
-    while (rates.size() < MAX_WINDOWS && isGrowing(rates)) {
+    boolean compiling = true;
+    while (rates.size() < MAX_WINDOWS && (compiling || isGrowing(rates))) {
+      double before = compilerSeconds.getAsDouble();
       rates.add(load.perSecond(WINDOW));
+      compiling =
+          compilerSeconds.getAsDouble() - before > QUIET_COMPILER_CORES * WINDOW.toSeconds();
     }
     return WINDOW.multipliedBy(rates.size());
   }

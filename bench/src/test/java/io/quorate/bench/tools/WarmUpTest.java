@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 final class WarmUpTest {
   private final List<Double> rates = new ArrayList<>();
@@ -22,9 +24,21 @@ final class WarmUpTest {
   }
 
   @Test
-  void endlessGrowthEndsAfterAMinute() throws Exception {
+  void endlessGrowthEndsAtTheLimit() throws Exception {
     WarmUp.run(length -> next(Math.pow(2, rates.size())));
-    assertThat(rates).hasSize(30);
+    assertThat(rates).hasSize(45);
+  }
+
+  @Test
+  void flatRateDoesNotEndTheWarmUpWhileCompilersWork() throws Exception {
+    WarmUp.run(length -> next(1), () -> Math.min(20, rates.size()));
+    assertThat(rates).hasSize(21);
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void compilerOfThisJvmIsFound() {
+    assertThat(ProcFile.compilerSeconds(ProcessHandle.current().pid())).isPositive();
   }
 
   private double next(double rate) {
