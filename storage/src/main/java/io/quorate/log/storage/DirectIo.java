@@ -21,6 +21,10 @@ final class DirectIo {
    */
   private static final Set<String> FILE_SYSTEMS = Set.of("ext4", "xfs");
 
+  /** Receives the trial reads. */
+  private static final ByteBuffer DISCARDED =
+      ByteBuffer.allocateDirect(2 * BLOCK_BYTES).alignedSlice(BLOCK_BYTES);
+
   private DirectIo() {}
 
   /** Returns null if the file system, the device or the runtime does not support direct I/O. */
@@ -44,8 +48,7 @@ final class DirectIo {
     try {
       // Only a transfer shows whether the device accepts the alignment, and a failed write is
       // final.
-      ByteBuffer block = ByteBuffer.allocateDirect(2 * BLOCK_BYTES).alignedSlice(BLOCK_BYTES);
-      channel.read(block.limit(BLOCK_BYTES), 0);
+      channel.read(DISCARDED.slice(0, BLOCK_BYTES), 0);
       return channel;
     } catch (IOException refused) {
       channel.close();
