@@ -43,7 +43,7 @@ import org.apache.hc.core5.http.protocol.HttpCoreContext;
  */
 final class Connection implements Closeable {
   /** The JDK passes each read and write through direct memory, which the thread then keeps. */
-  private static final int BUFFER_BYTES = 8 << 10;
+  private static final int BUFFER_BYTES = 16 << 10;
 
   private static final Http1Config LIMITS =
       Http1Config.custom()

@@ -222,6 +222,9 @@ public final class Transport implements AutoCloseable {
                   "no response within " + TimeUnit.NANOSECONDS.toMillis(nanos(timeout)) + " ms")
               : failed;
       throw connected ? cause : new NotSentException(cause);
+    } catch (RuntimeException | Error failed) {
+      connection.close();
+      throw failed;
     } finally {
       watchdog.disarm();
     }
