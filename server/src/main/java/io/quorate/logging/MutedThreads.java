@@ -11,9 +11,11 @@ import org.slf4j.Marker;
 /** Drops the log events of some threads, whatever levels and appenders are configured. */
 public final class MutedThreads extends TurboFilter implements AutoCloseable {
   private final String namePrefix;
+  private final String exemptLogger;
 
-  /** Mutes all threads whose name has this prefix, until {@link #close}. */
-  public MutedThreads(String namePrefix) {
+  /** Mutes all threads whose name has this prefix, except for one logger, until {@link #close}. */
+  public MutedThreads(String namePrefix, String exemptLogger) {
+    this.exemptLogger = exemptLogger;
     this.namePrefix = namePrefix;
     if (LoggerFactory.getILoggerFactory() instanceof LoggerContext loggers) {
       loggers.addTurboFilter(this);
@@ -30,7 +32,9 @@ public final class MutedThreads extends TurboFilter implements AutoCloseable {
   @Override
   public FilterReply decide(
       Marker marker, Logger logger, Level level, String format, Object[] values, Throwable cause) {
-    boolean muted = Thread.currentThread().getName().startsWith(namePrefix);
+    boolean muted =
+        Thread.currentThread().getName().startsWith(namePrefix)
+            && !logger.getName().equals(exemptLogger);
     return muted ? FilterReply.DENY : FilterReply.NEUTRAL;
   }
 }

@@ -6,6 +6,7 @@ import io.netty.channel.local.LocalIoHandler;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.internal.PlatformDependent;
 import io.quorate.access.Credentials;
 import io.quorate.cluster.Failover;
 import io.quorate.cluster.Identity;
@@ -17,6 +18,7 @@ import io.quorate.node.config.Environment;
 import io.quorate.node.config.InvalidVariableException;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.control.CloneCheck;
+import io.quorate.process.Fatal;
 import io.quorate.replication.NodeDriver;
 import io.quorate.replication.Persistence;
 import java.io.Closeable;
@@ -24,16 +26,19 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Runs a failover among three throwaway nodes in this process, so that a real one finds its code
  * loaded and linked. A list of classes would not do: Java links a lambda or a string concatenation
- * only by running it. The nodes have no sockets and no files, and share no state with the real one.
+ * only by running it. The nodes have no sockets and no files, and share only the JVM with the real
+ * one.
  */
 final class FailoverRehearsal {
   private static final Logger LOG = LoggerFactory.getLogger(FailoverRehearsal.class);
@@ -47,7 +52,13 @@ final class FailoverRehearsal {
   private static final long RETRY_MILLIS = 50;
   private static final long MIN_FREE_HEAP_BYTES = 16 << 20;
 
+  /** With less heap or direct memory, as in a container of 256 MiB, a node has none to spare. */
+  private static final long MIN_MEMORY_LIMIT_BYTES = 128 << 20;
+
   private final long deadlineNanos = System.nanoTime() + TIMEOUT_NANOS;
+
+  /** What has stopped the core of a throwaway node. */
+  private volatile @Nullable Throwable bug;
 
   /**
    * Not the real node's, which class loading would stall. Only one, as each takes a buffer arena.
@@ -59,19 +70,27 @@ final class FailoverRehearsal {
       new LeaderConnections(
           InProcessChannels.Client.class, Credentials.UNSECURED, List.of(), TIMEOUT_NANOS, 1);
 
-  /** Rehearses in the background, unless the JVM is set up for a short life or is low on heap. */
-  static void start(NodeConfig real) {
+  /** Whether this JVM is set up for a long life, and with enough memory. */
+  static boolean suitsThisJvm() {
     // That is how HotSpot reports -XX:TieredStopAtLevel=1.
     boolean shortLived = System.getProperty("java.vm.info", "").contains("emulated-client");
+    long limitBytes =
+        Math.min(Runtime.getRuntime().maxMemory(), PlatformDependent.maxDirectMemory());
+    return !shortLived && limitBytes >= MIN_MEMORY_LIMIT_BYTES;
+  }
+
+  /** Rehearses in the background. Returns false instead while the heap is nearly full. */
+  static boolean tryStart(NodeConfig real) {
     Runtime jvm = Runtime.getRuntime();
-    long freeBytes = jvm.maxMemory() - jvm.totalMemory() + jvm.freeMemory();
-    if (!shortLived && freeBytes >= MIN_FREE_HEAP_BYTES) {
-      THREADS.newThread(() -> new FailoverRehearsal().run(real.forwardsToLeader())).start();
+    if (jvm.maxMemory() - jvm.totalMemory() + jvm.freeMemory() < MIN_FREE_HEAP_BYTES) {
+      return false;
     }
+    THREADS.newThread(() -> new FailoverRehearsal().run(real.forwardsToLeader())).start();
+    return true;
   }
 
   private void run(boolean forwards) {
-    MutedThreads muted = new MutedThreads(THREAD_PREFIX);
+    MutedThreads muted = new MutedThreads(THREAD_PREFIX, Fatal.LOGGER_NAME);
     Closeable nodes = () -> loop.shutdownGracefully(0, 0, TimeUnit.SECONDS).awaitUninterruptibly();
     try (muted;
         nodes) {
@@ -119,7 +138,7 @@ final class FailoverRehearsal {
               send(HttpMethod.GET, port, KEY_PATH);
               send(HttpMethod.GET, port, "/v1/status");
             },
-            bug -> http.stop());
+            failure -> bug = failure);
     driver.start().toCompletableFuture().join();
     new CloneCheck(identity, driver::unreachedUrl, connections, loop, reason -> {}).checkNow(url);
     return () -> {
@@ -130,6 +149,9 @@ final class FailoverRehearsal {
 
   private void writeUntilConfirmed(String target) throws Exception {
     for (int attempt = 0; System.nanoTime() - deadlineNanos < 0; attempt++) {
+      if (bug != null) {
+        throw new ExecutionException(bug);
+      }
       var status = send(HttpMethod.PUT, PORTS.get(attempt % PORTS.size()), target);
       if (status.get(TIMEOUT_NANOS, TimeUnit.NANOSECONDS).equals(HttpResponseStatus.OK)) {
         return;

@@ -235,8 +235,11 @@ final class NodeRuntime {
     Failover failover = disk == null ? Failover.inMemory() : disk.failover();
     AtomicBoolean stopping = new AtomicBoolean();
     Consumer<Replica> onRole = http::serve;
-    if (disk != null && Fatal.ownsProcess()) {
-      onRole = onRole.andThen(new RehearsalTrigger(owner, () -> FailoverRehearsal.start(config)));
+    if (disk != null && Fatal.ownsProcess() && FailoverRehearsal.suitsThisJvm()) {
+      onRole =
+          onRole.andThen(
+              new RehearsalTrigger(
+                  owner, () -> failover.isAutomatic() && FailoverRehearsal.tryStart(config)));
     }
     NodeDriver driver =
         new NodeDriver(

@@ -4,6 +4,7 @@ import io.netty.channel.EventLoop;
 import io.quorate.replication.api.FollowerReplica;
 import io.quorate.replication.api.Replica;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -15,13 +16,13 @@ final class RehearsalTrigger implements Consumer<Replica> {
   private static final long POLL_MILLIS = 500;
 
   private final EventLoop loop;
-  private final Runnable start;
+  private final BooleanSupplier tryStart;
   private @Nullable Replica current;
   private boolean started;
 
-  RehearsalTrigger(EventLoop loop, Runnable start) {
+  RehearsalTrigger(EventLoop loop, BooleanSupplier tryStart) {
     this.loop = loop;
-    this.start = start;
+    this.tryStart = tryStart;
   }
 
   @Override
@@ -36,10 +37,8 @@ final class RehearsalTrigger implements Consumer<Replica> {
     if (started || !role.equals(current)) {
       return;
     }
-    if (role.notReadyReason().isEmpty()) {
-      started = true;
-      start.run();
-    } else {
+    started = role.notReadyReason().isEmpty() && tryStart.getAsBoolean();
+    if (!started) {
       accept(role);
     }
   }

@@ -14,9 +14,10 @@ import org.junit.jupiter.api.Test;
 
 final class RehearsalTriggerTest {
   private int starts;
+  private boolean possible = true;
   private Optional<String> notReadyReason = Optional.empty();
   private final EmbeddedChannel clock = new EmbeddedChannel();
-  private final RehearsalTrigger trigger = new RehearsalTrigger(clock.eventLoop(), () -> starts++);
+  private final RehearsalTrigger trigger = new RehearsalTrigger(clock.eventLoop(), this::tryStart);
 
   @Test
   void followerRehearsesOnlyOnceAndNotBeforeItIsReady() {
@@ -39,6 +40,21 @@ final class RehearsalTriggerTest {
 
     become(FollowerReplica.class);
     assertThat(startsAfterASecond()).isOne();
+  }
+
+  @Test
+  void refusedStartIsTriedAgain() {
+    possible = false;
+    become(FollowerReplica.class);
+    assertThat(startsAfterASecond()).isZero();
+
+    possible = true;
+    assertThat(startsAfterASecond()).isOne();
+  }
+
+  private boolean tryStart() {
+    starts += possible ? 1 : 0;
+    return possible;
   }
 
   private void become(Class<? extends Replica> role) {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class FailoverRehearsalIT {
   /** Undoes the options of other tests, which skip the rehearsal and may preload classes. */
   private static final String PLAIN_JVM =
-      "-XX:TieredStopAtLevel=4 -XX:+IgnoreUnrecognizedVMOptions -XX:AOTMode=off";
+      "-Xmx256m -XX:TieredStopAtLevel=4 -XX:+IgnoreUnrecognizedVMOptions -XX:AOTMode=off";
 
   @RegisterExtension private final Nodes nodes = new Nodes();
   @TempDir private Path classLogs = Path.of("");
