@@ -1,7 +1,7 @@
 package io.quorate.bench.tools;
 
 import io.quorate.command.CommandException;
-import io.quorate.loadgen.process.Launcher;
+import io.quorate.command.process.Launcher;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
