@@ -103,7 +103,11 @@ public final class Operation {
     return new Operation(Item.Kind.GET, key, new byte[0], "");
   }
 
-  /** The value is deleted after this time. */
+  /**
+   * The value is deleted after this time.
+   *
+   * @throws IllegalArgumentException if the time is below 1 ms, or overflows a long of nanoseconds
+   */
   public Operation ttl(Duration time) {
     return withLifetime(format("a time to live", time), item.grace(), "", "", null);
   }
@@ -159,6 +163,8 @@ public final class Operation {
   /**
    * The value is deleted together with this key, which must have a time to live. The operation's
    * condition fails if there is no such key. Replaces a time to live, and is replaced by one.
+   *
+   * @throws IllegalArgumentException if the key is empty, or this is neither a put nor an add
    */
   public Operation lease(String leaseKey) {
     return lease(leaseKey, null);

@@ -149,6 +149,7 @@ public final class QuorateClient implements AutoCloseable {
    * Writes one key with the options of the operation, and returns once the quorum has the write. To
    * write several keys atomically, use {@link #batch(List, Quorum)}.
    *
+   * @throws IllegalArgumentException for a get or a check
    * @throws ConditionFailedException if the condition does not hold, or the lease does not exist
    * @throws UnknownOutcomeException if the write may have been applied
    */
@@ -167,7 +168,7 @@ public final class QuorateClient implements AutoCloseable {
    * compute writes from current values, use {@link #transact(Function, Quorum)}.
    *
    * @param operations up to 1,000, which write each key at most once
-   * @throws IllegalArgumentException if there are only gets and checks
+   * @throws IllegalArgumentException if there is a renewal, or only gets and checks
    * @throws ConditionFailedException if a condition does not hold; its index names the operation
    * @throws UnknownOutcomeException if the whole batch may have been applied
    */
@@ -185,6 +186,7 @@ public final class QuorateClient implements AutoCloseable {
    * not write. Choose this to read and write in one request, if no write depends on what is read. A
    * retry can {@linkplain BatchResult#readsLost lose the reads} of a batch that writes.
    *
+   * @throws IllegalArgumentException if there is a renewal
    * @throws ConditionFailedException if a condition does not hold; its index names the operation
    * @throws UnknownOutcomeException if the batch writes, and may have been applied
    */
@@ -320,7 +322,8 @@ public final class QuorateClient implements AutoCloseable {
 
   /**
    * The newest confirmed value; empty if the key is absent. Linearizable. If the latest writes of
-   * other clients do not matter, {@link #getFromFollower} and {@link #cache} relieve the leader.
+   * other clients do not matter, {@link #getFromFollower} relieves the leader. A {@link #cache}
+   * needs no request, but can also lag behind this client's writes.
    */
   public Optional<KeyValue> get(String key) {
     return dispatcher.run(calls.get(key));
@@ -434,6 +437,7 @@ public final class QuorateClient implements AutoCloseable {
    * @param name the key that represents the lease
    * @param ttl how long its keys outlast a client that has failed; longer than a failover, such as
    *     10 s
+   * @throws IllegalArgumentException unless the time to live is from a second to a year
    * @throws ConditionFailedException if that key exists
    */
   public Lease lease(String name, Duration ttl, Quorum quorum) {
@@ -451,6 +455,8 @@ public final class QuorateClient implements AutoCloseable {
    *
    * @param grace how long the client has to renew the lease once writes are possible again, such as
    *     10 s; zero for a lease without a grace period
+   * @throws IllegalArgumentException unless the time to live and any grace period are from a second
+   *     to a year
    * @throws ConditionFailedException if the key exists
    * @throws RejectedException for a grace period while a node is of release 1.1 or earlier
    */

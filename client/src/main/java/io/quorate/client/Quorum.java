@@ -20,7 +20,7 @@ public final class Quorum {
   /** A majority of the followers, which in a cluster of three is both. See {@link #AUTO}. */
   public static final Quorum MAJORITY = new Quorum("majority");
 
-  /** Every follower, so no write is confirmed while one is down. */
+  /** Every follower, so such a write is not confirmed while a follower is down. */
   public static final Quorum ALL = new Quorum("all");
 
   private final String parameter;
@@ -64,6 +64,8 @@ public final class Quorum {
    * This quorum, with which a write also waits until it is persisted in this many zones, the
    * leader's included. If the cluster has fewer, or the leader's release has no zones, the write
    * fails with a {@link RejectedException}.
+   *
+   * @throws IllegalArgumentException if the count is below 1
    */
   public Quorum inZones(int count) {
     if (count < 1) {

@@ -102,7 +102,7 @@ public final class JsonObject {
     return objects.toArray(new JsonObject[0]);
   }
 
-  /** Whether the field is present, and not null. */
+  /** Whether the field is present, and neither null nor a floating-point number. */
   public boolean has(String name) {
     return fields.containsKey(name) && !isNull(name);
   }
