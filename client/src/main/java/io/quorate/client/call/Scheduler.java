@@ -239,6 +239,10 @@ final class Scheduler {
       task.order.leave(progressNanos, this::admit);
     }
     leaveLane(task, served, progressNanos);
+    if (task.origin == Task.Origin.BLOCKING) {
+      // While a drain is scheduled, the caller's next call need not wake the loop.
+      scheduleDrain();
+    }
     onTaskEnded.run();
     switch (task.origin) {
       case BLOCKING, LIST -> task.complete(value, failure);
