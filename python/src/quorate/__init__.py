@@ -1,6 +1,13 @@
-"""Client for Quorate, a replicated key-value store. Start at `Client`."""
+"""Client for Quorate, a replicated key-value store. Start at `Client` or `AsyncClient`."""
 
-from ._client import Client
+from ._asyncio.client import AsyncClient
+from ._asyncio.locks import AsyncLease, AsyncLock
+from ._asyncio.transaction import AsyncTransaction
+from ._asyncio.watch import AsyncWatch
+from ._blocking.client import Client
+from ._blocking.locks import Lease, Lock
+from ._blocking.transaction import Transaction
+from ._blocking.watch import Watch
 from ._errors import (
     ConditionFailedError,
     HistoryGoneError,
@@ -11,12 +18,15 @@ from ._errors import (
     UnavailableError,
     UnknownOutcomeError,
 )
-from ._locks import Lease, Lock
 from ._operations import Op
 from ._values import BatchResult, Entry, Event, Revision, WriteResult
-from ._watch import Watch
 
 __all__ = [
+    "AsyncClient",
+    "AsyncLease",
+    "AsyncLock",
+    "AsyncTransaction",
+    "AsyncWatch",
     "BatchResult",
     "Client",
     "ConditionFailedError",
@@ -31,6 +41,7 @@ __all__ = [
     "QuorateError",
     "RejectedError",
     "Revision",
+    "Transaction",
     "UnavailableError",
     "UnknownOutcomeError",
     "Watch",

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
+import copy
 import math
 from base64 import b64encode
 from datetime import timedelta
-from typing import TYPE_CHECKING, Any, Literal, TypedDict, Union
+from typing import TYPE_CHECKING, Any, Literal, Protocol, TypedDict, Union
 
 from ._errors import ConditionFailedError
 from ._values import Revision
@@ -13,10 +14,16 @@ from ._values import Revision
 if TYPE_CHECKING:
     from typing_extensions import Unpack
 
-    from ._locks import Lease
-
 Duration = Union[float, timedelta]
 Quorum = Union[int, Literal["auto", "majority", "all"], None]
+
+
+class LeaseLike(Protocol):
+    """A `Lease` or an `AsyncLease`."""
+
+    key: str
+
+    def _has_ended(self) -> bool: ...
 
 
 class Conditions(TypedDict, total=False):
@@ -28,7 +35,7 @@ class Conditions(TypedDict, total=False):
 class PutOptions(Conditions, total=False):
     ttl: Duration | Literal["keep"] | None
     grace: Duration | None
-    lease: Lease | str | None
+    lease: LeaseLike | str | None
 
 
 class AddOptions(PutOptions, total=False):
@@ -42,6 +49,14 @@ def seconds(name: str, duration: Duration) -> float:
     return number
 
 
+def time_limit(timeout: Duration | None) -> float | None:
+    """The seconds to wait for an event. With zero or less, a caller does not wait."""
+    number = timeout.total_seconds() if isinstance(timeout, timedelta) else timeout
+    if number is not None and math.isnan(number):
+        raise ValueError(f"timeout={timeout!r}: give a number of seconds, a timedelta or None")
+    return number
+
+
 def millis(name: str, duration: Duration) -> str:
     """A duration in the form that every release accepts."""
     return f"{max(1, round(seconds(name, duration) * 1000))}ms"
@@ -50,7 +65,11 @@ def millis(name: str, duration: Duration) -> str:
 def checked_key(key: str) -> str:
     if not isinstance(key, str) or not key:
         raise ValueError(f"{key!r} is not a key: give a str that is not empty")
-    return key
+    return str.__str__(key)  # a subclass, such as an enumeration, may format and hash itself by another text
+
+
+def checked_revision(revision: Revision | str) -> Revision:
+    return Revision.parse(revision if isinstance(revision, str) else str(revision))
 
 
 def to_bytes(value: bytes | str) -> bytes:
@@ -67,7 +86,21 @@ def value_field(name: str, value: bytes) -> dict[str, str]:
 
 
 class Op:
-    """One item of a batch. Create it with `put`, `delete`, `add`, `check` or `get`."""
+    """One item of a batch. Create it with `put`, `delete`, `add`, `check` or `get`.
+
+    A wrong argument raises ValueError or TypeError. An option that is None is left out.
+
+    Conditions:
+        if_match: The key must have this revision; with "*", any.
+        if_absent: The key must not exist.
+        if_value: The key must have this value.
+
+    Further options:
+        ttl: The time to live, or "keep".
+        grace: How much longer the value may live through an outage of the cluster.
+        lease: The lease with which the value is deleted, or its key.
+        ttl_if_new: A time to live that applies only if an `add` creates the key.
+    """
 
     def __init__(
         self,
@@ -83,7 +116,7 @@ class Op:
         ttl: Duration | Literal["keep"] | None = None,
         ttl_if_new: Duration | None = None,
         grace: Duration | None = None,
-        lease: Lease | str | None = None,
+        lease: LeaseLike | str | None = None,
     ) -> None:
         self._value = value
         self._lease = None if isinstance(lease, str) else lease
@@ -91,7 +124,7 @@ class Op:
             "op": op,
             "key": checked_key(key),
             "amount": amount,
-            "if_match": if_match if if_match in (None, "*") else str(Revision.parse(str(if_match))),
+            "if_match": if_match if if_match is None or if_match == "*" else str(checked_revision(if_match)),
             "if_none_match": "*" if if_absent else None,
             "ttl": ttl if ttl is None or ttl == "keep" else millis("ttl", ttl),
             "ttl_if_new": None if ttl_if_new is None else millis("ttl_if_new", ttl_if_new),
@@ -103,29 +136,42 @@ class Op:
 
     @staticmethod
     def put(key: str, value: bytes | str, **options: Unpack[PutOptions]) -> Op:
+        """Stores `value` under `key`, text as UTF-8. The class lists the `options`."""
         return Op("put", key, to_bytes(value), **options)
 
     @staticmethod
     def delete(key: str, **conditions: Unpack[Conditions]) -> Op:
+        """Deletes `key`. The class lists the `conditions`."""
         return Op("delete", key, **conditions)
 
     @staticmethod
     def add(key: str, amount: int = 1, **options: Unpack[AddOptions]) -> Op:
+        """Adds `amount` to the counter `key`, for `BatchResult.sum`. The class lists the `options`."""
         return Op("add", key, None, amount, **options)
 
     @staticmethod
     def check(key: str, **conditions: Unpack[Conditions]) -> Op:
+        """Fails the batch unless the `conditions` hold for `key`."""
         return Op("check", key, **conditions)
 
     @staticmethod
     def get(key: str) -> Op:
+        """Reads `key` as it was before the batch, for `BatchResult.entry`."""
         return Op("get", key)
+
+    def _with(self, value: bytes | None, **fields: str) -> Op:
+        changed = copy.copy(self)
+        changed._value, changed._fields = value, {**self._fields, **fields}
+        return changed
+
+    def _needs_revision(self) -> bool:
+        return bool(self._fields.get("if_match", "*") != "*")
 
     def _json(self) -> dict[str, Any]:
         return self._fields if self._value is None else {**self._fields, **value_field("value", self._value)}
 
     def _check_lease(self, position: int) -> None:
         """The cluster knows a lease only by its name, which another lease may have taken."""
-        if self._lease and self._lease.wait_ended(0):
+        if self._lease and self._lease._has_ended():
             message = f"the lease {self._lease.key} has ended: create a new one"
             raise ConditionFailedError(message, {"item": position + 1, "no_such_lease": True})

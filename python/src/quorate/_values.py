@@ -19,6 +19,7 @@ class Revision(NamedTuple):
 
     @staticmethod
     def parse(text: str) -> Revision:
+        """Parses `text` such as "1.42", or raises ValueError."""
         match = re.fullmatch(r"([0-9]+)\.([0-9]+)", text)
         if not match:
             raise ValueError(f"{text!r} is not a revision: give epoch.version, such as 1.42")
@@ -44,6 +45,7 @@ class Entry:
 
     @property
     def text(self) -> str:
+        """The value as UTF-8. Raises UnicodeDecodeError if it is not."""
         return self.value.decode()
 
     @staticmethod
@@ -92,12 +94,12 @@ class BatchResult:
         return any(result.get("unknown") for result in self._results)
 
     def entry(self, position: int) -> Entry | None:
-        """What an `Op.get` has found."""
+        """What the `Op.get` at `position` has found. Raises LookupError if `reads_lost`."""
         if self.reads_lost:
             raise LookupError("the batch is applied, but what it has read was lost with a response: get the key again")
         result = self._results[position]
         return Entry.from_json(result) if "revision" in result else None
 
     def sum(self, position: int) -> int:
-        """The new count of an `Op.add`."""
+        """The new count of the `Op.add` at `position`. Raises LookupError for another operation."""
         return index(self._results[position]["sum"])

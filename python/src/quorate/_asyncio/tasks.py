@@ -1,0 +1,67 @@
+"""The ports `Latch`, `Group` and `Background` on futures and tasks."""
+
+from __future__ import annotations
+
+import asyncio
+import math
+import time
+from collections.abc import Collection, Coroutine
+from typing import Any, Generic, TypeVar
+
+T = TypeVar("T")
+
+
+async def wait_for_any(futures: Collection[asyncio.Future[T]], deadline: float) -> asyncio.Future[T] | None:
+    """Returns a future that is done, or None at the deadline. Never cancels one."""
+    timeout = None if deadline == math.inf else max(deadline - time.monotonic(), 0)
+    done, _ = await asyncio.wait(futures, timeout=timeout, return_when=asyncio.FIRST_COMPLETED)
+    return next(iter(done), None)
+
+
+async def cancel_all(tasks: Collection[asyncio.Future[Any]]) -> None:
+    """Waits until the tasks have ended, and discards their outcomes."""
+    for task in tasks:
+        task.add_done_callback(lambda ended: ended.cancelled() or ended.exception())
+    if running := [task for task in tasks if task.cancel()]:
+        await asyncio.wait(running)
+
+
+class FutureLatch:
+    def __init__(self, loop: asyncio.AbstractEventLoop) -> None:
+        self._future: asyncio.Future[None] = loop.create_future()
+
+    def set(self) -> None:
+        if not self._future.done():
+            self._future.set_result(None)
+
+    async def wait(self, deadline: float) -> bool:
+        return await wait_for_any([self._future], deadline) is not None
+
+
+class TaskGroup(Generic[T]):
+    def __init__(self) -> None:
+        self._tasks: set[asyncio.Future[T]] = set()
+
+    def __len__(self) -> int:
+        return len(self._tasks)
+
+    def start(self, coroutine: Coroutine[Any, Any, T]) -> None:
+        self._tasks.add(asyncio.create_task(coroutine, name="quorate-request"))
+
+    async def next(self, deadline: float) -> T | None:
+        task = await wait_for_any(self._tasks, deadline)
+        if task is None:
+            return None
+        self._tasks.remove(task)
+        return task.result()
+
+    async def close(self) -> None:
+        await cancel_all(self._tasks)
+
+
+class BackgroundTask:
+    def __init__(self, task: asyncio.Task[None]) -> None:
+        self._task = task
+
+    async def stop(self) -> None:
+        await cancel_all([self._task])

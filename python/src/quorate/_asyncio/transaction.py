@@ -1,0 +1,23 @@
+"""The transaction of `AsyncClient`."""
+
+from __future__ import annotations
+
+from .._handles import TransactionHandle
+from .._values import Entry
+
+
+class AsyncTransaction(TransactionHandle):
+    """The reads and writes of one run of the function of `transact`."""
+
+    async def get(self, key: str) -> Entry | None:
+        """Reads a key, which must then stay unchanged, or absent, for the transaction to commit.
+
+        Args:
+            key: The key. If this transaction has written it, the entry has that value, and the revision 0.0.
+
+        Raises:
+            RejectedError: The request is invalid or forbidden.
+            UnavailableError: No leader was found in time.
+            RuntimeError: The transaction's function has returned.
+        """
+        return await self._attempt.get(key)

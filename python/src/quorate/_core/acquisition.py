@@ -1,0 +1,105 @@
+"""Creates the key of a lock or a lease, and undoes that if the caller gives up."""
+
+from __future__ import annotations
+
+import math
+from contextlib import suppress
+
+from .._errors import ConditionFailedError, NotAppliedError, UnavailableError, UnknownOutcomeError
+from .._operations import millis
+from .calls import RESPONSE_GRACE_SECONDS
+from .claim_key import ClaimKey, Grant
+from .ports import NetworkError
+from .scope import GrantScope, Scope, closed_error
+
+POLL_SECONDS = 2.0
+MAX_WAIT_SECONDS = 3600  # the longest that a node accepts
+RETRY_SECONDS = 0.1
+WITHDRAWAL_SECONDS = POLL_SECONDS + RESPONSE_GRACE_SECONDS  # behind a proxy, a poll may have to run out
+
+
+class Acquisition:
+    def __init__(self, key: ClaimKey, wait: float = math.inf) -> None:
+        self.scope = GrantScope()
+        self._key = key
+        self._calls = key.store.calls
+        self._runtime = self._calls.runtime
+        self._deadline = self._runtime.now() + wait
+        self._ticket: str | None = None  # the place in the leader's queue
+        self._in_doubt = False  # whether a write of unknown outcome may have created the key
+
+    async def run(self) -> Grant:
+        return await (self._wait_for_lock() if self._key.kind == "lock" else self._create_lease())
+
+    def may_have_created_key(self, error: BaseException) -> bool:
+        if isinstance(error, NotAppliedError):
+            return self._in_doubt or self._key.revision is not None
+        return self.scope.has_sent
+
+    async def undo(self, timeout: float) -> None:
+        """Waits until the node is done with an interrupted request, and then deletes the key if it was created."""
+        try:
+            if connection := self.scope.connection:
+                with suppress(NetworkError):
+                    await connection.receive(self._runtime.now() + WITHDRAWAL_SECONDS)
+        finally:
+            self.scope.disconnect()
+        scope = Scope(self._runtime.now() + timeout)
+        await (self._key.delete(scope) if self._key.revision else self._key.delete_unconfirmed(scope))
+
+    async def _create_lease(self) -> Grant:
+        try:
+            grant = await self._key.create(self.scope, {})
+        except UnknownOutcomeError:
+            self._in_doubt = True
+            if not await self._key.refresh(self.scope):
+                raise
+            grant = await self._key.renew(self.scope)
+        return await self._top_up(grant)
+
+    async def _wait_for_lock(self) -> Grant:
+        while True:
+            left = min(self._deadline - self._runtime.now(), MAX_WAIT_SECONDS)
+            try:
+                grant = await self._poll(left)
+                await self._check_quorum(grant)
+                return await self._top_up(grant)
+            except (ConditionFailedError, UnknownOutcomeError) as error:
+                self._on_not_granted(error, left)
+                if not error.problem.get("queued"):
+                    await self._runtime.sleep(RETRY_SECONDS)
+
+    async def _poll(self, left: float) -> Grant:
+        if self._in_doubt and await self._key.refresh(self.scope):
+            return await self._key.renew(self.scope)
+        if left <= 0:
+            return await self._key.create(self.scope, {})
+        poll = min(left, POLL_SECONDS)
+        queue = {"wait": millis("wait", left), "poll": millis("poll", poll), "ticket": self._ticket}
+        return await self._key.create(self.scope, queue, poll)
+
+    def _on_not_granted(self, error: ConditionFailedError | UnknownOutcomeError, left: float) -> None:
+        """Raises if the wait is over."""
+        self._in_doubt |= isinstance(error, UnknownOutcomeError)
+        self._ticket = error.problem.get("ticket", self._ticket)
+        if self.scope.aborted:
+            raise closed_error() from None
+        if left <= 0 and isinstance(error, UnknownOutcomeError):
+            raise error
+        if left <= 0:
+            raise ConditionFailedError(f"{self._key} is held: wait longer", error.problem) from None
+
+    async def _check_quorum(self, grant: Grant) -> None:
+        if grant.write.required == 0:
+            route = await self._calls.router.find(self._calls.timeout)
+            if not route.leads or route.status.get("followers"):
+                raise ValueError("a lock with w=0 can get a second holder in a failover: give w=1 or more")
+
+    async def _top_up(self, grant: Grant) -> Grant:
+        """Renews the key if a wait or a failover has used up much of its validity."""
+        deadline = self._runtime.now() + self._calls.timeout
+        while grant.valid_until - self._runtime.now() < self._key.ttl / 2:
+            if self._runtime.now() > deadline:
+                raise UnavailableError(f"writes are too slow to keep {self._key.name}: give a longer ttl")
+            grant = await self._key.renew(self.scope)
+        return grant

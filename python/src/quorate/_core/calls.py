@@ -1,0 +1,186 @@
+"""Runs a request through its attempts, until it has a result or its time is up."""
+
+from __future__ import annotations
+
+from collections.abc import Awaitable, Sequence
+from contextlib import suppress
+from typing import Callable, Generic, TypeVar
+
+from .._errors import ConditionFailedError, QuorateError, RejectedError, UnavailableError, UnknownOutcomeError
+from .._operations import Op
+from .._values import MALFORMED
+from .admission import Admission
+from .backoff import Backoff
+from .http import Request, Response
+from .ports import Credentials, NetworkError, Runtime
+from .probe import Route
+from .refusals import refusal
+from .router import FOLLOWER_SECONDS, Router
+from .scope import Scope, closed_error
+from .transport import NotSentError, Transport
+from .urls import Endpoint
+from .writes import Slot, Write
+
+T = TypeVar("T")
+Parser = Callable[[Response], T]  # converts a 200, and raises one of MALFORMED unless a node has sent it
+
+FIRST_ATTEMPT_SECONDS = 2.0  # short, to get away from a frozen node
+MAX_ATTEMPT_SECONDS = 60.0
+RESPONSE_GRACE_SECONDS = 1.0  # how long after a node's own timeout its response may arrive
+
+
+class Calls:
+    """What the calls of a session share. A call with a scope, such as a renewal, never queues behind others."""
+
+    def __init__(
+        self, runtime: Runtime, endpoints: Sequence[Endpoint], credentials: Credentials, timeout: float
+    ) -> None:
+        self.runtime = runtime
+        self.credentials = credentials
+        self.timeout = timeout
+        self.transport = Transport(runtime, credentials)
+        self.router = Router(runtime, self.transport, endpoints)
+        self.closed = False
+        self._free_slots: list[Slot] = []
+        self._reads = Admission(runtime, runtime.max_calls) if runtime.max_calls else None
+        self._writes = Admission(runtime, runtime.max_calls) if runtime.max_calls else None
+
+    def read(self, request: Request, parse: Parser[T], scope: Scope | None = None) -> Awaitable[T]:
+        return self._admit(None if scope else self._reads, Call(self, request, parse, scope).run)
+
+    def read_from(self, follower: Route, request: Request, parse: Parser[T]) -> Awaitable[T]:
+        """Makes a single attempt at a follower."""
+        return self._admit(self._reads, lambda _: Call(self, request, parse).attempt(follower, FOLLOWER_SECONDS))
+
+    def write(
+        self, request: Request, operations: Sequence[Op], parse: Parser[T], scope: Scope | None = None
+    ) -> Awaitable[T]:
+        """Raises UnknownOutcomeError in place of any error that does not prove that the write was not applied."""
+
+        async def run(start: float) -> T:
+            slot = self._take_slot()
+            write = Write(self.runtime, slot, operations)
+            try:
+                return await Call(self, request, parse, scope, write).run(start)
+            except QuorateError as error:
+                if write.is_settled_by(error):
+                    raise
+                raise UnknownOutcomeError(f"the write may or may not be applied: {error}", error.problem) from None
+            finally:
+                self._free_slots.append(slot)
+
+        return self._admit(None if scope else self._writes, run)
+
+    def _take_slot(self) -> Slot:
+        try:
+            return self._free_slots.pop()
+        except IndexError:
+            return Slot(self.runtime.random_bytes(16).hex())
+
+    def _admit(self, admission: Admission | None, run: Callable[[float], Awaitable[T]]) -> Awaitable[T]:
+        return self._run_in_turn(admission, run) if admission else run(self.runtime.now())
+
+    async def _run_in_turn(self, admission: Admission, run: Callable[[float], Awaitable[T]]) -> T:
+        start = await admission.enter()
+        try:
+            if self.runtime.now() >= start + self.timeout:
+                raise UnavailableError("the cluster has served none of the earlier calls in time")
+            result = await run(start)
+        except (ConditionFailedError, RejectedError):
+            admission.last_response = self.runtime.now()
+            raise
+        finally:
+            admission.leave()
+        admission.last_response = self.runtime.now()
+        return result
+
+
+class Call(Generic[T]):
+    """One request with its retries."""
+
+    def __init__(
+        self, calls: Calls, request: Request, parse: Parser[T], scope: Scope | None = None, write: Write | None = None
+    ) -> None:
+        self.route: Route | None = None  # of the latest attempt, unless its search has failed
+        self._calls = calls
+        self._request = request
+        self._parse = parse
+        self._scope = scope
+        self._write = write
+        self._attempt_limit = FIRST_ATTEMPT_SECONDS
+        self._redirected = False
+        self._failure: QuorateError | None = None
+
+    async def run(self, start: float) -> T:
+        calls, runtime = self._calls, self._calls.runtime
+        deadline = start + calls.timeout + self._request.hold
+        if self._scope:
+            deadline = min(deadline, self._scope.deadline)
+        backoff = Backoff(runtime, deadline)
+        while not self._is_aborted():
+            token, started = calls.credentials.token, runtime.now()
+            try:
+                self.route = calls.router.current(started)
+                self.route = self.route or await calls.router.find(self._timeout(deadline))
+                return await self.attempt(self.route, self._timeout(deadline))
+            except UnavailableError as error:
+                self._failure = self._on_unavailable(error, started, deadline)
+            except RejectedError as error:
+                if error.problem.get("status") != 401 or not await self._has_new_token(token, deadline):
+                    raise
+                self._failure = error
+            if not self._is_aborted() and not await backoff.pause():
+                raise self._failure
+        raise closed_error()
+
+    async def attempt(self, route: Route, timeout: float) -> T:
+        """Sends the request once. Raises UnavailableError if another attempt may succeed."""
+        if self._is_aborted():
+            raise closed_error()
+        request = self._request.for_attempt(timeout, self._headers(route))
+        try:
+            response = await self._calls.transport.send(
+                route.endpoint, request, timeout + RESPONSE_GRACE_SECONDS, self._scope
+            )
+        except NetworkError as error:
+            if self._write and not isinstance(error, NotSentError):
+                self._write.in_doubt = True
+            raise UnavailableError(f"{route.endpoint}: {error}") from None
+        if response.status == 200:
+            try:
+                return self._parse(response)
+            except MALFORMED:
+                pass
+        raise refusal(route.endpoint, response, self._write)
+
+    def _is_aborted(self) -> bool:
+        return self._scope.aborted if self._scope else self._calls.closed
+
+    def _timeout(self, deadline: float) -> float:
+        left = deadline - self._calls.runtime.now()
+        return self._attempt_limit if left > self._attempt_limit else max(left, 0.001)
+
+    def _headers(self, route: Route) -> str:
+        headers = self._write.header(route) if self._write else ""
+        if self._redirected or not route.leads:
+            headers += "Follower-Writes: forward\r\n"
+        return headers
+
+    def _on_unavailable(self, error: UnavailableError, started: float, deadline: float) -> QuorateError:
+        """Prepares the next attempt. Returns the error to raise if there is no time for one."""
+        now, status = self._calls.runtime.now(), error.problem.get("status")
+        self._redirected |= status == 307
+        if self.route and status != 429 and not self._is_aborted():
+            self._calls.router.abandon(self.route, error)
+        if now - started >= self._attempt_limit:  # the node or the link may only be slow
+            self._attempt_limit = min(2 * self._attempt_limit, MAX_ATTEMPT_SECONDS)
+        if self._failure and not self.route and now >= deadline:
+            return self._failure  # says more than a search that the deadline has cut short
+        return error
+
+    async def _has_new_token(self, refused: str, deadline: float) -> bool:
+        credentials = self._calls.credentials
+        if credentials.has_token_file:
+            with suppress(NetworkError):
+                await self._calls.runtime.offload(credentials.reload_token, deadline)
+        return credentials.token != refused

@@ -1,0 +1,80 @@
+"""Requests a node's status, which says whether the node leads and which other nodes exist."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from typing import Any, NamedTuple
+
+from .._errors import QuorateError, RejectedError, UnavailableError
+from .http import Request, Response
+from .ports import NetworkError
+from .tls import CertificateError
+from .transport import Transport
+from .urls import Endpoint
+
+
+class Identity(NamedTuple):
+    """The node to expect at a URL that another node has reported."""
+
+    node_id: str
+    cluster_id: str | None
+
+    def matches(self, status: dict[str, Any]) -> bool:
+        return status.get("id") == self.node_id and self.cluster_id in (None, status.get("cluster_id"))
+
+
+class Route:
+    """A node that has responded, with its status at that time."""
+
+    def __init__(self, endpoint: Endpoint, status: dict[str, Any]) -> None:
+        self.endpoint = endpoint
+        self.status = status
+        self.leads = bool(status["role"] == "leader" and status.get("serving", True))
+        self.sequenced = bool(status.get("sequenced_writes"))
+
+    def peers(self) -> dict[Endpoint, Identity]:
+        """The other nodes that this one reports."""
+        peers = {}
+        for url, node_id in self._reported_urls():
+            with suppress(ValueError):
+                # A client that uses TLS never falls back to plain HTTP.
+                endpoint = Endpoint.parse(str(url).replace("http://", self.endpoint.scheme + "://", 1))
+                peers[endpoint] = Identity(str(node_id), self.status.get("cluster_id"))
+        return peers
+
+    def _reported_urls(self) -> list[tuple[object, object]]:
+        leader = self.status.get("leader")
+        urls: list[tuple[object, object]] = [(self.status.get("leader_url"), leader)]
+        if leader and ":" in leader:  # an ID is a host and port, unless the operator has chosen another
+            urls.append((f"http://{leader}", leader))
+        for follower in self.status.get("followers", []):
+            urls += [(follower.get(name), follower["id"]) for name in ("advertise_url", "url")]
+        return urls
+
+
+async def probe(
+    transport: Transport, endpoint: Endpoint, expected: Identity | None, timeout: float
+) -> Route | QuorateError:
+    """`expected` is None for a URL that the application has given. A RejectedError means that no retry can help."""
+    request = Request("GET", "/v1/status")
+    try:
+        response = await transport.send(endpoint, request, timeout, anonymous=expected is not None)
+        # A reported URL gets the token only if a secured node listens there.
+        if expected and 'realm="quorate"' in response.headers.get("www-authenticate", ""):
+            response = await transport.send(endpoint, request, timeout)
+    except NetworkError as error:
+        if isinstance(error.__cause__, CertificateError):
+            return RejectedError(f"{endpoint}: {error}: check the URL, and ca or QUORATE_CA")
+        return UnavailableError(f"cannot reach {endpoint}: {error}; check the URL, and that the node runs")
+    return _interpret(response, endpoint, expected)
+
+
+def _interpret(response: Response, endpoint: Endpoint, expected: Identity | None) -> Route | QuorateError:
+    status = response.json()
+    if response.status == 200 and "role" in status and "incarnation" in status:
+        if expected and not expected.matches(status):
+            return UnavailableError(f"{endpoint} belongs to another cluster")
+        return Route(endpoint, status)
+    detail = status.get("detail", f"status {response.status} is not a node's response: check the URL and the proxy")
+    kind = RejectedError if response.status in (401, 403, 426) else UnavailableError
+    return kind(f"{endpoint}: {detail}", status)

@@ -1,0 +1,48 @@
+"""Turns a response without a result into an error. An UnavailableError means that another attempt may succeed."""
+
+from __future__ import annotations
+
+import re
+from typing import Any
+
+from .._errors import ConditionFailedError, HistoryGoneError, QuorateError, RejectedError, UnavailableError
+from .http import Response
+from .urls import Endpoint
+from .writes import Write
+
+TRANSIENT = (307, 408, 429, 500, 502, 503, 504)
+PROXY_REFUSALS = (400, 401, 403, 407, 413, 414, 431)
+OUTCOMES = ("not_applied", "unconfirmed", "unknown")
+FROM_OLDER_RELEASE = re.compile(
+    r"^limit=ranged:|^ttl=lease:|^ttl=graced:\d{1,12}ms|op takes put or delete"
+    r"|: (if_value\w*|ttl_if_new|grace|lease|amount) is not a field of an item"
+)
+
+
+def refusal(endpoint: Endpoint, response: Response, write: Write | None) -> QuorateError:
+    """Also puts the write in doubt, unless a node reports that this attempt was not applied."""
+    status, problem = response.status, response.json()
+    from_node = _is_problem(response, problem) and (not write or problem.get("outcome") in OUTCOMES)
+    if write and not (from_node and problem["outcome"] == "not_applied"):
+        write.in_doubt = True
+    if not from_node:
+        message = f"{endpoint}: status {status} is not a node's response: check the proxy"
+        return RejectedError(message) if status in PROXY_REFUSALS else UnavailableError(message)
+    if status in TRANSIENT or (write and write.correct_sequence(problem)):
+        return UnavailableError(f"{endpoint}: {problem['detail']}", problem)
+    if status == 400 and FROM_OLDER_RELEASE.search(problem["detail"]):
+        return RejectedError("the node's release is too old for this call: upgrade all nodes", problem)
+    return {410: HistoryGoneError, 412: ConditionFailedError}.get(status, RejectedError)(problem["detail"], problem)
+
+
+def is_absent_key(error: QuorateError) -> bool:
+    """A gateway or an unknown path also gives 404."""
+    return error.problem.get("status") == 404 and "no such key" in str(error)
+
+
+def _is_problem(response: Response, problem: dict[str, Any]) -> bool:
+    return (
+        response.content_type == "application/problem+json"
+        and problem.get("status") == response.status != 200
+        and isinstance(problem.get("detail"), str)
+    )

@@ -1,0 +1,73 @@
+"""Reads and writes of keys."""
+
+from __future__ import annotations
+
+from collections.abc import Awaitable, Sequence
+
+from .._errors import QuorateError, RejectedError
+from .._operations import Op, Quorum, checked_key
+from .._values import BatchResult, Entry, WriteResult
+from .calls import Calls
+from .http import Request, Response
+from .refusals import is_absent_key
+from .requests import batch_request, single_request
+from .scope import Scope
+from .urls import encode_query, key_path
+from .watermark import Watermark
+
+
+class Store:
+    def __init__(self, calls: Calls, seen: Watermark) -> None:
+        self.calls = calls
+        self.seen = seen
+
+    async def get(self, key: str, scope: Scope | None = None) -> Entry | None:
+        request = Request("GET", key_path(checked_key(key)), "consistency=confirmed")
+        try:
+            return await self.calls.read(request, self._parse_entry, scope)
+        except RejectedError as error:
+            if is_absent_key(error):
+                return None
+            raise
+
+    async def get_from_follower(self, key: str) -> Entry | None:
+        """Sends no `consistency`, so that a follower that has become the leader shows no unconfirmed write."""
+        path, minimum = key_path(checked_key(key)), self.seen.revision
+        if not self.calls.closed and (follower := await self.calls.router.find_follower()):
+            request = Request("GET", path, encode_query({"min_version": minimum if minimum.version else None}))
+            try:
+                return await self.calls.read_from(follower, request, self._parse_entry)
+            except QuorateError as error:
+                if is_absent_key(error):
+                    return None
+                if error.problem.get("status") not in (400, 403, 414):  # these concern the key, not the node
+                    self.calls.router.abandon(follower, error)
+        return await self.get(key)
+
+    async def write(self, operation: Op, w: Quorum, scope: Scope | None = None) -> WriteResult:
+        """Sends a put or a delete."""
+        return await self.send(single_request(operation, {"w": w}), operation, scope)
+
+    def send(self, request: Request, operation: Op, scope: Scope | None) -> Awaitable[WriteResult]:
+        return self.calls.write(request, [operation], self._parse_write, scope)
+
+    async def batch(self, operations: Sequence[Op], w: Quorum) -> BatchResult:
+        kinds = {operation._fields["op"] for operation in operations}
+        writes = bool(kinds - {"get", "check"})
+
+        def parse(response: Response) -> BatchResult:
+            results = response.json()["results"] if kinds - {"put", "delete"} else []
+            return BatchResult(self._parse_write(response) if writes else None, results)
+
+        request = batch_request(operations, {"w": w})
+        return await (self.calls.write(request, operations, parse) if writes else self.calls.read(request, parse))
+
+    def _parse_entry(self, response: Response) -> Entry:
+        entry = Entry.from_json(response.json())
+        self.seen.observe(entry.revision)
+        return entry
+
+    def _parse_write(self, response: Response) -> WriteResult:
+        written = WriteResult.from_json(response.json())
+        self.seen.observe(written.revision)
+        return written

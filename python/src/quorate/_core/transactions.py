@@ -1,0 +1,114 @@
+"""Optimistic transactions: each read becomes a condition of one batch, which is repeated after a conflict."""
+
+from __future__ import annotations
+
+from collections.abc import Awaitable
+from typing import Callable, TypeVar
+
+from .._errors import ConditionFailedError, QuorateError
+from .._operations import Op, Quorum, checked_key, to_bytes
+from .._values import Entry, Revision
+from .backoff import Backoff
+from .store import Store
+
+T = TypeVar("T")
+
+
+class _ConflictError(Exception):
+    """The key in the message has changed since it was read."""
+
+
+class Attempt:
+    """One run of a transaction's function. It remembers the reads, and holds the writes back until the commit."""
+
+    def __init__(self, store: Store, w: Quorum) -> None:
+        self._store = store
+        self._w = w
+        self._reads: dict[str, Entry | None] = {}
+        self._writes: dict[str, Op] = {}
+        self._ended = False
+
+    async def get(self, key: str) -> Entry | None:
+        self._check_open()
+        key = checked_key(key)
+        if written := self._writes.get(key):
+            return None if written._value is None else Entry(key, written._value, Revision(0, 0))
+        if key not in self._reads:
+            self._reads.setdefault(key, await self._store.get(key))  # of concurrent reads, the first one counts
+        return self._reads[key]
+
+    def write(self, operation: Op) -> None:
+        self._check_open()
+        key = operation._fields["key"]
+        earlier = self._writes.get(key)
+        if earlier and operation._fields.get("ttl") == "keep":
+            operation = earlier._with(operation._value, op="put")  # keeps the expiry that the earlier write has set
+        self._writes[key] = operation
+
+    async def run(self, function: Callable[[Attempt], Awaitable[T]]) -> T:
+        try:
+            result = await function(self)
+        except QuorateError:
+            raise
+        except Exception:
+            await self._validate_reads()  # they may have shown the function a state that never existed
+            raise
+        finally:
+            self._ended = True
+        await (self._commit(self._writes) if self._writes else self._validate_reads())
+        return result
+
+    def _check_open(self) -> None:
+        if self._ended:
+            raise RuntimeError("the transaction has ended: use it only within its function")
+
+    async def _validate_reads(self) -> None:
+        if len(self._reads) > 1:  # a single read shows one moment
+            await self._commit({})
+
+    async def _commit(self, writes: dict[str, Op]) -> None:
+        batch = self._batch(writes)
+        try:
+            if len(batch) == 1 and writes:  # a single write may have a larger value than fits in JSON
+                await self._store.write(batch[0], self._w)
+            elif batch:
+                await self._store.batch(batch, self._w)
+        except ConditionFailedError as error:
+            if not error.problem.get("no_such_lease"):
+                raise _ConflictError(batch[error.index]._fields["key"]) from None
+            await self._commit({})  # the function may have chosen the lease from a stale read
+            raise
+
+    def _batch(self, writes: dict[str, Op]) -> list[Op]:
+        batch = dict(writes)
+        for key, entry in self._reads.items():
+            item = writes.get(key) or Op.check(key)
+            condition = {"if_match": str(entry.revision)} if entry else {"if_none_match": "*"}
+            batch[key] = item._with(item._value, **condition)
+        # A refusal names the first failed item, and only a changed revision settles a write that is in doubt.
+        return sorted(batch.values(), key=lambda item: not item._needs_revision())
+
+
+async def transact(store: Store, function: Callable[[Attempt], Awaitable[T]], w: Quorum) -> T:
+    runtime = store.calls.runtime
+    backoff = Backoff(runtime, runtime.now() + store.calls.timeout)
+    while True:
+        try:
+            return await Attempt(store, w).run(function)
+        except _ConflictError as conflict:
+            if not await backoff.pause():
+                raise ConditionFailedError(
+                    f"there were conflicts until the timeout, last on the key {conflict}"
+                ) from None
+
+
+async def update(
+    store: Store, key: str, function: Callable[[Entry | None], Awaitable[bytes | str]], w: Quorum
+) -> bytes:
+    async def replace(attempt: Attempt) -> bytes:
+        entry = await attempt.get(key)
+        value = to_bytes(await function(entry))
+        attempt.write(Op.put(key, value, ttl="keep" if entry else None))
+        return value
+
+    return await transact(store, replace, w)

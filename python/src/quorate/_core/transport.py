@@ -1,0 +1,70 @@
+"""Single HTTP requests. Never follows a redirect, and never retries."""
+
+from __future__ import annotations
+
+from .http import Request, Response
+from .pool import Pool
+from .ports import Connection, Credentials, NetworkError, Runtime
+from .scope import Scope
+from .urls import Endpoint
+
+MIN_BYTES_PER_SECOND = 1024  # a response that keeps arriving at this rate does not time out
+
+
+class NotSentError(NetworkError):
+    """No connection was made, so the request has had no effect."""
+
+
+class Transport:
+    def __init__(self, runtime: Runtime, credentials: Credentials) -> None:
+        self.pool = Pool(runtime, credentials)
+        self._runtime = runtime
+        self._credentials = credentials
+
+    async def send(
+        self, endpoint: Endpoint, request: Request, timeout: float, scope: Scope | None = None, anonymous: bool = False
+    ) -> Response:
+        """Returns the response, or raises NetworkError. An event stream leaves its connection in the scope."""
+        scope = scope or Scope()
+        data = request.encode(endpoint, "" if anonymous else self._credentials.token)
+        connection = self.pool.take(endpoint) or await self._open(endpoint, self._deadline(timeout, scope))
+        try:
+            scope.attach(connection)
+            await connection.send(data, self._deadline(timeout, scope))
+            response = await self._receive(connection, request, timeout + request.hold, scope)
+        except NetworkError:
+            scope.disconnect()
+            self.pool.discard(endpoint.url)
+            raise
+        except BaseException:
+            scope.interrupt()
+            raise
+        if not is_event_stream(request, response):
+            if scope.detach() and response.keep_alive:
+                self.pool.put_back(endpoint, connection)
+            else:
+                connection.close()
+        return response
+
+    async def _open(self, endpoint: Endpoint, deadline: float) -> Connection:
+        try:
+            return await self.pool.open(endpoint, deadline)
+        except NetworkError as error:
+            raise NotSentError(str(error)) from error
+
+    async def _receive(self, connection: Connection, request: Request, timeout: float, scope: Scope) -> Response:
+        response, deadline = Response(), self._deadline(timeout, scope)
+        while True:
+            data = await connection.receive(deadline)
+            response.feed(data)
+            if response.complete or is_event_stream(request, response):
+                return response
+            deadline = min(deadline + len(data) / MIN_BYTES_PER_SECOND, self._deadline(timeout, scope))
+
+    def _deadline(self, timeout: float, scope: Scope) -> float:
+        deadline = self._runtime.now() + timeout
+        return deadline if deadline < scope.deadline else scope.deadline
+
+
+def is_event_stream(request: Request, response: Response) -> bool:
+    return request.streams and response.status == 200 and response.content_type == "text/event-stream"

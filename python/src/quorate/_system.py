@@ -1,0 +1,63 @@
+"""The part of the port `Runtime` that both front ends share: clocks, randomness, mutexes and name lookup."""
+
+from __future__ import annotations
+
+import logging
+import os
+import socket
+import threading
+import time
+from abc import ABC, abstractmethod
+from collections.abc import Sequence
+from contextlib import AbstractContextManager
+from ipaddress import ip_address
+from typing import Callable, TypeVar
+
+from ._core.ports import Address, NetworkError
+
+T = TypeVar("T")
+
+
+class SystemRuntime(ABC):
+    def __init__(self) -> None:
+        self.log = logging.getLogger("quorate")
+        self.pid = os.getpid()
+
+    def now(self) -> float:
+        return time.monotonic()
+
+    def wall_clock_ms(self) -> int:
+        return time.time_ns() // 10**6
+
+    def random_bytes(self, count: int) -> bytes:
+        return os.urandom(count)
+
+    def is_inherited(self) -> bool:
+        return self.pid != os.getpid()
+
+    def mutex(self) -> AbstractContextManager[object]:
+        return threading.RLock()
+
+    async def resolve(self, host: str, port: int, deadline: float) -> Sequence[Address]:
+        if family := _family_of_literal(host):
+            return [Address(family, (host, port))]
+        return await self.offload(lambda: _look_up(host, port), deadline)
+
+    @abstractmethod
+    async def offload(self, function: Callable[[], T], deadline: float) -> T: ...
+
+
+def _family_of_literal(host: str) -> int | None:
+    if "%" in host:  # only a lookup turns a zone into a scope ID
+        return None
+    try:
+        return socket.AF_INET if ip_address(host).version == 4 else socket.AF_INET6
+    except ValueError:
+        return None
+
+
+def _look_up(host: str, port: int) -> list[Address]:
+    try:
+        return [Address(info[0], info[4]) for info in socket.getaddrinfo(host, port, 0, socket.SOCK_STREAM)]
+    except OSError as error:
+        raise NetworkError(str(error)) from None
