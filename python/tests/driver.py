@@ -2,13 +2,16 @@
 
 import sys
 
+from support.bridge import Bridge
+
 import quorate
 
-client = quorate.Client(sys.argv[1], timeout=60)
-locks = {}
+kind, urls = sys.argv[1:]
+client = Bridge().client(urls, timeout=60) if kind == "asyncio" else quorate.Client(urls, timeout=60)
+locks: dict[str, quorate.Lock] = {}
 
 
-def call(command, key, value=""):
+def call(command: str, key: str, value: str = "") -> object:
     if command == "put":
         return client.put(key, value).revision
     if command == "get":

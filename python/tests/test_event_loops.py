@@ -1,0 +1,138 @@
+"""How `AsyncClient` behaves towards its event loop and many tasks."""
+
+from __future__ import annotations
+
+import asyncio
+import gc
+import threading
+from unittest import mock
+
+from support.cases import PATIENCE, FakeNodeCase, eventually
+from support.fake_node import ABSENT, FakeNode, Reply, Script, Seen, entry, event, ok, problem, stream, written
+
+import quorate
+
+
+class EventLoops(FakeNodeCase):
+    def connect_async(self, *responses: Script) -> quorate.AsyncClient:
+        self.node = FakeNode(self, *responses)
+        return quorate.AsyncClient(self.node.url, timeout=PATIENCE)
+
+    def limit_calls(self, limit: int) -> None:
+        self.start_patch(mock.patch("quorate._asyncio.runtime.AsyncioRuntime.max_calls", limit))
+
+    def put_concurrently(self, client: quorate.AsyncClient, count: int) -> set[type]:
+        async def main() -> list[object]:
+            return await asyncio.gather(*(client.put("k", "v") for _ in range(count)), return_exceptions=True)
+
+        return set(map(type, asyncio.run(main())))
+
+    def test_a_client_outlives_its_loop_but_its_connections_do_not(self) -> None:
+        client = self.connect_async(entry("v"))
+        for _ in range(2):
+            self.assertEqual(asyncio.run(client.get("k")).text, "v")
+            eventually(lambda: not self.node.connections)
+        asyncio.run(client.close())
+        self.assertRaisesRegex(quorate.UnavailableError, "closed", asyncio.run, client.get("k"))
+
+    def test_an_unreachable_client_closes_its_connections(self) -> None:
+        async def main() -> None:
+            await self.connect_async(written()).put("k", "v")
+            gc.collect()
+            await asyncio.to_thread(eventually, lambda: not self.node.connections)
+
+        asyncio.run(main())
+
+    def test_a_lock_refuses_another_loop(self) -> None:
+        lock = asyncio.run(self.connect_async(written()).lock("job", 600))
+        self.assertRaisesRegex(RuntimeError, "only in the event loop", asyncio.run, lock.release())
+
+    def test_no_thread_is_started(self) -> None:
+        client, starters, start = self.connect_async(written()), [], threading.Thread.start
+
+        def record(thread: threading.Thread) -> None:
+            starters.append(threading.current_thread())
+            start(thread)
+
+        async def main() -> None:
+            async with client, client.lock("job", 600):
+                pass
+
+        with mock.patch.object(threading.Thread, "start", record):
+            asyncio.run(main())
+        self.assertNotIn(threading.current_thread(), starters)
+
+    def test_a_burst_shares_one_search_and_few_connections_and_its_queue_does_not_time_out(self) -> None:
+        def slow(_: Seen) -> Reply:
+            self.advance_clock(PATIENCE / 10)
+            return written()
+
+        self.limit_calls(1)
+        self.assertEqual(self.put_concurrently(self.connect_async(slow), 20), {quorate.WriteResult})
+        self.limit_calls(3)
+        self.put_concurrently(self.connect_async(written()), 20)
+        self.assertEqual(len(self.node.probes), 1)
+        self.assertLessEqual(len({request.port for request in self.node.requests}), 3)
+
+    def test_queued_calls_fail_together_in_an_outage(self) -> None:
+        def refuse(_: Seen) -> Reply:
+            self.advance_clock(PATIENCE / 2)
+            return problem(503)
+
+        self.limit_calls(1)
+        self.assertEqual(self.put_concurrently(self.connect_async(refuse), 20), {quorate.UnavailableError})
+        self.assertEqual(len(self.node.requests), 2)
+
+    def test_cancelled_calls_return_their_permits(self) -> None:
+        async def main() -> None:
+            client = self.connect_async(written())
+            queued = [asyncio.create_task(client.put("k", "v")) for _ in range(2)]
+            await client.put("k", "v")  # hands its permit to the first task
+            for task in reversed(queued):
+                task.cancel()
+            await asyncio.wait_for(client.put("k", "v"), PATIENCE)
+
+        self.limit_calls(1)
+        asyncio.run(main())
+        self.assertEqual(len(self.node.requests), 2)
+
+    def test_stalled_writes_hold_up_neither_reads_nor_locks(self) -> None:
+        async def main() -> None:
+            client = self.connect_async(Seen.wait_for_hang_up, ABSENT, written())
+            stalled = asyncio.create_task(client.put("k", "v"))
+            await asyncio.to_thread(eventually, lambda: self.node.requests)
+            await client.get("k")
+            async with client.lock("job", 600):
+                self.assertFalse(stalled.done())
+
+        self.limit_calls(1)
+        asyncio.run(main())
+
+    def test_a_listing_goes_on_after_a_cancellation(self) -> None:
+        async def main() -> list[str]:
+            names = self.connect_async(ok(keys=[{"key": "a"}], prefixes=[], next=None)).children()
+            first = asyncio.ensure_future(names.__anext__())
+            await asyncio.sleep(0)
+            first.cancel()
+            await asyncio.wait([first])
+            return [name async for name in names]
+
+        self.assertEqual(asyncio.run(main()), ["a"])
+
+    def test_a_watch_that_is_not_read_stops_reading_and_loses_nothing(self) -> None:
+        text = "id: 1.1\n\n" + "".join(event(version, value="v" * 50_000) for version in range(2, 22))
+
+        async def main() -> list[int]:
+            async with self.connect_async(stream(text, ends=False)).watch() as watch:
+                transport = watch._subscription._scope.connection._transport
+                await asyncio.to_thread(eventually, lambda: not transport.is_reading())
+                return [(await watch.next()).entry.revision.version for _ in range(20)]
+
+        self.assertEqual(asyncio.run(main()), list(range(2, 22)))
+        self.assertEqual(len(self.node.requests), 1)
+
+    def test_the_blocking_client_refuses_an_async_function(self) -> None:
+        async def function(transaction: quorate.Transaction) -> None:
+            transaction.delete("k")
+
+        self.assertRaisesRegex(TypeError, "AsyncClient", self.connect(written()).transact, function)

@@ -1,0 +1,40 @@
+"""A node of an earlier release must never ignore an option."""
+
+from __future__ import annotations
+
+import json
+
+from support.cases import FakeNodeCase, WithAsyncClient
+from support.fake_node import (
+    ok,
+    problem,
+    written,
+)
+
+import quorate
+from quorate import Revision
+
+
+class OlderNodes(FakeNodeCase):
+    def test_only_the_newer_parameters_of_a_listing_have_a_form_that_older_nodes_refuse(self) -> None:
+        refusal, page = problem(400, detail="limit=ranged:1000: limit takes a number"), ok(keys=[], next=None)
+        client = self.connect(lambda request: refusal if "limit=ranged" in request.path else page)
+        self.assertEqual(list(client.list("a", after="b", limit=5)), [])
+        for options in [{"end": "m"}, {"reverse": True}, {"min_version": Revision(1, 1)}]:
+            self.assertRaisesRegex(quorate.RejectedError, "upgrade all nodes", list, client.list(**options))
+        self.assertRaisesRegex(quorate.RejectedError, "upgrade all nodes", list, client.children())
+        self.assertRaisesRegex(quorate.RejectedError, "upgrade all nodes", client.count)
+
+    def test_newer_options_of_a_write_have_a_form_that_older_nodes_refuse(self) -> None:
+        client = self.connect(written())
+        client.put("k", "v", lease="l")
+        client.put("k", "v", ttl=1.5, grace=1)
+        client.delete("k", if_value="v")
+        leased, graced, conditional = self.node.requests
+        self.assertIn("ttl=lease", leased.path)
+        self.assertIn("ttl=graced%3A1500ms", graced.path)
+        self.assertEqual(json.loads(conditional.body), [{"op": "delete", "key": "k", "if_value": "v"}])
+
+
+class AsyncOlderNodes(WithAsyncClient, OlderNodes):
+    pass

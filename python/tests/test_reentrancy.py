@@ -1,0 +1,100 @@
+"""Signal handlers and finalizers that interrupt `Client`, or call it."""
+
+from __future__ import annotations
+
+import errno
+import json
+from typing import Any, Callable
+from unittest import mock
+
+from support.cases import FakeNodeCase, run_python
+from support.fake_node import FakeNode, stream, written
+
+import quorate
+from quorate._blocking import driver
+
+
+class Signals(FakeNodeCase):
+    def during_next_wait(self, handler: Callable[[], object]) -> None:
+        """Runs a function where a signal handler would run while the client waits for a socket."""
+
+        def interrupted_poll(*wait: Any) -> object:
+            patch.stop()
+            handler()
+            return driver._poll(*wait)
+
+        patch = mock.patch.object(driver, "_poll", interrupted_poll)
+        self.start_patch(patch)
+
+    def test_an_exception_of_a_handler_is_never_taken_for_one_of_the_client(self) -> None:
+        client = self.connect(stream("id: 1.1\n\n", ends=False), written())
+        watch = client.watch()
+        for error in (TimeoutError(errno.ETIMEDOUT, ""), ValueError(), quorate.UnavailableError(""), SystemExit()):
+            for call in (
+                watch.next,
+                lambda: client.put("k", "v"),
+                lambda: client.lock("job", 600),
+                lambda: self.open(self.node.url).put("k", "v"),
+            ):
+                self.during_next_wait(mock.Mock(side_effect=error))
+                with self.assertRaises(type(error)) as raised:
+                    call()
+                self.assertIs(raised.exception, error)
+
+    def test_a_handler_may_call_the_client_during_its_search(self) -> None:
+        client = self.connect(written())
+        self.during_next_wait(lambda: client.delete("k"))
+        client.put("k", "v")
+        self.assertEqual([request.method for request in self.node.requests], ["DELETE", "PUT"])
+
+    def test_an_interrupted_wait_for_a_lock_deletes_a_late_grant(self) -> None:
+        client = self.connect(written())
+        client.put("k", "v")
+        self.during_next_wait(mock.Mock(side_effect=KeyboardInterrupt))
+        self.assertRaises(KeyboardInterrupt, client.lock, "job", 600)
+        _, grant, cleanup = self.node.requests
+        self.assertEqual(json.loads(cleanup.body), [{"op": "delete", "key": "job", "if_value": grant.body.decode()}])
+
+    def test_a_handler_may_close_the_client_while_its_thread_waits_for_a_lock(self) -> None:
+        client = self.connect(written())
+        client.put("k", "v")
+        self.during_next_wait(client.close)
+        self.assertRaisesRegex(quorate.UnavailableError, "closed", client.lock, "job", 600)
+        self.assertEqual(self.node.requests[-1].method, "DELETE")
+
+    def test_a_handler_may_release_a_lock_during_its_release(self) -> None:
+        lock = self.connect(written()).lock("job", 600)
+        self.during_next_wait(lock.release)
+        lock.release()
+        self.assertEqual([request.method for request in self.node.requests], ["PUT", "DELETE", "DELETE"])
+
+    def test_closing_finishes_an_interrupted_release(self) -> None:
+        client = self.connect(written())
+        lock = client.lock("job", 600)
+        with mock.patch("quorate._core.claim_key.ClaimKey.delete", side_effect=KeyboardInterrupt):
+            self.assertRaises(KeyboardInterrupt, lock.release)
+        client.close()
+        self.assertEqual([request.method for request in self.node.requests], ["PUT", "DELETE"])
+
+
+class Finalizers(FakeNodeCase):
+    def test_a_finalizer_at_exit_can_look_up_a_name_find_the_leader_and_take_a_lock(self) -> None:
+        node = FakeNode(self, written())
+        program = """
+            import sys, quorate
+            class Run:
+                client = quorate.Client(sys.argv[1], timeout=60)
+                def __del__(self):
+                    with self.client, self.client.lock("job", 600):
+                        self.client.put("k", "v")
+            run = Run()
+        """
+        self.assertEqual(run_python(program, node.url.replace("127.0.0.1", "localhost")), "")
+        self.assertEqual([request.method for request in node.requests], ["PUT", "PUT", "DELETE"])
+
+    def test_a_lock_that_gets_no_thread_for_its_renewals_is_released(self) -> None:
+        client = self.connect(written())
+        client.put("k", "v")  # the node needs a thread for each new connection
+        with mock.patch("threading.Thread.start", side_effect=RuntimeError("can't start new thread")):
+            self.assertRaises(RuntimeError, client.lock, "job", 600)
+        self.assertEqual(self.node.requests[-1].method, "DELETE")

@@ -1,0 +1,110 @@
+"""Which node gets a request, and with which credentials."""
+
+from __future__ import annotations
+
+import os
+import socket
+import tempfile
+import threading
+from pathlib import Path
+from unittest import mock
+
+from support.cases import PATIENCE, FakeNodeCase, WithAsyncClient
+from support.fake_node import (
+    ABSENT,
+    FakeNode,
+    entry,
+    problem,
+    written,
+)
+
+import quorate
+from quorate._core.ports import Address
+from quorate._core.probe import Route
+from quorate._core.urls import Endpoint
+
+
+class Routing(FakeNodeCase):
+    def test_a_redirect_is_never_followed(self) -> None:
+        other = FakeNode(self, written())
+        self.connect(problem(307, headers={"Location": other.url + "/v1/kv/k"}), written(), token="t").put("k", "v")
+        self.assertEqual(other.requests + other.probes, [])
+        self.assertEqual(self.node.sent("Follower-Writes"), [None, "forward"])
+
+    def test_a_reported_leader_is_used_only_if_it_is_of_the_same_cluster(self) -> None:
+        for cluster_id, at_leader in [("ours", 1), ("theirs", 0)]:
+            leader = FakeNode(self, written(), cluster_id=cluster_id)
+            node_id = leader.status["id"] = leader.url.removeprefix("http://")
+            status = {"id": "b", "role": "follower", "leader": node_id, "leader_url": leader.url, "cluster_id": "ours"}
+            with mock.patch("quorate._core.search.AFTER_FIRST_RESPONSE_SECONDS", 30):
+                self.connect(written(), status=status, token="t").put("k", "v")
+            self.assertEqual(leader.sent("Authorization"), ["Bearer t"] * at_leader)
+            self.assertEqual(self.node.sent("Follower-Writes"), ["forward"] * (1 - at_leader))
+            self.assertIsNone(leader.probes[0].headers["Authorization"])
+
+    def test_a_url_that_is_learned_over_tls_keeps_tls(self) -> None:
+        route = Route(Endpoint.parse("https://a:1"), {"role": "follower", "leader": "b:1", "leader_url": "http://c:1"})
+        self.assertEqual({peer.url for peer in route.peers()}, {"https://b:1", "https://c:1"})
+
+    def test_a_connection_is_kept(self) -> None:
+        client = self.connect(written())
+        client.put("a", "")
+        client.put("b", "")
+        self.assertEqual(len({request.port for request in self.node.requests}), 1)
+
+    def test_slashes_are_encoded_only_where_a_proxy_would_change_the_key(self) -> None:
+        client = self.connect(ABSENT)
+        for key, path in [("a/b c", "a/b%20c"), ("a/", "a/"), ("/", "%2F"), ("a/../b", "a%2F..%2Fb"), ("..", "%2E%2E")]:
+            client.get(key)
+            self.assertEqual(self.node.requests[-1].path.split("?")[0], "/v1/kv/" + path)
+
+    def test_a_changed_token_file_is_read_after_a_401(self) -> None:
+        with tempfile.TemporaryDirectory() as directory:
+            file = Path(directory, "token")
+            file.write_bytes(b"\xef\xbb\xbfold\r\n")
+            os.environ["QUORATE_TOKEN_FILE"] = str(file)
+            client = self.connect(problem(401))
+            file.write_text("new\n")
+            self.assertRaises(quorate.RejectedError, client.put, "k", "v")
+        self.assertEqual(self.node.sent("Authorization"), ["Bearer old", "Bearer new"])
+
+    def test_a_hanging_name_lookup_does_not_delay_the_search(self) -> None:
+        leader, finished, overdue = FakeNode(self, written()), threading.Event(), []
+
+        def look_up(host: str, port: int) -> list[Address]:
+            if host == "hangs.invalid":
+                overdue.append(not finished.wait(PATIENCE))
+            return [Address(socket.AF_INET, ("127.0.0.1", port))]
+
+        with mock.patch("quorate._system._look_up", look_up):
+            self.open(*(leader.url.replace("127.0.0.1", host) for host in ("hangs.invalid", "a.invalid"))).put("k", "v")
+        self.assertEqual(overdue, [])
+        finished.set()
+
+    def test_a_failover_is_logged(self) -> None:
+        first, second = FakeNode(self, written(), problem(503)), FakeNode(self, written(), role="follower")
+        with mock.patch("quorate._core.search.AFTER_FIRST_RESPONSE_SECONDS", PATIENCE):
+            client = self.open(first.url, second.url)
+            client.put("k", "v")
+            first.status["role"], second.status["role"] = "follower", "leader"
+            with self.assertLogs("quorate", "INFO") as logs:
+                client.put("k", "v")
+        self.assertRegex(logs.output[0], f"^WARNING.*{first.url}")
+        self.assertRegex(logs.output[-1], f"^INFO.*the leader is {second.url}")
+
+    def test_a_follower_must_have_what_the_client_has_seen_or_else_the_leader_is_read(self) -> None:
+        leader = FakeNode(self, written(7), entry("leader", 9))
+        follower = FakeNode(self, entry("follower", 8), ABSENT, problem(504), role="follower", leader="a")
+        with (
+            mock.patch("quorate._core.search.AFTER_FIRST_RESPONSE_SECONDS", PATIENCE),
+            mock.patch("quorate._core.router.FOLLOWER_SECONDS", PATIENCE),
+        ):
+            client = self.open(leader.url, follower.url)
+            client.put("k", "v")
+            found = [client.get_from_follower("k") for _ in range(4)]
+        self.assertEqual([each and each.text for each in found], ["follower", None, "leader", "leader"])
+        self.assertEqual([request.query["min_version"] for request in follower.requests], ["1.7", "1.8", "1.8"])
+
+
+class AsyncRouting(WithAsyncClient, Routing):
+    pass

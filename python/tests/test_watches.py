@@ -1,0 +1,86 @@
+"""Watches against scripted streams."""
+
+from __future__ import annotations
+
+from concurrent.futures import ThreadPoolExecutor
+from unittest import mock
+
+from support.cases import FakeNodeCase, WithAsyncClient, eventually
+from support.fake_node import (
+    PAGE,
+    FakeNode,
+    event,
+    problem,
+    stream,
+)
+
+import quorate
+
+
+class Watches(FakeNodeCase):
+    def test_a_watch_resumes_after_its_last_whole_batch(self) -> None:
+        client = self.connect(
+            stream("id: 1.1\n\n" + event(2) + ": nothing new\nid: 1.3\n\n" + event(4, more=True) + event(5)[:-1]),
+            PAGE,
+            stream("id: 1.3\n\n" + event(4, more=True) + event(5)),
+            problem(410),
+        )
+        with client.watch() as watch:
+            seen = [(next(watch).entry.revision.version, watch.position.version) for _ in range(3)]
+            self.assertRaises(quorate.HistoryGoneError, next, watch)
+        self.assertEqual(seen, [(2, 2), (4, 3), (5, 5)])
+        self.assertEqual(self.node.sent("Last-Event-ID"), [None, "1.3", "1.3", "1.5"])
+
+    def test_a_watch_leaves_a_node_that_has_lost_its_leadership(self) -> None:
+        other = FakeNode(self, stream("id: 1.1\n\n" + event(2)), role="follower")
+        cut = stream('id: 1.1\n\nid: 1.1\nevent: cut\ndata: {"resume":"1.1"}\n\n')
+        first = FakeNode(self, cut, problem(410))
+        with mock.patch("quorate._core.search.AFTER_FIRST_RESPONSE_SECONDS", 30):
+            client = self.open(first.url, other.url, timeout=30)
+            with client, client.watch() as watch:
+                first.status["role"], other.status["role"] = "follower", "leader"
+                self.assertEqual(next(watch).entry.revision, (1, 2))
+
+    def test_an_exception_while_parsing_loses_no_event(self) -> None:
+        with self.connect(stream("id: 1.1\n\n"), stream("id: 1.1\n\n" + event(2))).watch() as watch:
+            with mock.patch("quorate._core.events._event", side_effect=MemoryError):
+                self.assertRaises(MemoryError, next, watch)
+            self.assertEqual(next(watch).entry.revision, (1, 2))
+        self.assertEqual(list(watch), [])
+
+    def test_polling_without_waiting_resumes_a_watch(self) -> None:
+        watch = self.connect(stream("id: 1.1\n\n"), stream("id: 1.1\n\n" + event(2))).watch()
+
+        def poll() -> bool:
+            try:
+                return watch.next(0) is not None
+            except TimeoutError:
+                return False
+
+        eventually(poll)
+        self.assertEqual(watch.position, (1, 2))
+
+    def test_a_silent_stream_is_replaced(self) -> None:
+        watch = self.connect(stream("id: 1.1\n\n", ends=False), stream(event(2))).watch()
+        with mock.patch("quorate._core.subscription.MAX_SILENCE_SECONDS", 0.01):
+            self.assertEqual(next(watch).entry.revision, (1, 2))
+
+    def test_closing_the_client_closes_idle_and_busy_watches(self) -> None:
+        client = self.connect(stream("id: 1.1\n\n", ends=False))
+        idle, busy = client.watch(), client.watch()
+        with ThreadPoolExecutor() as threads:
+            events = threads.submit(list, busy)
+            eventually(lambda: busy._subscription._reading)
+            self.assertRaisesRegex(RuntimeError, "already waiting", busy.next, 0)
+            client.close()
+            self.assertEqual(events.result(), [])
+        eventually(lambda: not self.node.connections)
+        self.assertIsNone(idle.next())
+
+    def test_an_unreachable_watch_is_closed(self) -> None:
+        self.connect(stream("id: 1.1\n\n", ends=False)).watch()
+        eventually(lambda: self.node.requests[0].port not in self.node.connections)
+
+
+class AsyncWatches(WithAsyncClient, Watches):
+    pass
