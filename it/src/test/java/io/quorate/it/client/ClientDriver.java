@@ -28,8 +28,8 @@ interface ClientDriver extends AutoCloseable {
   @Override
   void close();
 
-  static ClientDriver of(String language, String urls) {
-    return language.equals("java") ? new InJava(urls) : new InPython(urls);
+  static ClientDriver of(String kind, String urls) {
+    return kind.equals("java") ? new InJava(urls) : new InPython(kind, urls);
   }
 
   /** The Java client, in this process. */
@@ -81,13 +81,16 @@ interface ClientDriver extends AutoCloseable {
     }
   }
 
-  /** The Python client, in a process that runs python/tests/driver.py. */
+  /**
+   * The blocking or the asyncio client of Python, in a process that runs python/tests/driver.py.
+   */
   final class InPython implements ClientDriver {
     private final Process process;
 
-    InPython(String urls) {
+    InPython(String kind, String urls) {
       process =
-          Command.start(Python.command("tests/driver.py", urls).redirectError(Redirect.INHERIT));
+          Command.start(
+              Python.command("tests/driver.py", kind, urls).redirectError(Redirect.INHERIT));
     }
 
     @Override

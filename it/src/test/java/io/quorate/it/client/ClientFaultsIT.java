@@ -40,7 +40,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * replace some of those requests with a page, and lose some of the responses.
  */
 final class ClientFaultsIT {
-  private static final List<String> LANGUAGES = List.of("java", "python");
+  private static final List<String> CLIENTS = List.of("java", "python", "asyncio");
   private static final String LOCK_SECONDS = "20";
   private static final int DISTURBED_ONE_IN = 11;
 
@@ -57,7 +57,7 @@ final class ClientFaultsIT {
   private final Set<String> lost = ConcurrentHashMap.newKeySet();
 
   /** Holds the sums back while a fault is injected, so that their writes are certainly in doubt. */
-  private final Phaser inDoubt = new Phaser(LANGUAGES.size() + 1);
+  private final Phaser inDoubt = new Phaser(CLIENTS.size() + 1);
 
   private volatile boolean loading = true;
   private int increments;
@@ -87,10 +87,10 @@ final class ClientFaultsIT {
       cluster.awaitSettled();
       String urls = String.join(",", cluster.urls());
       List<Future<?>> loads = new ArrayList<>();
-      for (String language : LANGUAGES) {
-        clients.put(language, ClientDriver.of(language, urls));
-        assertThat(call(language, "lock", language + "/lock", LOCK_SECONDS)).containsOnlyDigits();
-        loads.add(threads.submit(() -> load(language, urls)));
+      for (String name : CLIENTS) {
+        clients.put(name, ClientDriver.of(name, urls));
+        assertThat(call(name, "lock", name + "/lock", LOCK_SECONDS)).containsOnlyDigits();
+        loads.add(threads.submit(() -> load(name, urls)));
       }
       for (int round = 0; round < rounds; round++) {
         incrementAcross(() -> {});
@@ -114,8 +114,8 @@ final class ClientFaultsIT {
     }
   }
 
-  private String call(String language, String command, String key, String value) throws Exception {
-    return Objects.requireNonNull(clients.get(language)).call(command, key, value);
+  private String call(String name, String command, String key, String value) throws Exception {
+    return Objects.requireNonNull(clients.get(name)).call(command, key, value);
   }
 
   /**
@@ -123,11 +123,11 @@ final class ClientFaultsIT {
    */
   private void incrementAcross(Runnable fault) throws Exception {
     List<Future<String>> sums = new ArrayList<>();
-    for (String language : LANGUAGES) {
-      String counter = language + "/counter";
+    for (String name : CLIENTS) {
+      String counter = name + "/counter";
       paged.add(counter);
       lost.add(counter);
-      sums.add(threads.submit(() -> call(language, "increment", counter, "")));
+      sums.add(threads.submit(() -> call(name, "increment", counter, "")));
     }
     inDoubt.awaitAdvanceInterruptibly(inDoubt.arrive());
     fault.run();
@@ -158,9 +158,9 @@ final class ClientFaultsIT {
 
   private void assertLocksAreStillHeld(Cluster cluster) throws Exception {
     long epoch = Leadership.epochOf(cluster.awaitSettled().leader());
-    for (int i = 0; i < LANGUAGES.size(); i++) {
-      String holder = LANGUAGES.get(i);
-      String rival = LANGUAGES.get((i + 1) % LANGUAGES.size());
+    for (int i = 0; i < CLIENTS.size(); i++) {
+      String holder = CLIENTS.get(i);
+      String rival = CLIENTS.get((i + 1) % CLIENTS.size());
       String lock = holder + "/lock";
       Eventually.asserted(
           () ->
@@ -176,14 +176,14 @@ final class ClientFaultsIT {
   }
 
   /** Every call must succeed, because no fault lasts as long as the client's timeout. */
-  private boolean load(String language, String urls) throws Exception {
-    try (ClientDriver client = ClientDriver.of(language, urls)) {
+  private boolean load(String name, String urls) throws Exception {
+    try (ClientDriver client = ClientDriver.of(name, urls)) {
       for (int number = 0; loading; number++) {
         String key = "shared-" + number % 2;
-        String value = language + number;
+        String value = name + number;
         long invoked = history.now();
         Revision written = Revision.parse(client.call("put", key, value));
-        history.write(invoked, language, key, value, Outcome.OK, written);
+        history.write(invoked, name, key, value, Outcome.OK, written);
 
         invoked = history.now();
         String[] read = client.call("get", key, "").split(" ", 2);
@@ -192,7 +192,7 @@ final class ClientFaultsIT {
             new Operation(
                 invoked,
                 history.now(),
-                language,
+                name,
                 "",
                 key,
                 Kind.CONFIRMED_READ,

@@ -25,6 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The Python client as pip installs it, in a fresh virtual environment outside the checkout. */
 @Tag("soak")
@@ -37,7 +39,9 @@ final class PythonPackageIT {
 
   @BeforeEach
   void createEnvironment() {
-    Command.output(Python.command("-m", "venv", directory.resolve("venv").toString()));
+    Command.output(
+        Python.command(
+            "-m", "venv", "--system-site-packages", directory.resolve("venv").toString()));
   }
 
   private ProcessBuilder python(String... arguments) {
@@ -46,22 +50,55 @@ final class PythonPackageIT {
     return new ProcessBuilder(command).directory(directory.toFile());
   }
 
-  @Test
-  void clientInstallsFromAGitUrlWithItsTypes() {
-    String url = "git+file://" + Python.PROJECT.getParent() + "#subdirectory=python";
-    Command.output(python("-m", "pip", "install", url));
+  private void install(String source) {
+    String requirement = "git+file://" + Python.PROJECT.getParent() + "#subdirectory=python";
+    if (source.equals("wheel")) {
+      Command.output(python("-m", "pip", "wheel", Python.PROJECT.toString()));
+      requirement = "quorate-" + Jars.VERSION + "-py3-none-any.whl";
+    }
+    Command.output(python("-m", "pip", "install", "--ignore-installed", requirement));
 
     assertThat(Command.output(python("-m", "pip", "show", "--files", "quorate")))
         .contains("Version: " + Jars.VERSION, "quorate/py.typed");
   }
 
   @Test
-  void clientFromAWheelCountsToExactlyTenThousandWhileLeadersAreKilled() throws IOException {
-    Command.output(python("-m", "pip", "wheel", Python.PROJECT.toString()));
-    Command.output(python("-m", "pip", "install", "--no-index", "--find-links", ".", "quorate"));
+  void clientWorksUnderGeventAndEventlet() {
+    install("wheel");
+    Command.output(python("-m", "pip", "install", "gevent", "eventlet"));
+    String tests = Python.PROJECT.resolve("tests").toString();
+
+    Command result =
+        Command.run(
+            python("-B", "-m", "unittest", "discover", "-s", tests, "-p", "soak_*.py")
+                .redirectErrorStream(true));
+
+    assertThat(result.status()).as(result.printed()).isZero();
+    assertThat(result.printed()).doesNotContain("Ran 0 tests");
+  }
+
+  @Test
+  void threadsCountExactlyWhileLeadersAreKilled() throws IOException {
+    install("wheel");
+
+    assertCountsToTenThousand("threads");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"wheel", "git"})
+  void fastApiExampleCountsExactlyWhileLeadersAreKilledAndEndsOnSigterm(String source)
+      throws IOException {
+    install(source);
+    Command.output(python("-m", "pip", "install", "fastapi", "uvicorn"));
+    Files.copy(Python.PROJECT.resolve("examples/counter.py"), directory.resolve("counter.py"));
+
+    assertCountsToTenThousand("fastapi");
+  }
+
+  private void assertCountsToTenThousand(String mode) throws IOException {
     Files.copy(Python.PROJECT.resolve("tests/count.py"), directory.resolve("count.py"));
     Cluster cluster = nodes.processes(ClusterPlan.withDisks(2).withElections());
-    ProcessBuilder count = python("count.py").redirectError(Redirect.INHERIT);
+    ProcessBuilder count = python("count.py", mode).redirectError(Redirect.INHERIT);
     count.environment().putAll(Access.commandEnvironment());
     count.environment().put("QUORATE_URL", cluster.awaitSettled().leader().url());
 
@@ -79,6 +116,7 @@ final class PythonPackageIT {
       }
       assertThat(printed.readLine()).isEqualTo("10000 distinct sums, total 10000");
     } finally {
+      counting.descendants().forEach(ProcessHandle::destroyForcibly);
       counting.destroyForcibly();
     }
   }
