@@ -3,15 +3,38 @@
 from __future__ import annotations
 
 import errno
+import gc
+import itertools
 import json
+import sys
+import warnings
+from contextlib import suppress
+from types import FrameType
 from typing import Any, Callable
 from unittest import mock
 
 from support.cases import FakeNodeCase, run_python
-from support.fake_node import FakeNode, stream, written
+from support.fake_node import FakeNode, entry, stream, written
 
 import quorate
 from quorate._blocking import driver
+
+
+def run_traced(call: Callable[[], object], on_function: Callable[[object], None]) -> None:
+    """Reports each start of a function of the package, where Python runs pending signal handlers."""
+
+    def trace(frame: FrameType, _event: str, _argument: object) -> None:
+        if frame.f_code.co_filename.startswith(quorate.__path__[0]):
+            on_function(frame.f_code)
+
+    previous = sys.gettrace()
+    gc.disable()  # Python discards the exception of a finalizer
+    sys.settrace(trace)
+    try:
+        call()
+    finally:
+        sys.settrace(previous)
+        gc.enable()
 
 
 class Signals(FakeNodeCase):
@@ -40,6 +63,25 @@ class Signals(FakeNodeCase):
                 with self.assertRaises(type(error)) as raised:
                     call()
                 self.assertIs(raised.exception, error)
+
+    def test_an_exception_in_any_function_is_raised_and_leaves_a_working_client(self) -> None:
+        node, interrupted = FakeNode(self, lambda request: entry(request.path.partition("?")[0])), set()
+
+        def interrupt_once(function: object) -> None:
+            if function not in interrupted:
+                interrupted.add(function)
+                raise TimeoutError
+
+        warnings.filterwarnings("ignore", "unclosed|coroutine")  # between two waits, the garbage collector cleans up
+        self.addCleanup(gc.collect)
+        for raised in itertools.count():
+            with self.open(node.url.replace("127.0.0.1", "localhost")) as client:
+                with suppress(TimeoutError):
+                    run_traced(lambda: client.get("first"), interrupt_once)
+                    self.assertEqual(raised, len(interrupted), "an exception was swallowed")
+                    break
+                self.assertEqual(client.get("second").text, "/v1/kv/second")
+        self.assertGreater(raised, 20)
 
     def test_a_handler_may_call_the_client_during_its_search(self) -> None:
         client = self.connect(written())

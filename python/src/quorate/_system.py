@@ -10,7 +10,6 @@ import time
 from abc import ABC, abstractmethod
 from collections.abc import Sequence
 from contextlib import AbstractContextManager
-from ipaddress import ip_address
 from typing import Callable, TypeVar
 
 from ._core.ports import Address, NetworkError
@@ -47,17 +46,21 @@ class SystemRuntime(ABC):
     async def offload(self, function: Callable[[], T], deadline: float) -> T: ...
 
 
+def reraise_if_foreign(error: OSError) -> None:
+    """A failed system call has an errno. An error without one, such as a TimeoutError, is a signal handler's."""
+    if error.errno is None:
+        raise error
+
+
 def _family_of_literal(host: str) -> int | None:
-    if "%" in host:  # only a lookup turns a zone into a scope ID
-        return None
-    try:
-        return socket.AF_INET if ip_address(host).version == 4 else socket.AF_INET6
-    except ValueError:
-        return None
+    if ":" in host and "%" not in host:  # only a lookup turns a zone into a scope ID
+        return socket.AF_INET6
+    return socket.AF_INET if host.count(".") == 3 and host.replace(".", "").isdecimal() else None
 
 
 def _look_up(host: str, port: int) -> list[Address]:
     try:
         return [Address(info[0], info[4]) for info in socket.getaddrinfo(host, port, 0, socket.SOCK_STREAM)]
     except OSError as error:
+        reraise_if_foreign(error)
         raise NetworkError(str(error)) from None

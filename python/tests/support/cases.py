@@ -41,6 +41,9 @@ def run_python(program: str, *arguments: str) -> str:
 
 class Case(unittest.TestCase):
     def setUp(self) -> None:
+        filters = warnings.catch_warnings()
+        filters.__enter__()
+        self.addCleanup(filters.__exit__, None, None, None)
         warnings.filterwarnings("ignore", ".* is unreachable", ResourceWarning)
 
     def open(self, *urls: str, timeout: float = PATIENCE, **options: Any) -> quorate.Client:
@@ -75,6 +78,9 @@ class FakeNodeCase(Case):
         self.start_patch(mock.patch.dict(os.environ, others, clear=True))
         # On a busy machine, a retry after a timeout would use up a scripted response.
         self.start_patch(mock.patch("quorate._core.calls.FIRST_ATTEMPT_SECONDS", PATIENCE))
+        self.start_patch(mock.patch("quorate._core.calls.RESPONSE_GRACE_SECONDS", PATIENCE))
+        self.start_patch(mock.patch("quorate._core.subscription.MAX_SILENCE_SECONDS", PATIENCE))
+        self.start_patch(mock.patch("quorate._core.subscription.MIN_RECONNECT_SECONDS", PATIENCE))
         self.start_patch(mock.patch("quorate._core.backoff.FIRST_PAUSE_SECONDS", 0.001))
         self.start_patch(mock.patch("quorate._core.claim.RETRY_SECONDS", 0.005))
         self.start_patch(mock.patch("quorate._core.acquisition.RETRY_SECONDS", 0.005))

@@ -7,6 +7,7 @@ import os
 import socket
 
 from .._core.ports import Address, NetworkError, NetworkTimeoutError
+from .._system import reraise_if_foreign
 from .driver import wait
 
 RECEIVE_BYTES = 64 * 1024
@@ -23,7 +24,7 @@ async def connect(address: Address, deadline: float) -> SocketConnection:
             sock.close()
             raise
     except OSError as error:
-        _reraise_if_foreign(error)
+        reraise_if_foreign(error)
         raise NetworkError(str(error)) from None
 
 
@@ -57,7 +58,7 @@ class SocketConnection:
                 if unsent and not await wait((), self._descriptor, deadline):
                     raise NetworkTimeoutError
         except OSError as error:
-            _reraise_if_foreign(error)  # otherwise, `receive` finds either a response or the failure
+            reraise_if_foreign(error)  # otherwise, `receive` finds either a response or the failure
         finally:
             self._end_use()
 
@@ -103,22 +104,16 @@ class SocketConnection:
         except BlockingIOError:
             return None
         except OSError as error:
-            _reraise_if_foreign(error)
+            reraise_if_foreign(error)
             raise NetworkError(str(error)) from None
 
     def _shut_down(self, how: int) -> None:
         try:
             self._socket.shutdown(how)
         except OSError as error:
-            _reraise_if_foreign(error)
+            reraise_if_foreign(error)
 
     def _end_use(self) -> None:
         self._in_use = False
         if self._closed:
             self._socket.close()
-
-
-def _reraise_if_foreign(error: OSError) -> None:
-    """A failed system call has an errno. An error without one, such as a TimeoutError, is a signal handler's."""
-    if error.errno is None:
-        raise error

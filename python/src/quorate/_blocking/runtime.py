@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import _thread
-import socket
 import sys
 import threading
 import time
@@ -17,6 +16,9 @@ from .connection import SocketConnection, connect
 from .driver import MAX_BLOCK_SECONDS, Interrupted, PollingGroup, run, wait
 
 T = TypeVar("T")
+
+FIRST_POLL_SECONDS = 0.0002
+MAX_POLL_SECONDS = 0.01
 
 
 class BlockingRuntime(SystemRuntime):
@@ -93,42 +95,42 @@ class BackgroundThread:
 
 
 class OffloadedCall(Generic[T]):
-    """A function that cannot be polled, such as a name lookup, on a short-lived thread."""
+    """A blocking function, such as a name lookup, on a short-lived thread."""
 
     _value: T
 
     def __init__(self, function: Callable[[], T]) -> None:
         self._function = function
         self._error: Exception | None = None
+        self._done = False
 
     def start(self) -> bool:
-        """Returns False if the process has no thread or descriptor to spare."""
+        """Returns False if the process cannot start a thread."""
         if sys.is_finalizing():
             return False
         try:
-            self._done, notifier = socket.socketpair()
-        except OSError:
-            return False
-        try:
-            _thread.start_new_thread(self._run, (notifier,))  # `Thread.start` takes locks, and so is not reentrant
-        except RuntimeError:
-            self._done.close()
-            notifier.close()
+            _thread.start_new_thread(self._run, ())  # `Thread.start` takes locks, and so is not reentrant
+        except RuntimeError as error:
+            if "thread" not in str(error):  # a signal handler's
+                raise
             return False
         return True
 
     async def result(self, deadline: float) -> T:
-        with self._done:
-            if not await wait((self._done.fileno(),), (), deadline):
+        """Polls, because waiting for a lock would stall the other coroutines of a group."""
+        pause = FIRST_POLL_SECONDS
+        while not self._done:
+            if time.monotonic() >= deadline:
                 raise NetworkTimeoutError
+            await wait((), (), time.monotonic() + pause)
+            pause = min(2 * pause, MAX_POLL_SECONDS)
         if self._error:
             raise self._error
         return self._value
 
-    def _run(self, notifier: socket.socket) -> None:
+    def _run(self) -> None:
         try:
             self._value = self._function()
         except Exception as error:
             self._error = error
-        with notifier, suppress(OSError):
-            notifier.shutdown(socket.SHUT_WR)  # takes effect even if a forked child has a copy
+        self._done = True
