@@ -5,9 +5,7 @@ from __future__ import annotations
 import ssl
 
 from support.cases import FakeNodeCase, WithAsyncClient
-from support.fake_node import (
-    written,
-)
+from support.fake_node import written
 
 from quorate import Revision
 

@@ -9,17 +9,7 @@ from concurrent.futures import ThreadPoolExecutor
 from unittest import mock
 
 from support.cases import PATIENCE, FakeNodeCase, WithAsyncClient, eventually
-from support.fake_node import (
-    ABSENT,
-    DROP,
-    PAGE,
-    Reply,
-    Script,
-    Seen,
-    ok,
-    problem,
-    written,
-)
+from support.fake_node import ABSENT, DROP, PAGE, Reply, Script, Seen, ok, problem, written
 
 import quorate
 from quorate import Op

@@ -5,11 +5,7 @@ from __future__ import annotations
 import json
 
 from support.cases import FakeNodeCase, WithAsyncClient
-from support.fake_node import (
-    ok,
-    problem,
-    written,
-)
+from support.fake_node import ok, problem, written
 
 import quorate
 from quorate import Revision

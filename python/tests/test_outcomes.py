@@ -3,13 +3,7 @@
 from __future__ import annotations
 
 from support.cases import FakeNodeCase, WithAsyncClient
-from support.fake_node import (
-    DROP,
-    PAGE,
-    ok,
-    problem,
-    written,
-)
+from support.fake_node import DROP, PAGE, ok, problem, written
 
 import quorate
 from quorate import Op

@@ -10,13 +10,7 @@ from pathlib import Path
 from unittest import mock
 
 from support.cases import PATIENCE, FakeNodeCase, WithAsyncClient
-from support.fake_node import (
-    ABSENT,
-    FakeNode,
-    entry,
-    problem,
-    written,
-)
+from support.fake_node import ABSENT, DROP, FakeNode, entry, problem, written
 
 import quorate
 from quorate._core.ports import Address
@@ -80,6 +74,15 @@ class Routing(FakeNodeCase):
             self.open(*(leader.url.replace("127.0.0.1", host) for host in ("hangs.invalid", "a.invalid"))).put("k", "v")
         self.assertEqual(overdue, [])
         finished.set()
+
+    def test_a_reconnect_uses_the_last_address_if_the_lookup_hangs(self) -> None:
+        node, finished = FakeNode(self, written(), DROP, written(2)), threading.Event()
+        self.addCleanup(finished.set)
+        client = self.open(node.url.replace("127.0.0.1", "localhost"))
+        client.put("k", "v")
+        self.start_patch(mock.patch("quorate._system._look_up", lambda *_: finished.wait()))
+        self.start_patch(mock.patch("quorate._core.pool.REPEATED_LOOKUP_SECONDS", 0.001))
+        self.assertEqual(client.put("k", "v").revision, (1, 2))
 
     def test_a_failover_is_logged(self) -> None:
         first, second = FakeNode(self, written(), problem(503)), FakeNode(self, written(), role="follower")

@@ -6,13 +6,7 @@ from concurrent.futures import ThreadPoolExecutor
 from unittest import mock
 
 from support.cases import FakeNodeCase, WithAsyncClient, eventually
-from support.fake_node import (
-    PAGE,
-    FakeNode,
-    event,
-    problem,
-    stream,
-)
+from support.fake_node import PAGE, FakeNode, event, problem, stream
 
 import quorate
 

@@ -5,11 +5,12 @@ from __future__ import annotations
 from collections.abc import Sequence
 from contextlib import suppress
 
-from .ports import Address, Connection, Credentials, NetworkError, Runtime
+from .ports import Address, Connection, Credentials, NetworkError, NetworkTimeoutError, Runtime
 from .tls import TlsConnection
 from .urls import Endpoint
 
 MAX_IDLE_CONNECTIONS = 128  # for each node
+REPEATED_LOOKUP_SECONDS = 0.5
 RECENTLY_USED_SECONDS = 0.001  # a response this recent shows as well as a system call that a connection is open
 
 
@@ -18,6 +19,7 @@ class Pool:
         self._runtime = runtime
         self._credentials = credentials
         self._idle: dict[str, list[tuple[Connection, float]]] = {}  # by URL, with the time of the last use
+        self._addresses: dict[str, Sequence[Address]] = {}  # by URL, from the last lookup
         self._closed = False
 
     def take(self, endpoint: Endpoint) -> Connection | None:
@@ -39,8 +41,11 @@ class Pool:
             self.discard(endpoint.url)
 
     async def open(self, endpoint: Endpoint, deadline: float) -> Connection:
-        addresses = await self._runtime.resolve(endpoint.host, endpoint.port, deadline)
-        plain = await self._connect(addresses, deadline)
+        try:
+            plain = await self._connect(await self._resolve(endpoint, deadline), deadline)
+        except NetworkError:
+            self._addresses.pop(endpoint.url, None)  # the node may have moved, so the next lookup gets its full time
+            raise
         if endpoint.scheme == "http":
             return plain
         try:
@@ -64,6 +69,19 @@ class Pool:
         self._closed = True
         for url in self._idle.copy():
             self.discard(url)
+
+    async def _resolve(self, endpoint: Endpoint, deadline: float) -> Sequence[Address]:
+        """Falls back on the last addresses, so that a silent resolver or a busy executor does not cost a lock."""
+        known = self._addresses.get(endpoint.url)
+        if known:
+            deadline = min(deadline, self._runtime.now() + REPEATED_LOOKUP_SECONDS)
+        try:
+            found = self._addresses[endpoint.url] = await self._runtime.resolve(endpoint.host, endpoint.port, deadline)
+        except NetworkTimeoutError:
+            if not known:
+                raise
+            return known
+        return found
 
     async def _connect(self, addresses: Sequence[Address], deadline: float) -> Connection:
         """Gives each address a share of the time, so that one that drops packets does not hide the others."""
