@@ -76,7 +76,7 @@ class Router:
             return
         if self._runtime.now() >= self._next_warning:
             self._next_warning = self._runtime.now() + WARNING_INTERVAL_SECONDS
-            self._runtime.log.warning("a request has failed, searching for another node: %s", str(reason))
+            self._runtime.log.warning("a request to Quorate has failed, searching for another node: %s", str(reason))
 
     async def _lead_search(self, deadline: float) -> Route:
         shared = _SharedSearch(self._runtime.caller(), deadline, self._runtime.latch())
