@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Random;
@@ -24,7 +25,8 @@ final class DirectMemoryTest {
     byte[] value = new byte[300_001];
     new Random(1).nextBytes(value);
     Request put = Request.of("PUT", "/").withBody(value);
-    HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    HttpServer server =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext("/", DirectMemoryTest::echo);
     server.start();
     var node = new NodeUrl("127.0.0.1", server.getAddress().getPort());
