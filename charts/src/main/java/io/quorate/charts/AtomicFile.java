@@ -3,6 +3,7 @@ package io.quorate.charts;
 import java.io.File;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -31,6 +32,11 @@ public final class AtomicFile {
     } finally {
       Files.deleteIfExists(unfinished);
     }
+  }
+
+  /** Writes text in UTF-8. */
+  public static void write(Path target, String text) throws IOException {
+    write(target, text.getBytes(StandardCharsets.UTF_8));
   }
 
   /** Creates a directory and its missing parents, and makes their names durable. */

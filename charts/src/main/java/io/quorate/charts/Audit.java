@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param store its name
  * @param notes what limited the checks
+ * @param advisory the questions that the user chose not to count
+ * @param loneWrites what the verdict on latency rests on
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Audit(
@@ -28,13 +30,25 @@ public record Audit(
     @MayBeAbsent @Nullable Verdict followerWrites,
     @MayBeAbsent @Nullable Verdict outage,
     @MayBeAbsent @Nullable Verdict catchUp,
-    List<String> notes) {
+    List<String> notes,
+    @MayBeAbsent List<Question> advisory,
+    @MayBeAbsent List<LoneWrites> loneWrites) {
   public Audit {
     notes = List.copyOf(notes);
+    advisory = List.copyOf(advisory);
+    loneWrites = List.copyOf(loneWrites);
   }
 
+  /** The writes that went to the idle store one at a time, at one quorum. */
+  public record LoneWrites(
+      int quorum, double meanMs, double predictedMs, List<Double> latenciesMs) {}
+
   /** The verdicts must include the first three questions. */
-  public static Audit of(String store, Map<Question, Verdict> verdicts, List<String> notes) {
+  public static Audit of(
+      String store,
+      Map<Question, Verdict> verdicts,
+      List<String> notes,
+      List<LoneWrites> loneWrites) {
     return new Audit(
         store,
         Objects.requireNonNull(verdicts.get(Question.LATENCY)),
@@ -46,7 +60,9 @@ public record Audit(
         verdicts.get(Question.FOLLOWER_WRITES),
         verdicts.get(Question.OUTAGE),
         verdicts.get(Question.CATCH_UP),
-        notes);
+        notes,
+        List.of(),
+        loneWrites);
   }
 
   /** In the order in which they are shown. The names are the fields in a sweep's file. */
@@ -60,7 +76,7 @@ public record Audit(
     FOLLOWER_WRITES("Do followers refuse clients' writes?"),
     OUTAGE(
         "With one follower stopped, does it confirm exactly the writes that reach their quorum?"),
-    CATCH_UP("Does a restarted follower catch up? (Advice only)");
+    CATCH_UP("Does a restarted follower catch up?");
 
     private final String text;
 
@@ -70,11 +86,6 @@ public record Audit(
 
     public String text() {
       return text;
-    }
-
-    /** Whether the assignment leaves this open, so that the verdict does not count. */
-    public boolean isAdvice() {
-      return this == CATCH_UP;
     }
   }
 
@@ -119,6 +130,11 @@ public record Audit(
       this(outcome, finding, summary, evidence, null, null);
     }
 
+    /** An inconclusive verdict without evidence. */
+    public static Verdict open(String finding, String summary) {
+      return new Verdict(Outcome.INCONCLUSIVE, finding, summary, List.of());
+    }
+
     public Verdict withRemedy(@Nullable String text) {
       return new Verdict(outcome, finding, summary, evidence, text, timeline);
     }
@@ -155,13 +171,22 @@ public record Audit(
     return verdicts;
   }
 
+  /** Whether the question's verdict counts. The assignment never asks a follower to catch up. */
+  public boolean counts(Question question) {
+    return question != Question.CATCH_UP && !advisory.contains(question);
+  }
+
+  public String heading(Question question) {
+    return question.text() + (counts(question) ? "" : " (Advice only)");
+  }
+
   /** The worst of the verdicts that count. */
   public Outcome outcome() {
     return byQuestion().entrySet().stream()
-        .filter(each -> !each.getKey().isAdvice())
+        .filter(each -> counts(each.getKey()))
         .map(each -> each.getValue().outcome())
         .max(Comparator.naturalOrder())
-        .orElseThrow();
+        .orElse(Outcome.INCONCLUSIVE);
   }
 
   /** The verdicts for a terminal. Unless verbose, only failures come with their evidence. */
@@ -170,7 +195,7 @@ public record Audit(
     byQuestion()
         .forEach(
             (question, verdict) -> {
-              lines.add(question.text());
+              lines.add(heading(question));
               lines.add("  " + verdict.sentence());
               if (verdict.remedy() != null) {
                 lines.add("  " + verdict.remedy());

@@ -147,12 +147,13 @@ final class CompareCommand extends LoadCommand {
     return regressions.isEmpty() ? 0 : REGRESSED;
   }
 
-  /** Whether a folder has no results, and the other has no figures that could be compared. */
+  /** Whether a folder has a failed trial, or no results while the other has only verdicts. */
   private static boolean isFailedTrialBeside(Path folder, Path other) throws CommandException {
-    return Files.isDirectory(folder)
-        && !Files.exists(folder.resolve(SweepFile.NAME))
-        && Files.exists(other.resolve(SweepFile.NAME))
-        && read(other).hasOnlyVerdicts();
+    return ResultFolders.hasFailed(folder)
+        || (Files.isDirectory(folder)
+            && !Files.exists(folder.resolve(SweepFile.NAME))
+            && Files.exists(other.resolve(SweepFile.NAME))
+            && read(other).hasOnlyVerdicts());
   }
 
   private int printVerdicts(Path directory, Terminal terminal) throws CommandException {

@@ -1,7 +1,9 @@
 package io.quorate.loadgen;
 
 import io.quorate.charts.Audit;
+import io.quorate.charts.report.FailureReport;
 import io.quorate.charts.report.VerdictTable;
+import io.quorate.checker.external.SettingsFile;
 import io.quorate.command.CommandException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,20 +23,16 @@ final class ResultFolders {
     List<String> names = names(folders);
     List<VerdictTable.Row> rows = new ArrayList<>();
     for (int at = 0; at < given.size(); at++) {
-      Audit audit = null;
-      String note;
       try {
-        audit = CompareCommand.read(given.get(at)).audit();
-        note = audit == null ? "a sweep without --target" : String.join(" ", audit.notes());
+        rows.add(row(names.get(at), given.get(at)));
       } catch (CommandException unusable) {
         if (!Files.exists(given.get(at)) || given.size() == 1) {
           throw unusable;
         }
-        note = unusable.line();
+        rows.add(new VerdictTable.Row(names.get(at), folders.get(at), null, unusable.line()));
       }
-      rows.add(new VerdictTable.Row(names.get(at), folders.get(at), audit, note));
     }
-    if (rows.stream().allMatch(row -> row.audit() == null)) {
+    if (rows.stream().allMatch(row -> row.audit() == null && !hasFailed(row.directory()))) {
       throw CommandException.badUsage(
           given.get(0)
               + ": no verdicts here"
@@ -42,6 +40,20 @@ final class ResultFolders {
               + "; name results of sweep --target, or exactly two sweeps to compare their figures");
     }
     return new VerdictTable(rows);
+  }
+
+  static VerdictTable.Row row(String name, Path results) throws CommandException {
+    if (hasFailed(results)) {
+      String reason = SettingsFile.text(name, results.resolve(FailureReport.REASON), "text");
+      return new VerdictTable.Row(name, results, null, reason.lines().findFirst().orElse(""));
+    }
+    Audit audit = CompareCommand.read(results).audit();
+    String note = audit == null ? "a sweep without --target" : String.join(" ", audit.notes());
+    return new VerdictTable.Row(name, folder(results), audit, note);
+  }
+
+  static boolean hasFailed(Path results) {
+    return Files.exists(results.resolve(FailureReport.REASON));
   }
 
   private static Path folder(Path given) {

@@ -2,6 +2,7 @@ package io.quorate.loadgen;
 
 import io.quorate.charts.Sweep;
 import io.quorate.charts.Topology;
+import io.quorate.charts.report.FailureReport;
 import io.quorate.checker.external.ExternalTarget;
 import io.quorate.checker.external.TargetException;
 import io.quorate.checker.external.TargetFile;
@@ -31,10 +32,12 @@ import io.quorate.loadgen.sweep.quorate.RoundTripTracker;
 import io.quorate.loadgen.sweep.report.SweepDirectory;
 import io.quorate.loadgen.workload.FreeKeys;
 import io.quorate.loadgen.workload.Workload;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -71,7 +74,7 @@ final class SweepCommand extends LoadCommand {
   }
 
   @Override
-  protected int call(Terminal terminal) throws CommandException {
+  protected int call(Terminal terminal) throws CommandException, IOException {
     TargetFile file = flags.targetFile();
     SweepSettings settings = file == null ? flags.settings(terminal) : flags.settings(file);
     List<NodeUrl> nodes = settings.nodes();
@@ -82,7 +85,7 @@ final class SweepCommand extends LoadCommand {
 
       int status;
       if (file != null) {
-        status = sweepOtherStore(file, settings, directory, client, output, terminal);
+        status = sweepOtherStore(file, settings, directory, client, output, commandLine(terminal));
       } else if (nodes == null) {
         status = sweepOwnCluster(settings, directory, client, output, terminal);
       } else {
@@ -93,18 +96,20 @@ final class SweepCommand extends LoadCommand {
       }
       return status;
     } catch (TargetException failedTrial) {
-      terminal.err().println(failedTrial.getMessage());
+      String reason = String.valueOf(failedTrial.getMessage());
+      terminal.err().println(reason);
+      FailureReport.write(settings.out(), Objects.requireNonNull(file).name, reason, "");
       return ExitStatus.BAD_USAGE;
     }
   }
 
-  private int sweepOtherStore(
+  static int sweepOtherStore(
       TargetFile file,
       SweepSettings settings,
       SweepDirectory directory,
       HttpClient client,
       SweepOutput output,
-      Terminal terminal)
+      List<String> commandLine)
       throws CommandException, TargetException {
     int followers = file.topology().followers();
     SweepPlan plan =
@@ -114,7 +119,7 @@ final class SweepCommand extends LoadCommand {
     output.start(plan);
     try (ExternalTarget target =
         new ExternalTarget(file, client, plan, directory.commandLog(), output)) {
-      return new SweepRun(target, plan, directory, commandLine(terminal), output).run();
+      return new SweepRun(target, plan, directory, commandLine, output).run();
     }
   }
 

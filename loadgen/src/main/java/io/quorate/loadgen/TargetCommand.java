@@ -73,8 +73,8 @@ final class TargetCommand extends LoadCommand {
       if (context().stop().isRequested()) {
         throw CommandException.failed(StopSignal.STOPPED);
       }
-      AtomicFile.write(override, draft.overrideText().getBytes(StandardCharsets.UTF_8));
-      AtomicFile.write(target, draft.targetText().getBytes(StandardCharsets.UTF_8));
+      AtomicFile.write(override, draft.overrideText());
+      AtomicFile.write(target, draft.targetText());
       PrintStream stdout = context().out();
       draft.comments().forEach(stdout::println);
       stdout.println("\nWrote " + target + " and " + override + ".");

@@ -3,7 +3,6 @@ package io.quorate.charts.file;
 import io.quorate.charts.AtomicFile;
 import io.quorate.charts.Sweep;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /** The JSON file of one sweep, described field by field in {@code charts/README.md}. */
@@ -20,7 +19,7 @@ public final class SweepFile {
    * @throws IllegalArgumentException when a number is negative or not finite
    */
   public static void write(Sweep sweep, Path file) throws IOException {
-    AtomicFile.write(file, SweepWriter.json(sweep).getBytes(StandardCharsets.UTF_8));
+    AtomicFile.write(file, SweepWriter.json(sweep));
   }
 
   /**

@@ -210,12 +210,9 @@ public final class Caption {
       lines.add("Errors, not in these latencies: " + errors + ".");
     }
     Sweep.Proof proof = sweep.proof();
-    if (proof != null && !proof.converged()) {
-      // Quorate's own proof also fails when a node cannot be read; an audit's only on a difference.
-      lines.add(
-          sweep.audit() == null
-              ? "NOT CONVERGED: the replicas differ, or could not all be compared."
-              : "NOT CONVERGED: the replicas hold different data.");
+    // The report on another store has a verdict instead, which may be open or only advice.
+    if (proof != null && !proof.converged() && sweep.audit() == null) {
+      lines.add("NOT CONVERGED: the replicas differ, or could not all be compared.");
     }
     return lines;
   }

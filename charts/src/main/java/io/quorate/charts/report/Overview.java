@@ -151,7 +151,8 @@ final class Overview {
               result.quorum(),
               Numbers.toMs(figure.us()),
               interval == null ? null : interval.times(1 / Numbers.US_PER_MS),
-              prediction == null ? null : (Double) Numbers.toMs(prediction.at(statistic))));
+              prediction == null ? null : (Double) Numbers.toMs(prediction.at(statistic)),
+              List.of()));
     }
     return columns;
   }
@@ -164,7 +165,8 @@ final class Overview {
                     measured.quorum(),
                     measured.staleShare(),
                     null,
-                    StalenessPrediction.of(sweep.settings(), measured.quorum()).staleShare()))
+                    StalenessPrediction.of(sweep.settings(), measured.quorum()).staleShare(),
+                    List.of()))
         .toList();
   }
 
@@ -173,7 +175,11 @@ final class Overview {
         .map(
             result ->
                 new OverviewChart.Column(
-                    result.quorum(), result.perSecond(), result.perSecondInterval(), null))
+                    result.quorum(),
+                    result.perSecond(),
+                    result.perSecondInterval(),
+                    null,
+                    List.of()))
         .toList();
   }
 }

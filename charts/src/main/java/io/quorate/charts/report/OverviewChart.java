@@ -52,9 +52,14 @@ final class OverviewChart {
    *
    * @param interval null if none was estimated
    * @param predicted null if there is no prediction
+   * @param samples single measurements to draw as dots
    */
   record Column(
-      int quorum, double measured, @Nullable Interval interval, @Nullable Double predicted) {}
+      int quorum,
+      double measured,
+      @Nullable Interval interval,
+      @Nullable Double predicted,
+      List<Double> samples) {}
 
   private final String title;
   private final List<Column> columns;
@@ -82,6 +87,7 @@ final class OverviewChart {
       Double predicted = column.predicted();
       top = Math.max(top, interval == null ? column.measured() : interval.high());
       top = Math.max(top, predicted == null ? 0 : predicted);
+      top = column.samples().stream().reduce(top, Math::max);
     }
     return top > 0 ? top : 1;
   }
@@ -162,6 +168,9 @@ final class OverviewChart {
   }
 
   private void column(Column column, double x) {
+    for (double sample : column.samples()) {
+      add("<circle class=\"sample\" cx=\"%.1f\" cy=\"%.1f\" r=\"2\"/>", x - GAP, y(sample));
+    }
     double measuredY = y(column.measured());
     add(
         "<text class=\"quorum\" x=\"%.1f\" y=\"%d\">w=%d</text>",

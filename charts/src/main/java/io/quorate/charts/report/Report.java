@@ -7,7 +7,6 @@ import io.quorate.charts.file.SweepFile;
 import io.quorate.charts.plot.CostPicture;
 import io.quorate.charts.plot.Pictures;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -41,36 +40,32 @@ public final class Report {
    */
   public static void write(Sweep sweep, Path directory) throws IOException {
     SweepFile.write(sweep, directory.resolve(SweepFile.NAME));
-    text(directory.resolve(SUMMARY), SummaryCsv.of(sweep));
+    AtomicFile.write(directory.resolve(SUMMARY), SummaryCsv.of(sweep));
     if (!sweep.zoneResults().isEmpty()) {
-      text(directory.resolve(ZONE_SUMMARY), SummaryCsv.of(sweep.acrossZones()));
+      AtomicFile.write(directory.resolve(ZONE_SUMMARY), SummaryCsv.of(sweep.acrossZones()));
     }
 
     String cost = Overview.standaloneSvg(sweep);
     if (cost != null) {
-      text(directory.resolve(COST), cost);
+      AtomicFile.write(directory.resolve(COST), cost);
     }
     List<Picture> pictures;
     try {
       pictures = Pictures.of(sweep);
     } catch (UnsatisfiedLinkError missing) {
-      text(directory.resolve(PAGE), ReportPage.of(sweep, List.of()));
+      AtomicFile.write(directory.resolve(PAGE), ReportPage.of(sweep, List.of()));
       throw new IOException(
           PAGE
               + " and the figures are saved, but no PNG, because Java lacks a library; install FreeType and HarfBuzz, or a Java that is not headless: "
               + missing.getMessage(),
           missing);
     }
-    text(directory.resolve(PAGE), ReportPage.of(sweep, pictures));
+    AtomicFile.write(directory.resolve(PAGE), ReportPage.of(sweep, pictures));
     if (cost != null) {
       AtomicFile.write(directory.resolve(COST_PNG), CostPicture.of(sweep).png());
     }
     for (Picture picture : pictures) {
       picture.write(directory);
     }
-  }
-
-  private static void text(Path file, String text) throws IOException {
-    AtomicFile.write(file, text.getBytes(StandardCharsets.UTF_8));
   }
 }

@@ -13,18 +13,17 @@ import io.quorate.charts.plot.CompletionPicture;
 import io.quorate.charts.plot.ZonePicture;
 import io.quorate.charts.summary.ReorderingTable;
 import io.quorate.charts.summary.ZoneTable;
+import io.quorate.command.Resources;
 import io.quorate.command.table.Cell;
 import io.quorate.command.table.Table;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 
 /** The one page that shows a sweep: no script, and nothing fetched from anywhere. */
 final class ReportPage {
-  private static final String STYLE = style();
+  private static final String STYLE =
+      Resources.text(Sweep.class, "report.css") + OverviewChart.RULES;
 
   private final Html html;
   private final Sweep sweep;
@@ -266,18 +265,5 @@ final class ReportPage {
 
   private static Cell roundTrip(Sweep.Link link, Statistic statistic, double us) {
     return Cell.of(Numbers.ms(us)).unreliableIf(statistic.isUnreliableWith(link.count()));
-  }
-
-  private static String style() {
-    try (InputStream resource =
-        ReportPage.class.getResourceAsStream("/io/quorate/charts/report.css")) {
-      if (resource == null) {
-        throw new IllegalStateException("report.css is missing from the jar");
-      }
-      String page = new String(resource.readAllBytes(), StandardCharsets.UTF_8);
-      return page + OverviewChart.RULES;
-    } catch (IOException e) {
-      throw new UncheckedIOException("the page's style cannot be read", e);
-    }
   }
 }

@@ -2,29 +2,35 @@ package io.quorate.charts.report;
 
 import io.quorate.charts.Audit;
 import io.quorate.charts.EnumNames;
+import io.quorate.charts.Numbers;
+import java.util.List;
 
 /** The part of the page that judges a store other than Quorate. */
 final class VerdictSection {
   private VerdictSection() {}
 
   static void write(Html html, Audit audit, double longestDelayMs) {
-    audit.notes().forEach(note -> html.element("p", note, "class", "warning"));
+    audit.notes().forEach(note -> html.element("p", note, "class", "note"));
     audit
         .byQuestion()
-        .forEach((question, verdict) -> write(html, question, verdict, longestDelayMs));
+        .forEach((question, verdict) -> write(html, audit, question, verdict, longestDelayMs));
   }
 
   /** The style class of a verdict. Advice never looks like a failure. */
-  static String style(Audit.Question question, Audit.Verdict verdict) {
-    return question.isAdvice() && verdict.outcome() == Audit.Outcome.FAIL
+  static String style(Audit audit, Audit.Question question, Audit.Verdict verdict) {
+    return !audit.counts(question) && verdict.outcome() == Audit.Outcome.FAIL
         ? "advice"
         : EnumNames.of(verdict.outcome());
   }
 
   private static void write(
-      Html html, Audit.Question question, Audit.Verdict verdict, double longestDelayMs) {
-    html.open("section", "class", "verdict " + style(question, verdict))
-        .element("h2", question.text());
+      Html html,
+      Audit audit,
+      Audit.Question question,
+      Audit.Verdict verdict,
+      double longestDelayMs) {
+    html.open("section", "class", "verdict " + style(audit, question, verdict))
+        .element("h2", audit.heading(question));
     html.open("p")
         .element("strong", verdict.outcome().label() + ".")
         .text(verdict.summary())
@@ -34,6 +40,9 @@ final class VerdictSection {
           .element("strong", "What to change.")
           .text(verdict.remedy())
           .close("p");
+    }
+    if (question == Audit.Question.LATENCY && !audit.loneWrites().isEmpty()) {
+      chart(html, audit.loneWrites());
     }
     if (verdict.timeline() != null) {
       new TimelineFigure(html, verdict.timeline(), longestDelayMs).write();
@@ -49,5 +58,18 @@ final class VerdictSection {
       html.close("ul").close("details");
     }
     html.close("section");
+  }
+
+  private static void chart(Html html, List<Audit.LoneWrites> writes) {
+    List<OverviewChart.Column> columns = writes.stream().map(VerdictSection::column).toList();
+    var chart = new OverviewChart("Latency", columns, Numbers::brief, OverviewChart.top(columns));
+    html.open("figure", "class", "timeline").raw(chart.svg());
+    html.element("figcaption", "Latency in ms. Each dot is a lone write; the lines join means.");
+    html.close("figure");
+  }
+
+  private static OverviewChart.Column column(Audit.LoneWrites writes) {
+    return new OverviewChart.Column(
+        writes.quorum(), writes.meanMs(), null, writes.predictedMs(), writes.latenciesMs());
   }
 }

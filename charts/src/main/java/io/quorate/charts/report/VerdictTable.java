@@ -49,6 +49,22 @@ public record VerdictTable(List<Row> rows) {
       return audit == null ? "none" : EnumNames.of(audit.outcome());
     }
 
+    /** The outcome, and the findings that it follows from. */
+    public String summary() {
+      if (audit == null) {
+        return outcome() + ": " + note;
+      }
+      String findings =
+          verdicts().entrySet().stream()
+              .filter(each -> audit.counts(each.getKey()))
+              .map(Map.Entry::getValue)
+              .filter(verdict -> verdict.outcome() == audit.outcome())
+              .map(verdict -> printable(verdict.finding()))
+              .distinct()
+              .collect(Collectors.joining(", "));
+      return audit.outcome() == Audit.Outcome.PASS ? outcome() : outcome() + ": " + findings;
+    }
+
     public Map<Audit.Question, Audit.Verdict> verdicts() {
       return audit == null ? Map.of() : audit.byQuestion();
     }
@@ -58,33 +74,20 @@ public record VerdictTable(List<Row> rows) {
     return text.replaceAll("[\\p{Cc}\\p{Cf}]", "?");
   }
 
-  /** For a terminal: each store's outcome, and the findings that are not a pass. */
+  /** For a terminal: each store's name and summary. */
   public List<String> lines() {
-    int width = rows.stream().mapToInt(row -> row.name().length()).max().orElse(0);
-    List<String> lines = new ArrayList<>();
-    for (Row row : rows) {
-      String findings =
-          row.verdicts().entrySet().stream()
-              .filter(each -> !each.getKey().isAdvice())
-              .map(Map.Entry::getValue)
-              .filter(verdict -> verdict.outcome() != Audit.Outcome.PASS)
-              .map(verdict -> printable(verdict.finding()))
-              .distinct()
-              .collect(Collectors.joining(", "));
-      String details = row.audit() == null ? row.note() : findings;
-      lines.add(
-          row.name()
-              + " ".repeat(width + 2 - row.name().length())
-              + row.outcome()
-              + (details.isEmpty() ? "" : ": " + details));
-    }
-    return lines;
+    List<String> lines =
+        new Table<>(rows)
+            .column("", Table.LEFT, Row::name)
+            .column("", Table.LEFT, Row::summary)
+            .text(2);
+    return lines.subList(1, lines.size());
   }
 
   /** Writes {@link #PAGE} and {@link #CSV}. */
   public void write(Path directory) throws IOException {
-    AtomicFile.write(directory.resolve(CSV), csv().getBytes(StandardCharsets.UTF_8));
-    AtomicFile.write(directory.resolve(PAGE), page(directory).getBytes(StandardCharsets.UTF_8));
+    AtomicFile.write(directory.resolve(CSV), csv());
+    AtomicFile.write(directory.resolve(PAGE), page(directory));
   }
 
   private String csv() {
@@ -155,22 +158,26 @@ public record VerdictTable(List<Row> rows) {
         .open("td", "class", row.outcome())
         .element("strong", row.outcome())
         .close("td");
-    if (row.audit() == null) {
+    Audit audit = row.audit();
+    if (audit == null) {
       html.element("td", row.note(), "colspan", Integer.toString(Math.max(1, questions.size())));
     } else {
-      questions.forEach(question -> cell(html, question, row.verdicts().get(question)));
+      questions.forEach(question -> cell(html, audit, question));
     }
     html.close("tr");
   }
 
-  private static void cell(Html html, Audit.Question question, Audit.@Nullable Verdict verdict) {
+  private static void cell(Html html, Audit audit, Audit.Question question) {
+    Audit.Verdict verdict = audit.byQuestion().get(question);
     if (verdict == null) {
-      html.element("td", "–", "title", "not examined");
+      html.element("td", "–", "title", "not examined", "data-question", heading(question));
       return;
     }
-    html.open("td", "class", VerdictSection.style(question, verdict), "title", verdict.summary())
+    String style = VerdictSection.style(audit, question, verdict);
+    html.open("td", "class", style, "title", verdict.summary(), "data-question", heading(question))
         .text(
             verdict.outcome() == Audit.Outcome.INCONCLUSIVE ? "Unknown" : verdict.outcome().label())
+        .text(audit.counts(question) ? "" : " (advice)")
         .element("small", verdict.finding().replace('_', ' '))
         .close("td");
   }

@@ -22,6 +22,7 @@ final class VerdictTableTest {
     return Audit.of(
         "store",
         Map.of(Question.LATENCY, YES, Question.QUORUM, YES, Question.AGREEMENT, YES, question, NO),
+        List.of(),
         List.of());
   }
 

@@ -5,6 +5,7 @@ import io.quorate.charts.Numbers;
 import io.quorate.charts.Sweep;
 import io.quorate.checker.verdict.AgreementCheck;
 import io.quorate.checker.verdict.Evidence;
+import io.quorate.checker.verdict.Guess;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
 import io.quorate.loadgen.client.HttpClient;
@@ -63,7 +64,16 @@ public final class ExternalTarget implements SweepTarget, AutoCloseable {
         quorums,
         false,
         file.restarts() ? 1 : MAX_BLOCKS,
-        quorums.size() * Auditor.seconds(file, quorums.size()));
+        quorums.size() * quorumSeconds(file, quorums.size()) + outageSeconds(file));
+  }
+
+  private static double quorumSeconds(TargetFile file, int quorums) {
+    return file.restartSeconds() + Auditor.seconds(file, quorums);
+  }
+
+  /** Two changes of the quorum, the follower's restarts, and the wait for it to catch up. */
+  private static double outageSeconds(TargetFile file) {
+    return file.followerCommands == null ? 0 : 3 * file.restartSeconds() + file.settle.toSeconds();
   }
 
   /**
@@ -81,7 +91,8 @@ public final class ExternalTarget implements SweepTarget, AutoCloseable {
     this.output = output;
     StopSignal stop = output.context().stop();
     StoreClient client = new StoreClient(http, file, plan.settings().timeout(), stop);
-    StoreCommands commands = new StoreCommands(commandLog, file.startup, stop, output::print);
+    StoreCommands commands =
+        new StoreCommands(commandLog, file.startup, file.ownStart == null, stop, output::print);
     QuorumSwitch quorumSwitch = new QuorumSwitch(file, client, commands);
     try {
       store =
@@ -120,9 +131,12 @@ public final class ExternalTarget implements SweepTarget, AutoCloseable {
 
   @Override
   public @Nullable String prepare(Pass pass) {
+    boolean isNew = failure == null && examined.add(pass.quorum());
+    if (isNew) {
+      announce("checking w=" + pass.quorum(), quorumSeconds(file, plan.quorums().size()));
+    }
     attempt(() -> store.switchTo(pass.quorum()));
-    if (failure == null && examined.add(pass.quorum())) {
-      announce("checking w=" + pass.quorum(), Auditor.seconds(file, plan.quorums().size()));
+    if (isNew) {
       attemptOnRunningStore(auditor::examine);
     }
     protocol.beginBlock();
@@ -162,7 +176,7 @@ public final class ExternalTarget implements SweepTarget, AutoCloseable {
   }
 
   private void stopFollower(OutageExperiment outage) throws TargetException {
-    announce("stopping a follower", file.settle.toMillis() / 1e3);
+    announce("stopping a follower", outageSeconds(file));
     outage.run();
     evidence.add(Audit.Question.OUTAGE, outage.verdict());
     evidence.add(Audit.Question.CATCH_UP, outage.catchUp());
@@ -257,11 +271,16 @@ public final class ExternalTarget implements SweepTarget, AutoCloseable {
     } else if (log.unconfirmedWrites() > protocol.writes() / 10) {
       gap = "more than a tenth of the writes failed";
     }
-    return new Findings(List.of(), List.of(), null, evidence.audit(file.name, gap, notes()));
+    List<Guess> guesses = new ArrayList<>(file.unverified);
+    guesses.removeIf(
+        guess -> guess == Guess.QUORUM && SettingExperiment.isEchoed(evidence.probes()));
+    var verdicts = evidence.verdicts(gap, guesses);
+    Audit audit = Audit.of(file.name, verdicts, notes(), evidence.loneWrites());
+    return new Findings(List.of(), List.of(), null, audit);
   }
 
   private List<String> notes() {
-    List<String> notes = new ArrayList<>();
+    List<String> notes = new ArrayList<>(file.notes);
     List<NodeUrl> reachable = store.followers().stream().map(StoreNode::url).toList();
     int followers = file.topology().followers();
     if (reachable.size() < followers) {

@@ -16,8 +16,14 @@ import org.jspecify.annotations.Nullable;
  * Starts the follower again however that ends, and sees whether it catches up.
  */
 final class OutageExperiment {
-  /** With w=N-1. One of them may fail by chance. */
-  private static final int WRITES = 3;
+  /** With w=N-1. */
+  private static final int WRITES = 8;
+
+  /** The number of writes once one has failed. A single failure among them may be chance. */
+  private static final int WRITES_AFTER_FAILURE = 24;
+
+  /** Longer than a request to a stopped node usually hangs in a name lookup or a connect. */
+  private static final Duration MIN_LONG_OUTAGE = Duration.ofSeconds(10);
 
   /** A node that does not respond for this long is down, or paused. */
   private static final Duration SILENCE = Duration.ofSeconds(3);
@@ -35,7 +41,7 @@ final class OutageExperiment {
 
   private final List<String> evidence = new ArrayList<>();
 
-  /** The keys that were confirmed since the follower was stopped. */
+  /** The confirmed keys that the stopped follower needs in order to catch up. */
   private final List<String> missed = new ArrayList<>();
 
   /** Invariant: true from before the stop command until the start command has run. */
@@ -80,6 +86,9 @@ final class OutageExperiment {
         verdict = verdict(Audit.Outcome.PASS, "quorum_enforced", summary(quorums));
       }
       startFollower();
+      if (catchUp != null && catchUp.outcome() == Audit.Outcome.PASS) {
+        repeatWithLongOutage(quorums.get(0));
+      }
     } catch (TargetException failed) {
       client.pause(StoreClient.POLL);
       if (verdict == null) {
@@ -95,6 +104,16 @@ final class OutageExperiment {
         store.commands.restore(commands.start(), store.quorum());
       }
     }
+  }
+
+  /** After a short outage, a request that was hanging arrives late, and looks like a repair. */
+  private void repeatWithLongOutage(int quorum) throws TargetException {
+    catchUp = null;
+    store.switchTo(quorum);
+    stopFollower();
+    tryWrite(quorum);
+    client.pause(Collections.max(List.of(MIN_LONG_OUTAGE, patience)));
+    startFollower();
   }
 
   private String summary(List<Integer> quorums) {
@@ -137,29 +156,32 @@ final class OutageExperiment {
   }
 
   private void expectConfirmations(int quorum) throws TargetException {
+    int sent = 0;
     int failed = 0;
-    for (int sent = 0; sent < WRITES && failed < 2; sent++) {
-      String key = client.newKey();
-      if (client.isConfirmed(send(key, quorum))) {
-        anyConfirmed = true;
-        missed.add(key);
-      } else {
-        failed++;
-      }
+    // Failures that each wait for a timeout would otherwise take minutes.
+    Deadline enough = Deadline.after(patience);
+    while (sent < (failed == 0 ? WRITES : WRITES_AFTER_FAILURE)
+        && !(failed > 1 && enough.hasPassed())) {
+      sent++;
+      failed += tryWrite(quorum) ? 0 : 1;
     }
+    String failures = failed + " of " + sent + " writes with w=" + quorum + " failed";
+    evidence.add(failures + ". Each had " + Durations.format(patience) + ".");
     if (failed > 1) {
-      verdict =
-          verdict(
-              Audit.Outcome.FAIL,
-              "needs_all_followers",
-              "Writes with w="
-                  + quorum
-                  + " fail, or take more than "
-                  + Durations.format(patience)
-                  + ", although "
-                  + running()
-                  + ".");
+      String finding = failed < sent ? "counts_finished" : "needs_all_followers";
+      verdict = verdict(Audit.Outcome.FAIL, finding, failures + ", although " + running() + ".");
     }
+  }
+
+  /** Writes a new key, and returns whether the store confirmed it. */
+  private boolean tryWrite(int quorum) throws TargetException {
+    String key = client.newKey();
+    boolean confirmed = client.isConfirmed(send(key, quorum));
+    if (confirmed) {
+      anyConfirmed = true;
+      missed.add(key);
+    }
+    return confirmed;
   }
 
   private void expectRefusal(int quorum) throws TargetException {
@@ -212,11 +234,15 @@ final class OutageExperiment {
     }
     stopped = false;
     if (!store.commands.restore(commands.start(), store.quorum())) {
-      catchUp = unknown("not_restarted", "The command follower.start failed; see commands.log.");
+      catchUp =
+          Audit.Verdict.open(
+              "not_restarted", "The command follower.start failed; see commands.log.");
       throw commands.start().failure("the follower could not be started again");
     }
     if (victim != null && !victim.awaitResponse(Deadline.after(file.startup))) {
-      catchUp = unknown("not_restarted", victim.name() + " does not respond after follower.start.");
+      catchUp =
+          Audit.Verdict.open(
+              "not_restarted", victim.name() + " does not respond after follower.start.");
       throw commands.start().failure(victim.name() + " does not respond after the command");
     }
     if (catchUp == null) {
@@ -228,10 +254,16 @@ final class OutageExperiment {
   private Audit.Verdict judgeCatchUp() throws TargetException {
     StoreNode follower = victim;
     if (follower == null) {
-      return unknown("followers_unreachable", "This machine cannot reach the stopped follower.");
+      return Audit.Verdict.open(
+          "followers_unreachable", "This machine cannot reach the stopped follower.");
     }
     if (missed.isEmpty()) {
-      return unknown("too_few_writes", "No write was confirmed while the follower was stopped.");
+      return Audit.Verdict.open(
+          "too_few_writes", "No write was confirmed while the follower was stopped.");
+    }
+    // No late request can bring back a key from before the stop.
+    if (store.nodes().get(0).has(store.trial().key()).orElse(false)) {
+      missed.add(store.trial().key());
     }
     // Some leaders notice a follower's gap only with the next write.
     client.await(client.write(client.newKey(), TextValues.label(1)), patience);
@@ -241,7 +273,7 @@ final class OutageExperiment {
       client.pause(StoreClient.POLL);
       lacking = missed.size() - follower.read(missed).map(Map::size).orElse(0);
     } while (lacking > 0 && !deadline.hasPassed());
-    String writes = Numbers.count(missed.size(), "write") + " that it missed";
+    String writes = Numbers.count(missed.size(), "write") + " from before and during its stop";
     return lacking == 0
         ? new Audit.Verdict(
             Audit.Outcome.PASS,
@@ -261,10 +293,6 @@ final class OutageExperiment {
                 + writes
                 + ".",
             List.of());
-  }
-
-  private static Audit.Verdict unknown(String finding, String summary) {
-    return new Audit.Verdict(Audit.Outcome.INCONCLUSIVE, finding, summary, List.of());
   }
 
   private Audit.Verdict verdict(Audit.Outcome outcome, String finding, String summary) {

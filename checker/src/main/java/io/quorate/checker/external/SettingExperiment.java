@@ -45,7 +45,9 @@ final class SettingExperiment {
     int before = store.quorum();
     try {
       store.quorumSwitch.set(store.file.topology().followers() + 1);
-      Deadline started = Deadline.after(store.file.settle.plus(START));
+      Deadline started =
+          Deadline.after(
+              store.file.settle.plus(START).plusSeconds((long) store.file.restartSeconds()));
       for (StoreNode node : store.nodes()) {
         while (!node.responds(START) && !started.hasPassed()) {
           store.quorumSwitch.checkRunning();

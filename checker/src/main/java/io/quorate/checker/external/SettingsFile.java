@@ -30,8 +30,8 @@ public final class SettingsFile {
   private final Path file;
   private final List<Setting> settings = new ArrayList<>();
 
-  /** Reads the file, and refuses any name but these. */
-  SettingsFile(Path file, List<String> names) throws CommandException {
+  /** Reads the file, and refuses an unknown name. */
+  public SettingsFile(Path file) throws CommandException {
     this.file = file;
     int number = 0;
     for (String raw : normalize(text("--target", file, "target file")).lines().toList()) {
@@ -54,9 +54,9 @@ public final class SettingsFile {
               number,
               line.group(1).toLowerCase(Locale.ROOT).replaceAll("[_-]", "."),
               line.group(2));
-      if (!names.contains(setting.name())) {
+      if (!TargetFile.NAMES.contains(setting.name())) {
         throw CommandException.flag(
-            setting.place(), line.group(1), "one of " + String.join(", ", names));
+            setting.place(), line.group(1), "one of " + String.join(", ", TargetFile.NAMES));
       }
       if (setting.value().isEmpty()) {
         throw setting.invalid("a value on the same line");
@@ -103,6 +103,11 @@ public final class SettingsFile {
         .replaceAll("\\h", " ")
         .replaceAll("[“”„]", "\"")
         .replaceAll("[‘’]", "'");
+  }
+
+  /** The values of the settings with any of these names. */
+  public List<String> values(String... names) {
+    return all(names).stream().map(Setting::value).toList();
   }
 
   List<Setting> all(String... names) {

@@ -4,9 +4,6 @@ import io.quorate.command.Durations;
 import io.quorate.command.process.Launcher;
 import io.quorate.loadgen.client.StopSignal;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -19,8 +16,10 @@ import java.util.stream.Collectors;
  *
  * @param log receives their output
  * @param limit how long a command may take
+ * @param keepsStore false if the store is removed after Ctrl-C, which no command may then outlive
  */
-record StoreCommands(Path log, Duration limit, StopSignal stop, Consumer<String> print) {
+record StoreCommands(
+    Path log, Duration limit, boolean keepsStore, StopSignal stop, Consumer<String> print) {
   private static final int TAIL_BYTES = 600;
 
   /** After Ctrl-C: longer than Docker takes to stop a container, but the JVM waits only 20 s. */
@@ -56,7 +55,7 @@ record StoreCommands(Path log, Duration limit, StopSignal stop, Consumer<String>
   }
 
   private Duration grace() {
-    return Collections.min(List.of(STOP_GRACE, limit));
+    return keepsStore ? Collections.min(List.of(STOP_GRACE, limit)) : Duration.ZERO;
   }
 
   private void end(Process process, CommandTemplate command) throws TargetException {
@@ -80,7 +79,7 @@ record StoreCommands(Path log, Duration limit, StopSignal stop, Consumer<String>
       try {
         Process process = start(command, quorum);
         await(process);
-        if (process.isAlive() && stop.isRequested()) {
+        if (process.isAlive() && stop.isRequested() && keepsStore) {
           print.accept("the command continues in the background, to restore the store");
         } else {
           end(process, command);
@@ -97,14 +96,9 @@ record StoreCommands(Path log, Duration limit, StopSignal stop, Consumer<String>
 
   /** The end of the commands' output, as lines to append to a message. */
   String outputTail() {
-    try (InputStream in = Files.newInputStream(log)) {
-      in.skipNBytes(Math.max(0, Files.size(log) - TAIL_BYTES));
-      return new String(in.readNBytes(TAIL_BYTES), StandardCharsets.UTF_8)
-          .lines()
-          .map(line -> "\n  output: " + TargetException.printable(line))
-          .collect(Collectors.joining());
-    } catch (IOException unreadable) {
-      return "";
-    }
+    return Launcher.tail(log, TAIL_BYTES)
+        .lines()
+        .map(line -> "\n  output: " + TargetException.printable(line))
+        .collect(Collectors.joining());
   }
 }

@@ -1,6 +1,7 @@
 package io.quorate.checker.external;
 
 import io.quorate.charts.Topology;
+import io.quorate.checker.verdict.Guess;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
 import io.quorate.command.Durations;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The description of another store. {@code docs/learn/target.md} lists the settings. */
 public final class TargetFile {
-  private static final List<String> NAMES =
+  static final List<String> NAMES =
       List.of(
           "name",
           "leader",
@@ -40,10 +41,12 @@ public final class TargetFile {
           "follower.start",
           "header",
           "startup",
-          "settle");
-  private static final String WRITE_EXAMPLE =
+          "settle",
+          "unverified",
+          "note");
+  public static final String WRITE_EXAMPLE =
       "POST /set {\"key\": \"{key}\", \"value\": \"{value}\"}";
-  private static final String READ_EXAMPLE = "GET /get/{key}";
+  public static final String READ_EXAMPLE = "GET /get/{key}";
   private static final int MAX_FOLLOWERS = 50;
   private static final double MAX_DELAY_MS = 10_000;
   private static final Duration STARTUP = Duration.ofMinutes(2);
@@ -73,12 +76,12 @@ public final class TargetFile {
   /** Stop one follower, and start it again. Both commands exit. */
   record FollowerCommands(CommandTemplate stop, CommandTemplate start) {}
 
-  final String name;
+  public final String name;
   final Setting leaderLine;
-  final NodeUrl leader;
+  public final NodeUrl leader;
 
   /** Empty if the file gives only their number. */
-  final List<NodeUrl> followers = new ArrayList<>();
+  public final List<NodeUrl> followers = new ArrayList<>();
 
   final RequestTemplate write;
   final @Nullable Setting success;
@@ -88,12 +91,29 @@ public final class TargetFile {
   final @Nullable FollowerCommands followerCommands;
   final Duration startup;
   final Duration settle;
+
+  final List<Guess> unverified = new ArrayList<>();
+  final List<String> notes;
+
+  /** How long the store took to start, if the caller has started it and will remove it. */
+  final @Nullable Duration ownStart;
+
   private final Topology topology;
   private final Map<String, String> headers = new LinkedHashMap<>();
 
   /** Reads and validates the file. */
   public TargetFile(Path path) throws CommandException {
-    SettingsFile file = new SettingsFile(path, NAMES);
+    this(path, null);
+  }
+
+  /** The same for a store that the caller owns, which need not be restored after Ctrl-C. */
+  public TargetFile(Path path, @Nullable Duration ownStart) throws CommandException {
+    this.ownStart = ownStart;
+    SettingsFile file = new SettingsFile(path);
+    for (Setting guess : file.all("unverified")) {
+      unverified.add(Flags.enumValue(guess.place(), guess.value(), Guess.class));
+    }
+    notes = file.all("note").stream().map(Setting::unquoted).toList();
     Setting named = file.optional("name");
     name = named == null ? String.valueOf(path.getFileName()) : named.unquoted();
     leaderLine = file.required("leader", "http://localhost:8000");
@@ -235,6 +255,17 @@ public final class TargetFile {
 
   Duration longestDelay() {
     return Duration.ofNanos(Math.round(topology.maxMs() * 1e6));
+  }
+
+  /** The expected duration of a change of the quorum. A container takes about a second. */
+  double restartSeconds() {
+    if (!(quorum instanceof ByCommand by)) {
+      return 0;
+    }
+    if (ownStart != null) {
+      return ownStart.toMillis() / 1e3;
+    }
+    return by.command().setting().value().contains("compose") ? topology.followers() + 2 : 1;
   }
 
   /** Whether setting the quorum may restart the store. */

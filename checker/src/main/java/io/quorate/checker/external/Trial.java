@@ -57,6 +57,10 @@ final class Trial {
     }
     Map<NodeUrl, Integer> followers;
     if (earlier == null) {
+      if (file.restarts()) {
+        List<NodeUrl> starting = file.followers.stream().filter(client::isListening).toList();
+        awaitNodes(starting, file.followerRead, Deadline.after(RouteFinder.STARTUP));
+      }
       // A write at the largest quorum waits for followers that are slow to start.
       write(client.newKey());
       followers =
@@ -241,6 +245,10 @@ final class Trial {
   private TargetException failure(String problem, NodeUrl url, TargetFile.Read read, Setting line) {
     return new TargetException(
         problem, read.request().describe(url, Map.of("key", key)), read(url, read, key), line);
+  }
+
+  String key() {
+    return key;
   }
 
   /** How the store, with all nodes running, confirmed a write of {@link #VALUE}. */

@@ -28,7 +28,7 @@ public final class AgreementCheck {
   /** The names are the findings in a sweep's file. The first that applies is reported. */
   private enum Cause {
     OLDER_OVERWRITES_NEWER(
-        "An older write has overwritten a newer one: lone writes reach every follower, but after concurrent writes to one key, the nodes keep different values."),
+        "An older write has overwritten a newer one: at a quorum at which lone writes reach every follower, concurrent writes to one key leave different values."),
     WRITES_MISSING("Some confirmed writes never reached a node."),
     DIVERGED(
         "The nodes keep different values of a key. The newer write was either lost or overwritten.");
@@ -99,12 +99,12 @@ public final class AgreementCheck {
       return failure();
     }
     if (unsettled) {
-      return inconclusive(
+      return Audit.Verdict.open(
           "not_settled",
           "The replicas differed, but were still changing. Raise settle in the target file.");
     }
     if (fewestNodes <= followers) {
-      return inconclusive(
+      return Audit.Verdict.open(
           "followers_unreachable",
           fewestNodes < 2
               ? "No follower could be compared with the leader."
@@ -115,7 +115,8 @@ public final class AgreementCheck {
                   + " nodes could be read. Those agree.");
     }
     if (races == 0) {
-      return inconclusive("too_few_writes", "No concurrent writes to one key were confirmed.");
+      return Audit.Verdict.open(
+          "too_few_writes", "No concurrent writes to one key were confirmed.");
     }
     return new Audit.Verdict(
         Audit.Outcome.PASS,
@@ -145,11 +146,8 @@ public final class AgreementCheck {
                 + ". "
                 + causes.stream().map(cause -> cause.summary).collect(Collectors.joining(" ")),
             shown.stream().map(Example::line).toList())
+        .withRemedy(Remedies.of(causes.stream().map(EnumNames::of).toList()))
         .withTimeline(shown.get(0).timeline());
-  }
-
-  private static Audit.Verdict inconclusive(String finding, String summary) {
-    return new Audit.Verdict(Audit.Outcome.INCONCLUSIVE, finding, summary, List.of());
   }
 
   /** The verdict in the form that every sweep has; null if it is inconclusive. */

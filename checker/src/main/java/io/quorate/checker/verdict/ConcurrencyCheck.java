@@ -101,11 +101,7 @@ public final class ConcurrencyCheck {
     Map<Integer, List<Probe>> byQuorum = Probe.byQuorum(probes);
     List<Probe> lone = byQuorum.get(quorum);
     if (lone == null || roundsMs.isEmpty()) {
-      return new Audit.Verdict(
-          Audit.Outcome.INCONCLUSIVE,
-          "too_few_writes",
-          "Too few concurrent writes were confirmed.",
-          List.of());
+      return Audit.Verdict.open("too_few_writes", "Too few concurrent writes were confirmed.");
     }
     boolean clear = bestSpeedup(lone) >= CLEAR_SPEEDUP;
     double speedup =

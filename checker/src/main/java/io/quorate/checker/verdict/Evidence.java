@@ -2,8 +2,10 @@ package io.quorate.checker.verdict;
 
 import io.quorate.charts.Audit;
 import io.quorate.charts.Audit.Question;
+import io.quorate.charts.EnumNames;
 import io.quorate.charts.Topology;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
@@ -99,8 +101,9 @@ public final class Evidence {
    * The verdicts so far.
    *
    * @param gap why the sweep is not enough to pass a store, or null
+   * @param guesses those that the target file marks as unverified
    */
-  public Audit audit(String store, @Nullable String gap, List<String> notes) {
+  public Map<Question, Audit.Verdict> verdicts(@Nullable String gap, Collection<Guess> guesses) {
     Map<Question, Audit.Verdict> verdicts = new EnumMap<>(Question.class);
     Audit.Verdict latency = LatencyCheck.judge(delays, probes);
     verdicts.put(Question.LATENCY, latency);
@@ -112,6 +115,11 @@ public final class Evidence {
     verdicts.putAll(decided);
     if (mayHaveLargestConstant(latency) || (setByCommand && LatencyCheck.ignoresQuorum(latency))) {
       excuseConstant(verdicts, latency);
+    }
+    for (Guess guess : guesses) {
+      if (guess != Guess.QUORUM || !LatencyCheck.risesWithQuorum(latency)) {
+        excuse(verdicts, guess);
+      }
     }
     if (gap != null || Probe.byQuorum(probes).size() < quorums.size()) {
       String summary =
@@ -127,7 +135,30 @@ public final class Evidence {
                   : verdict);
     }
     verdicts.replaceAll((question, verdict) -> Remedies.addTo(verdict));
-    return Audit.of(store, verdicts, notes);
+    return verdicts;
+  }
+
+  public List<Audit.LoneWrites> loneWrites() {
+    List<Audit.LoneWrites> writes = new ArrayList<>();
+    for (List<Probe> same : Probe.byQuorum(probes).values()) {
+      int quorum = same.get(0).quorum();
+      double predictedMs = WaitModel.correct(delays).at(quorum).meanMs();
+      List<Double> latencies = same.stream().map(Probe::latencyMs).toList();
+      writes.add(new Audit.LoneWrites(quorum, Probe.meanMs(same), predictedMs, latencies));
+    }
+    return writes;
+  }
+
+  private static void excuse(Map<Question, Audit.Verdict> verdicts, Guess guess) {
+    String doubt =
+        " But the cause may be a wrong guess of the "
+            + EnumNames.of(guess)
+            + ". Correct the target file at CHECK, and remove its line \"unverified\".";
+    verdicts.replaceAll(
+        (question, verdict) ->
+            verdict.outcome() == Audit.Outcome.FAIL && guess.affects(question)
+                ? inconclusive(verdict, "unverified_guess", verdict.summary() + doubt)
+                : verdict);
   }
 
   /** Most likely the store never got the setting, because a Compose file has a constant. */

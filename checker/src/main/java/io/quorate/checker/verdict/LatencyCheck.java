@@ -161,17 +161,20 @@ public final class LatencyCheck {
     return verdict.finding().equals(EnumNames.of(WaitModel.Kind.IGNORES_QUORUM));
   }
 
+  /** Whether the verdict shows that the quorum setting reaches the store. */
+  static boolean risesWithQuorum(Audit.Verdict verdict) {
+    return verdict.finding().matches("follows_quorum|counts_leader|sequential|fixed_order");
+  }
+
   /** Whether a store with the largest quorum as a constant would get the same verdict. */
   public static boolean waitsForAll(Audit.Verdict verdict) {
     return verdict.finding().equals(EnumNames.of(WaitModel.Kind.WAITS_FOR_ALL));
   }
 
   static Audit.Verdict tooFew(List<Probe> probes) {
-    return new Audit.Verdict(
-        Audit.Outcome.INCONCLUSIVE,
+    return Audit.Verdict.open(
         "too_few_writes",
-        "The check needs " + MIN_PROBES + " confirmed writes, and got " + probes.size() + ".",
-        List.of());
+        "The check needs " + MIN_PROBES + " confirmed writes, and got " + probes.size() + ".");
   }
 
   private Audit.Verdict hidden() {

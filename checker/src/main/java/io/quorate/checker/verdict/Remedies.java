@@ -1,6 +1,8 @@
 package io.quorate.checker.verdict;
 
 import io.quorate.charts.Audit;
+import java.util.Collection;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** For each finding that a student can act on, two sentences: the usual causes, and the remedy. */
@@ -8,7 +10,14 @@ public final class Remedies {
   private Remedies() {}
 
   public static Audit.Verdict addTo(Audit.Verdict verdict) {
-    return verdict.withRemedy(of(verdict.finding()));
+    return verdict.remedy() == null ? verdict.withRemedy(of(verdict.finding())) : verdict;
+  }
+
+  /** The remedies for all causes of one failure. */
+  static String of(Collection<String> findings) {
+    return findings.stream()
+        .map(Remedies::of)
+        .collect(Collectors.joining(" There is a second cause. "));
   }
 
   private static @Nullable String of(String finding) {
@@ -50,7 +59,9 @@ public final class Remedies {
       case "accepts_writes" ->
           "Usually all nodes run the same write handler without checking their role, or the leader replicates through the clients' route. Give replication its own route, and let a follower refuse a client's write with 403, or forward it to the leader.";
       case "needs_all_followers" ->
-          "Usually the exception of one failed call fails the whole request, or the leader waits for or retries a follower that it does not need. Catch each call's error, and respond as soon as w other calls have succeeded.";
+          "Usually the exception of one failed call fails the whole request, the leader counts finished requests instead of successful ones, or the leader waits for or retries a follower that it does not need. Catch each call's error, and respond as soon as w other calls have succeeded.";
+      case "counts_finished" ->
+          "Usually the leader counts finished requests instead of successful ones, so a write fails whenever a failed call is among the first w. Keep waiting until w calls have succeeded, or until too few are left.";
       case "confirms_without_quorum" ->
           "Usually the leader counts failed calls or itself, lowers the quorum to the followers that respond, or reports success after a timeout. Respond with an error such as 503 unless w followers have acknowledged; if the body already says so, set write.success in the target file.";
       case "stays_behind" ->

@@ -3,8 +3,10 @@ package io.quorate.checker.verdict;
 import io.quorate.charts.Audit;
 import io.quorate.charts.Numbers;
 import io.quorate.charts.Timeline;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class RetentionCheck {
   private record Loss(boolean overwrite, String line, Timeline timeline) {}
 
+  private final Set<String> findings = new LinkedHashSet<>();
   private int compared;
   private int overwritten;
   private int lost;
@@ -29,6 +32,7 @@ public final class RetentionCheck {
     overwritten += (int) settled.keys().stream().filter(log::wasOverwritten).count();
     for (String key : settled.lost(log)) {
       lost++;
+      findings.add(log.wasWritten(key, leader.get(key)) ? "overwrites_lost" : "writes_lost");
       if (first == null) {
         first =
             new Loss(
@@ -48,7 +52,7 @@ public final class RetentionCheck {
     if (first != null) {
       return new Audit.Verdict(
               Audit.Outcome.FAIL,
-              first.overwrite() ? "overwrites_lost" : "writes_lost",
+              findings.iterator().next(),
               "It has lost a confirmed write on "
                   + lost
                   + " of "
@@ -57,14 +61,11 @@ public final class RetentionCheck {
                       ? ". A key kept its old value, although a later write was confirmed."
                       : ". A key is missing, or has a value that was never written to it."),
               List.of(first.line()))
+          .withRemedy(Remedies.of(findings))
           .withTimeline(first.timeline());
     }
     return overwritten == 0
-        ? new Audit.Verdict(
-            Audit.Outcome.INCONCLUSIVE,
-            "too_few_writes",
-            "No confirmed overwrite could be checked.",
-            List.of())
+        ? Audit.Verdict.open("too_few_writes", "No confirmed overwrite could be checked.")
         : new Audit.Verdict(
             Audit.Outcome.PASS,
             "writes_kept",

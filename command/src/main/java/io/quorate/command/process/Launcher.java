@@ -1,6 +1,10 @@
 package io.quorate.command.process;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -60,5 +64,15 @@ public final class Launcher {
     List<ProcessHandle> descendants = process.descendants().toList();
     process.destroyForcibly();
     descendants.forEach(ProcessHandle::destroyForcibly);
+  }
+
+  /** The end of a child's log; empty if there is none. */
+  public static String tail(Path log, int bytes) {
+    try (InputStream in = Files.newInputStream(log)) {
+      in.skipNBytes(Math.max(0, Files.size(log) - bytes));
+      return new String(in.readNBytes(bytes), StandardCharsets.UTF_8);
+    } catch (IOException unreadable) {
+      return "";
+    }
   }
 }

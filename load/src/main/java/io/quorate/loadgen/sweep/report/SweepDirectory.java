@@ -5,6 +5,7 @@ import io.quorate.charts.AtomicFile;
 import io.quorate.charts.Sweep;
 import io.quorate.charts.file.SweepFile;
 import io.quorate.charts.json.Json;
+import io.quorate.charts.report.FailureReport;
 import io.quorate.charts.report.Report;
 import io.quorate.command.CommandException;
 import io.quorate.loadgen.sweep.statistics.Block;
@@ -30,7 +31,8 @@ public final class SweepDirectory implements AutoCloseable {
   private final Path path;
   private final HistogramLog log;
 
-  private SweepDirectory(Path path) {
+  /** For a directory that the caller has prepared. */
+  public SweepDirectory(Path path) {
     this.path = path;
     log = new HistogramLog(path.resolve(LOG));
   }
@@ -51,7 +53,10 @@ public final class SweepDirectory implements AutoCloseable {
       return new SweepDirectory(path);
     }
     try (Stream<Path> files = Files.list(path)) {
-      if (files.findAny().isEmpty()) {
+      // After a failed trial, the corrected target file can be run with the same directory.
+      boolean failed = Files.exists(path.resolve(FailureReport.REASON));
+      if (files.allMatch(
+          file -> failed && (file.endsWith(FailureReport.REASON) || file.endsWith(Report.PAGE)))) {
         return new SweepDirectory(path);
       }
     } catch (IOException failed) {
@@ -73,6 +78,8 @@ public final class SweepDirectory implements AutoCloseable {
   public void create() throws CommandException {
     try {
       AtomicFile.createDirectories(path);
+      Files.deleteIfExists(page());
+      Files.deleteIfExists(path.resolve(FailureReport.REASON));
     } catch (IOException failed) {
       throw CommandException.flag(
           FLAG, path.toString(), "a directory that can be created: " + failed);
