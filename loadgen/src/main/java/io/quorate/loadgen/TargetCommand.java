@@ -1,6 +1,8 @@
 package io.quorate.loadgen;
 
 import io.quorate.charts.AtomicFile;
+import io.quorate.checker.compose.ComposeProgram;
+import io.quorate.checker.compose.ComposeProject;
 import io.quorate.checker.compose.TargetDraft;
 import io.quorate.checker.external.CommandTemplate;
 import io.quorate.checker.external.RouteFinder;
@@ -16,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -30,7 +33,7 @@ import picocli.CommandLine.Parameters;
           + TargetDraft.TARGET
           + ", and "
           + TargetDraft.OVERRIDE
-          + ", which sets the quorum and publishes missing ports on 127.0.0.1. Your own files stay as they are."
+          + ", which sets the quorum, raises a short delay and publishes missing ports on 127.0.0.1. Your own files stay as they are."
           + " If the store is running, its routes are found by writing a test key.",
       "Exit status: 0; 1 if the files cannot be written; 2 if the Compose file cannot be used.",
       ""
@@ -53,9 +56,12 @@ final class TargetCommand extends LoadCommand {
 
   @Override
   protected int call(Terminal terminal) throws CommandException {
-    List<Path> files = TargetDraft.locate(given);
+    Map<String, String> variables = terminal.variables();
+    var project = new ComposeProject(given, ComposeProgram.installed(variables), variables);
     Path directory =
-        out != null ? out : Objects.requireNonNullElse(files.get(0).getParent(), Path.of("."));
+        out != null
+            ? out
+            : Objects.requireNonNullElse(project.files.get(0).getParent(), Path.of("."));
     Path target = directory.resolve(TargetDraft.TARGET).normalize();
     Path override = directory.resolve(TargetDraft.OVERRIDE).normalize();
     for (Path file : List.of(target, override)) {
@@ -68,8 +74,11 @@ final class TargetCommand extends LoadCommand {
           Files.isRegularFile(override)
               ? Files.readString(override, StandardCharsets.ISO_8859_1)
               : "";
-      TargetDraft draft = new TargetDraft(files, directory, terminal.variables(), previous);
-      boolean running = draft.addRoutes(new RouteFinder(client, context().stop()));
+      TargetDraft draft = TargetDraft.inPlace(project, directory, previous);
+      RouteFinder finder = new RouteFinder(client, context().stop());
+      finder.awaitStart(draft.urls());
+      boolean running = finder.responds(draft.urls().get(0));
+      draft.complete(running ? finder : null);
       if (context().stop().isRequested()) {
         throw CommandException.failed(StopSignal.STOPPED);
       }

@@ -2,6 +2,7 @@ package io.quorate.loadgen;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.checker.compose.ComposeProject;
 import io.quorate.checker.compose.TargetDraft;
 import io.quorate.checker.external.TargetFile;
 import io.quorate.command.CommandException;
@@ -62,8 +63,11 @@ final class ComposeTargetTest {
     return draft();
   }
 
-  private TargetDraft draft() throws CommandException {
-    return new TargetDraft(TargetDraft.locate(directory), directory, Map.of(), "");
+  private TargetDraft draft() throws CommandException, IOException {
+    TargetDraft draft =
+        TargetDraft.inPlace(new ComposeProject(directory, null, Map.of()), directory, "");
+    draft.complete(null);
+    return draft;
   }
 
   private int run(String... flags) {
@@ -93,7 +97,7 @@ final class ComposeTargetTest {
             "--build leader follower2 follower10\n",
             "kill follower10\n",
             "start follower10\n")
-        .doesNotContain(TargetDraft.CHECK);
+        .doesNotContain("unverified", "guessed");
     assertThat(draft.overrideText())
         .contains("WRITE_QUORUM: ${QUORATE_W:-3}")
         .containsPattern("follower10:\\s+ports:\\s+- 127.0.0.1:18\\d+:5001")
@@ -159,14 +163,14 @@ final class ComposeTargetTest {
             """);
     assertThat(draft.targetText())
         .contains("leader = http://127.0.0.1:80\n", "followers = http://127.0.0.1:18", "5-900 ms")
-        .doesNotContain(TargetDraft.CHECK);
+        .doesNotContain("unverified", "guessed");
   }
 
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       value = {
-        "MIN_DELAY: 0.0001, MAX_DELAY: 0.001|0.1-1 ms|true",
+        "MIN_DELAY: 0.0001, MAX_DELAY: 0.001|0.1-300 ms|true",
         "MIN_DELAY: 0, MAX_DELAY: 1000|0-1000 ms|true",
         "DELAY_MIN_SECONDS: 0.5, DELAY_MAX_SECONDS: 2|500-2000 ms|false",
         "FOLLOWER_DELAY_MAX_MS: 900, FOLLOWER_DELAY_MIN_MS: 5|5-900 ms|false",
@@ -182,7 +186,7 @@ final class ComposeTargetTest {
                     + "}}, follower: {ports: ['2:1']}}")
             .targetText();
     assertThat(text).contains("delay = " + delay + "\n");
-    assertThat(text.contains(TargetDraft.CHECK)).isEqualTo(marked);
+    assertThat(text.contains("unverified = delay")).isEqualTo(marked);
   }
 
   @ParameterizedTest

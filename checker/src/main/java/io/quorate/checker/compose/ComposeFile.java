@@ -1,17 +1,19 @@
 package io.quorate.checker.compose;
 
+import io.quorate.checker.external.CommandTemplate;
 import io.quorate.checker.external.SettingsFile;
 import io.quorate.command.CommandException;
-import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -28,21 +30,22 @@ import org.yaml.snakeyaml.resolver.Resolver;
 
 /** Reads the services of Compose files, or of what {@code docker compose config} makes of them. */
 final class ComposeFile {
-  /** In the order in which Compose looks for them. */
-  private static final List<String> NAMES =
-      List.of("compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml");
 
   private static final Pattern PORTS =
-      Pattern.compile(
-          "(?:(?:(.*):)?(?:(\\d{1,5})(?:-\\d+)?)?:)?(\\d{1,5})(?:-(\\d{1,5}))?(?:/tcp)?");
-  private static final Pattern WORD = Pattern.compile("(?:[^\\s\"']++|\"[^\"]*\"|'[^']*')++");
+      Pattern.compile("(?:(?:(.*):)?(?:(\\d+)(?:-\\d+)?)?:)?(\\d+)(?:-(\\d+))?(?:/tcp)?");
+
   private static final List<String> LOOPBACK = List.of("", "0.0.0.0", "127.0.0.1");
   private static final int MAX_ALIASES = 500;
   private static final int MAX_EXTENDS = 10;
   private static final int MAX_RANGE = 50;
+  private static final int MAX_SERVICES = 64;
+  private static final int MAX_PORT = 65_535;
 
   private final Path file;
   private final Variables variables;
+
+  /** Every file that was read, or that Compose would read. */
+  final Set<Path> sources = new LinkedHashSet<>();
 
   /** The definitions of each service; a later one overrides an earlier one. */
   private final Map<String, List<Map<?, ?>>> definitions = new LinkedHashMap<>();
@@ -55,33 +58,12 @@ final class ComposeFile {
     this.variables = variables;
   }
 
-  /** The given file or the usual one of a directory, and the override that Compose would add. */
-  static List<Path> locate(Path given) throws CommandException {
-    Path main =
-        Files.isDirectory(given)
-            ? NAMES.stream().map(given::resolve).filter(Files::exists).findFirst().orElse(null)
-            : given;
-    if (main == null || !Files.isRegularFile(main)) {
-      throw CommandException.badUsage(
-          given.toAbsolutePath().normalize()
-              + ": found no Compose file; name one, such as quorate target docker-compose.yml");
+  void add(Path source, Map<?, ?> document) throws CommandException {
+    Map<?, ?> services = map(document.get("services"));
+    if (services.size() > MAX_SERVICES) {
+      throw new IllegalArgumentException(
+          "has " + services.size() + " services; keep at most " + MAX_SERVICES);
     }
-    String name = String.valueOf(main.getFileName());
-    Stream<Path> override =
-        Stream.of(".override.yml", ".override.yaml")
-            .filter(ending -> NAMES.contains(name))
-            .map(ending -> main.resolveSibling(name.replaceFirst("\\.ya?ml$", ending)))
-            .filter(Files::isRegularFile)
-            .limit(1);
-    return Stream.concat(Stream.of(main), override).toList();
-  }
-
-  void add(Path source) throws CommandException {
-    add(source, SettingsFile.text(source.toString(), source, "Compose file"));
-  }
-
-  void add(Path source, String yaml) throws CommandException {
-    Map<?, ?> services = services(source, yaml);
     for (Map.Entry<?, ?> service : services.entrySet()) {
       String name = text(service.getKey());
       if (!name.matches("\\w[\\w.-]*")) {
@@ -97,6 +79,10 @@ final class ComposeFile {
   private List<Map<?, ?>> withBases(Path source, Map<?, ?> services, Map<?, ?> service, int depth)
       throws CommandException {
     List<Map<?, ?>> all = new ArrayList<>();
+    sources.add(source);
+    for (String name : variableFiles(service)) {
+      sources.add((depth == 0 ? file : source).resolveSibling(name));
+    }
     Object base = service.get("extends");
     if (base != null) {
       if (depth == MAX_EXTENDS) {
@@ -104,11 +90,13 @@ final class ComposeFile {
             source + ": services extend each other in a circle; remove one extends");
       }
       String other = text(map(base).get("file"));
-      Path from = other.isEmpty() ? source : sibling(source, other);
+      Path from = other.isEmpty() ? source : source.resolveSibling(other);
       Map<?, ?> among =
           other.isEmpty()
               ? services
-              : services(from, SettingsFile.text(source + ": extends", from, "Compose file"));
+              : map(
+                  parse(from, SettingsFile.text(source + ": extends", from, "Compose file"))
+                      .get("services"));
       String name = text(base instanceof Map<?, ?> reference ? reference.get("service") : base);
       all.addAll(withBases(from, among, map(among.get(name)), depth + 1));
     }
@@ -116,33 +104,32 @@ final class ComposeFile {
     return all;
   }
 
-  private static Path sibling(Path source, String name) throws CommandException {
-    try {
-      return source.resolveSibling(name);
-    } catch (InvalidPathException invalid) {
-      throw CommandException.flag(source.toString(), name, "the name of a file");
-    }
+  private List<String> variableFiles(Map<?, ?> service) {
+    return list(service.get("env_file")).stream()
+        .map(entry -> text(entry instanceof Map<?, ?> fields ? fields.get("path") : entry))
+        .toList();
   }
 
-  private static Map<?, ?> services(Path source, String yaml) throws CommandException {
+  static Map<?, ?> parse(Path source, String yaml) throws CommandException {
     LoaderOptions options = new LoaderOptions();
     options.setMaxAliasesForCollections(MAX_ALIASES);
     DumperOptions unused = new DumperOptions();
-    // All scalars stay text: YAML 1.1 would read the ports 8001:22 as a number in base 60.
+    // Scalars keep their spelling: YAML 1.1 would read the ports 8001:22 as a number in base 60.
     Resolver resolver =
         new Resolver() {
           @Override
           protected void addImplicitResolvers() {
+            addImplicitResolver(Tag.BOOL, Pattern.compile("true|false"), "tf");
+            addImplicitResolver(Tag.INT, Pattern.compile("0|-?[1-9]\\d{0,17}"), "-0123456789");
             addImplicitResolver(Tag.MERGE, MERGE, "<");
             addImplicitResolver(Tag.NULL, NULL, "~nN\0");
             addImplicitResolver(Tag.NULL, EMPTY, null);
           }
         };
-    Object document;
     try {
-      document =
+      return map(
           new Yaml(new SafeConstructor(options), new Representer(unused), unused, options, resolver)
-              .load(yaml);
+              .load(yaml));
     } catch (YAMLException invalid) {
       String problem =
           invalid instanceof MarkedYAMLException marked && marked.getProblemMark() != null
@@ -151,17 +138,21 @@ final class ComposeFile {
       throw CommandException.badUsage(
           source + problem.replaceAll("\\p{Cc}+", " ") + "; correct the YAML");
     }
-    Map<?, ?> services = map(map(document).get("services"));
-    if (services.isEmpty() && NAMES.contains(String.valueOf(source.getFileName()))) {
-      throw CommandException.badUsage(source + ": has no services; name the store's Compose file");
-    }
-    return services;
   }
 
+  /** The services that start: those without a profile, or with one in COMPOSE_PROFILES. */
   List<Service> services() throws CommandException {
+    List<String> active = List.of(inherited("COMPOSE_PROFILES").split(" *, *"));
     List<Service> services = new ArrayList<>();
     for (Map.Entry<String, List<Map<?, ?>>> each : definitions.entrySet()) {
-      services.add(service(each.getKey(), each.getValue()));
+      List<String> profiles =
+          each.getValue().stream()
+              .flatMap(layer -> list(layer.get("profiles")).stream())
+              .map(this::text)
+              .toList();
+      if (profiles.isEmpty() || active.contains("*") || !Collections.disjoint(profiles, active)) {
+        services.add(service(each.getKey(), each.getValue()));
+      }
     }
     return services;
   }
@@ -172,14 +163,15 @@ final class ComposeFile {
     List<Service.Port> ports = new ArrayList<>();
     for (Map<?, ?> layer : layers) {
       merged.putAll(layer);
-      for (Object entry : list(layer.get("env_file"))) {
-        String path = text(entry instanceof Map<?, ?> fields ? fields.get("path") : entry);
-        environment.putAll(variables.read(sibling(file, path)));
+      for (String path : variableFiles(layer)) {
+        environment.putAll(variables.read(file.resolveSibling(path)));
       }
       list(layer.get("ports")).forEach(port -> ports.addAll(ports(port)));
       list(layer.get("expose")).forEach(port -> ports.addAll(ports(port)));
     }
     layers.forEach(layer -> addEnvironment(layer.get("environment"), environment));
+    Map<String, List<String>> commands = new LinkedHashMap<>();
+    List.of("entrypoint", "command").forEach(key -> commands.put(key, words(merged.get(key))));
     Object build = merged.get("build");
     String replicas = text(map(merged.get("deploy")).get("replicas")) + text(merged.get("scale"));
     return new Service(
@@ -192,11 +184,10 @@ final class ComposeFile {
             .filter(host -> !host.isEmpty())
             .toList(),
         environment,
-        words(merged.get("command")),
+        commands,
         ports,
         text(merged.get("network_mode")).equals("host"),
-        !replicas.matches("1*"),
-        !list(merged.get("profiles")).isEmpty());
+        !replicas.matches("1*"));
   }
 
   private void addEnvironment(@Nullable Object given, Map<String, String> into) {
@@ -231,23 +222,26 @@ final class ComposeFile {
     }
     boolean reachable =
         parts.group(2) != null && LOOPBACK.contains(Objects.requireNonNullElse(parts.group(1), ""));
-    int first = Integer.parseInt(parts.group(3));
-    int last = parts.group(4) == null ? first : Integer.parseInt(parts.group(4));
+    int first = port(parts.group(3));
+    int last = parts.group(4) == null ? first : port(parts.group(4));
     List<Service.Port> ports = new ArrayList<>();
     for (int step = 0; step <= Math.min(last - first, MAX_RANGE); step++) {
-      ports.add(
-          new Service.Port(reachable ? Integer.parseInt(parts.group(2)) + step : 0, first + step));
+      ports.add(new Service.Port(reachable ? port(parts.group(2)) + step : 0, first + step));
     }
     return ports;
+  }
+
+  static int port(String digits) {
+    if (digits.length() > 5 || Integer.parseInt(digits) > MAX_PORT) {
+      throw new IllegalArgumentException("port " + digits + " is impossible; use 1 to " + MAX_PORT);
+    }
+    return Integer.parseInt(digits);
   }
 
   private List<String> words(@Nullable Object command) {
     return command instanceof List<?> list
         ? list.stream().map(this::text).toList()
-        : WORD.matcher(text(command))
-            .results()
-            .map(word -> word.group().replaceAll("\"([^\"]*)\"|'([^']*)'", "$1$2"))
-            .toList();
+        : CommandTemplate.split(text(command));
   }
 
   /** A scalar with its variables substituted; empty for anything else. */

@@ -1,18 +1,22 @@
 package io.quorate.checker.compose;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.charts.json.Json;
 import io.quorate.command.LoopbackPort;
-import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.Yaml;
 
-/** What Compose adds to the student's file: the sweep's quorum, and the missing ports. */
+/** What Compose adds to the student's file: the quorum, the delay and the missing ports. */
 final class OverrideFile {
   /** The variable through which the target file's command passes the quorum. */
   static final String QUORUM = "QUORATE_W";
@@ -23,15 +27,15 @@ final class OverrideFile {
       "((HTTP|APP|NODE|SERVER|LISTEN|API|SERVICE|FLASK_RUN|UVICORN)_)?PORT";
 
   private final Roles roles;
-  private final String previous;
+  private final @Nullable String previous;
   private final Set<Integer> taken = new HashSet<>();
-  private final Map<String, List<String>> mappings = new LinkedHashMap<>();
-  private final Map<String, Map<String, Object>> services = new LinkedHashMap<>();
+  private final ObjectNode services = Json.MAPPER.createObjectNode();
 
   /**
-   * @param previous the text of the file that this one replaces, whose ports the store may hold
+   * @param previous the text of the file that this one replaces, whose ports the store may hold;
+   *     null if the student's ports are not published, so that every node needs one
    */
-  OverrideFile(Roles roles, List<Service> all, String previous) {
+  OverrideFile(Roles roles, List<Service> all, @Nullable String previous) {
     this.roles = roles;
     this.previous = previous;
     all.forEach(service -> service.ports().forEach(port -> taken.add(port.published())));
@@ -42,18 +46,15 @@ final class OverrideFile {
     Stream<String> named =
         Stream.concat(
             roles.nodes().stream().flatMap(other -> Roles.address(other, node).stream()),
-            node.find(PORT, "\\d{1,5}").map(Service.Parameter::value).stream());
+            node.findAll(PORT, "\\d+").stream().map(Service.Parameter::value));
     return Stream.concat(
-            named.filter(port -> !port.isEmpty()).map(Integer::valueOf),
+            named.filter(port -> !port.isEmpty()).map(ComposeFile::port),
             node.ports().stream().map(Service.Port::target))
         .findFirst();
   }
 
-  /** The port at which the student's file already makes a node reachable. */
-  Optional<Integer> publishedPort(Service node) {
-    if (node.usesHostNetwork()) {
-      return innerPort(node);
-    }
+  /** The port on which a node serves clients in its container. */
+  Optional<Integer> clientPort(Service node) {
     List<Service.Port> ports = node.ports().stream().filter(port -> port.published() > 0).toList();
     Optional<Integer> inner = innerPort(node);
     // Followers may replicate through one port, and serve clients on another.
@@ -61,56 +62,73 @@ final class OverrideFile {
         .filter(port -> inner.equals(Optional.of(port.target())))
         .findFirst()
         .or(() -> ports.stream().findFirst())
-        .map(Service.Port::published);
+        .map(Service.Port::target)
+        .or(() -> inner);
   }
 
-  /** The port at which one of a service's several nodes is reached. Publishes it if need be. */
+  /** The port at which a node is reached. Publishes it if need be. */
   int reach(Service node, int innerPort) {
     return node.usesHostNetwork()
         ? innerPort
         : node.ports().stream()
-            .filter(port -> port.target() == innerPort && port.published() > 0)
+            .filter(port -> previous != null && port.target() == innerPort && port.published() > 0)
             .map(Service.Port::published)
             .findFirst()
             .orElseGet(() -> publish(node, innerPort));
   }
 
   /** Publishes a node's port at a free one, which it returns. */
-  int publish(Service node, int innerPort) {
+  private int publish(Service node, int innerPort) {
+    int port = previous == null ? LoopbackPort.next() : freePort(previous);
+    of(node).withArrayProperty("ports").add(HOST + ":" + port + ":" + innerPort);
+    return port;
+  }
+
+  private int freePort(String replaced) {
     int port = FIRST_PORT;
     while (!taken.add(port)
-        || !(previous.contains(HOST + ":" + port + ":") || LoopbackPort.isFree(port))) {
+        || !(replaced.contains(HOST + ":" + port + ":") || LoopbackPort.isFree(port))) {
       port++;
     }
-    List<String> ports = mappings.computeIfAbsent(node.name(), first -> new ArrayList<>());
-    ports.add(HOST + ":" + port + ":" + innerPort);
-    of(node).put("ports", ports);
     return port;
   }
 
   /** Replaces a node's quorum with the sweep's. Without a sweep, the node keeps its own. */
   void setQuorum(Service node, Service.Parameter quorum) {
     String value = "${" + QUORUM + ":-" + (quorum.value().isEmpty() ? "1" : quorum.value()) + "}";
-    if (!quorum.isFlag()) {
-      of(node).put("environment", Map.of(quorum.name(), value));
-      return;
-    }
-    List<String> command = new ArrayList<>();
-    for (String word : node.command()) {
-      if (!command.isEmpty() && command.get(command.size() - 1).equals(quorum.name())) {
-        command.add(value);
-      } else {
-        command.add(
-            word.startsWith(quorum.name() + "=")
-                ? quorum.name() + "=" + value
-                : word.replace("$", "$$"));
-      }
-    }
-    of(node).put("command", command);
+    set(node, new Service.Parameter(quorum.name(), value));
   }
 
-  private Map<String, Object> of(Service node) {
-    return services.computeIfAbsent(node.name(), first -> new LinkedHashMap<>());
+  /** Compose cannot override one flag, so the whole command is copied. */
+  void set(Service node, Service.Parameter parameter) {
+    if (!parameter.isFlag()) {
+      of(node).withObjectProperty("environment").put(parameter.name(), parameter.value());
+      return;
+    }
+    // The words are joined with NUL, so that one pattern also finds a flag inside a shell's script.
+    Pattern flag =
+        Pattern.compile(
+            "(?<![^\\s\0])(" + Pattern.quote(parameter.name()) + "(?:[=\0]|\\s+))[^\\s\0;&]*");
+    for (var command : node.commands().entrySet()) {
+      JsonNode copied = of(node).path(command.getKey());
+      Matcher found =
+          flag.matcher(
+              copied.isArray()
+                  ? String.join("\0", copied.valueStream().map(JsonNode::asText).toList())
+                  : String.join("\0", command.getValue()).replace("$", "$$"));
+      if (found.find()) {
+        String line = found.replaceAll("$1" + Matcher.quoteReplacement(parameter.value()));
+        List.of(line.split("\0", -1)).forEach(of(node).putArray(command.getKey())::add);
+      }
+    }
+  }
+
+  boolean copiesCommand() {
+    return services.valueStream().anyMatch(each -> each.has("command") || each.has("entrypoint"));
+  }
+
+  private ObjectNode of(Service node) {
+    return services.withObjectProperty(node.name());
   }
 
   String text() {
@@ -120,6 +138,6 @@ final class OverrideFile {
     return "# Written by quorate target. Sets the quorum of a sweep, and publishes missing ports on "
         + HOST
         + ".\n"
-        + new Yaml(options).dump(Map.of("services", services));
+        + new Yaml(options).dump(Map.of("services", Json.MAPPER.convertValue(services, Map.class)));
   }
 }

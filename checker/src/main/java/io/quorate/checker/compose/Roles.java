@@ -1,5 +1,6 @@
 package io.quorate.checker.compose;
 
+import io.quorate.checker.external.TargetFile;
 import io.quorate.command.CommandException;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -9,50 +10,45 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Which services are the leader and its followers. The most explicit sign decides. */
-record Roles(Service leader, List<Service> followers) {
+/**
+ * Which services are the leader and its followers, by the sum of all signs.
+ *
+ * @param disputed other services, which show a sign of either role
+ */
+record Roles(Service leader, List<Service> followers, List<Service> disputed) {
   private static final String LEADER = "leader|master|primary";
   private static final String FOLLOWER = "follower|replica|slave|secondary";
   private static final String ROLE = "(.*_)?(ROLE|TYPE|MODE)";
   private static final String IS_LEADER = "(IS_?)?(LEADER|MASTER|PRIMARY)";
-  private static final String HELPER = "(?i).*(test|client|bench|analy|perf|load).*";
+  private static final String HELPER = "(?i)(.*[^a-z])?((py)?test|client|bench|analy|perf|load).*";
 
   static Roles of(Path file, List<Service> all) throws CommandException {
-    List<Service> services =
-        all.stream()
-            .filter(service -> !service.name().matches(HELPER))
-            .filter(service -> !service.optional() || all.stream().allMatch(Service::optional))
-            .sorted(Comparator.comparing(Roles::sortKey))
-            .toList();
-    List<Service> leaders =
-        firstMatch(
-            services,
-            List.of(
-                service ->
-                    service.find(ROLE, LEADER).isPresent()
-                        || service.find(IS_LEADER, "true|1|yes").isPresent(),
-                service -> isNamed(service, LEADER) && !isNamed(service, FOLLOWER),
-                service -> service.find(".*(FOLLOWER|REPLICA).*", ".*[a-z].*").isPresent(),
-                service -> service.find(".*QUORUM.*", ".*").isPresent()));
-    if (leaders.size() != 1) {
+    List<Service> services = all.stream().sorted(Comparator.comparing(Roles::sortKey)).toList();
+    int best = services.stream().mapToInt(Roles::leaderScore).max().orElse(0);
+    List<Service> leaders = services.stream().filter(each -> leaderScore(each) == best).toList();
+    if (leaders.size() != 1 || best <= 0) {
       throw CommandException.badUsage(
           file
               + ": cannot tell which service is the leader; give exactly one the name leader or ROLE=leader, or write the target file by hand (see docs/learn/target.md)");
     }
     Service leader = leaders.get(0);
     List<Service> others = services.stream().filter(service -> !service.equals(leader)).toList();
+    Predicate<Service> listed = service -> address(leader, service).isPresent();
+    Predicate<Service> alike = service -> service.image().equals(leader.image());
+    Predicate<Service> noHelper = service -> !service.name().matches(HELPER);
+    Predicate<Service> marked =
+        noHelper.and(
+            service ->
+                declaresFollower(service)
+                    || (isNamed(service, FOLLOWER) && service.isBuilt() == leader.isBuilt()));
     List<Service> followers =
         firstMatch(
             others,
             List.of(
-                service ->
-                    service.find(ROLE, FOLLOWER).isPresent()
-                        || service.find(IS_LEADER, "false|0|no").isPresent()
-                        || isNamed(service, FOLLOWER)
-                        || (service.image().equals(leader.image())
-                            && address(leader, service).isPresent()),
-                service -> service.isBuilt() && address(leader, service).isPresent(),
-                service -> service.image().equals(leader.image())));
+                listed.and(marked.or(alike)),
+                marked,
+                listed.and(Service::isBuilt),
+                noHelper.and(alike.or(service -> isNamed(service, FOLLOWER)))));
     if (followers.isEmpty()) {
       throw CommandException.badUsage(
           file + ": found no follower; give each a name such as follower1, or ROLE=follower");
@@ -62,7 +58,45 @@ record Roles(Service leader, List<Service> followers) {
           file
               + ": replicas of one service cannot have fixed ports; give each follower a service of its own");
     }
-    return new Roles(leader, followers);
+    Predicate<Service> rival =
+        service ->
+            (declaresLeader(service) && !declaresLeader(leader))
+                || (isNamedLeader(service) && !isNamedLeader(leader));
+    Predicate<Service> leftOut = marked.and(service -> !followers.contains(service));
+    return new Roles(
+        leader, followers, others.stream().filter(noHelper.and(rival).or(leftOut)).toList());
+  }
+
+  /** The roles that a target file gives, if each of its URLs is the port of another service. */
+  static Optional<Roles> of(TargetFile file, List<Service> all) {
+    List<Service> nodes =
+        Stream.concat(Stream.of(file.leader), file.followers.stream())
+            .flatMap(url -> all.stream().filter(service -> service.publishes(url.port())).limit(1))
+            .distinct()
+            .toList();
+    return nodes.size() == file.topology().followers() + 1
+        ? Optional.of(new Roles(nodes.get(0), nodes.subList(1, nodes.size()), List.of()))
+        : Optional.empty();
+  }
+
+  private static int leaderScore(Service service) {
+    return (declaresLeader(service) ? 4 : 0)
+        + (isNamedLeader(service) ? 3 : 0)
+        + (service.has(".*(FOLLOWER|REPLICA).*", ".*[a-z].*") ? 2 : 0)
+        + (service.has(".*QUORUM.*", ".*") ? 2 : 0)
+        - (declaresFollower(service) || service.name().matches(HELPER) ? 4 : 0);
+  }
+
+  private static boolean declaresLeader(Service service) {
+    return service.has(ROLE, LEADER) || service.has(IS_LEADER, "true|1|yes");
+  }
+
+  private static boolean declaresFollower(Service service) {
+    return service.has(ROLE, FOLLOWER) || service.has(IS_LEADER, "false|0|no");
+  }
+
+  private static boolean isNamedLeader(Service service) {
+    return isNamed(service, LEADER) && !isNamed(service, FOLLOWER);
   }
 
   /** Sorts follower2 before follower10. */
@@ -109,7 +143,7 @@ record Roles(Service leader, List<Service> followers) {
             each ->
                 addresses(each, node)
                     .filter(port -> !port.isEmpty())
-                    .map(Integer::valueOf)
+                    .map(ComposeFile::port)
                     .distinct()
                     .toList())
         .filter(ports -> ports.size() > 1 && followers.contains(node))

@@ -1,17 +1,18 @@
 package io.quorate.checker.compose;
 
+import io.quorate.checker.external.CommandTemplate;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * A service of a Compose file, with its variables substituted.
  *
  * @param image what it runs: its build context and Dockerfile, or else its image
  * @param hosts the names by which other services reach it
- * @param optional whether it starts only with a profile
+ * @param commands the words of its {@code entrypoint} and its {@code command}
  */
 record Service(
     String name,
@@ -19,26 +20,25 @@ record Service(
     boolean isBuilt,
     List<String> hosts,
     Map<String, String> environment,
-    List<String> command,
+    Map<String, List<String>> commands,
     List<Port> ports,
     boolean usesHostNetwork,
-    boolean isScaled,
-    boolean optional) {
+    boolean isScaled) {
 
   /**
    * @param published on loopback; 0 if the port is not, or at a random number
    */
   record Port(int published, int target) {}
 
-  /** A variable, or a flag of the command, which begins with {@code --}. */
+  /** A variable, or a flag of the command, which begins with a hyphen. */
   record Parameter(String name, String value) {
     /** The name as a variable would have it: {@code --min-delay} is {@code MIN_DELAY}. */
     String key() {
-      return name.replaceFirst("^--", "").replaceAll("[.-]", "_").toUpperCase(Locale.ROOT);
+      return name.replaceFirst("^--?", "").replaceAll("[.-]", "_").toUpperCase(Locale.ROOT);
     }
 
     boolean isFlag() {
-      return name.startsWith("--");
+      return name.startsWith("-");
     }
 
     @Override
@@ -47,12 +47,23 @@ record Service(
     }
   }
 
+  /** The words of the commands, with a shell's script split into its own. */
+  List<String> words() {
+    List<String> words = new ArrayList<>();
+    for (String word : commands.values().stream().flatMap(List::stream).toList()) {
+      boolean isScript = !words.isEmpty() && words.get(words.size() - 1).matches("-\\w?c");
+      words.addAll(isScript ? CommandTemplate.split(word) : List.of(word));
+    }
+    return words;
+  }
+
   /** The flags, which usually take precedence, and then the variables. */
   List<Parameter> parameters() {
+    List<String> command = words();
     Map<String, String> all = new LinkedHashMap<>();
     for (int at = 0; at < command.size(); at++) {
       String[] flag = command.get(at).split("=", 2);
-      if (flag[0].startsWith("--") && (flag.length == 2 || at + 1 < command.size())) {
+      if (flag[0].matches("-[a-z-].+") && (flag.length == 2 || at + 1 < command.size())) {
         all.put(flag[0], flag.length == 2 ? flag[1] : command.get(at + 1));
       }
     }
@@ -62,10 +73,18 @@ record Service(
         .toList();
   }
 
-  /** The first parameter whose key and value match these regular expressions, in any case. */
-  Optional<Parameter> find(String key, String value) {
+  /** The parameters whose key and value match these regular expressions, in any case. */
+  List<Parameter> findAll(String key, String value) {
     return parameters().stream()
         .filter(each -> each.key().matches(key) && each.value().matches("(?is)" + value))
-        .findFirst();
+        .toList();
+  }
+
+  boolean has(String key, String value) {
+    return !findAll(key, value).isEmpty();
+  }
+
+  boolean publishes(int number) {
+    return ports.stream().anyMatch(port -> port.published() == number);
   }
 }

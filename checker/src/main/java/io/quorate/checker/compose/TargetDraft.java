@@ -1,19 +1,24 @@
 package io.quorate.checker.compose;
 
-import io.quorate.charts.json.Json;
 import io.quorate.checker.external.RouteFinder;
+import io.quorate.checker.external.SettingsFile;
+import io.quorate.checker.external.TargetFile;
+import io.quorate.checker.verdict.Guess;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
-import java.math.BigDecimal;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A target file and its override file, derived from a Compose file, with a comment on each guess.
@@ -26,304 +31,331 @@ public final class TargetDraft {
   public static final String CHECK = "CHECK: ";
 
   private static final int USUAL_PORT = 8000;
-  private static final BigDecimal SHORT_DELAY_MS = BigDecimal.valueOf(40);
-  private static final BigDecimal MAX_DELAY_MS = BigDecimal.valueOf(10_000);
+  private static final double SHORT_DELAY_MS = 40;
+  private static final double MAX_DELAY_MS = 10_000;
 
-  /** The likeliest first. */
-  private static final List<String> QUORUM_NAMES =
-      List.of(
-          "WRITE_?QUORUM",
-          "(?!.*(READ|TIME|_MS)).*QUORUM.*",
-          "W|.*WRITE_CONCERN|(MIN|REQUIRED)_(ACKS|CONFIRMATIONS)|ACKS_REQUIRED");
+  /** A write reaches all followers within this time if the store injects next to no delay. */
+  private static final double OVERHEAD_MS = 150;
 
-  private final List<Path> files;
-  private final Path directory;
-  private final List<String> program;
+  private static final String QUORUM =
+      "(?!.*(READ|ELECT|VOTE|MAX|USE_|ENABLE)).*QUORUM(_?(SIZE|COUNT|WRITE|W|N))?|W|.*WRITE_CONCERN|(MIN|REQUIRED)_(ACKS|CONFIRMATIONS)|ACKS_REQUIRED";
+  private static final String MAYBE_QUORUM = "(?!.*(READ|TIME|_MS)).*(QUORUM|ACKS).*";
+
+  private final List<String> compose;
+  private final boolean builds;
+  private final @Nullable SettingsFile own;
   private final Roles roles;
   private final OverrideFile override;
   private final List<NodeUrl> urls = new ArrayList<>();
-  private final List<String> comments = new ArrayList<>();
-  private final StringBuilder text = new StringBuilder();
-  private Duration longestDelay = Duration.ofSeconds(1);
-
-  /** The Compose file that a path stands for, and its own override file if it has one. */
-  public static List<Path> locate(Path given) throws CommandException {
-    return ComposeFile.locate(given);
-  }
+  private final TargetText text = new TargetText();
 
   /**
-   * Drafts all settings but the routes.
+   * Drafts the nodes and the commands for a store that its author runs.
    *
-   * @param files as {@link #locate} returns them
    * @param directory where the two files will be, and their commands will run
    * @param previousOverride the text of an override file that will be replaced
    */
-  public TargetDraft(
-      List<Path> files, Path directory, Map<String, String> environment, String previousOverride)
-      throws CommandException {
-    this.files = files;
-    this.directory = directory.toAbsolutePath().normalize();
-    Optional<ComposeProgram> compose = ComposeProgram.installed(environment);
-    program = compose.map(ComposeProgram::words).orElse(ComposeProgram.PLUGIN);
-    List<Service> services = read(compose, environment);
-    roles = Roles.of(files.get(0), services);
-    override = new OverrideFile(roles, services, previousOverride);
-    addNodes();
-    addDelay();
-    addCommands();
+  public static TargetDraft inPlace(ComposeProject project, Path directory, String previousOverride)
+      throws CommandException, IOException {
+    List<String> words = new ArrayList<>(project.program);
+    for (Path file : project.files) {
+      Path real = Folders.real(file.resolveSibling(".")).resolve(file.getFileName());
+      String path = Folders.real(directory).relativize(real).toString();
+      words.addAll(List.of("-f", path.startsWith("-") ? "./" + path : path));
+    }
+    words.addAll(List.of("-f", OVERRIDE));
+    return new TargetDraft(project, words, previousOverride, null);
   }
 
-  private List<Service> read(Optional<ComposeProgram> compose, Map<String, String> environment)
+  /**
+   * The same for a copy of the project that publishes no ports, and that the caller builds.
+   *
+   * @param compose the start of each command, which names the copy and the override file
+   * @param ownFile the student's target file, if there is one
+   */
+  public static TargetDraft ofCopy(
+      ComposeProject project, List<String> compose, @Nullable Path ownFile)
       throws CommandException {
-    Path main = files.get(0);
-    Variables shell = new Variables(environment);
-    ComposeFile file = new ComposeFile(main, shell.over(shell.read(main.resolveSibling(".env"))));
-    Optional<String> config = compose.flatMap(installed -> installed.config(files));
-    if (config.isPresent()) {
-      file.add(main, config.get());
-    } else {
-      for (Path each : files) {
-        file.add(each);
-      }
+    return new TargetDraft(project, compose, null, ownFile);
+  }
+
+  private TargetDraft(
+      ComposeProject project,
+      List<String> compose,
+      @Nullable String previousOverride,
+      @Nullable Path ownFile)
+      throws CommandException {
+    this.compose = compose;
+    Path main = project.files.get(0);
+    own = ownFile == null ? null : new SettingsFile(ownFile);
+    Optional<Roles> given =
+        ownFile == null ? Optional.empty() : Roles.of(new TargetFile(ownFile), project.services);
+    roles = given.isPresent() ? given.get() : Roles.of(main, project.services);
+    builds = previousOverride != null && roles.nodes().stream().anyMatch(Service::isBuilt);
+    override = new OverrideFile(roles, project.services, previousOverride);
+    text.comment(project.origin);
+    String name = Folders.name(main.resolveSibling("."));
+    text.set("name", '"' + name.replaceAll("[^\\p{L}\\p{N} ._-]", "_") + '"');
+    if (own != null) {
+      text.adopt(own);
     }
-    String name = String.join(" ", program);
-    comment(
-        config.isPresent()
-            ? "From " + main.getFileName() + ", as " + name + " config reads it."
-            : (compose.isPresent()
-                    ? CHECK + name + " config fails; run it to see why"
-                    : "Found no Docker Compose")
-                + ". Quorate has read "
-                + main.getFileName()
-                + " itself.");
-    set(
-        "name",
-        '"'
-            + String.valueOf(
-                    Objects.requireNonNull(main.toAbsolutePath().normalize().getParent())
-                        .getFileName())
-                .replaceAll("[^\\p{L}\\p{N} ._-]", "_")
-            + '"');
-    return file.services();
+    try {
+      addNodes();
+    } catch (IllegalArgumentException impossible) {
+      throw CommandException.badUsage(main + ": " + impossible.getMessage());
+    }
+    if (!text.isAdopted("quorum.request")) {
+      addQuorum();
+    }
+    text.set("startup", "5m");
+    addOutage();
+  }
+
+  private List<String> own(String... names) {
+    return own == null ? List.of() : own.values(names);
   }
 
   private void addNodes() {
-    Optional<Integer> anyPort =
-        roles.nodes().stream().flatMap(node -> override.innerPort(node).stream()).findFirst();
-    List<String> published = new ArrayList<>();
-    List<String> guessed = new ArrayList<>();
+    int usual =
+        roles.nodes().stream()
+            .flatMap(node -> override.innerPort(node).stream())
+            .findFirst()
+            .orElse(USUAL_PORT);
     for (Service node : roles.nodes()) {
       List<Integer> several = roles.sharedBy(node);
-      if (!several.isEmpty()) {
-        several.forEach(
-            inner -> urls.add(new NodeUrl(OverrideFile.HOST, override.reach(node, inner))));
-        continue;
+      for (int port :
+          several.isEmpty() ? List.of(override.clientPort(node).orElse(usual)) : several) {
+        urls.add(new NodeUrl(OverrideFile.HOST, override.reach(node, port)));
       }
-      Optional<Integer> port = override.publishedPort(node);
-      int inner = override.innerPort(node).or(() -> anyPort).orElse(USUAL_PORT);
-      if (override.innerPort(node).isEmpty()) {
-        guessed.add(node.name());
-      }
-      if (port.isEmpty() && !node.usesHostNetwork()) {
-        published.add(node.name());
-        port = Optional.of(override.publish(node, inner));
-      }
-      urls.add(new NodeUrl(OverrideFile.HOST, port.orElse(inner)));
     }
-    text.append('\n');
-    comment(
+    text.paragraph();
+    text.comment(
         "The leader is the service "
             + roles.leader().name()
             + "; the followers are "
-            + String.join(", ", names(roles.followers()))
+            + names(roles.followers())
             + ".");
-    if (!published.isEmpty()) {
-      comment(OVERRIDE + " publishes the ports of " + String.join(", ", published) + ".");
-    }
+    List<Service> guessed =
+        roles.nodes().stream().filter(node -> override.innerPort(node).isEmpty()).toList();
     if (!guessed.isEmpty()) {
-      comment(
-          CHECK
-              + "guessed port "
-              + anyPort.orElse(USUAL_PORT)
-              + " inside "
-              + String.join(", ", guessed)
-              + ".");
+      text.comment(CHECK + "guessed port " + usual + " inside " + names(guessed) + ".");
     }
-    set("leader", urls.get(0).toString());
-    set(
+    text.set("leader", urls.get(0).toString());
+    text.set(
         "followers",
         urls.stream().skip(1).map(NodeUrl::toString).collect(Collectors.joining(", ")));
   }
 
-  private static List<String> names(List<Service> services) {
-    return services.stream().map(Service::name).toList();
+  private static String names(List<Service> services) {
+    return services.stream().map(Service::name).collect(Collectors.joining(", "));
   }
 
-  private void addDelay() {
-    Optional<DelayGuess> found =
-        roles.nodes().stream()
-            .flatMap(node -> DelayGuess.of(node).stream())
-            .filter(
-                delay ->
-                    delay.minMs().compareTo(delay.maxMs()) <= 0
-                        && delay.maxMs().compareTo(MAX_DELAY_MS) <= 0)
-            .findFirst();
-    text.append('\n');
+  private void addQuorum() {
+    String ownCommand = String.join(" ", own("quorum.command", "quorum.server"));
+    Matcher variable = Pattern.compile("(\\w+)=\\{w").matcher(ownCommand);
+    String known = variable.find() ? QUORUM + "|" + variable.group(1) : QUORUM;
+    Service leader = roles.leader();
+    boolean certain = leader.has(known, "\\d*");
+    String key = certain ? known : MAYBE_QUORUM;
+    for (Service node : roles.nodes()) {
+      node.findAll(key, "\\d*").forEach(quorum -> override.setQuorum(node, quorum));
+    }
+    List<Service.Parameter> found = leader.findAll(key, "\\d*");
+    text.paragraph();
     if (found.isEmpty()) {
-      comment(
-          CHECK
-              + "found no delay of up to 10 s, and assumed the assignment's. Enter what the store injects.");
-      set("delay", "0-1000 ms");
-      return;
+      override.setQuorum(leader, new Service.Parameter("WRITE_QUORUM", ""));
+      text.doubt(
+          Guess.QUORUM,
+          "found no quorum setting. " + OVERRIDE + " sets WRITE_QUORUM; the store must read that.");
+    } else {
+      text.comment(
+          OVERRIDE
+              + " replaces "
+              + found
+              + " for each quorum. If that counts the leader, write {w+1}.");
+      // Compose may have filled the variable into an argument, where the override cannot reach it.
+      Service.Parameter first = found.get(0);
+      if (!certain
+          || (!first.isFlag()
+              && leader.words().stream()
+                  .anyMatch(word -> word.matches("(.*=)?" + first.value())))) {
+        text.doubt(Guess.QUORUM, "the leader may take its quorum from elsewhere.");
+      }
     }
-    DelayGuess delay = found.get();
-    comment(
-        delay.hasUnit()
-            ? "The delay is " + delay.range() + ", from " + delay.source() + "."
-            : CHECK
-                + "guessed the unit of "
-                + delay.source()
-                + ", and so a delay of "
-                + delay.range()
-                + ".");
-    if (delay.maxMs().compareTo(SHORT_DELAY_MS) < 0) {
-      comment(
-          CHECK
-              + "so short a delay leaves several verdicts open. Raise it to 0-1000 ms, in the Compose file and here.");
-    }
-    set("delay", delay.range());
-    longestDelay = Duration.ofMillis(delay.maxMs().longValue());
+    String assignment = OverrideFile.QUORUM + (ownCommand.contains("{w+1}") ? "={w+1}" : "={w}");
+    text.set("quorum.command", Stream.concat(Stream.of(assignment), up().stream()).toList());
   }
 
-  private void addCommands() {
-    Optional<Service.Parameter> quorum =
-        roles.nodes().stream().flatMap(node -> quorumOf(node).stream()).findFirst();
-    Service.Parameter usual = new Service.Parameter("WRITE_QUORUM", "");
-    override.setQuorum(
-        roles.leader(),
-        quorumOf(roles.leader()).or(() -> quorum.filter(found -> !found.isFlag())).orElse(usual));
-    roles
-        .followers()
-        .forEach(node -> quorumOf(node).ifPresent(own -> override.setQuorum(node, own)));
-    text.append('\n');
-    comment(
-        quorum
-            .map(
-                found ->
-                    OVERRIDE
-                        + " replaces "
-                        + found
-                        + " for each quorum. If that counts the leader, write {w+1}.")
-            .orElse(
-                CHECK
-                    + "found no quorum setting. "
-                    + OVERRIDE
-                    + " sets WRITE_QUORUM; the store must read that."));
-    set(
-        "quorum.command",
-        command(Stream.concat(Stream.of(OverrideFile.QUORUM + "={w}"), up().stream()).toList()));
-    set("startup", "5m");
+  private void addOutage() {
     Service victim = roles.followers().get(roles.followers().size() - 1);
     String last = victim.name();
-    text.append('\n');
+    text.paragraph();
     if (!roles.sharedBy(victim).isEmpty()) {
-      comment("The sweep stops no follower, because " + last + " runs several.");
+      text.comment("The sweep stops no follower, because " + last + " runs several.");
       return;
     }
-    comment("The sweep stops " + last + " for a while, and starts it again.");
-    set("follower.stop", command(compose(List.of("kill", last))));
-    set("follower.start", command(compose(List.of("start", last))));
-  }
-
-  private static Optional<Service.Parameter> quorumOf(Service node) {
-    return QUORUM_NAMES.stream().flatMap(name -> node.find(name, "\\d*").stream()).findFirst();
+    text.comment("The sweep stops " + last + " for a while, and starts it again.");
+    text.set("follower.stop", compose(List.of("kill", last)));
+    text.set("follower.start", compose(List.of("start", last)));
   }
 
   /** The command that starts the nodes, from the directory of the target file. */
   public List<String> up() {
     List<String> words = new ArrayList<>(List.of("up", "-d", "--force-recreate", "--timeout", "1"));
-    if (roles.nodes().stream().anyMatch(Service::isBuilt)) {
+    if (builds) {
       words.add("--build");
     }
-    words.addAll(names(roles.nodes()));
+    words.addAll(services());
     return compose(words);
   }
 
   private List<String> compose(List<String> arguments) {
-    List<String> words = new ArrayList<>(program);
-    for (Path file : files) {
-      String path = directory.relativize(file.toAbsolutePath().normalize()).toString();
-      words.addAll(List.of("-f", path.startsWith("-") ? "./" + path : path));
-    }
-    words.addAll(List.of("-f", OVERRIDE));
-    words.addAll(arguments);
-    return words;
+    return Stream.concat(compose.stream(), arguments.stream()).toList();
   }
 
-  /** Plain words, or a JSON list whose escapes the target file's reader leaves as they are. */
-  private static String command(List<String> words) {
-    return words.stream().allMatch(word -> word.matches("[\\w=./{}-]+"))
-        ? String.join(" ", words)
-        : Json.compact(words)
-            .chars()
-            .mapToObj(
-                each ->
-                    each <= '~'
-                        ? Character.toString(each)
-                        : "\\u" + Integer.toHexString(0x10000 | each).substring(1))
-            .collect(Collectors.joining());
+  public List<String> services() {
+    return roles.nodes().stream().map(Service::name).toList();
+  }
+
+  /** The leader's, then the followers'. */
+  public List<NodeUrl> urls() {
+    return List.copyOf(urls);
   }
 
   /**
-   * Adds the lines {@code write} and {@code read}, from the store; returns whether it is running.
+   * Adds the routes and the delay, and returns whether the routes were found.
+   *
+   * @param finder null if the store is not running, and so can verify nothing
    */
-  public boolean addRoutes(RouteFinder finder) {
-    RouteFinder.Routes routes =
-        finder.find(urls.get(0), urls.subList(1, urls.size()), longestDelay);
-    text.append('\n');
-    String unknown =
-        routes.running() ? "found none on the running store" : "the store is not running";
+  public boolean complete(@Nullable RouteFinder finder) {
+    List<DelayGuess> delays =
+        roles.nodes().stream()
+            .flatMap(DelayGuess::of)
+            .filter(delay -> delay.minMs().compareTo(delay.maxMs()) <= 0)
+            .filter(delay -> delay.maxMs().doubleValue() <= MAX_DELAY_MS)
+            .toList();
+    RouteFinder.Routes routes = new RouteFinder.Routes(null, null, null, false);
+    OptionalDouble deliveryMs = OptionalDouble.empty();
+    if (finder != null) {
+      List<NodeUrl> followers = urls.subList(1, urls.size());
+      long longestMs = delays.isEmpty() ? 1000 : delays.get(0).maxMs().longValue();
+      routes = finder.find(urls.get(0), followers, Duration.ofMillis(longestMs));
+      if (!delays.stream().allMatch(DelayGuess::hasUnit)) {
+        deliveryMs =
+            finder.deliveryMs(
+                urls.get(0), followers.stream().filter(finder::responds).toList(), routes);
+      }
+    }
+    text.paragraph();
+    if (!roles.disputed().isEmpty()) {
+      text.doubt(Guess.ROLES, "the signs of the role of " + names(roles.disputed()) + " conflict.");
+    }
+    addDelay(delays, deliveryMs);
+    if (override.copiesCommand()) {
+      text.comment(
+          OVERRIDE + " copies a command. If you change its flags, repeat quorate target --force.");
+    }
+    text.paragraph();
+    addRoutes(
+        routes, finder == null ? "the store is not running" : "found none on the running store");
+    return routes.read() != null;
+  }
+
+  private void addDelay(List<DelayGuess> delays, OptionalDouble deliveryMs) {
+    DelayGuess delay = delays.isEmpty() ? null : verified(delays.get(0), deliveryMs);
+    boolean isShort = delay != null && delay.maxMs().doubleValue() < SHORT_DELAY_MS;
+    // Without its unit, a raised delay of 0 could be minutes.
+    boolean raises = delay != null && isShort && (delay.hasUnit() || delay.maxMs().signum() > 0);
+    if (!raises && !own("delay").isEmpty() && !own("unverified").contains("delay")) {
+      text.set("delay", own("delay").get(0));
+      return;
+    }
+    if (delay == null) {
+      text.doubt(
+          Guess.DELAY,
+          "found no delay of up to 10 s, and assumed the assignment's. Enter what the store injects.");
+      text.set("delay", "0-1000 ms");
+      return;
+    }
+    text.comment("The delay is " + delay.range() + ", from " + delay.source() + ".");
+    if (!delay.hasUnit()) {
+      text.doubt(Guess.DELAY, "guessed the unit of the delay.");
+    } else if (delays.stream().map(DelayGuess::range).distinct().count() > 1) {
+      text.doubt(Guess.DELAY, "other variables or flags give another delay.");
+    }
+    text.set("delay", raises ? raise(delay) : delay.range());
+  }
+
+  /** Seconds and milliseconds are far enough apart for a few writes to tell. */
+  private static DelayGuess verified(DelayGuess delay, OptionalDouble deliveryMs) {
+    double maxMs = delay.maxMs().doubleValue();
+    if (delay.hasUnit() || deliveryMs.isEmpty() || maxMs == 0) {
+      return delay;
+    }
+    if (deliveryMs.getAsDouble() > maxMs / 3) {
+      return delay.in(delay.unit());
+    }
+    boolean farShorter = deliveryMs.getAsDouble() < OVERHEAD_MS && maxMs > 3 * OVERHEAD_MS;
+    return farShorter && delay.unit().equals("s") ? delay.in("ms") : delay;
+  }
+
+  /** Raises the delay on each node that has it, and returns the new range. */
+  private String raise(DelayGuess delay) {
+    for (Service node : roles.nodes()) {
+      DelayGuess.of(node)
+          .map(each -> each.hasUnit() ? each : each.in(delay.unit()))
+          .filter(each -> each.maxMs().compareTo(delay.maxMs()) == 0)
+          .forEach(each -> override.set(node, each.raised()));
+    }
+    String range = delay.afterRaise().range();
+    String note =
+        "The store's delay of "
+            + delay.range()
+            + " is too short for a verdict, so "
+            + OVERRIDE
+            + " raises it to "
+            + range
+            + ".";
+    text.comments.add(note);
+    text.set("note", note);
+    return range;
+  }
+
+  private void addRoutes(RouteFinder.Routes routes, String unknown) {
     if (routes.write() == null) {
-      comment(CHECK + "enter the write route; " + unknown + ".");
+      text.comment(CHECK + "enter the write route; " + unknown + ".");
     } else if (routes.read() == null) {
-      comment(CHECK + "the store accepted " + routes.write() + ", but no read found the value.");
+      text.comment(
+          CHECK + "the store accepted " + routes.write() + ", but no read found the value.");
+    } else if (routes.inDoubt() && !text.isAdopted("write")) {
+      text.doubt(
+          Guess.ROUTES,
+          routes.write() + " was not seen to reach a follower; it may not be for clients.");
     } else {
-      comment("The running store confirmed " + routes.write() + ".");
+      text.comment("The running store confirmed " + routes.write() + ".");
     }
-    set(
-        "write",
-        Objects.requireNonNullElse(
-            routes.write(), "POST /set {\"key\": \"{key}\", \"value\": \"{value}\"}"));
+    text.set("write", Objects.requireNonNullElse(routes.write(), TargetFile.WRITE_EXAMPLE));
     if (routes.read() == null) {
-      comment(CHECK + "enter the read route; " + unknown + ".");
+      text.comment(CHECK + "enter the read route; " + unknown + ".");
     } else {
-      comment("The leader returned the value for " + routes.read() + ".");
+      text.comment("The leader returned the value for " + routes.read() + ".");
     }
-    set("read", Objects.requireNonNullElse(routes.read(), "GET /get/{key}"));
-    if (routes.followerRead() != null && !routes.followerRead().equals(routes.read())) {
-      comment("The followers need " + routes.followerRead() + ".");
-      set("follower.read", routes.followerRead());
+    text.set("read", Objects.requireNonNullElse(routes.read(), TargetFile.READ_EXAMPLE));
+    if (routes.followerRead() != null
+        && !routes.followerRead().equals(routes.read())
+        && !text.isAdopted("read")) {
+      text.comment("The followers need " + routes.followerRead() + ".");
+      text.set("follower.read", routes.followerRead());
     }
-    return routes.running();
-  }
-
-  private void comment(String line) {
-    String printable = line.replaceAll("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]", "?");
-    comments.add(printable);
-    text.append("# ").append(printable).append('\n');
-  }
-
-  private void set(String name, String value) {
-    text.append(name).append(" = ").append(value).append('\n');
   }
 
   /** What was found, and what was guessed. */
   public List<String> comments() {
-    return List.copyOf(comments);
+    return List.copyOf(text.comments);
   }
 
   public String targetText() {
-    return "# Written by quorate target; docs/learn/target.md explains the settings.\n" + text;
+    return text.toString();
   }
 
   public String overrideText() {

@@ -7,11 +7,14 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Compose's substitution of variables, for a machine without Docker. */
 record Variables(Map<String, String> values) {
+  private static final int MAX_LENGTH = 64 << 10;
+
   /** A default may contain one further reference. */
   private static final Pattern REFERENCE =
       Pattern.compile(
@@ -48,7 +51,11 @@ record Variables(Map<String, String> values) {
     return new Variables(all);
   }
 
+  /**
+   * @throws IllegalArgumentException if the result is too long for a variable
+   */
   String fill(String text) {
+    AtomicInteger length = new AtomicInteger();
     return REFERENCE
         .matcher(text)
         .replaceAll(
@@ -58,6 +65,10 @@ record Variables(Map<String, String> values) {
                 return "\\$";
               }
               String value = values.getOrDefault(name, "");
+              if (length.addAndGet(value.length()) > MAX_LENGTH) {
+                throw new IllegalArgumentException(
+                    "${" + name + "} expands to more than 64 KiB; shorten it");
+              }
               boolean isSet =
                   ":".equals(match.group(3)) ? !value.isEmpty() : values.containsKey(name);
               return Matcher.quoteReplacement(

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  * {@code NAME=value} arguments are environment variables. No shell is involved.
  */
 public record CommandTemplate(Setting setting, List<String> words) {
-  private static final Pattern WORD = Pattern.compile("(?:[^ \"']++|\"[^\"]*\"|'[^']*')++");
+  private static final Pattern WORD = Pattern.compile("(?:[^\\s\"']++|\"[^\"]*\"|'[^']*')++");
   private static final Pattern VARIABLE = Pattern.compile("[A-Za-z_]\\w*=.*");
   private static final Pattern QUOTED = Pattern.compile("\"([^\"]*)\"|'([^']*)'");
 
@@ -42,6 +42,11 @@ public record CommandTemplate(Setting setting, List<String> words) {
       throw setting.invalid(
           "one program and its arguments, with paired quotes; for shell syntax, write sh -c '...'");
     }
+    return split(line);
+  }
+
+  /** The words of a line, which quotes may group. */
+  public static List<String> split(String line) {
     return WORD.matcher(line)
         .results()
         .map(word -> QUOTED.matcher(word.group()).replaceAll("$1$2"))

@@ -3,10 +3,12 @@ package io.quorate.checker.external;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -18,15 +20,34 @@ final class RouteCandidates {
   private static final String NOT_FOR_CLIENTS =
       "(?i).*(replicat|internal|sync|apply|admin|config|quorum|reset|clear|delete|flush|shutdown).*";
 
+  private static final String USUAL_WRITE =
+      "\\w+ (/api)?(/v\\d)?/(write|set|put|kv|data|store|keys?)(/\\{|[ ?]).*";
+
+  /** The names that a field for the key or the value may have, the likeliest first. */
+  private static final List<String> KEYS =
+      List.of("key|k|key_?name", "(?!idempot|api|auth|dedup|request)\\w*key", "id|name");
+
+  private static final List<String> VALUES =
+      List.of(
+          "value|val|v|new_?value",
+          "data|content|payload",
+          "(?!old|prev|expected|default)\\w*value");
+
   private static final String JSON = "{\"key\": \"{key}\", \"value\": \"{value}\"}";
   private static final List<String> NOUNS =
       List.of("/kv", "/data", "/store", "/keys", "/key", "/api/kv", "/api/data");
 
   private RouteCandidates() {}
 
+  /** Whether the name of a write route shows that it is for clients. */
+  static boolean isUsual(String write) {
+    return write.matches(USUAL_WRITE);
+  }
+
   static List<String> writes(JsonNode api) {
     List<String> routes = described(api, List.of("post", "put"));
     routes.removeIf(route -> !route.contains("{key}") || !route.contains("{value}"));
+    routes.sort(Comparator.comparing(route -> !isUsual(route)));
     // A store with this route would take most of the others for writes of another key.
     routes.add("POST /{key}/{value}");
     for (String path : paths("/set", "/write", "/put", "/api/set", "/api/write")) {
@@ -93,48 +114,53 @@ final class RouteCandidates {
   }
 
   private static String route(JsonNode api, String path, JsonNode operation) {
-    String query =
-        pairs(
-            operation
-                .path("parameters")
-                .valueStream()
-                .filter(parameter -> parameter.path("in").asText().equals("query"))
-                .map(parameter -> parameter.path("name").asText()),
-            "%s=%s",
-            "&");
-    JsonNode content = operation.path("requestBody").path("content");
-    String fields = pairs(fields(api, content.path("application/json")), "\"%s\": \"%s\"", ", ");
-    String form =
-        pairs(fields(api, content.path("application/x-www-form-urlencoded")), "%s=%s", "&");
     String target =
-        path.replaceAll("(?i)\\{val\\w*}", "{value}").replaceAll("\\{(?!value})\\w+}", "{key}")
-            + (query.isEmpty() ? "" : "?" + query);
-    return (target + " " + (fields.isEmpty() ? form : "{" + fields + "}")).strip();
-  }
-
-  private static Stream<String> fields(JsonNode api, JsonNode media) {
-    JsonNode schema = media.path("schema");
-    String reference = schema.path("$ref").asText();
-    return (reference.startsWith("#/") ? api.at(reference.substring(1)) : schema)
-        .path("properties").properties().stream().map(Map.Entry::getKey);
-  }
-
-  private static String pairs(Stream<String> names, String format, String separator) {
-    return names
-        .flatMap(
-            name ->
-                placeholder(name)
-                    .map(value -> String.format(Locale.ROOT, format, name, value))
-                    .stream())
-        .collect(Collectors.joining(separator));
-  }
-
-  private static Optional<String> placeholder(String name) {
-    if (name.matches("(?i)k|id|name|(\\w*_)?key(_?name)?")) {
-      return Optional.of("{key}");
+        path.replaceAll("(?i)\\{val\\w*}", "{value}").replaceAll("\\{(?!value})\\w+}", "{key}");
+    Set<String> required = new HashSet<>();
+    List<String> query = new ArrayList<>();
+    for (JsonNode parameter : operation.path("parameters")) {
+      if (parameter.path("in").asText().equals("query")) {
+        query.add(parameter.path("name").asText());
+        if (parameter.path("required").asBoolean()) {
+          required.add(parameter.path("name").asText());
+        }
+      }
     }
-    return name.matches("(?i)v|val|data|content|payload|\\w*value")
-        ? Optional.of("{value}")
-        : Optional.empty();
+    JsonNode content = operation.path("requestBody").path("content");
+    boolean isJson = content.has("application/json");
+    JsonNode schema =
+        content
+            .path(isJson ? "application/json" : "application/x-www-form-urlencoded")
+            .path("schema");
+    String reference = schema.path("$ref").asText();
+    schema = reference.startsWith("#/") ? api.at(reference.substring(1)) : schema;
+    schema.path("required").forEach(name -> required.add(name.asText()));
+    List<String> body = schema.path("properties").propertyStream().map(Map.Entry::getKey).toList();
+
+    // One field gets the key, and one the value. In another, they could change what a write means.
+    List<String> all = Stream.concat(body.stream(), query.stream()).toList();
+    Map<String, String> values = new HashMap<>();
+    for (String placeholder : List.of("{key}", "{value}")) {
+      (placeholder.equals("{key}") ? KEYS : VALUES)
+          .stream()
+              .flatMap(pattern -> all.stream().filter(name -> name.matches("(?i)" + pattern)))
+              .filter(name -> required.contains(name) || !target.contains(placeholder))
+              .min(Comparator.comparing(name -> !required.contains(name)))
+              .ifPresent(name -> values.put(name, placeholder));
+    }
+    String parameters = pairs(query, values, "%s=%s", "&");
+    String fields =
+        isJson
+            ? "{" + pairs(body, values, "\"%s\": \"%s\"", ", ") + "}"
+            : pairs(body, values, "%s=%s", "&");
+    return (target + (parameters.isEmpty() ? "" : "?" + parameters) + " " + fields).strip();
+  }
+
+  private static String pairs(
+      List<String> names, Map<String, String> values, String format, String separator) {
+    return names.stream()
+        .filter(values::containsKey)
+        .map(name -> String.format(Locale.ROOT, format, name, values.get(name)))
+        .collect(Collectors.joining(separator));
   }
 }

@@ -8,29 +8,43 @@ import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.HttpConnection;
 import io.quorate.loadgen.client.Response;
 import io.quorate.loadgen.client.StopSignal;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Finds a running store's routes: a write counts if a read then returns its value. */
+/** Finds a running store's routes. A write must be readable, and should replicate and overwrite. */
 public final class RouteFinder {
+  /** How long a node may accept connections without responding, as Docker does while it starts. */
+  static final Duration STARTUP = Duration.ofMinutes(1);
+
   private static final String VALUE = TextValues.label(0);
+  private static final int MAX_WORKING_WRITES = 3;
+  private static final int TIMED_WRITES = 5;
   private static final Duration SLACK = Duration.ofSeconds(2);
 
   /** A write may wait for this many delays, one after another. */
   private static final int DELAYS_PER_WRITE = 10;
 
-  /** Each route as a target file has it; null if none was found. */
+  /**
+   * Each route as a target file has it; null if none was found.
+   *
+   * @param inDoubt whether the write may be a route between nodes, which stores a value too
+   */
   public record Routes(
-      boolean running,
       @Nullable String write,
       @Nullable String read,
-      @Nullable String followerRead) {}
+      @Nullable String followerRead,
+      boolean inDoubt) {}
 
   private final HttpClient http;
   private final StopSignal stop;
@@ -41,59 +55,118 @@ public final class RouteFinder {
     this.stop = stop;
   }
 
-  public Routes find(NodeUrl leader, List<NodeUrl> followers, Duration longestDelay) {
-    timeout = SLACK.multipliedBy(2).plus(longestDelay.multipliedBy(DELAYS_PER_WRITE));
-    Response description = send(leader, RouteCandidates.DESCRIPTION, "");
-    if (!description.arrived()) {
-      return new Routes(false, null, null, null);
+  public boolean responds(NodeUrl node) {
+    return StoreNode.isUp(describe(node));
+  }
+
+  /** Waits for the nodes that are starting. */
+  public void awaitStart(List<NodeUrl> nodes) {
+    Deadline deadline = Deadline.after(STARTUP);
+    for (NodeUrl node : nodes) {
+      var address = new InetSocketAddress(node.socketHost(), node.port());
+      poll(() -> responds(node) || !StoreClient.connects(address), deadline, StoreClient.POLL);
     }
-    JsonNode api = description.json();
-    String accepted = null;
-    for (String write : RouteCandidates.writes(api)) {
-      String key = "quorate_" + Integer.toHexString(ThreadLocalRandom.current().nextInt());
-      if (Acknowledgements.isSuccess(send(leader, write, key), null)) {
-        Optional<String> read = findRead(leader, RouteCandidates.reads(api), key);
-        if (read.isPresent()) {
-          return new Routes(
-              true, write, read.get(), followerRead(followers, read.get(), key, longestDelay));
-        }
-        accepted = accepted == null ? write : accepted;
+  }
+
+  private boolean poll(BooleanSupplier condition, Deadline deadline, Duration gap) {
+    while (!condition.getAsBoolean()) {
+      if (deadline.hasPassed() || stop.await(gap)) {
+        return false;
       }
     }
-    return new Routes(true, accepted, null, null);
+    return true;
+  }
+
+  public Routes find(NodeUrl leader, List<NodeUrl> followers, Duration longestDelay) {
+    timeout = SLACK.multipliedBy(2).plus(longestDelay.multipliedBy(DELAYS_PER_WRITE));
+    JsonNode api = describe(leader).json();
+    String accepted = null;
+    List<Routes> working = new ArrayList<>();
+    for (String write : RouteCandidates.writes(api)) {
+      String key = newKey();
+      if (working.size() == MAX_WORKING_WRITES || !writes(leader, write, key, VALUE)) {
+        continue;
+      }
+      accepted = accepted == null ? write : accepted;
+      String read = findRead(leader, RouteCandidates.reads(api), key).orElse(null);
+      if (read != null) {
+        String followerRead = followerRead(followers, read, key, longestDelay);
+        boolean inDoubt = followerRead == null && !RouteCandidates.isUsual(write);
+        Routes routes = new Routes(write, read, followerRead, inDoubt);
+        String newer = TextValues.label(1);
+        if (followerRead != null
+            && writes(leader, write, key, newer)
+            && has(leader, read, key, newer)) {
+          return routes;
+        }
+        working.add(routes);
+      }
+    }
+    return working.stream()
+        .min(Comparator.comparing(routes -> routes.followerRead() == null))
+        .orElse(new Routes(accepted, null, null, false));
+  }
+
+  /** The mean time until all followers have a write; empty if one does not get it. */
+  public OptionalDouble deliveryMs(NodeUrl leader, List<NodeUrl> followers, Routes routes) {
+    String write = routes.write();
+    String read = routes.followerRead();
+    long startNanos = System.nanoTime();
+    for (int sent = 0; sent < TIMED_WRITES; sent++) {
+      String key = newKey();
+      if (write == null || read == null || !writes(leader, write, key, VALUE)) {
+        return OptionalDouble.empty();
+      }
+      for (NodeUrl node : followers) {
+        if (!poll(
+            () -> has(node, read, key, VALUE), Deadline.after(timeout), Duration.ofMillis(5))) {
+          return OptionalDouble.empty();
+        }
+      }
+    }
+    return OptionalDouble.of((System.nanoTime() - startNanos) / 1e6 / TIMED_WRITES);
+  }
+
+  private static String newKey() {
+    return "quorate_" + Integer.toHexString(ThreadLocalRandom.current().nextInt());
   }
 
   private @Nullable String followerRead(
       List<NodeUrl> followers, String leaders, String key, Duration longestDelay) {
-    for (NodeUrl follower : followers) {
-      Response description = send(follower, RouteCandidates.DESCRIPTION, "");
-      if (description.arrived()) {
-        if (findRead(follower, List.of(leaders), key).isPresent()) {
-          return leaders;
-        }
-        stop.await(longestDelay.plus(SLACK));
-        return findRead(follower, List.of(leaders), key)
-            .or(() -> findRead(follower, RouteCandidates.reads(description.json()), key))
-            .orElse(null);
-      }
+    List<NodeUrl> running = followers.stream().filter(this::responds).toList();
+    if (running.isEmpty()) {
+      return null;
     }
-    return null;
+    BooleanSupplier arrived =
+        () -> running.stream().anyMatch(node -> has(node, leaders, key, VALUE));
+    if (poll(arrived, Deadline.after(longestDelay.plus(SLACK)), StoreClient.POLL)) {
+      return leaders;
+    }
+    NodeUrl first = running.get(0);
+    return findRead(first, RouteCandidates.reads(describe(first).json()), key).orElse(null);
   }
 
   private Optional<String> findRead(NodeUrl node, List<String> reads, String key) {
-    return reads.stream()
-        .filter(
-            read -> {
-              Response response = send(node, read, key);
-              return Acknowledgements.hasSuccessStatus(response)
-                  && ValuePath.find(ValuePath.document(response), key, VALUE)
-                      .filter(path -> path.hasKey() || read.contains("{key}"))
-                      .isPresent();
-            })
-        .findFirst();
+    return reads.stream().filter(read -> has(node, read, key, VALUE)).findFirst();
   }
 
-  private Response send(NodeUrl node, String route, String key) {
+  private boolean has(NodeUrl node, String read, String key, String value) {
+    Response response = send(node, read, key, value);
+    return Acknowledgements.hasSuccessStatus(response)
+        && ValuePath.find(ValuePath.document(response), key, value)
+            .filter(path -> path.hasKey() || read.contains("{key}"))
+            .isPresent();
+  }
+
+  private boolean writes(NodeUrl node, String write, String key, String value) {
+    return Acknowledgements.isSuccess(send(node, write, key, value), null);
+  }
+
+  private Response describe(NodeUrl node) {
+    return send(node, RouteCandidates.DESCRIPTION, "", "");
+  }
+
+  private Response send(NodeUrl node, String route, String key, String value) {
     if (stop.isRequested()) {
       return Response.none(StopSignal.STOPPED);
     }
@@ -101,7 +174,7 @@ public final class RouteFinder {
     try {
       request =
           new RequestTemplate(new Setting(Path.of(""), 0, "route", route), Map.of(), route)
-              .encode(node, Map.of("key", key, "value", VALUE));
+              .encode(node, Map.of("key", key, "value", value));
     } catch (CommandException invalid) {
       return Response.none(invalid.line());
     }

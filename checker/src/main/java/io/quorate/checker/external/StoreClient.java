@@ -15,6 +15,7 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
@@ -58,17 +59,20 @@ final class StoreClient {
    */
   boolean isListening(NodeUrl node) {
     try {
-      return Arrays.stream(InetAddress.getAllByName(node.socketHost()))
-          .anyMatch(address -> connects(node, address));
+      Optional<InetAddress> open =
+          Arrays.stream(InetAddress.getAllByName(node.socketHost()))
+              .filter(address -> connects(new InetSocketAddress(address, node.port())))
+              .findFirst();
+      open.ifPresent(address -> addresses.put(node, address));
+      return open.isPresent();
     } catch (UnknownHostException unknown) {
       return false;
     }
   }
 
-  private boolean connects(NodeUrl node, InetAddress address) {
+  static boolean connects(InetSocketAddress address) {
     try (Socket socket = new Socket()) {
-      socket.connect(new InetSocketAddress(address, node.port()), CONNECT_MILLIS);
-      addresses.put(node, address);
+      socket.connect(address, CONNECT_MILLIS);
       return true;
     } catch (IOException refused) {
       return false;

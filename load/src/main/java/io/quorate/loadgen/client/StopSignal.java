@@ -1,6 +1,9 @@
 package io.quorate.loadgen.client;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
@@ -12,7 +15,8 @@ public final class StopSignal {
   /** The reason given when the user stopped something. */
   public static final String STOPPED = "stopped by the user";
 
-  private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(20);
+  private volatile Duration shutdownTimeout = Duration.ofSeconds(20);
+  private final List<StopSignal> children = new CopyOnWriteArrayList<>();
 
   private final CountDownLatch requested = new CountDownLatch(1);
   private final CountDownLatch ended = new CountDownLatch(1);
@@ -27,7 +31,7 @@ public final class StopSignal {
   private void shutDown() {
     request();
     try {
-      boolean inTime = ended.await(SHUTDOWN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+      boolean inTime = ended.await(shutdownTimeout.toMillis(), TimeUnit.MILLISECONDS);
       if (!inTime) {
         System.err.println("stopped before everything could be written");
       }
@@ -39,6 +43,21 @@ public final class StopSignal {
   /** Requests that the command stop. */
   public void request() {
     requested.countDown();
+    children.forEach(StopSignal::request);
+  }
+
+  /** A signal that comes with this one, or after the limit. */
+  public StopSignal orAfter(Duration limit) {
+    StopSignal child = new StopSignal();
+    children.add(child);
+    long nanos = isRequested() ? 0 : limit.toNanos();
+    CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS).execute(child::request);
+    return child;
+  }
+
+  /** Sets how long the JVM waits for {@link #finished}. */
+  public void allowCleanUp(Duration timeout) {
+    shutdownTimeout = timeout;
   }
 
   /** Everything is written and closed: the JVM may exit. */

@@ -80,11 +80,7 @@ public final class SweepRun {
     String incomplete = incomplete(cutShort);
     Audit audit = report.end(incomplete, proof, staleness, runner.failures()).audit();
     if (audit != null) {
-      return switch (audit.outcome()) {
-        case PASS -> ExitStatus.OK;
-        case FAIL -> ExitStatus.FAILED;
-        case INCONCLUSIVE -> ExitStatus.UNKNOWN_OUTCOME;
-      };
+      return exitStatus(audit.outcome());
     }
     boolean succeeded =
         proof != null
@@ -93,6 +89,14 @@ public final class SweepRun {
             && incomplete == null
             && restored;
     return succeeded ? ExitStatus.OK : ExitStatus.FAILED;
+  }
+
+  public static int exitStatus(Audit.Outcome outcome) {
+    return switch (outcome) {
+      case PASS -> ExitStatus.OK;
+      case FAIL -> ExitStatus.FAILED;
+      case INCONCLUSIVE -> ExitStatus.UNKNOWN_OUTCOME;
+    };
   }
 
   /** Prepares each quorum, which runs the target's experiments, but sends no load. */

@@ -7,6 +7,7 @@ import io.quorate.loadgen.sweep.plan.SweepPlan;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.function.ObjDoubleConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +20,9 @@ public final class SweepOutput implements AutoCloseable {
 
   /** Null if the output is verbose. */
   private final @Nullable BarScreen screen;
+
+  private ObjDoubleConsumer<String> listener = (label, seconds) -> {};
+  private double secondsLeft;
 
   private SweepOutput(CommandContext context, ProgressLine details, @Nullable BarScreen screen) {
     this.context = context;
@@ -60,8 +64,14 @@ public final class SweepOutput implements AutoCloseable {
     return screen == null ? Integer.MAX_VALUE : screen.columns();
   }
 
+  /** Reports each step before it begins, with the expected seconds until the sweep ends. */
+  public void onStep(ObjDoubleConsumer<String> listener) {
+    this.listener = listener;
+  }
+
   /** Tells the user how long to wait. */
   public void start(SweepPlan plan) {
+    secondsLeft = plan.expectedSeconds();
     if (screen == null || plan.canHurry()) {
       print(plan.describeDuration());
     }
@@ -73,6 +83,8 @@ public final class SweepOutput implements AutoCloseable {
 
   /** Begins a part of the sweep that should take this long. */
   public void step(String label, double seconds) {
+    listener.accept(label, Math.max(seconds, secondsLeft));
+    secondsLeft -= seconds;
     if (screen != null) {
       screen.step(label, seconds);
     }

@@ -1,0 +1,172 @@
+package io.quorate.checker.grade;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.charts.AtomicFile;
+import io.quorate.charts.json.Json;
+import io.quorate.checker.compose.ComposeProgram;
+import io.quorate.checker.compose.ComposeProject;
+import io.quorate.checker.compose.TargetDraft;
+import io.quorate.checker.external.CommandTemplate;
+import io.quorate.checker.external.RouteFinder;
+import io.quorate.checker.external.TargetFile;
+import io.quorate.command.CommandException;
+import io.quorate.command.credentials.FileText;
+import io.quorate.loadgen.client.HttpClient;
+import io.quorate.loadgen.client.StopSignal;
+import io.quorate.loadgen.cluster.ScratchDirectory;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One student's store in containers. Closing saves their logs, and removes all that was created.
+ */
+public final class Deployment implements AutoCloseable {
+  public static final String LOG = "store.log";
+
+  private static final Duration STARTUP = Duration.ofMinutes(2);
+  private static final Duration POLL = Duration.ofMillis(250);
+  private static final Duration EXIT_CHECK = Duration.ofSeconds(8);
+
+  private final Path results;
+  private final Path mounts;
+  private final Consumer<String> warn;
+  private final @Nullable Path ownTarget;
+  private final ComposeProgram compose;
+  private final TargetDraft draft;
+
+  /** Checks the store's Compose file, and writes an isolated copy into the results. */
+  public Deployment(
+      Submission store, ComposeProgram program, boolean trusted, Consumer<String> warn)
+      throws CommandException, IOException {
+    this.warn = warn;
+    results = store.results();
+    ownTarget = store.ownTarget();
+    Path directory = store.composeDirectory();
+    Map<String, String> variables = new HashMap<>(program.environment());
+    variables.put("PWD", directory.toString());
+    ComposeProject project = new ComposeProject(directory, program, variables);
+    ObjectNode merged = project.merged();
+    if (!trusted) {
+      Privileges privileges = new Privileges(store.folder());
+      for (Path source : project.sources) {
+        privileges.checkInside(source);
+      }
+      if (project.hasInclude()) {
+        throw Privileges.refusal("include");
+      }
+      privileges.check(merged);
+    }
+    Path file = results.resolve("compose.json");
+    Path override = results.resolve(TargetDraft.OVERRIDE);
+    compose = program.with("-p", store.project(), "-f", file.toString(), "-f", override.toString());
+    draft = TargetDraft.ofCopy(project, compose.words(), ownTarget);
+    mounts = Files.createTempDirectory(results.getParent(), ".mounts-");
+    new IsolatedFile(store.folder(), mounts).rewrite(merged);
+    AtomicFile.write(file, Json.pretty(merged));
+    AtomicFile.write(override, draft.overrideText());
+  }
+
+  public void build(StopSignal stop) throws CommandException {
+    String[] nodes = draft.services().toArray(String[]::new);
+    if (!log(compose.with("build", "--force-rm").with(nodes).run(stop))) {
+      throw CommandException.failed("the store does not build; correct the error in the log");
+    }
+  }
+
+  /** Starts the nodes, waits until they respond, and derives their target file. */
+  public TargetFile start(HttpClient client, StopSignal stop) throws CommandException, IOException {
+    long startNanos = System.nanoTime();
+    if (!log(new ComposeProgram(draft.up(), compose.environment()).run(stop))) {
+      throw CommandException.failed("the store does not start; correct the error in the log");
+    }
+    RouteFinder finder = new RouteFinder(client, stop);
+    awaitNodes(finder, stop.orAfter(STARTUP));
+    Duration startup = Duration.ofNanos(System.nanoTime() - startNanos);
+    boolean hasRoutes = draft.complete(finder);
+    Path target = results.resolve(TargetDraft.TARGET);
+    AtomicFile.write(results.resolve(TargetDraft.OVERRIDE), draft.overrideText());
+    AtomicFile.write(target, draft.targetText());
+    if (!hasRoutes && ownTarget == null) {
+      throw CommandException.failed(
+          "found no routes that write a key and read it back; look for an error in the log, or name them in a quorate.target in the store's folder");
+    }
+    return new TargetFile(target, startup);
+  }
+
+  /** Followers that never respond only reduce the checks. */
+  private void awaitNodes(RouteFinder finder, StopSignal limit) throws CommandException {
+    // A node may exit once, and be restarted, because it has started before its peers.
+    List<String> downBefore = List.of();
+    StopSignal check = limit.orAfter(EXIT_CHECK);
+    while (!draft.urls().stream().allMatch(finder::responds) && !limit.await(POLL)) {
+      if (check.isRequested()) {
+        String running =
+            compose.with("ps", "--services", "--filter", "status=running").run().output();
+        List<String> down = new ArrayList<>(draft.services());
+        down.removeAll(running.lines().toList());
+        if (!Collections.disjoint(down, downBefore)) {
+          throw CommandException.failed(
+              "the store does not start: "
+                  + String.join(", ", down)
+                  + " exited; correct the error in the log");
+        }
+        downBefore = down;
+        check = limit.orAfter(EXIT_CHECK);
+      }
+    }
+    if (!finder.responds(draft.urls().get(0))) {
+      throw CommandException.failed(
+          "the leader does not respond; let it serve HTTP on 0.0.0.0, at the port in the Compose file");
+    }
+  }
+
+  /** Saves what the containers have printed, which the next change of the quorum discards. */
+  public void saveLogs() {
+    log(compose.with("logs", "--no-color", "--timestamps", "--tail=1000").run());
+  }
+
+  private boolean log(ComposeProgram.Result result) {
+    String plain = result.output().replaceAll("\\e\\[[\\d;]*[A-Za-z]", "");
+    try {
+      FileText.appendLine(results.resolve(LOG), plain.strip());
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
+    return result.succeeded();
+  }
+
+  @Override
+  public void close() {
+    try {
+      saveLogs();
+    } finally {
+      remove();
+    }
+  }
+
+  private void remove() {
+    ComposeProgram down =
+        compose.with("down", "--timeout=0", "--volumes", "--rmi=local", "--remove-orphans");
+    // Ctrl-C also ends a command that is running, hence the second attempt.
+    if (IntStream.range(0, 2).noneMatch(attempt -> down.run().succeeded())) {
+      warn.accept("containers may be left; run " + CommandTemplate.forShell(down.words()));
+    }
+    try {
+      ScratchDirectory.delete(mounts);
+    } catch (CommandException foreignFiles) {
+      warn.accept(
+          "a container has left files of another user in " + mounts + "; delete them as root");
+    }
+  }
+}

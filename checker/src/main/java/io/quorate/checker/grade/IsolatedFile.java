@@ -1,0 +1,123 @@
+package io.quorate.checker.grade;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.checker.compose.Folders;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Rewrites a merged Compose file, so that it shares no name, port or file with anything else. */
+final class IsolatedFile {
+  static final List<String> RESOURCES = List.of("networks", "volumes", "secrets", "configs");
+
+  private final Path folder;
+  private final Path mounts;
+
+  /** No copy is inside another, so a container cannot replace one with a link to the host. */
+  private final Map<Path, Path> copies = new HashMap<>();
+
+  /**
+   * @param mounts receives a copy of each part of the folder that a container mounts
+   */
+  IsolatedFile(Path folder, Path mounts) {
+    this.folder = folder;
+    this.mounts = mounts;
+  }
+
+  /** The source of a bind mount, in the short or the long syntax; null for any other volume. */
+  static @Nullable Path hostPath(JsonNode volume) {
+    if (volume.isTextual()) {
+      String[] parts = volume.asText().split(":", 2);
+      return parts.length == 1 || parts[0].matches("\\w[\\w.-]*") ? null : Path.of(parts[0]);
+    }
+    return volume.path("type").asText().matches("volume|tmpfs")
+        ? null
+        : Path.of(volume.path("source").asText());
+  }
+
+  void rewrite(ObjectNode project) throws IOException {
+    project.remove(List.of("name", "version"));
+    for (String kind : RESOURCES) {
+      for (JsonNode each : project.path(kind)) {
+        if (each instanceof ObjectNode resource) {
+          resource.remove(List.of("name", "external", "internal"));
+        }
+      }
+    }
+    Map<JsonNode, JsonNode> builds = new HashMap<>();
+    for (JsonNode service : project.path("services")) {
+      if (service.has("build") && service.has("image")) {
+        builds.put(service.get("image"), service.get("build"));
+      }
+    }
+    boolean awaitsHealth = project.findValuesAsText("condition").contains("service_healthy");
+    for (JsonNode each : project.path("services")) {
+      ObjectNode service = (ObjectNode) each;
+      // Without a tag, an image is named after the project, and is removed with it.
+      if (builds.containsKey(service.path("image"))) {
+        service.putIfAbsent("build", builds.get(service.remove("image")));
+      }
+      // Each restart would wait for a whole interval, which is 30 s by default.
+      if (awaitsHealth
+          && service.get("healthcheck") instanceof ObjectNode check
+          && check.has("test")) {
+        check.put("interval", "3s").put("retries", 40);
+      }
+      // A variable without a value would be taken from the grader's environment.
+      service.withObjectProperty("environment").removeNulls();
+      replaceContainerName(service);
+      service.remove(List.of("ports", "profiles", "logging", "pull_policy"));
+      copyMounts(service.withArrayProperty("volumes"));
+    }
+  }
+
+  private static void replaceContainerName(ObjectNode service) {
+    JsonNode name = service.remove("container_name");
+    if (name == null || service.has("network_mode")) {
+      return;
+    }
+    ObjectNode networks = service.withObjectProperty("networks");
+    if (networks.isEmpty()) {
+      networks.putObject("default");
+    }
+    for (var network : networks.properties()) {
+      networks.withObjectProperty(network.getKey()).withArrayProperty("aliases").add(name);
+    }
+  }
+
+  private void copyMounts(ArrayNode volumes) throws IOException {
+    for (int at = 0; at < volumes.size(); at++) {
+      JsonNode volume = volumes.get(at);
+      Path source = hostPath(volume);
+      if (source != null && Folders.real(source).startsWith(folder)) {
+        String copy = copy(Folders.real(source)).toString().replace("$", "$$");
+        if (volume instanceof ObjectNode fields) {
+          fields.put("source", copy);
+        } else {
+          volumes.set(at, copy + volume.asText().replaceFirst("[^:]*", ""));
+        }
+      }
+    }
+  }
+
+  private Path copy(Path source) throws IOException {
+    Path copy = copies.computeIfAbsent(source, first -> mounts.resolve("m" + copies.size()));
+    Files.createDirectories(Files.exists(source) ? mounts : copy);
+    if (!Files.exists(copy)) {
+      try (Stream<Path> files = Files.walk(source)) {
+        for (Path file : files.toList()) {
+          Files.copy(file, copy.resolve(source.relativize(file)), LinkOption.NOFOLLOW_LINKS);
+        }
+      }
+    }
+    return copy;
+  }
+}

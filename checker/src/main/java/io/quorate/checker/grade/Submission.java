@@ -1,0 +1,100 @@
+package io.quorate.checker.grade;
+
+import io.quorate.charts.AtomicFile;
+import io.quorate.charts.file.SweepFile;
+import io.quorate.checker.compose.ComposeProject;
+import io.quorate.checker.compose.TargetDraft;
+import io.quorate.command.CommandException;
+import io.quorate.loadgen.cluster.ScratchDirectory;
+import io.quorate.loadgen.sweep.report.SweepDirectory;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A student's folder, and the directory of its results. Neither path has a symbolic link. */
+public record Submission(String name, Path folder, Path results) {
+  /** Marks the results as ours. Has the folder's fingerprint once the verdicts are final. */
+  private static final String MARKER = ".graded";
+
+  private static final int MAX_DEPTH = 3;
+
+  /** The same in each run, so that a run replaces what a killed one has left. */
+  String project() {
+    return "quorate-" + hash(results.toString()).substring(0, 8);
+  }
+
+  /** The folder itself, unless only a folder below it has a Compose file. */
+  public Path composeDirectory() throws CommandException, IOException {
+    if (ComposeProject.mainFile(folder).isPresent()) {
+      return folder;
+    }
+    try (Stream<Path> below = Files.find(folder, MAX_DEPTH, (path, kind) -> kind.isDirectory())) {
+      List<Path> found =
+          below
+              .filter(path -> ComposeProject.mainFile(path).isPresent())
+              .map(folder::relativize)
+              .filter(path -> !path.toString().startsWith("."))
+              .sorted()
+              .toList();
+      if (found.size() > 1) {
+        throw CommandException.badUsage(
+            "several folders have a Compose file; name one of " + found);
+      }
+      return found.isEmpty() ? folder : folder.resolve(found.get(0));
+    }
+  }
+
+  public @Nullable Path ownTarget() throws CommandException, IOException {
+    return Stream.of(folder, composeDirectory())
+        .map(directory -> directory.resolve(TargetDraft.TARGET))
+        .filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** Changes when a file of the folder does. */
+  public String fingerprint() {
+    return fingerprint(folder.toFile());
+  }
+
+  private static String fingerprint(File file) {
+    File[] children =
+        Files.isSymbolicLink(file.toPath())
+            ? null
+            : file.listFiles((parent, child) -> !child.equals(".git"));
+    return hash(
+        children == null
+            ? file + " " + file.length() + " " + file.lastModified()
+            : Stream.of(children).sorted().map(Submission::fingerprint).toList().toString());
+  }
+
+  private static String hash(String text) {
+    return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)).toString();
+  }
+
+  public boolean isDone(String fingerprint) throws IOException {
+    return Files.exists(results.resolve(MARKER))
+        && Files.exists(results.resolve(SweepFile.NAME))
+        && Files.readString(results.resolve(MARKER)).equals(fingerprint);
+  }
+
+  public void markDone(String fingerprint) throws IOException {
+    AtomicFile.write(results.resolve(MARKER), fingerprint);
+  }
+
+  /** Empties the results of an earlier run, and refuses to touch any other files. */
+  public void clearResults() throws CommandException, IOException {
+    if (Files.exists(results.resolve(MARKER))) {
+      ScratchDirectory.delete(results);
+    }
+    SweepDirectory.at(results).create();
+    AtomicFile.write(results.resolve(MARKER), "");
+  }
+}

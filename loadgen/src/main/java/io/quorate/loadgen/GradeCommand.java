@@ -1,0 +1,186 @@
+package io.quorate.loadgen;
+
+import io.quorate.charts.AtomicFile;
+import io.quorate.charts.Audit;
+import io.quorate.charts.report.Report;
+import io.quorate.charts.report.VerdictTable;
+import io.quorate.checker.compose.ComposeProgram;
+import io.quorate.checker.compose.Folders;
+import io.quorate.checker.grade.Submission;
+import io.quorate.command.CommandException;
+import io.quorate.command.Durations;
+import io.quorate.command.Terminal;
+import io.quorate.loadgen.client.StopSignal;
+import io.quorate.loadgen.flags.Flags;
+import io.quorate.loadgen.sweep.SweepRun;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Grades stores one after another, and writes the class table. */
+@Command(
+    description = {
+      "Builds, starts and checks the store in each folder, and writes a table of the verdicts.",
+      "Each store runs as a Docker Compose project of its own, which is removed afterwards. Nothing is written into its folder. A second run skips the stores that are done and unchanged.",
+      "Exit status: 0 if all stores pass, 1 if one fails or gets no verdicts, 5 if evidence is lacking, 2 for bad input.",
+      ""
+    })
+final class GradeCommand extends LoadCommand {
+  private static final String RESULTS = "quorate-grades";
+  private static final Duration CLEAN_UP = Duration.ofMinutes(4);
+
+  /** What Docker needs. A Compose file could pass any other variable to a student's code. */
+  private static final String VARIABLES =
+      "PATH|HOME|USER|TMPDIR|LANG|(LC|XDG|DOCKER|BUILDKIT|BUILDX)_.*|COMPOSE_(PROFILES|DOCKER_CLI_BUILD)";
+
+  @Parameters(paramLabel = "DIR", description = "a student's folder (default: the current one)")
+  private List<Path> given = List.of(Path.of("."));
+
+  @Option(
+      names = "--out",
+      paramLabel = "DIR",
+      description =
+          "where the results go (default quorate-grades; from inside a student's folder, ~/quorate-grades)")
+  private @Nullable Path out;
+
+  @Option(
+      names = "--advisory",
+      paramLabel = "QUESTION",
+      split = ",",
+      description = "show these questions without counting them, such as agreement")
+  private List<String> advisory = new ArrayList<>();
+
+  @Option(
+      names = "--limit",
+      paramLabel = "TIME",
+      description = "for each store, with its build (default 15m)")
+  private String limit = "15m";
+
+  @Option(
+      names = "--trust",
+      description =
+          "allow more than a container usually has, such as privileged, the host's network, or a mount outside the folder")
+  private boolean trust;
+
+  @Override
+  protected int call(Terminal terminal) throws CommandException, IOException {
+    List<Audit.Question> questions = new ArrayList<>();
+    for (String name : advisory) {
+      questions.add(Flags.enumValue("--advisory", name.strip(), Audit.Question.class));
+    }
+    Duration each = Durations.parse("--limit", limit, Duration.ofDays(1));
+    Set<Path> folders = new LinkedHashSet<>();
+    for (Path folder : given) {
+      if (!Files.isDirectory(folder)) {
+        throw CommandException.badUsage(folder + ": not a folder; name the students' folders");
+      }
+      folders.add(Folders.real(folder));
+    }
+    Path results = Folders.real(out == null ? Path.of(RESULTS) : out);
+    // In a second run, a pattern such as */ also matches the results.
+    if (folders.size() > 1 && Files.exists(results.resolve(VerdictTable.PAGE))) {
+      folders.remove(results);
+    }
+    if (out == null && folders.stream().anyMatch(results::startsWith)) {
+      results =
+          Folders.real(
+              Path.of(
+                  terminal.variables().getOrDefault("HOME", System.getProperty("user.home")),
+                  RESULTS));
+    }
+    List<Submission> stores = submissions(List.copyOf(folders), results);
+    var grader =
+        new Grader(compose(terminal), trust, each, questions, context(), commandLine(terminal));
+    context().stop().allowCleanUp(CLEAN_UP);
+    AtomicFile.createDirectories(results);
+    try (var lock =
+        FileChannel.open(
+            results.resolve(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+      if (lock.tryLock() == null) {
+        throw CommandException.badUsage(
+            results + ": another run uses it; wait, or choose another --out");
+      }
+      return grade(stores, grader, results);
+    }
+  }
+
+  private static List<Submission> submissions(List<Path> folders, Path results)
+      throws CommandException {
+    List<String> paths = ResultFolders.names(folders);
+    List<String> owners = paths.stream().map(path -> path.split("/", 2)[0]).distinct().toList();
+    List<Submission> stores = new ArrayList<>();
+    for (Path folder : folders) {
+      String name =
+          folders.size() == 1
+              ? Folders.name(folder)
+              : (owners.size() == paths.size() ? owners : paths).get(stores.size());
+      // Compose cannot take every character in a path, and the table's files have a dot.
+      String safe = name.replaceAll("[^\\p{L}\\p{N} _-]", "_");
+      Path directory =
+          results.resolve(
+              safe.equals(name) ? name : safe + "-" + Integer.toHexString(name.hashCode()));
+      if (folders.stream()
+          .anyMatch(each -> directory.startsWith(each) || each.startsWith(directory))) {
+        throw CommandException.flag(
+            "--out", results.toString(), "a directory apart from the students' folders");
+      }
+      stores.add(new Submission(name.replaceAll("\\p{Cc}", "?"), folder, directory));
+    }
+    return stores;
+  }
+
+  private static ComposeProgram compose(Terminal terminal) throws CommandException {
+    Map<String, String> variables = new HashMap<>(terminal.variables());
+    variables.keySet().removeIf(name -> !name.matches(VARIABLES));
+    ComposeProgram compose = ComposeProgram.installed(variables);
+    if (compose == null) {
+      throw CommandException.badUsage("found no Docker Compose; install it, or use sweep --target");
+    }
+    if (!new ComposeProgram(List.of("docker", "version"), variables).run().succeeded()) {
+      throw CommandException.badUsage(
+          "Docker does not respond; start it, or run docker version to see why");
+    }
+    return compose;
+  }
+
+  private int grade(List<Submission> stores, Grader grader, Path results)
+      throws CommandException, IOException {
+    PrintStream stdout = context().out();
+    List<VerdictTable.Row> rows = new ArrayList<>();
+    for (Submission store : stores) {
+      stdout.println("[" + (rows.size() + 1) + "/" + stores.size() + "] " + store.name());
+      grader.grade(store);
+      VerdictTable.Row row = ResultFolders.row(store.name(), store.results());
+      stdout.println("  " + row.summary());
+      rows.add(row);
+      new VerdictTable(rows).write(results);
+      if (context().stop().isRequested()) {
+        throw CommandException.failed(StopSignal.STOPPED + "; repeat the command to continue");
+      }
+    }
+    stdout.println("table: " + results.resolve(VerdictTable.PAGE));
+    if (stores.size() == 1) {
+      stdout.println("report: " + stores.get(0).results().resolve(Report.PAGE));
+    }
+    return SweepRun.exitStatus(
+        rows.stream()
+            .map(row -> row.audit() == null ? Audit.Outcome.FAIL : row.audit().outcome())
+            .max(Comparator.naturalOrder())
+            .orElseThrow());
+  }
+}

@@ -1,0 +1,140 @@
+package io.quorate.loadgen;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.charts.AtomicFile;
+import io.quorate.charts.Audit;
+import io.quorate.charts.Sweep;
+import io.quorate.charts.file.SweepFile;
+import io.quorate.charts.json.Json;
+import io.quorate.charts.report.FailureReport;
+import io.quorate.charts.report.Report;
+import io.quorate.checker.compose.ComposeProgram;
+import io.quorate.checker.compose.ComposeProject;
+import io.quorate.checker.external.TargetException;
+import io.quorate.checker.external.TargetFile;
+import io.quorate.checker.grade.Deployment;
+import io.quorate.checker.grade.Submission;
+import io.quorate.command.CommandException;
+import io.quorate.command.Durations;
+import io.quorate.command.process.Launcher;
+import io.quorate.loadgen.client.CommandContext;
+import io.quorate.loadgen.client.HttpClient;
+import io.quorate.loadgen.client.StopSignal;
+import io.quorate.loadgen.sweep.progress.SweepOutput;
+import io.quorate.loadgen.sweep.report.SweepDirectory;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import picocli.CommandLine;
+
+/**
+ * Takes one store from its folder to its report.
+ *
+ * @param limit for one store, with its build
+ */
+record Grader(
+    ComposeProgram compose,
+    boolean trusted,
+    Duration limit,
+    List<Audit.Question> advisory,
+    CommandContext context,
+    List<String> commandLine) {
+  private static final int LOG_BYTES = 16 << 10;
+
+  /** Leaves a report, whatever the store does. */
+  void grade(Submission store) throws CommandException, IOException {
+    String fingerprint = store.fingerprint();
+    if (store.isDone(fingerprint)) {
+      print("skipped: unchanged since it was graded");
+      relabel(store);
+      return;
+    }
+    store.clearResults();
+    StopSignal stop = context.stop().orAfter(limit);
+    try {
+      examine(store, stop);
+      if (relabel(store).complete()) {
+        store.markDone(fingerprint);
+      }
+    } catch (CommandException
+        | TargetException
+        | IOException
+        | UncheckedIOException
+        | InvalidPathException failed) {
+      String reason = String.valueOf(failed.getMessage());
+      if (context.stop().isRequested()) {
+        reason = StopSignal.STOPPED;
+      } else if (stop.isRequested()) {
+        reason =
+            "not done within "
+                + Durations.format(limit)
+                + "; look for a hang in the log, or raise --limit";
+      }
+      String log = Launcher.tail(store.results().resolve(Deployment.LOG), LOG_BYTES);
+      FailureReport.write(store.results(), store.name(), reason, log);
+    }
+  }
+
+  private void examine(Submission store, StopSignal stop)
+      throws CommandException, TargetException, IOException {
+    Path own = store.ownTarget();
+    try (HttpClient client = new HttpClient()) {
+      if (own != null && ComposeProject.mainFile(store.composeDirectory()).isEmpty()) {
+        if (!trusted) {
+          throw CommandException.badUsage(
+              "without a Compose file, quorate.target runs outside containers; read it, and allow it with --trust");
+        }
+        sweep(new TargetFile(own), store.results(), client, stop, () -> {});
+        return;
+      }
+      try (Deployment deployment = new Deployment(store, compose, trusted, this::print)) {
+        print("building");
+        deployment.build(stop);
+        print("starting");
+        sweep(deployment.start(client, stop), store.results(), client, stop, deployment::saveLogs);
+      }
+    }
+  }
+
+  private void sweep(
+      TargetFile file, Path results, HttpClient client, StopSignal stop, Runnable beforeStep)
+      throws CommandException, TargetException, IOException {
+    var flags = CommandLine.populateCommand(new SweepFlags(), "--lab", "--verdicts-only");
+    try (var log = new PrintStream(results.resolve("sweep.log").toFile(), StandardCharsets.UTF_8);
+        var output = SweepOutput.of(new CommandContext(log, false, stop, List.of()), true);
+        var directory = new SweepDirectory(results)) {
+      output.onStep(
+          (step, secondsLeft) -> {
+            print(step + ", about " + Math.round(secondsLeft) + " s left");
+            beforeStep.run();
+          });
+      SweepCommand.sweepOtherStore(
+          file, flags.settings(file), directory, client, output, commandLine);
+    }
+    if (stop.isRequested()) {
+      throw CommandException.failed(StopSignal.STOPPED);
+    }
+  }
+
+  /** Enters the student's name and what counts. Neither needs the experiments to be repeated. */
+  private Sweep relabel(Submission store) throws CommandException, IOException {
+    Path file = store.results().resolve(SweepFile.NAME);
+    ObjectNode json = Json.MAPPER.readValue(file.toFile(), ObjectNode.class);
+    json.withObjectProperty("audit")
+        .put("store", store.name())
+        .set("advisory", Json.MAPPER.valueToTree(advisory));
+    AtomicFile.write(file, json.toString());
+    Sweep sweep = CompareCommand.read(file);
+    Report.write(sweep, store.results());
+    return sweep;
+  }
+
+  private void print(String step) {
+    context.out().println("  " + step);
+  }
+}
