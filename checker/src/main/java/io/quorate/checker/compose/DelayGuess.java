@@ -122,4 +122,8 @@ record DelayGuess(
         + maxMs.stripTrailingZeros().toPlainString()
         + " ms";
   }
+
+  boolean isNone() {
+    return maxMs.signum() == 0;
+  }
 }

@@ -12,7 +12,7 @@ import java.util.Map;
  *
  * @param image what it runs: its build context and Dockerfile, or else its image
  * @param hosts the names by which other services reach it
- * @param commands the words of its {@code entrypoint} and its {@code command}
+ * @param commands the words of its entrypoint and its command, by those keys
  */
 record Service(
     String name,

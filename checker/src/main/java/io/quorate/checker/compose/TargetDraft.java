@@ -31,12 +31,6 @@ public final class TargetDraft {
   public static final String CHECK = "CHECK: ";
 
   private static final int USUAL_PORT = 8000;
-  private static final double SHORT_DELAY_MS = 40;
-  private static final double MAX_DELAY_MS = 10_000;
-
-  /** A write reaches all followers within this time if the store injects next to no delay. */
-  private static final double OVERHEAD_MS = 150;
-
   private static final String QUORUM =
       "(?!.*(READ|ELECT|VOTE|MAX|USE_|ENABLE)).*QUORUM(_?(SIZE|COUNT|WRITE|W|N))?|W|.*WRITE_CONCERN|(MIN|REQUIRED)_(ACKS|CONFIRMATIONS)|ACKS_REQUIRED";
   private static final String MAYBE_QUORUM = "(?!.*(READ|TIME|_MS)).*(QUORUM|ACKS).*";
@@ -228,12 +222,8 @@ public final class TargetDraft {
    * @param finder null if the store is not running, and so can verify nothing
    */
   public boolean complete(@Nullable RouteFinder finder) {
-    List<DelayGuess> delays =
-        roles.nodes().stream()
-            .flatMap(DelayGuess::of)
-            .filter(delay -> delay.minMs().compareTo(delay.maxMs()) <= 0)
-            .filter(delay -> delay.maxMs().doubleValue() <= MAX_DELAY_MS)
-            .toList();
+    DelayDraft delay = new DelayDraft(roles, override, text);
+    List<DelayGuess> delays = delay.candidates();
     RouteFinder.Routes routes = new RouteFinder.Routes(null, null, null, false);
     OptionalDouble deliveryMs = OptionalDouble.empty();
     if (finder != null) {
@@ -250,7 +240,7 @@ public final class TargetDraft {
     if (!roles.disputed().isEmpty()) {
       text.doubt(Guess.ROLES, "the signs of the role of " + names(roles.disputed()) + " conflict.");
     }
-    addDelay(delays, deliveryMs);
+    delay.add(deliveryMs, own("unverified").contains("delay") ? List.of() : own("delay"));
     if (override.copiesCommand()) {
       text.comment(
           OVERRIDE + " copies a command. If you change its flags, repeat quorate target --force.");
@@ -259,66 +249,6 @@ public final class TargetDraft {
     addRoutes(
         routes, finder == null ? "the store is not running" : "found none on the running store");
     return routes.read() != null;
-  }
-
-  private void addDelay(List<DelayGuess> delays, OptionalDouble deliveryMs) {
-    DelayGuess delay = delays.isEmpty() ? null : verified(delays.get(0), deliveryMs);
-    boolean isShort = delay != null && delay.maxMs().doubleValue() < SHORT_DELAY_MS;
-    // Without its unit, a raised delay of 0 could be minutes.
-    boolean raises = delay != null && isShort && (delay.hasUnit() || delay.maxMs().signum() > 0);
-    if (!raises && !own("delay").isEmpty() && !own("unverified").contains("delay")) {
-      text.set("delay", own("delay").get(0));
-      return;
-    }
-    if (delay == null) {
-      text.doubt(
-          Guess.DELAY,
-          "found no delay of up to 10 s, and assumed the assignment's. Enter what the store injects.");
-      text.set("delay", "0-1000 ms");
-      return;
-    }
-    text.comment("The delay is " + delay.range() + ", from " + delay.source() + ".");
-    if (!delay.hasUnit()) {
-      text.doubt(Guess.DELAY, "guessed the unit of the delay.");
-    } else if (delays.stream().map(DelayGuess::range).distinct().count() > 1) {
-      text.doubt(Guess.DELAY, "other variables or flags give another delay.");
-    }
-    text.set("delay", raises ? raise(delay) : delay.range());
-  }
-
-  /** Seconds and milliseconds are far enough apart for a few writes to tell. */
-  private static DelayGuess verified(DelayGuess delay, OptionalDouble deliveryMs) {
-    double maxMs = delay.maxMs().doubleValue();
-    if (delay.hasUnit() || deliveryMs.isEmpty() || maxMs == 0) {
-      return delay;
-    }
-    if (deliveryMs.getAsDouble() > maxMs / 3) {
-      return delay.in(delay.unit());
-    }
-    boolean farShorter = deliveryMs.getAsDouble() < OVERHEAD_MS && maxMs > 3 * OVERHEAD_MS;
-    return farShorter && delay.unit().equals("s") ? delay.in("ms") : delay;
-  }
-
-  /** Raises the delay on each node that has it, and returns the new range. */
-  private String raise(DelayGuess delay) {
-    for (Service node : roles.nodes()) {
-      DelayGuess.of(node)
-          .map(each -> each.hasUnit() ? each : each.in(delay.unit()))
-          .filter(each -> each.maxMs().compareTo(delay.maxMs()) == 0)
-          .forEach(each -> override.set(node, each.raised()));
-    }
-    String range = delay.afterRaise().range();
-    String note =
-        "The store's delay of "
-            + delay.range()
-            + " is too short for a verdict, so "
-            + OVERRIDE
-            + " raises it to "
-            + range
-            + ".";
-    text.comments.add(note);
-    text.set("note", note);
-    return range;
   }
 
   private void addRoutes(RouteFinder.Routes routes, String unknown) {

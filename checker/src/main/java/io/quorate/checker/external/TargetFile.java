@@ -269,7 +269,7 @@ public final class TargetFile {
   }
 
   /** Whether setting the quorum may restart the store. */
-  boolean restarts() {
+  public boolean restarts() {
     return quorum instanceof ByCommand;
   }
 }

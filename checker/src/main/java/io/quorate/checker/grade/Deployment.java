@@ -34,18 +34,22 @@ import org.jspecify.annotations.Nullable;
 public final class Deployment implements AutoCloseable {
   public static final String LOG = "store.log";
 
+  private static final String FILE = "compose.json";
   private static final Duration STARTUP = Duration.ofMinutes(2);
   private static final Duration POLL = Duration.ofMillis(250);
   private static final Duration EXIT_CHECK = Duration.ofSeconds(8);
 
+  private final IsolatedFile isolated;
+  private final ObjectNode merged;
   private final Path results;
   private final Path mounts;
   private final Consumer<String> warn;
   private final @Nullable Path ownTarget;
   private final ComposeProgram compose;
   private final TargetDraft draft;
+  private boolean started;
 
-  /** Checks the store's Compose file, and writes an isolated copy into the results. */
+  /** Checks the store's Compose file. Starts nothing yet. */
   public Deployment(
       Submission store, ComposeProgram program, boolean trusted, Consumer<String> warn)
       throws CommandException, IOException {
@@ -56,7 +60,7 @@ public final class Deployment implements AutoCloseable {
     Map<String, String> variables = new HashMap<>(program.environment());
     variables.put("PWD", directory.toString());
     ComposeProject project = new ComposeProject(directory, program, variables);
-    ObjectNode merged = project.merged();
+
     if (!trusted) {
       Privileges privileges = new Privileges(store.folder());
       for (Path source : project.sources) {
@@ -65,19 +69,22 @@ public final class Deployment implements AutoCloseable {
       if (project.hasInclude()) {
         throw Privileges.refusal("include");
       }
-      privileges.check(merged);
+      privileges.check(project.merged());
     }
-    Path file = results.resolve("compose.json");
+    merged = project.merged();
+    Path file = results.resolve(FILE);
     Path override = results.resolve(TargetDraft.OVERRIDE);
     compose = program.with("-p", store.project(), "-f", file.toString(), "-f", override.toString());
     draft = TargetDraft.ofCopy(project, compose.words(), ownTarget);
     mounts = Files.createTempDirectory(results.getParent(), ".mounts-");
-    new IsolatedFile(store.folder(), mounts).rewrite(merged);
-    AtomicFile.write(file, Json.pretty(merged));
-    AtomicFile.write(override, draft.overrideText());
+    isolated = new IsolatedFile(store.folder(), mounts);
   }
 
-  public void build(StopSignal stop) throws CommandException {
+  /** Writes an isolated copy of the Compose file into the results, and builds its nodes. */
+  public void build(StopSignal stop) throws CommandException, IOException {
+    isolated.rewrite(merged);
+    AtomicFile.write(results.resolve(FILE), Json.pretty(merged));
+    AtomicFile.write(results.resolve(TargetDraft.OVERRIDE), draft.overrideText());
     String[] nodes = draft.services().toArray(String[]::new);
     if (!log(compose.with("build", "--force-rm").with(nodes).run(stop))) {
       throw CommandException.failed("the store does not build; correct the error in the log");
@@ -87,11 +94,8 @@ public final class Deployment implements AutoCloseable {
   /** Starts the nodes, waits until they respond, and derives their target file. */
   public TargetFile start(HttpClient client, StopSignal stop) throws CommandException, IOException {
     long startNanos = System.nanoTime();
-    if (!log(new ComposeProgram(draft.up(), compose.environment()).run(stop))) {
-      throw CommandException.failed("the store does not start; correct the error in the log");
-    }
     RouteFinder finder = new RouteFinder(client, stop);
-    awaitNodes(finder, stop.orAfter(STARTUP));
+    up(finder, stop);
     Duration startup = Duration.ofNanos(System.nanoTime() - startNanos);
     boolean hasRoutes = draft.complete(finder);
     Path target = results.resolve(TargetDraft.TARGET);
@@ -101,7 +105,19 @@ public final class Deployment implements AutoCloseable {
       throw CommandException.failed(
           "found no routes that write a key and read it back; look for an error in the log, or name them in a quorate.target in the store's folder");
     }
-    return new TargetFile(target, startup);
+    TargetFile file = new TargetFile(target, startup);
+    if (!file.restarts()) {
+      up(finder, stop); // applies a raised delay
+    }
+    return file;
+  }
+
+  private void up(RouteFinder finder, StopSignal stop) throws CommandException {
+    started = true;
+    if (!log(new ComposeProgram(draft.up(), compose.environment()).run(stop))) {
+      throw CommandException.failed("the store does not start; correct the error in the log");
+    }
+    awaitNodes(finder, stop.orAfter(STARTUP));
   }
 
   /** Followers that never respond only reduce the checks. */
@@ -156,6 +172,14 @@ public final class Deployment implements AutoCloseable {
   }
 
   private void remove() {
+    if (started && isolated.hasCopies()) {
+      // What a container has written as root, only root could delete.
+      compose
+          .with("run", "--rm", "--no-deps", "-T", "--user=0", "--entrypoint=chmod")
+          .with("--volume=" + mounts + ":/mounts", draft.services().get(0))
+          .with("-R", "a+rwX", "/mounts")
+          .run();
+    }
     ComposeProgram down =
         compose.with("down", "--timeout=0", "--volumes", "--rmi=local", "--remove-orphans");
     // Ctrl-C also ends a command that is running, hence the second attempt.

@@ -108,6 +108,10 @@ final class IsolatedFile {
     }
   }
 
+  boolean hasCopies() {
+    return !copies.isEmpty();
+  }
+
   private Path copy(Path source) throws IOException {
     Path copy = copies.computeIfAbsent(source, first -> mounts.resolve("m" + copies.size()));
     Files.createDirectories(Files.exists(source) ? mounts : copy);

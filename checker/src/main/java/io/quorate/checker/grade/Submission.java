@@ -26,7 +26,7 @@ public record Submission(String name, Path folder, Path results) {
   private static final int MAX_DEPTH = 3;
 
   /** The same in each run, so that a run replaces what a killed one has left. */
-  String project() {
+  public String project() {
     return "quorate-" + hash(results.toString()).substring(0, 8);
   }
 

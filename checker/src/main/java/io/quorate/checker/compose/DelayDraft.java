@@ -1,0 +1,90 @@
+package io.quorate.checker.compose;
+
+import io.quorate.checker.verdict.Guess;
+import java.util.Comparator;
+import java.util.List;
+import java.util.OptionalDouble;
+
+/** Decides a draft's delay, and raises one that is too short for a verdict. */
+record DelayDraft(Roles roles, OverrideFile override, TargetText text) {
+  private static final double SHORT_DELAY_MS = 40;
+  private static final double MAX_DELAY_MS = 10_000;
+
+  /** A write reaches all followers within this time if the store injects next to no delay. */
+  private static final double OVERHEAD_MS = 150;
+
+  /** The likeliest first. */
+  List<DelayGuess> candidates() {
+    return roles.nodes().stream()
+        .flatMap(DelayGuess::of)
+        .filter(delay -> delay.minMs().compareTo(delay.maxMs()) <= 0)
+        .filter(delay -> delay.maxMs().doubleValue() <= MAX_DELAY_MS)
+        .sorted(Comparator.comparing(DelayGuess::isNone))
+        .toList();
+  }
+
+  /**
+   * @param own the delay in the student's target file, if any
+   */
+  void add(OptionalDouble deliveryMs, List<String> own) {
+    List<DelayGuess> delays = candidates();
+    DelayGuess delay = delays.isEmpty() ? null : verified(delays.get(0), deliveryMs);
+    boolean isShort = delay != null && delay.maxMs().doubleValue() < SHORT_DELAY_MS;
+    // Without its unit, a raised delay of 0 could be minutes.
+    boolean raises = delay != null && isShort && (delay.hasUnit() || !delay.isNone());
+    if (!raises && !own.isEmpty()) {
+      text.set("delay", own.get(0));
+      return;
+    }
+    if (delay == null) {
+      text.doubt(
+          Guess.DELAY,
+          "found no delay of up to 10 s, and assumed the assignment's. Enter what the store injects.");
+      text.set("delay", "0-1000 ms");
+      return;
+    }
+    text.comment("The delay is " + delay.range() + ", from " + delay.source() + ".");
+    if (!delay.hasUnit()) {
+      text.doubt(Guess.DELAY, "guessed the unit of the delay.");
+    } else if (delays.stream()
+        .anyMatch(other -> !other.isNone() && !other.range().equals(delays.get(0).range()))) {
+      text.doubt(Guess.DELAY, "other variables or flags give another delay.");
+    }
+    text.set("delay", raises ? raise(delay) : delay.range());
+  }
+
+  /** Seconds and milliseconds are far enough apart for a few writes to tell. */
+  private static DelayGuess verified(DelayGuess delay, OptionalDouble deliveryMs) {
+    double maxMs = delay.maxMs().doubleValue();
+    if (delay.hasUnit() || deliveryMs.isEmpty() || maxMs == 0) {
+      return delay;
+    }
+    if (deliveryMs.getAsDouble() > maxMs / 3) {
+      return delay.in(delay.unit());
+    }
+    boolean farShorter = deliveryMs.getAsDouble() < OVERHEAD_MS && maxMs > 3 * OVERHEAD_MS;
+    return farShorter && delay.unit().equals("s") ? delay.in("ms") : delay;
+  }
+
+  /** Raises the delay on each node that has it, and returns the new range. */
+  private String raise(DelayGuess delay) {
+    for (Service node : roles.nodes()) {
+      DelayGuess.of(node)
+          .map(each -> each.hasUnit() ? each : each.in(delay.unit()))
+          .filter(each -> each.maxMs().compareTo(delay.maxMs()) == 0)
+          .forEach(each -> override.set(node, each.raised()));
+    }
+    String range = delay.afterRaise().range();
+    String note =
+        "The store's delay of "
+            + delay.range()
+            + " is too short for a verdict, so "
+            + TargetDraft.OVERRIDE
+            + " raises it to "
+            + range
+            + ".";
+    text.comments.add(note);
+    text.set("note", note);
+    return range;
+  }
+}
