@@ -22,7 +22,12 @@ public final class SweepOutput implements AutoCloseable {
   private final @Nullable BarScreen screen;
 
   private ObjDoubleConsumer<String> listener = (label, seconds) -> {};
-  private double secondsLeft;
+  private long startNanos;
+
+  /** The expected durations of the sweep, and of the steps that have begun. */
+  private double totalSeconds;
+
+  private double doneSeconds;
 
   private SweepOutput(CommandContext context, ProgressLine details, @Nullable BarScreen screen) {
     this.context = context;
@@ -71,7 +76,7 @@ public final class SweepOutput implements AutoCloseable {
 
   /** Tells the user how long to wait. */
   public void start(SweepPlan plan) {
-    secondsLeft = plan.expectedSeconds();
+    totalSeconds = plan.expectedSeconds();
     if (screen == null || plan.canHurry()) {
       print(plan.describeDuration());
     }
@@ -83,8 +88,13 @@ public final class SweepOutput implements AutoCloseable {
 
   /** Begins a part of the sweep that should take this long. */
   public void step(String label, double seconds) {
-    listener.accept(label, Math.max(seconds, secondsLeft));
-    secondsLeft -= seconds;
+    if (doneSeconds == 0) {
+      startNanos = System.nanoTime();
+    }
+    // On a busy machine, the remaining steps will overrun as the earlier ones have.
+    double pace = Math.max(1, (System.nanoTime() - startNanos) / 1e9 / Math.max(1, doneSeconds));
+    listener.accept(label, pace * Math.max(seconds, totalSeconds - doneSeconds));
+    doneSeconds += seconds;
     if (screen != null) {
       screen.step(label, seconds);
     }
