@@ -1,20 +1,23 @@
-# As students write it: the quorum is a constant, and only the leader's port is published.
+# As students write it: fixed names and ports, a constant quorum, the assignment's delay, and the folder as a mount.
 x-follower: &follower
-  image: ${IMAGE}
+  image: lab4
   environment:
     ROLE: follower
 
 services:
   leader:
-    image: ${IMAGE}
+    build: .
+    image: lab4
+    container_name: leader
     ports:
-      - "127.0.0.1:${LEADER_PORT}:5000"
+      - "${LEADER_PORT}:5000"
+    volumes:
+      - .:/app
     environment:
       - ROLE=leader
       - WRITE_QUORUM=1
       - MIN_DELAY_MS=0
-      - MAX_DELAY_MS=100
-      - FOLLOWERS=follower1:5000,follower2:5000,follower3:5000
+      - MAX_DELAY_MS=${MAX_DELAY_MS:-1}
+      - FOLLOWERS=follower1:5000,follower2:5000
   follower1: *follower
   follower2: *follower
-  follower3: *follower

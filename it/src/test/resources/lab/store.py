@@ -57,5 +57,7 @@ class Node(BaseHTTPRequestHandler):
         pass
 
 
+open("started", "w").close()
+print("listening", flush=True)
 ThreadingHTTPServer.request_queue_size = 64
 ThreadingHTTPServer(("", 5000), Node).serve_forever()

@@ -16,6 +16,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -175,6 +177,9 @@ final class ComposeTargetTest {
         "DELAY_MIN_SECONDS: 0.5, DELAY_MAX_SECONDS: 2|500-2000 ms|false",
         "FOLLOWER_DELAY_MAX_MS: 900, FOLLOWER_DELAY_MIN_MS: 5|5-900 ms|false",
         "MAX_RETRY_DELAY: 9, DELAY_RANGE_MS: '10,200'|10-200 ms|false",
+        "DELAY_MS: '0.1..1'|0.1-300 ms|false",
+        "MAX_DELAY: 0.001s|0-300 ms|false",
+        "MAX_DELAY_MS: 500, MAX_LAG_MS: 90|0-500 ms|true",
         "MAX_DELAY_MS: soon|0-1000 ms|true"
       })
   void convertsTheDelayAndMarksAGuess(String variables, String delay, boolean marked)
@@ -194,6 +199,8 @@ final class ComposeTargetTest {
       delimiter = '|',
       value = {
         "services: [|compose.yaml:1: ",
+        "services: {leader: {ports: ['99999:1']}}|port 99999 is impossible",
+        "services: {leader: {environment: [PORT=700000]}, follower: {}}|port 700000 is impossible",
         "just text|has no services",
         "services: {a: {}, b: {}}|which service is the leader",
         "services: {leader: {build: .}, db: {image: x}}|found no follower",
@@ -239,5 +246,108 @@ final class ComposeTargetTest {
         .contains("CHECK: enter the write route", "CHECK: enter the read route");
     assertThat(new TargetFile(target).topology().followers()).isEqualTo(2);
     assertThat(directory.resolve("compose.yaml")).hasContent(compose);
+  }
+
+  @Test
+  void refusesWhatGrowsWithoutBound() throws IOException {
+    Files.writeString(
+        directory.resolve("compose.yaml"),
+        IntStream.range(0, 300)
+            .mapToObj(at -> "f" + at + ": {}")
+            .collect(Collectors.joining(", ", "services: {", "}")));
+    assertThat(run()).isEqualTo(ExitStatus.BAD_USAGE);
+    assertThat(printed).contains("has 300 services").hasLineCount(1);
+    Files.writeString(directory.resolve(".env"), "A=x\n" + "A=$A$A\n".repeat(60));
+    assertThat(run()).isEqualTo(ExitStatus.BAD_USAGE);
+    assertThat(printed).contains("${A} expands").hasLineCount(1);
+  }
+
+  @Test
+  void usesTheFilesAndProfilesOfDotEnv() throws Exception {
+    Files.writeString(
+        directory.resolve(".env"), "COMPOSE_FILE=compose.yaml:more.yml\nCOMPOSE_PROFILES=on");
+    Files.writeString(
+        directory.resolve("more.yml"),
+        "services: {follower1: {profiles: [on]}, follower2: {profiles: [off]}}");
+    assertThat(draft("services: {leader: {}}").services()).containsExactly("leader", "follower1");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {
+        "command: run --quorum 2|- ${QUORATE_W:-2}|false",
+        "entrypoint: run -quorum=2|- -quorum=${QUORATE_W:-2}|false",
+        "command: sh -c 'run --quorum 2 --max-delay 1ms'|run --quorum ${QUORATE_W:-2} --max-delay 300ms|false",
+        "command: run 2|WRITE_QUORUM: ${QUORATE_W:-2}|true"
+      })
+  void quorumReachesTheArgumentsOrIsMarked(String command, String override, boolean marked)
+      throws Exception {
+    TargetDraft draft =
+        draft("services: {leader: {environment: [WRITE_QUORUM=2], " + command + "}, follower: {}}");
+    assertThat(draft.overrideText()).contains(override);
+    assertThat(draft.targetText().contains("unverified = quorum")).isEqualTo(marked);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "leader: &a {environment: [ROLE=leader]}, follower: *a|leader follower|false",
+        "leader: {build: .}, follower: {build: .}, db-replica: {image: db}|leader follower|false",
+        "leader: {environment: [PEERS=test-node]}, test-node: {}, tests: {}|leader test-node|false",
+        "leader: {environment: [PEERS=follower1]}, follower1: {}, follower2: {}|leader follower1|true",
+        "a: {environment: [ROLE=leader]}, primary: {}, follower: {}|a follower|true"
+      })
+  void rolesFollowFromAllSignsAndAConflictIsMarked(String services, String nodes, boolean marked)
+      throws Exception {
+    TargetDraft draft = draft("services: {" + services + "}");
+    assertThat(String.join(" ", draft.services())).isEqualTo(nodes);
+    assertThat(draft.targetText().contains("unverified = roles")).isEqualTo(marked);
+  }
+
+  @Test
+  void ownTargetFileTakesPrecedenceButItsCommandsNeverRun() throws Exception {
+    Files.writeString(
+        directory.resolve("compose.yaml"),
+        "services: {a: {ports: ['1:80']}, b: {ports: ['2:80'], environment: [NEED=1]}}");
+    Path own =
+        Files.write(
+            directory.resolve(TargetDraft.TARGET),
+            List.of(
+                "leader = localhost:2",
+                "followers = localhost:1",
+                "delay = 0-70 ms",
+                "write = PUT /x/{key} {value}",
+                "read = GET /x/{key}",
+                "quorum.command = NEED={w+1} ./restart"));
+    TargetDraft draft =
+        TargetDraft.ofCopy(new ComposeProject(directory, null, Map.of()), List.of("compose"), own);
+    draft.complete(null);
+    assertThat(draft.services()).containsExactly("b", "a");
+    assertThat(draft.overrideText()).contains("NEED: ${QUORATE_W:-1}");
+    assertThat(draft.targetText())
+        .contains("delay = 0-70 ms", "write = PUT /x/", "QUORATE_W={w+1} compose up")
+        .doesNotContain("./restart", "localhost", "POST /set", "unverified");
+  }
+
+  @Tag("slow")
+  @Test
+  void runningStoreVerifiesTheUnitOfItsDelay() throws Exception {
+    try (LabStore store = new LabStore(LabStore.Switch.WAITS_FOR_ALL, 100)) {
+      String compose =
+          COMPOSE
+              .replace("8000:", store.ports().get(0) + ":")
+              .replace(" 8002", " " + store.ports().get(1))
+              .replace("_MS=", "=")
+              .replace(":-500}", ":-60}");
+      assertThat(draft(compose).targetText()).contains("unverified = delay");
+      assertThat(run()).isZero();
+      assertThat(directory.resolve(TargetDraft.TARGET))
+          .content()
+          .contains("delay = 5-60 ms")
+          .doesNotContain("unverified");
+    }
   }
 }

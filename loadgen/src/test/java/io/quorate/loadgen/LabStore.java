@@ -62,6 +62,12 @@ final class LabStore implements AutoCloseable {
     ONE_AT_A_TIME,
     FOLLOWERS_ACCEPT_WRITES,
     NEEDS_ALL_FOLLOWERS,
+    /** Counts a failed call as finished. For every third write, that call is among the first. */
+    COUNTS_FINISHED,
+    /**
+     * Never repairs a follower, which keeps its data. But calls to a stopped one hang for a while.
+     */
+    CALLS_HANG,
     CONFIRMS_WITHOUT_QUORUM,
     CRASHES_UNDER_LOAD,
     FAILS_UNDER_LOAD,
@@ -195,7 +201,7 @@ final class LabStore implements AutoCloseable {
   synchronized boolean isStopped() {
     Path files = control;
     boolean stopped = files != null && Files.exists(files.resolve("stopped"));
-    if (wasStopped && !stopped) {
+    if (wasStopped && !stopped && behavior != Switch.CALLS_HANG) {
       data.get(FOLLOWERS).clear();
       if (behavior == Switch.FORWARDS_AND_CATCHES_UP) {
         data.get(FOLLOWERS).putAll(data.get(0));
@@ -308,6 +314,9 @@ final class LabStore implements AutoCloseable {
     if (behavior == Switch.ERRORS_IN_BODY && entry.version() % 25 == 0) {
       return false;
     }
+    if (behavior == Switch.COUNTS_FINISHED && isStopped() && entry.version() % 3 == 0) {
+      return false;
+    }
     int required = quorum();
     if (required < replicatesFrom) {
       return true;
@@ -336,6 +345,9 @@ final class LabStore implements AutoCloseable {
   }
 
   private boolean replicate(int follower, String key, Entry entry) throws InterruptedException {
+    if (behavior == Switch.CALLS_HANG && follower == FOLLOWERS && isStopped()) {
+      Thread.sleep(2_000);
+    }
     if (follower == FOLLOWERS && isStopped()) {
       return false;
     }

@@ -9,6 +9,7 @@ import io.quorate.charts.report.Report;
 import io.quorate.charts.report.VerdictTable;
 import io.quorate.command.ExitStatus;
 import io.quorate.loadgen.client.StopSignal;
+import io.quorate.loadgen.sweep.report.SweepDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -266,5 +267,31 @@ final class TargetCommandTest {
         TargetSweep.run(directory, store.targetFile().replace("2s", "100ms"), "-w=5");
     assertThat(sweep.printed()).contains("it has restarted");
     assertThat(sweep.status()).isEqualTo(ExitStatus.UNKNOWN_OUTCOME);
+  }
+
+  @Tag("slow")
+  @Test
+  void lateRequestIsNoRepair() throws Exception {
+    try (LabStore hanging = new LabStore(LabStore.Switch.CALLS_HANG, 1)) {
+      String fixedQuorum =
+          hanging
+              .targetFile(directory)
+              .replace("quorum.request", "#")
+              .replace("settle = 2s", "settle = 3s");
+      assertThat(TargetSweep.run(directory, fixedQuorum, "--verdicts-only", "-w=1").printed())
+          .contains("still lacks");
+    }
+  }
+
+  @Test
+  void failedTrialLeavesItsReasonForTheTable() throws Exception {
+    Path results = TargetSweep.run(directory, store.targetFile().replace("/set", "/put")).results();
+    assertThat(ResultFolders.table(List.of(results)).lines())
+        .singleElement()
+        .asString()
+        .endsWith("none: the trial write failed");
+    assertThat(results.resolve("report.html")).content().contains("status 404");
+    SweepDirectory.at(results).create();
+    assertThat(results).isEmptyDirectory();
   }
 }

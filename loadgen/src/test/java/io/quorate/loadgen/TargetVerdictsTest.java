@@ -72,7 +72,7 @@ final class TargetVerdictsTest {
   /** The findings that differ from those of a correct store, as regular expressions. */
   private static Map<Question, String> expected(Switch behavior) {
     return switch (behavior) {
-      case CORRECT, ERRORS_IN_BODY, THROWS_AFTER_WRITE -> Map.of();
+      case CORRECT, CALLS_HANG, ERRORS_IN_BODY, THROWS_AFTER_WRITE -> Map.of();
       case SMALL_POOL -> Map.of(Question.CONCURRENCY, "queued");
       case FORWARDS_AND_CATCHES_UP ->
           Map.of(Question.FOLLOWER_WRITES, "forwards_writes", Question.CATCH_UP, "caught_up");
@@ -103,6 +103,7 @@ final class TargetVerdictsTest {
       case FOLLOWERS_ACCEPT_WRITES -> Map.of(Question.FOLLOWER_WRITES, "accepts_writes");
       case NEEDS_ALL_FOLLOWERS ->
           Map.of(Question.OUTAGE, "needs_all_followers", Question.CATCH_UP, "too_few_writes");
+      case COUNTS_FINISHED -> Map.of(Question.OUTAGE, "counts_finished");
       case CONFIRMS_WITHOUT_QUORUM -> Map.of(Question.OUTAGE, "confirms_without_quorum");
       case CRASHES_UNDER_LOAD -> Map.of(Question.STABILITY, "crashed");
       case FAILS_UNDER_LOAD -> Map.of(Question.STABILITY, "writes_fail");
@@ -119,8 +120,9 @@ final class TargetVerdictsTest {
       throws Exception {
     ExecutorService threads = Executors.newCachedThreadPool();
     Map<Switch, Future<Audit>> sweeps = new EnumMap<>(Switch.class);
-    // The store that is left out fails the trial, which TargetCommandTest checks.
-    for (Switch behavior : EnumSet.complementOf(EnumSet.of(Switch.THROWS_AFTER_WRITE))) {
+    // TargetCommandTest checks the stores that are left out.
+    for (Switch behavior :
+        EnumSet.complementOf(EnumSet.of(Switch.THROWS_AFTER_WRITE, Switch.CALLS_HANG))) {
       sweeps.put(
           behavior,
           threads.submit(

@@ -51,4 +51,22 @@ final class VerdictTableTest {
         .doesNotContain("<b>", "<script>");
     assertThat(table.lines().get(0)).endsWith("fail: @bad");
   }
+
+  @Test
+  void openVerdictIsNotListedAsAFailure() {
+    Audit audit =
+        Audit.of(
+            "ann",
+            Map.of(
+                Question.LATENCY,
+                Audit.Verdict.open("unexplained", ""),
+                Question.QUORUM,
+                NO,
+                Question.AGREEMENT,
+                YES),
+            List.of(),
+            List.of());
+    assertThat(new VerdictTable.Row("ann", Path.of("ann"), audit, "").summary())
+        .isEqualTo("fail: @bad");
+  }
 }

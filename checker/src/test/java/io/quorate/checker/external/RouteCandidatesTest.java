@@ -31,4 +31,19 @@ final class RouteCandidatesTest {
         .noneMatch(route -> route.contains("replicate"));
     assertThat(RouteCandidates.reads(api)).startsWith("GET /items/{key}").contains("GET /items");
   }
+
+  @Test
+  void optionalFieldsAreLeftOutAndAUsualNameComesFirst() {
+    String post = "{'post': {" + BODY + "}}";
+    String api =
+        "{'paths': {'/receive': "
+            + post
+            + ", '/write': "
+            + post
+            + "}, 'components': {'schemas': {'Item': {'required': ['name'], 'properties': {'idempotency_key': {}, 'id': {}, 'name': {}, 'old_value': {}, 'value': {}}}}}}";
+    assertThat(
+            RouteCandidates.writes(
+                Json.parse(api.replace('\'', '"').getBytes(StandardCharsets.UTF_8))))
+        .startsWith("POST /write {\"name\": \"{key}\", \"value\": \"{value}\"}");
+  }
 }

@@ -3,15 +3,14 @@ package io.quorate.it.deployment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import io.quorate.command.LoopbackPort;
+import io.quorate.checker.grade.Submission;
 import io.quorate.it.support.container.ContainerEngine;
 import io.quorate.it.support.container.EngineCondition;
 import io.quorate.it.support.util.Command;
-import io.quorate.it.support.util.Eventually;
-import io.quorate.it.support.util.JarRun;
 import io.quorate.it.support.util.Jars;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -20,92 +19,187 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A student's way from a Compose file with a Python store to a report. */
+/**
+ * Grades Python stores in containers. All folders are named lab4, and publish one port that is in
+ * use.
+ */
 @Tag("containers")
 @ExtendWith(EngineCondition.class)
+@Timeout(value = 20, unit = TimeUnit.MINUTES)
 final class StudentStoreIT {
   private static final Path SOURCES = Path.of("src", "test", "resources", "lab");
-  private static final String COMPOSE_FILE = "docker-compose.yml";
-  private static final String PROJECT = ContainerEngine.COMPOSE_PROJECT + "-lab";
-  private static final String IMAGE = "lab-store:" + ContainerEngine.COMPOSE_TAG;
+  private static final String IMAGE = "lab-python:" + ContainerEngine.COMPOSE_TAG;
 
-  private final Map<String, String> variables = new HashMap<>(System.getenv());
+  /** On a busy machine, the verdicts that rely on timing may stay open. */
+  private static final String CORRECT =
+      ",(pass|inconclusive),.*,converged,.*,writes_kept,.*,refuses_writes,pass,quorum_enforced,fail,stays_behind,.*";
 
-  @AfterEach
-  void remove() {
-    ContainerEngine.removeAll(ContainerEngine.COMPOSE_LABEL, PROJECT);
-    ContainerEngine.removeImage(IMAGE);
+  @AutoClose
+  private final ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+
+  private final Path directory;
+  private final Path results;
+  private final Path printed;
+  private final List<Submission> stores = new ArrayList<>();
+  private final List<Process> runs = new ArrayList<>();
+
+  StudentStoreIT(@TempDir Path directory) throws IOException {
+    this.directory = directory.toRealPath();
+    results = this.directory.resolve("quorate-grades");
+    printed = directory.resolve("printed");
   }
 
-  @Test
-  @Timeout(value = 10, unit = TimeUnit.MINUTES)
-  void composeFileLeadsToAReportWithAStoppedFollower(@TempDir Path directory) throws Exception {
+  @BeforeAll
+  static void buildPython() {
     assumeTrue(
         ComposeProject.command().isPresent() || EngineCondition.isRequired(),
         "needs Docker Compose");
-    List<String> compose = ComposeProject.command().orElseThrow();
-    variables.keySet().removeIf(name -> name.startsWith("COMPOSE_"));
-    variables.put("DOCKER_HOST", ContainerEngine.host());
-    variables.put("COMPOSE_PROJECT_NAME", PROJECT);
-    Files.copy(SOURCES.resolve(COMPOSE_FILE), directory.resolve(COMPOSE_FILE));
-    Files.writeString(
-        directory.resolve(".env"),
-        "IMAGE=" + IMAGE + "\nLEADER_PORT=" + LoopbackPort.next() + "\n");
     String label = ContainerEngine.LABEL + "=" + ContainerEngine.RUN;
-    run(
-        SOURCES,
-        List.of("docker"),
-        "build",
-        "--quiet",
-        "--force-rm",
-        "--label",
-        label,
-        "--tag",
-        IMAGE,
-        ".");
-    run(directory, compose, "up", "-d");
-
-    Path target = directory.resolve("quorate.target");
-    Eventually.asserted(
-        () ->
-            assertThat(quorate("target", directory.toString(), "--force").printed())
-                .contains("config reads it", "POST /write", "GET /read/{key}")
-                .doesNotContain("CHECK"));
-    Files.writeString(target, "settle = 4s\n", StandardOpenOption.APPEND);
-    Path out = directory.resolve("out");
-    JarRun sweep =
-        quorate("sweep", "--verdicts-only", "--target=" + target, "--w=2,3", "--out=" + out);
-
-    // On a busy machine, the verdicts that rely on timing may stay open.
-    assertThat(sweep.exitStatus()).as(sweep.printed()).isIn(0, 5);
-    JsonNode audit = new ObjectMapper().readTree(out.resolve("sweep.json").toFile()).path("audit");
-    assertThat(List.of("agreement", "retention", "follower_writes", "outage", "catch_up"))
-        .map(question -> audit.path(question).path("finding").asText())
-        .as(sweep.printed())
-        .containsExactly(
-            "converged", "writes_kept", "refuses_writes", "quorum_enforced", "stays_behind");
-    assertThat(Files.readString(out.resolve("report.html")))
-        .contains("Writes with w=2 succeed. Writes with w=3 are not confirmed.");
-    assertThat(run(directory, compose, "ps", "--services", "--filter", "status=running").lines())
-        .containsExactlyInAnyOrder("leader", "follower1", "follower2", "follower3");
-    assertThat(directory.resolve(COMPOSE_FILE))
-        .hasSameBinaryContentAs(SOURCES.resolve(COMPOSE_FILE));
+    docker("build", "--quiet", "--force-rm", "--label", label, "--tag", IMAGE, SOURCES.toString());
   }
 
-  private JarRun quorate(String... arguments) throws Exception {
-    return JarRun.of(Jars.LOADGEN, variables, arguments);
+  @AfterAll
+  static void removePython() {
+    ContainerEngine.removeImage(IMAGE);
   }
 
-  private String run(Path directory, List<String> program, String... arguments) {
-    List<String> command = new ArrayList<>(program);
-    command.addAll(List.of(arguments));
-    return Command.output(Jars.builder(command, variables).directory(directory.toFile()));
+  @AfterEach
+  void nothingIsLeftBehind() throws InterruptedException {
+    for (Process run : runs) {
+      run.destroy();
+      run.waitFor();
+    }
+    String all =
+        docker("ps", "--all") + docker("network", "ls") + docker("volume", "ls") + docker("images");
+    for (Submission store : stores) {
+      assertThat(all).doesNotContain(store.project());
+      assertThat(store.folder().toFile().list())
+          .containsExactlyInAnyOrder(".env", "Dockerfile", "docker-compose.yml", "store.py");
+    }
+    assertThat(results).isDirectoryNotContaining("glob:**/.mounts*");
+  }
+
+  @Test
+  void studentGradesTheCurrentFolder() throws Exception {
+    Path folder = student("ann", code -> code);
+    Files.writeString(folder.resolve(".env"), "MAX_DELAY_MS=60\n", StandardOpenOption.APPEND);
+    assertThat(grade(folder).waitFor()).as(Files.readString(printed)).isIn(0, 5);
+    assertThat(rows()).singleElement().asString().matches("ann" + CORRECT);
+    assertThat(report("ann")).contains("ann: verdicts", "class=\"sample\"");
+    assertThat(results.resolve("ann/store.log")).content().contains("listening");
+
+    grade(folder, "--advisory=agreement").waitFor();
+    assertThat(printed)
+        .content()
+        .contains("skipped", results.resolve("ann/report.html").toString());
+    assertThat(report("ann")).contains("agree? (Advice only)");
+  }
+
+  @Tag("soak")
+  @Test
+  void classIsGradedInOneCommand() throws Exception {
+    student("ann", code -> code);
+    student("bob", code -> code.replace("os.environ[\"ROLE\"] != \"leader\"", "False"));
+    Files.writeString(
+        student("cyd", code -> code).resolve("Dockerfile"),
+        "FROM " + IMAGE + "\nCOPY forgotten.txt .\n");
+    student("dan", code -> "import time; time.sleep(15)\n" + code);
+
+    assertThat(grade(directory, "ann/lab4", "bob/lab4", "cyd/lab4", "dan/lab4").waitFor())
+        .as(Files.readString(printed))
+        .isOne();
+    assertThat(rows())
+        .satisfiesExactly(
+            row -> assertThat(row).matches("ann" + CORRECT),
+            row -> assertThat(row).startsWith("bob,fail,").contains("accepts_writes"),
+            row -> assertThat(row).startsWith("cyd,none,").contains("does not build"),
+            row -> assertThat(row).matches("dan" + CORRECT));
+    assertThat(report("ann")).contains("raises it to 0-300 ms");
+    assertThat(report("cyd")).contains("forgotten.txt");
+
+    assertThat(grade(directory, "ann/lab4", "bob/lab4", "--advisory=follower_writes").waitFor())
+        .isIn(0, 5);
+    assertThat(printed).content().doesNotContain("building");
+  }
+
+  @Tag("soak")
+  @Test
+  void signalEndsTheRun() throws Exception {
+    Process run = grade(student("ann", code -> code));
+    while (!Files.readString(printed).contains("checking w=2")) {
+      assertThat(run.waitFor(100, TimeUnit.MILLISECONDS)).as(Files.readString(printed)).isFalse();
+    }
+    assertThat(docker("ps", "--filter=name=" + stores.get(0).project())).doesNotContain("0.0.0.0");
+    run.destroy();
+    run.waitFor();
+    assertThat(report("ann")).contains("stopped by the user");
+  }
+
+  @Tag("soak")
+  @Test
+  void storeThatHangsRunsIntoItsLimit() throws Exception {
+    assertThat(
+            grade(student("ann", code -> "import time; time.sleep(3600)"), "--limit=20s").waitFor())
+        .isOne();
+    assertThat(report("ann")).contains("raise --limit");
+  }
+
+  private Path student(String name, UnaryOperator<String> edit) throws IOException {
+    Path folder = Files.createDirectories(directory.resolve(name).resolve("lab4"));
+    Files.copy(SOURCES.resolve("docker-compose.yml"), folder.resolve("docker-compose.yml"));
+    Files.writeString(folder.resolve(".env"), "LEADER_PORT=" + taken.getLocalPort() + "\n");
+    Files.writeString(folder.resolve("Dockerfile"), "FROM " + IMAGE + "\nCOPY store.py .\n");
+    Files.writeString(
+        folder.resolve("store.py"), edit.apply(Files.readString(SOURCES.resolve("store.py"))));
+    stores.add(new Submission(name, folder, results.resolve(name)));
+    return folder;
+  }
+
+  private Process grade(Path from, String... arguments) {
+    List<String> program =
+        List.of(
+            Jars.java(),
+            "-jar",
+            Jars.LOADGEN.toAbsolutePath().toString(),
+            "grade",
+            "--out=" + results);
+    Process run =
+        Command.start(
+            builder(program, arguments)
+                .directory(from.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(printed.toFile()));
+    runs.add(run);
+    return run;
+  }
+
+  private List<String> rows() throws IOException {
+    return Files.readString(results.resolve("verdicts.csv")).lines().skip(1).toList();
+  }
+
+  private String report(String student) throws IOException {
+    return Files.readString(results.resolve(student).resolve("report.html"));
+  }
+
+  private static String docker(String... arguments) {
+    return Command.output(builder(List.of("docker"), arguments));
+  }
+
+  private static ProcessBuilder builder(List<String> program, String... arguments) {
+    Map<String, String> variables = new HashMap<>(System.getenv());
+    variables.put("DOCKER_HOST", ContainerEngine.host());
+    return Jars.builder(Stream.concat(program.stream(), Stream.of(arguments)).toList(), variables);
   }
 }

@@ -1,0 +1,87 @@
+package io.quorate.checker.grade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.charts.AtomicFile;
+import io.quorate.charts.file.SweepFile;
+import io.quorate.charts.json.Json;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.yaml.snakeyaml.Yaml;
+
+final class IsolationTest {
+  private final Path folder;
+
+  IsolationTest(@TempDir Path directory) throws IOException {
+    folder = Files.createDirectory(directory.toRealPath().resolve("lab4"));
+    Files.createSymbolicLink(folder.resolve("link"), directory);
+  }
+
+  private ObjectNode project(String yaml) {
+    Object document = new Yaml().load(yaml.replace("HERE", folder.toString()));
+    return Json.MAPPER.valueToTree(document);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "services: {a: {privileged: true}}",
+        "services: {a: {network_mode: host}}",
+        "services: {a: {pid: host}}",
+        "services: {a: {cap_add: [NET_ADMIN]}}",
+        "services: {a: {unknown_key: 1}}",
+        "services: {a: {volumes: ['HERE/../engine.sock:/s:ro']}}",
+        "services: {a: {volumes: [{type: bind, source: HERE/link/new}]}}",
+        "services: {a: {build: {context: HERE/..}}}",
+        "services: {a: {build: {context: HERE, network: host}}}",
+        "volumes: {v: {driver_opts: {o: bind}}}",
+        "networks: {n: {driver: macvlan}}",
+        "secrets: {s: {file: HERE-other/key}}"
+      })
+  void refusalNamesTheFlag(String yaml) {
+    assertThatThrownBy(() -> new Privileges(folder).check(project(yaml)))
+        .hasMessageEndingWith("--trust");
+  }
+
+  @Test
+  void ordinaryFileIsAcceptedAndSharesNothing() throws Exception {
+    Files.writeString(folder.resolve("app.py"), "code");
+    ObjectNode project =
+        project(
+            """
+            name: shared
+            networks: {net: {name: shared, driver: bridge}}
+            services:
+              a: {build: {context: HERE}, image: shared, container_name: one, networks: {net: null}}
+              b: {image: shared, privileged: false, ports: ['80:80'], volumes: ['HERE:/app:rw', 'data:/d']}
+            """);
+    new Privileges(folder).check(project);
+    Path mounts = folder.resolveSibling("mounts");
+    new IsolatedFile(folder, mounts).rewrite(project);
+    assertThat(project.toString())
+        .doesNotContain("shared", "ports", "container_name")
+        .contains(mounts + "/m0:/app:rw", "data:/d");
+    assertThat(project.at("/services/a/networks/net/aliases/0").asText()).isEqualTo("one");
+    assertThat(project.at("/services/b/build/context").asText()).isEqualTo(folder.toString());
+    assertThat(mounts.resolve("m0/app.py")).hasContent("code");
+    assertThat(mounts.resolve("m0/link")).isSymbolicLink();
+  }
+
+  @Test
+  void editedStoreIsNotDoneAndForeignResultsAreKept() throws Exception {
+    Submission store = new Submission("ann", folder, folder.resolveSibling("results"));
+    AtomicFile.write(store.results().resolve(SweepFile.NAME), "{}");
+    assertThatThrownBy(store::clearResults).hasMessageContaining("an earlier sweep");
+    store.markDone(store.fingerprint());
+    assertThat(store.isDone(store.fingerprint())).isTrue();
+    Files.writeString(folder.resolve("app.py"), "code");
+    assertThat(store.isDone(store.fingerprint())).isFalse();
+  }
+}

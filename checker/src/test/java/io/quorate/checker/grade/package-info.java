@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.checker.grade;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,42 @@
+package io.quorate.checker.verdict;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.charts.Audit;
+import io.quorate.charts.Topology;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class EvidenceTest {
+  private final Evidence evidence = new Evidence(Topology.uniform(1, 0, 100), Set.of(1), true);
+
+  @ParameterizedTest
+  @CsvSource({"QUORUM,unverified_guess", "ROLES,unverified_guess", "DELAY,too_few_followers"})
+  void failureStaysOpenOnlyIfItRestsOnTheGuess(Guess guess, String finding) {
+    evidence.probes().add(new Probe(1, "k", 1, 1, 0, List.of("follower1"), ""));
+    assertThat(evidence.verdicts(null, Set.of(guess)))
+        .extractingByKey(Audit.Question.QUORUM)
+        .extracting(Audit.Verdict::finding)
+        .isEqualTo(finding);
+  }
+
+  @Test
+  void twoCausesGetBothRemedies() {
+    settle(AgreementCheck.Writes.LONE, Map.of("k", "new"));
+    settle(AgreementCheck.Writes.RACING, Map.of("k", "old"));
+    settle(AgreementCheck.Writes.LOAD, Map.of());
+    assertThat(Remedies.addTo(evidence.agreement().judge()).remedy())
+        .contains("order of arrival", "cancels the remaining calls");
+  }
+
+  private void settle(AgreementCheck.Writes writes, Map<String, String> follower) {
+    KeyLog log = new KeyLog();
+    log.confirmed("k", "new", 0, 1);
+    var nodes = Map.of(Snapshot.LEADER, Map.of("k", "new"), "follower1", follower);
+    evidence.agreement().add(1, writes, new Snapshot(List.of("k"), nodes), log);
+  }
+}
