@@ -171,7 +171,7 @@ public record Audit(
     return verdicts;
   }
 
-  /** Whether the question's verdict counts. The assignment never asks a follower to catch up. */
+  /** Whether the question's verdict counts. The assignment does not require catching up. */
   public boolean counts(Question question) {
     return question != Question.CATCH_UP && !advisory.contains(question);
   }

@@ -75,6 +75,6 @@ record Privileges(Path folder) {
 
   static CommandException refusal(String request) {
     return CommandException.badUsage(
-        "the Compose file asks for " + request + "; remove that, or allow it with --trust");
+        "the Compose file requests " + request + "; remove that, or allow it with --trust");
   }
 }
