@@ -93,7 +93,7 @@ final class CommandTreeTest {
     if (spec.findOption("--url") == null) {
       assertThat(name)
           .matches(
-              "cluster|init|node|restore|verify|token|play|choose|compare|target|delays|help|version|completion");
+              "cluster|init|node|restore|verify|token|play|choose|compare|grade|target|delays|help|version|completion");
       return;
     }
     assertThat(spec.optionsMap())

@@ -1,5 +1,6 @@
 package io.quorate.charts.plot;
 
+import io.quorate.charts.Audit;
 import io.quorate.charts.Numbers;
 import io.quorate.charts.Sweep;
 import io.quorate.charts.Topology;
@@ -210,9 +211,17 @@ public final class Caption {
       lines.add("Errors, not in these latencies: " + errors + ".");
     }
     Sweep.Proof proof = sweep.proof();
-    // The report on another store has a verdict instead, which may be open or only advice.
-    if (proof != null && !proof.converged() && sweep.audit() == null) {
-      lines.add("NOT CONVERGED: the replicas differ, or could not all be compared.");
+    Audit audit = sweep.audit();
+    boolean counts =
+        audit == null
+            || (audit.counts(Audit.Question.AGREEMENT)
+                && audit.agreement().outcome() == Audit.Outcome.FAIL);
+    if (proof != null && !proof.converged() && counts) {
+      // Quorate's own proof also fails when a node cannot be read; an audit's only on a difference.
+      lines.add(
+          audit == null
+              ? "NOT CONVERGED: the replicas differ, or could not all be compared."
+              : "NOT CONVERGED: the replicas hold different data.");
     }
     return lines;
   }

@@ -10,8 +10,8 @@ record DelayDraft(Roles roles, OverrideFile override, TargetText text) {
   private static final double SHORT_DELAY_MS = 40;
   private static final double MAX_DELAY_MS = 10_000;
 
-  /** A write reaches all followers within this time if the store injects next to no delay. */
-  private static final double OVERHEAD_MS = 150;
+  /** Below this, a store's overhead could hide the difference between the units. */
+  private static final double MIN_TESTABLE_MS = 500;
 
   /** The likeliest first. */
   List<DelayGuess> candidates() {
@@ -62,7 +62,7 @@ record DelayDraft(Roles roles, OverrideFile override, TargetText text) {
     if (deliveryMs.getAsDouble() > maxMs / 3) {
       return delay.in(delay.unit());
     }
-    boolean farShorter = deliveryMs.getAsDouble() < OVERHEAD_MS && maxMs > 3 * OVERHEAD_MS;
+    boolean farShorter = deliveryMs.getAsDouble() < maxMs / 4 && maxMs >= MIN_TESTABLE_MS;
     return farShorter && delay.unit().equals("s") ? delay.in("ms") : delay;
   }
 

@@ -29,7 +29,7 @@ public final class RouteFinder {
 
   private static final String VALUE = TextValues.label(0);
   private static final int MAX_WORKING_WRITES = 3;
-  private static final int TIMED_WRITES = 5;
+  private static final int TIMED_WRITES = 8;
   private static final Duration SLACK = Duration.ofSeconds(2);
 
   /** A write may wait for this many delays, one after another. */
@@ -64,13 +64,13 @@ public final class RouteFinder {
     Deadline deadline = Deadline.after(STARTUP);
     for (NodeUrl node : nodes) {
       var address = new InetSocketAddress(node.socketHost(), node.port());
-      poll(() -> responds(node) || !StoreClient.connects(address), deadline, StoreClient.POLL);
+      poll(() -> responds(node) || !StoreClient.connects(address), deadline);
     }
   }
 
-  private boolean poll(BooleanSupplier condition, Deadline deadline, Duration gap) {
+  private boolean poll(BooleanSupplier condition, Deadline deadline) {
     while (!condition.getAsBoolean()) {
-      if (deadline.hasPassed() || stop.await(gap)) {
+      if (deadline.hasPassed() || stop.await(StoreClient.POLL)) {
         return false;
       }
     }
@@ -111,20 +111,28 @@ public final class RouteFinder {
   public OptionalDouble deliveryMs(NodeUrl leader, List<NodeUrl> followers, Routes routes) {
     String write = routes.write();
     String read = routes.followerRead();
-    long startNanos = System.nanoTime();
+    long totalNanos = 0;
     for (int sent = 0; sent < TIMED_WRITES; sent++) {
       String key = newKey();
+      long startNanos = System.nanoTime();
       if (write == null || read == null || !writes(leader, write, key, VALUE)) {
         return OptionalDouble.empty();
       }
+      // Only a read that misses the write shows that it is still under way. The others are
+      // overhead.
+      long endNanos = System.nanoTime();
+      Deadline deadline = Deadline.after(timeout);
       for (NodeUrl node : followers) {
-        if (!poll(
-            () -> has(node, read, key, VALUE), Deadline.after(timeout), Duration.ofMillis(5))) {
-          return OptionalDouble.empty();
+        while (!has(node, read, key, VALUE)) {
+          if (deadline.hasPassed() || stop.await(Duration.ofMillis(5))) {
+            return OptionalDouble.empty();
+          }
+          endNanos = System.nanoTime();
         }
       }
+      totalNanos += endNanos - startNanos;
     }
-    return OptionalDouble.of((System.nanoTime() - startNanos) / 1e6 / TIMED_WRITES);
+    return OptionalDouble.of(totalNanos / 1e6 / TIMED_WRITES);
   }
 
   private static String newKey() {
@@ -139,7 +147,7 @@ public final class RouteFinder {
     }
     BooleanSupplier arrived =
         () -> running.stream().anyMatch(node -> has(node, leaders, key, VALUE));
-    if (poll(arrived, Deadline.after(longestDelay.plus(SLACK)), StoreClient.POLL)) {
+    if (poll(arrived, Deadline.after(longestDelay.plus(SLACK)))) {
       return leaders;
     }
     NodeUrl first = running.get(0);
