@@ -227,6 +227,7 @@ final class ComposeTargetTest {
               .replace("8000", store.ports().get(0).toString())
               .replace("8002", store.ports().get(1).toString());
       Files.writeString(directory.resolve("compose.yaml"), compose);
+      store.starting.set(3);
       assertThat(run()).as(printed).isZero();
       assertThat(target)
           .content()

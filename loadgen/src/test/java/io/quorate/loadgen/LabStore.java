@@ -105,6 +105,9 @@ final class LabStore implements AutoCloseable {
   /** Whether the leader drops the first write after a follower has been stopped. */
   volatile boolean dropsOneWrite;
 
+  /** How many further connections are closed without a response, as by Docker during a start. */
+  final AtomicInteger starting = new AtomicInteger();
+
   /** Whether no route returns data. */
   volatile boolean unreadable;
 
@@ -227,7 +230,7 @@ final class LabStore implements AutoCloseable {
           new BufferedReader(
               new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
       List<String> head = in.lines().takeWhile(line -> !line.isEmpty()).toList();
-      if (head.isEmpty() || (node == FOLLOWERS && isStopped())) {
+      if (head.isEmpty() || starting.getAndDecrement() > 0 || (node == FOLLOWERS && isStopped())) {
         return;
       }
       byte[] body =

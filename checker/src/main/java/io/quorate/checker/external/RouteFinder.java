@@ -63,8 +63,9 @@ public final class RouteFinder {
   public void awaitStart(List<NodeUrl> nodes) {
     Deadline deadline = Deadline.after(STARTUP);
     for (NodeUrl node : nodes) {
-      var address = new InetSocketAddress(node.socketHost(), node.port());
-      poll(() -> responds(node) || !StoreClient.connects(address), deadline);
+      if (StoreClient.connects(new InetSocketAddress(node.socketHost(), node.port()))) {
+        poll(() -> responds(node), deadline);
+      }
     }
   }
 
