@@ -22,6 +22,7 @@ final class VerdictTableTest {
     return Audit.of(
         "store",
         Map.of(Question.LATENCY, YES, Question.QUORUM, YES, Question.AGREEMENT, YES, question, NO),
+        List.of(),
         List.of());
   }
 
@@ -49,5 +50,23 @@ final class VerdictTableTest {
         .contains("&lt;b&gt;", "href=\"javascript%3Aa%20%231/report.html\"", "class=\"advice\"")
         .doesNotContain("<b>", "<script>");
     assertThat(table.lines().get(0)).endsWith("fail: @bad");
+  }
+
+  @Test
+  void openVerdictIsNotListedAsAFailure() {
+    Audit audit =
+        Audit.of(
+            "ann",
+            Map.of(
+                Question.LATENCY,
+                Audit.Verdict.open("unexplained", ""),
+                Question.QUORUM,
+                NO,
+                Question.AGREEMENT,
+                YES),
+            List.of(),
+            List.of());
+    assertThat(new VerdictTable.Row("ann", Path.of("ann"), audit, "").summary())
+        .isEqualTo("fail: @bad");
   }
 }
