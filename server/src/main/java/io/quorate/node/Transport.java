@@ -54,12 +54,11 @@ record Transport(
   }
 
   private static Transport ioUring() {
-    IoHandlerFactory rings = IoUringIoHandler.newFactory();
     return new Transport(
         "io_uring",
         IoUringServerSocketChannel.class,
         IoUringSocketChannel.class,
-        loop -> new DrainingIoHandler(rings.newHandler(loop)));
+        IoUringIoHandler.newFactory());
   }
 
   private static Transport nio() {

@@ -30,7 +30,7 @@ final class TransportTest {
         .contains("\"transport\":\"" + transport + "\"");
   }
 
-  /** Without {@link DrainingIoHandler} this corrupts the native heap, and the JVM aborts. */
+  /** Before Netty 4.2.22, this corrupts the native heap, and the JVM aborts. */
   @Test
   void ioUringLoopsShutDownCleanly() throws InterruptedException {
     Optional<Transport> transport = Transport.choose("io_uring");
