@@ -3,7 +3,6 @@ package io.quorate.bench;
 import io.quorate.bench.tools.WrkReport;
 import io.quorate.charts.Numbers;
 import io.quorate.charts.json.Json;
-import io.quorate.charts.plot.GrowthPicture;
 import io.quorate.command.CommandException;
 import io.quorate.command.table.Table;
 import java.io.IOException;

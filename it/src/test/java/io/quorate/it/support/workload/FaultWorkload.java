@@ -8,7 +8,6 @@ import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.cluster.NodeHandle;
 import io.quorate.it.support.util.Eventually;
-import io.quorate.loadgen.history.History;
 import java.util.List;
 
 /**

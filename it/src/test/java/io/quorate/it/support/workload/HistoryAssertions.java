@@ -6,7 +6,6 @@ import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.NodeAddress;
 import io.quorate.it.support.cluster.Replicas;
 import io.quorate.it.support.util.Eventually;
-import io.quorate.loadgen.history.History;
 import io.quorate.loadgen.history.HistoryChecker;
 import io.quorate.loadgen.history.Operation;
 import io.quorate.loadgen.history.Operation.Kind;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.NodeAddress;
 import io.quorate.it.support.util.Eventually;
-import io.quorate.loadgen.history.History;
 import io.quorate.loadgen.history.Operation;
 import io.quorate.loadgen.history.Operation.Kind;
 import java.io.UncheckedIOException;

@@ -9,7 +9,6 @@ import com.sun.net.httpserver.HttpServer;
 import io.quorate.it.support.client.NodeClient;
 import io.quorate.it.support.cluster.NodeAddress;
 import io.quorate.it.support.util.Eventually;
-import io.quorate.loadgen.history.History;
 import io.quorate.loadgen.history.Operation;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -5,7 +5,6 @@ import io.quorate.it.support.client.NodeClient;
 import io.quorate.it.support.client.Response;
 import io.quorate.it.support.client.VersionedValue;
 import io.quorate.it.support.cluster.NodeAddress;
-import io.quorate.loadgen.history.History;
 import io.quorate.loadgen.history.Operation;
 import io.quorate.loadgen.history.Operation.Kind;
 import io.quorate.loadgen.history.Operation.Outcome;

@@ -4,7 +4,6 @@ import io.quorate.client.Revision;
 import io.quorate.client.http.NotSentException;
 import io.quorate.it.support.client.WriteResult;
 import io.quorate.it.support.client.WriteTarget;
-import io.quorate.loadgen.history.History;
 import io.quorate.loadgen.history.Operation.Outcome;
 import java.io.UncheckedIOException;
 import java.time.Duration;

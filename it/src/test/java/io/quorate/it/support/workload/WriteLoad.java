@@ -5,7 +5,6 @@ import io.quorate.it.support.client.VersionedValue;
 import io.quorate.it.support.client.WriteResult;
 import io.quorate.it.support.client.WriteTarget;
 import io.quorate.it.support.util.Eventually;
-import io.quorate.loadgen.history.History;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

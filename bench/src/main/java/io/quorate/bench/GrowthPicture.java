@@ -1,9 +1,10 @@
-package io.quorate.charts.plot;
+package io.quorate.bench;
 
 import io.quorate.charts.draw.Curve;
 import io.quorate.charts.draw.CurvePanel;
 import io.quorate.charts.draw.Picture;
 import io.quorate.charts.draw.Style;
+import io.quorate.charts.plot.QuorumPictures;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

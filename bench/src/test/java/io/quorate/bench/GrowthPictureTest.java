@@ -1,4 +1,4 @@
-package io.quorate.charts.plot;
+package io.quorate.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
