@@ -40,7 +40,6 @@ import io.quorate.replication.CatchUpMonitor;
 import io.quorate.replication.NodeDriver;
 import io.quorate.replication.Persistence;
 import io.quorate.replication.api.LeaderSearch;
-import io.quorate.replication.api.Replica;
 import io.quorate.replication.api.Role;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -234,13 +233,6 @@ final class NodeRuntime {
             startedNanos);
     Failover failover = disk == null ? Failover.inMemory() : disk.failover();
     AtomicBoolean stopping = new AtomicBoolean();
-    Consumer<Replica> onRole = http::serve;
-    if (disk != null && Fatal.ownsProcess() && FailoverRehearsal.suitsThisJvm()) {
-      onRole =
-          onRole.andThen(
-              new RehearsalTrigger(
-                  owner, () -> failover.isAutomatic() && FailoverRehearsal.tryStart(config)));
-    }
     NodeDriver driver =
         new NodeDriver(
             identity,
@@ -261,7 +253,7 @@ final class NodeRuntime {
             config.settings(),
             config.linkConnections(),
             random.nextLong(),
-            onRole,
+            http::serve,
             bug -> {
               stopping.set(true);
               try {
@@ -501,7 +493,7 @@ final class NodeRuntime {
     }
   }
 
-  static NodeState emptyState(NodeConfig config) {
+  private static NodeState emptyState(NodeConfig config) {
     HeapBudget heap = HeapBudget.ofThisNode();
     NodeState state =
         new NodeState(
