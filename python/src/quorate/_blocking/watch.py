@@ -24,6 +24,11 @@ class Watch(Iterator[Event]):
         """The `after` of a watch that continues this one. It never points into a batch."""
         return self._subscription.position
 
+    @position.setter
+    def position(self, position: Revision) -> None:
+        """Sets where the watch resumes when it next reconnects."""
+        self._subscription.position = position
+
     def next(self, timeout: Duration | None = None) -> Event | None:
         """Returns the next event, or None if the watch is closed.
 
