@@ -6,6 +6,7 @@ import errno
 import gc
 import itertools
 import json
+import signal
 import sys
 import warnings
 from contextlib import suppress
@@ -14,7 +15,7 @@ from typing import Any, Callable
 from unittest import mock
 
 from support.cases import FakeNodeCase, run_python
-from support.fake_node import FakeNode, entry, stream, written
+from support.fake_node import FakeNode, entry, event, problem, stream, written
 
 import quorate
 from quorate._blocking import driver
@@ -117,6 +118,60 @@ class Signals(FakeNodeCase):
             self.assertRaises(KeyboardInterrupt, lock.release)
         client.close()
         self.assertEqual([request.method for request in self.node.requests], ["PUT", "DELETE"])
+
+
+class AlarmError(ValueError):
+    pass
+
+
+def raise_alarm(*_: object) -> None:
+    signal.signal(signal.SIGINT, signal.SIG_IGN)
+    raise AlarmError
+
+
+def raise_alarm_without_arguments(number: int, frame: FrameType | None) -> None:
+    del number, frame
+    raise AlarmError
+
+
+class SignalsBetweenWaits(FakeNodeCase):
+    def setUp(self) -> None:
+        super().setUp()
+        self.addCleanup(signal.signal, signal.SIGINT, signal.signal(signal.SIGINT, raise_alarm))
+
+    def assert_interrupted(self, function: str, call: Callable[[], object]) -> None:
+        def interrupt(*_: object, **__: object) -> None:
+            patch.stop()
+            signal.raise_signal(signal.SIGINT)
+
+        patch = mock.patch(function, interrupt)
+        self.start_patch(patch)
+        self.assertRaises(AlarmError, call)
+
+    def test_an_exception_is_not_taken_for_a_malformed_response(self) -> None:
+        client = self.connect(entry("v"))
+        for handler in (raise_alarm, raise_alarm_without_arguments):
+            signal.signal(signal.SIGINT, handler)
+            self.assert_interrupted("quorate.Entry.from_json", lambda: client.get("k"))
+
+    def test_an_exception_is_not_taken_for_a_malformed_event(self) -> None:
+        watch = self.connect(stream("id: 1.1\n\n"), stream(event(2))).watch()
+        self.assert_interrupted("quorate.Entry.from_json", watch.next)
+        self.assertEqual(next(watch).entry.revision, (1, 2))
+
+    def test_an_exception_is_not_taken_for_a_malformed_url_of_a_peer(self) -> None:
+        client = self.connect(entry("v"))
+        self.node.status["leader_url"] = self.node.url
+        self.assert_interrupted("quorate._core.urls.urlsplit", lambda: client.get("k"))
+
+    def test_an_exception_ends_a_transaction_despite_a_conflict(self) -> None:
+        def read(transaction: quorate.Transaction) -> None:
+            transaction.get("a")
+            transaction.get("b")
+            signal.raise_signal(signal.SIGINT)
+
+        self.assertRaises(AlarmError, self.connect(entry("v"), entry("v"), problem(412)).transact, read)
+        self.assertEqual(len(self.node.requests), 2)
 
 
 class Finalizers(FakeNodeCase):

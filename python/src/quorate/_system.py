@@ -13,6 +13,7 @@ from contextlib import AbstractContextManager
 from typing import Callable, TypeVar
 
 from ._core.ports import Address, NetworkError
+from ._signals import reraise_if_from_handler
 
 T = TypeVar("T")
 
@@ -50,6 +51,7 @@ def reraise_if_foreign(error: OSError) -> None:
     """A failed system call has an errno. An error without one, such as a TimeoutError, is a signal handler's."""
     if error.errno is None:
         raise error
+    reraise_if_from_handler(error)
 
 
 def _family_of_literal(host: str) -> int | None:

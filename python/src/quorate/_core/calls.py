@@ -8,6 +8,7 @@ from typing import Callable, Generic, TypeVar
 
 from .._errors import ConditionFailedError, QuorateError, RejectedError, UnavailableError, UnknownOutcomeError
 from .._operations import Op
+from .._signals import reraise_if_from_handler
 from .._values import MALFORMED
 from .admission import Admission
 from .backoff import Backoff
@@ -149,8 +150,8 @@ class Call(Generic[T]):
         if response.status == 200:
             try:
                 return self._parse(response)
-            except MALFORMED:
-                pass
+            except MALFORMED as error:
+                reraise_if_from_handler(error)
         raise refusal(route.endpoint, response, self._write)
 
     def _is_aborted(self) -> bool:

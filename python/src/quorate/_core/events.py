@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 from typing import Literal, NamedTuple
 
+from .._signals import reraise_if_from_handler
 from .._values import MALFORMED, Entry, Event, Revision
 from .ports import NetworkError
 
@@ -34,6 +35,7 @@ class EventParser:
         try:
             return [step for line in lines for step in self._on_line(line.decode())]
         except MALFORMED as error:
+            reraise_if_from_handler(error)
             raise NetworkError(f"the stream has an invalid event: {error!r}") from None
 
     def _on_line(self, line: str) -> list[Step]:

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from contextlib import suppress
 from typing import Any, NamedTuple
 
 from .._errors import QuorateError, RejectedError, UnavailableError
+from .._signals import reraise_if_from_handler
 from .http import Request, Response
 from .ports import NetworkError
 from .tls import CertificateError
@@ -36,10 +36,12 @@ class Route:
         """The other nodes that this one reports."""
         peers = {}
         for url, node_id in self._reported_urls():
-            with suppress(ValueError):
+            try:
                 # A client that uses TLS never falls back to plain HTTP.
                 endpoint = Endpoint.parse(str(url).replace("http://", self.endpoint.scheme + "://", 1))
                 peers[endpoint] = Identity(str(node_id), self.status.get("cluster_id"))
+            except ValueError as error:
+                reraise_if_from_handler(error)
         return peers
 
     def _reported_urls(self) -> list[tuple[object, object]]:
@@ -49,7 +51,7 @@ class Route:
             urls.append((f"http://{leader}", leader))
         for follower in self.status.get("followers", []):
             urls += [(follower.get(name), follower["id"]) for name in ("advertise_url", "url")]
-        return urls
+        return [(url, node_id) for url, node_id in urls if url]
 
 
 async def probe(

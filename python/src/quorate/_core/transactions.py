@@ -7,6 +7,7 @@ from typing import Callable, TypeVar
 
 from .._errors import ConditionFailedError, QuorateError
 from .._operations import Op, Quorum, checked_key, to_bytes
+from .._signals import reraise_if_from_handler
 from .._values import Entry, Revision
 from .backoff import Backoff
 from .store import Store
@@ -50,7 +51,8 @@ class Attempt:
             result = await function(self)
         except QuorateError:
             raise
-        except Exception:
+        except Exception as error:
+            reraise_if_from_handler(error)
             await self._validate_reads()  # they may have shown the function a state that never existed
             raise
         finally:

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
-from contextlib import suppress
 from typing import NamedTuple
 from urllib.parse import quote, quote_plus, urlsplit
+
+from .._signals import reraise_if_from_handler
 
 _is_plain_key = re.compile(r"[\w~-][\w.~-]*(?:/[\w~-][\w.~-]*)*", re.ASCII).fullmatch
 
@@ -23,7 +24,7 @@ class Endpoint(NamedTuple):
 
     @staticmethod
     def parse(url: str) -> Endpoint:
-        with suppress(ValueError):
+        try:
             if re.fullmatch(r"https?://[^/?#@]+(/[^?#]*)?", url) and re.fullmatch("[!-~]+", url):
                 parts = urlsplit(url.rstrip("/"))
                 if parts.hostname and parts.hostname.encode("idna") and parts.port != 0:
@@ -31,6 +32,8 @@ class Endpoint(NamedTuple):
                     authority = parts.netloc.removesuffix(f":{default_port}")
                     port = parts.port or default_port
                     return Endpoint(url.rstrip("/"), parts.scheme, authority, parts.hostname, port, parts.path)
+        except ValueError as error:
+            reraise_if_from_handler(error)
         shown = re.sub("[^/]*@", "***@", url)
         raise ValueError(f"{shown!r} is not a node's URL: give one such as http://127.0.0.1:8080, without a password")
 
