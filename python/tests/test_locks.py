@@ -101,6 +101,12 @@ class Locks(FakeNodeCase):
         self.assertEqual(sum("left to expire" in line for line in logs.output), len(locks))
         self.assertEqual([request.method for request in self.node.requests].count("DELETE"), len(locks))
 
+    def test_a_loss_that_only_the_release_finds_is_logged(self) -> None:
+        client = self.connect(written(), problem(412), ABSENT)
+        with self.assertLogs("quorate", "WARNING") as logs, client.lock("job", 600):
+            pass
+        self.assertEqual(["the lock job is lost" in line for line in logs.output], [True])
+
 
 class AsyncLocks(WithAsyncClient, Locks):
     pass

@@ -49,6 +49,8 @@ class Claim:
         self._acquirer = self._runtime.caller()
         self._valid_until = -math.inf
         self._renewals = Scope()
+        self._loss_logged = False
+        self._deletions = 0  # how many releases have begun to delete the key
         self._renewer: Background | None = None
         self._ended = self._runtime.latch()  # set when the renewals stop, or when an acquisition is undone
 
@@ -125,7 +127,7 @@ class Claim:
         if self._state is State.RELEASING:
             if self._renewer:
                 await self._renewer.stop()
-            await self._delete_or_warn(self.key.delete(Scope(deadline)))
+            await self._delete_or_warn(self._delete(deadline))
             self._move(State.RELEASED, State.RELEASING)
             self._unregister(self)
 
@@ -160,6 +162,12 @@ class Claim:
         finally:
             self._unregister(self)
             self._ended.set()
+
+    async def _delete(self, deadline: float) -> None:
+        """Reports a loss since the last renewal, unless another release of this claim may have deleted the key."""
+        self._deletions += 1
+        if not await self.key.delete(Scope(deadline)) and self._deletions == 1:
+            self._log_loss("its key was deleted or replaced before the release")
 
     async def _delete_or_warn(self, deletion: Awaitable[None]) -> None:
         try:
@@ -198,8 +206,13 @@ class Claim:
     def _lose(self, reason: str) -> None:
         """Touches no latch or connection, so that a worker thread may check a claim of an event loop."""
         if self._move(State.LOST, State.HELD):
-            self._runtime.log.warning("%s is lost: %s", str(self.key), reason)
+            self._log_loss(reason)
             self._unregister(self)
+
+    def _log_loss(self, reason: str) -> None:
+        if not self._loss_logged:
+            self._loss_logged = True
+            self._runtime.log.warning("%s is lost: %s", str(self.key), reason)
 
     def _stop_renewals(self) -> None:
         self._renewals.abort()

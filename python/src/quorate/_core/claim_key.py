@@ -68,14 +68,15 @@ class ClaimKey:
         self._observe(entry.revision)
         return True
 
-    async def delete(self, scope: Scope) -> None:
-        """Deletes the key if it is this claim's."""
+    async def delete(self, scope: Scope) -> bool:
+        """Deletes the key if it is this claim's, and returns whether it was."""
         owned = self.revision is not None or await self.refresh(scope)
         while owned:
             with suppress(ConditionFailedError):
                 await self.store.write(Op.delete(self.name, if_match=self.revision), self.w, scope)
-                return
+                return True
             owned = await self.refresh(scope)
+        return False
 
     async def delete_unconfirmed(self, scope: Scope) -> None:
         """Undoes a `create` of unknown outcome. A read would miss an unconfirmed write, but a condition sees it."""
