@@ -16,7 +16,7 @@ ALLOWED_IN_CORE = {
     *("__future__", "collections", "collections.abc", "contextlib", "dataclasses", "enum", "functools", "json"),
     *("math", "operator", "re", "typing", "urllib.parse"),
     *("logging", "ssl", "uuid"),  # for a type, for TLS in memory, and for a format
-    *("quorate._errors", "quorate._operations", "quorate._values"),
+    *("quorate._errors", "quorate._operations", "quorate._signals", "quorate._values"),
 }
 
 
