@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import gc
+import socket
 import threading
 from unittest import mock
 
@@ -42,6 +43,17 @@ class EventLoops(FakeNodeCase):
             await asyncio.to_thread(eventually, lambda: not self.node.connections)
 
         asyncio.run(main())
+
+    def test_a_connection_that_was_closed_while_the_loop_was_blocked_puts_no_write_in_doubt(self) -> None:
+        async def main() -> None:
+            client = self.connect_async(written(), problem(412))
+            await client.put("k", "v")
+            self.node.requests[0].connection.shutdown(socket.SHUT_RDWR)
+            eventually(lambda: not self.node.connections)
+            self.advance_clock(1)
+            await client.put("k", "v", if_absent=True)
+
+        self.assertRaises(quorate.ConditionFailedError, asyncio.run, main())
 
     def test_a_lock_refuses_another_loop(self) -> None:
         lock = asyncio.run(self.connect_async(written()).lock("job", 600))

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import math
+import select
 import time
 from collections import deque
 from contextlib import suppress
@@ -92,7 +93,10 @@ class TransportConnection(asyncio.BufferedProtocol):
         return self._take() if self._received else b""
 
     def is_idle(self) -> bool:
-        return self._transport is not None and not self._received
+        """Checks the socket too: a loop that was blocked or stopped has not yet seen that the node has closed it."""
+        if not self._transport or self._transport.is_closing() or self._received:
+            return False
+        return not _is_readable(self._transport.get_extra_info("socket").fileno())
 
     def half_close(self) -> None:
         if self._transport and not self._transport.is_closing():
@@ -131,3 +135,11 @@ class TransportConnection(asyncio.BufferedProtocol):
     def _wake(self) -> None:
         if self._reader and not self._reader.done():
             self._reader.set_result(None)
+
+
+def _is_readable(descriptor: int) -> bool:
+    if not hasattr(select, "poll"):  # on Windows
+        return bool(select.select([descriptor], [], [], 0)[0])
+    poller = select.poll()
+    poller.register(descriptor, select.POLLIN)
+    return bool(poller.poll(0))
