@@ -55,6 +55,16 @@ class EventLoops(FakeNodeCase):
 
         self.assertRaises(quorate.ConditionFailedError, asyncio.run, main())
 
+    def test_a_loop_that_was_stopped_during_the_close_releases_its_locks_when_it_resumes(self) -> None:
+        client, loop = self.connect_async(written()), asyncio.new_event_loop()
+        self.addCleanup(loop.close)
+        lock = loop.run_until_complete(client.lock("job", 600))
+        asyncio.run(client.close())
+        self.assertTrue(loop.run_until_complete(lock.wait_ended(PATIENCE)))
+        while tasks := asyncio.all_tasks(loop):
+            loop.run_until_complete(asyncio.wait(tasks))
+        self.assertEqual([request.method for request in self.node.requests], ["PUT", "DELETE"])
+
     def test_a_lock_refuses_another_loop(self) -> None:
         lock = asyncio.run(self.connect_async(written()).lock("job", 600))
         self.assertRaisesRegex(RuntimeError, "only in the event loop", asyncio.run, lock.release())

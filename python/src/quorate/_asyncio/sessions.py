@@ -22,7 +22,7 @@ class LoopSessions:
         return known.session if known and not known.runtime.is_inherited() else self._open(loop)
 
     async def close(self, cancelled: bool = False) -> None:
-        """Waits only for the current loop's session. Other running loops close theirs on their own threads."""
+        """Waits only for the current loop's session. Other loops close theirs as soon as they run."""
         self._settings.closed = True
         own = None
         for loop, known in self._by_loop.copy().items():
@@ -31,8 +31,9 @@ class LoopSessions:
                 continue
             if loop is asyncio.get_running_loop():
                 own = known
-            elif loop.is_running():
-                asyncio.run_coroutine_threadsafe(known.close(cancelled=False), loop)
+            else:
+                with suppress(RuntimeError):  # the loop is closed
+                    loop.call_soon_threadsafe(known.start_closing)
         if own:
             await own.close(cancelled)
 
@@ -54,6 +55,9 @@ class _LoopSession:
         self._finalizer = _disconnect_finally(self.session)
         with suppress(StopIteration):
             self._finalizer.asend(None).send(None)
+
+    def start_closing(self) -> None:
+        self._closing = asyncio.create_task(self.close(cancelled=False))  # the loop refers to tasks only weakly
 
     async def close(self, cancelled: bool) -> None:
         try:
