@@ -47,6 +47,9 @@ final class ComposeFile {
   /** Every file that was read, or that Compose would read. */
   final Set<Path> sources = new LinkedHashSet<>();
 
+  /** References that Compose may resolve to files which {@link #sources} lacks. */
+  final List<String> unresolved = new ArrayList<>();
+
   /** The definitions of each service; a later one overrides an earlier one. */
   private final Map<String, List<Map<?, ?>>> definitions = new LinkedHashMap<>();
 
@@ -59,6 +62,9 @@ final class ComposeFile {
   }
 
   void add(Path source, Map<?, ?> document) throws CommandException {
+    if (document.containsKey("include")) {
+      unresolved.add("include");
+    }
     Map<?, ?> services = map(document.get("services"));
     if (services.size() > MAX_SERVICES) {
       throw new IllegalArgumentException(
@@ -89,7 +95,7 @@ final class ComposeFile {
         throw CommandException.badUsage(
             source + ": services extend each other in a circle; remove one extends");
       }
-      String other = text(map(base).get("file"));
+      String other = path(map(base).get("file"));
       Path from = other.isEmpty() ? source : source.resolveSibling(other);
       Map<?, ?> among =
           other.isEmpty()
@@ -106,8 +112,16 @@ final class ComposeFile {
 
   private List<String> variableFiles(Map<?, ?> service) {
     return list(service.get("env_file")).stream()
-        .map(entry -> text(entry instanceof Map<?, ?> fields ? fields.get("path") : entry))
+        .map(entry -> path(entry instanceof Map<?, ?> fields ? fields.get("path") : entry))
         .toList();
+  }
+
+  /** Compose expands a tilde, fetches a URL, and knows more variables than this class. */
+  private String path(@Nullable Object value) {
+    if (value != null && !(value instanceof String name && name.matches("[^~$:!]*"))) {
+      unresolved.add(text(value) + " by a path that is not literal");
+    }
+    return text(value);
   }
 
   static Map<?, ?> parse(Path source, String yaml) throws CommandException {

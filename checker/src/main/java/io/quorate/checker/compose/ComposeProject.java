@@ -5,6 +5,7 @@ import io.quorate.charts.json.Json;
 import io.quorate.checker.external.SettingsFile;
 import io.quorate.command.CommandException;
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,21 +26,31 @@ public final class ComposeProject {
   /** The main file comes first. */
   public final List<Path> files;
 
-  /** These files, and the others that they refer to. */
-  public final Set<Path> sources;
-
   final List<String> program;
   final List<Service> services;
 
   /** Which parser has read the files, for people. */
   final String origin;
 
-  private boolean hasInclude;
   private final ComposeProgram.@Nullable Result config;
+
+  /** May refuse the files, and those that they refer to, before Compose opens or fetches any. */
+  public interface SourceCheck {
+    void check(Set<Path> sources, List<String> unresolved) throws CommandException, IOException;
+  }
 
   /** Reads a file, or the files that Compose would use in a directory. */
   public ComposeProject(
       Path given, @Nullable ComposeProgram compose, Map<String, String> environment)
+      throws CommandException {
+    this(given, compose, environment, (sources, unresolved) -> {});
+  }
+
+  public ComposeProject(
+      Path given,
+      @Nullable ComposeProgram compose,
+      Map<String, String> environment,
+      SourceCheck check)
       throws CommandException {
     Path dotEnv = Files.isDirectory(given) ? given.resolve(".env") : given.resolveSibling(".env");
     program = compose == null ? ComposeProgram.PLUGIN : compose.words();
@@ -54,12 +65,11 @@ public final class ComposeProject {
         String yaml = SettingsFile.text(each.toString(), each, "Compose file");
         Map<?, ?> document =
             ComposeFile.parse(
-                each, compose == null ? yaml : yaml.replaceAll(" !(reset|override)\\b", ""));
-        hasInclude |= document.containsKey("include");
+                each, compose == null ? yaml : yaml.replaceAll(" !(reset|override)\\b", " !"));
         file.add(each, document);
       }
-      sources = file.sources;
-      sources.addAll(List.of(dotEnv, main.resolveSibling(".env")));
+      file.sources.addAll(List.of(dotEnv, main.resolveSibling(".env")));
+      check.check(file.sources, file.unresolved);
       List<Service> unmerged = file.services();
       config = compose == null ? null : compose.config(files, environment);
       String name = String.join(" ", program);
@@ -76,7 +86,7 @@ public final class ComposeProject {
                 : TargetDraft.CHECK + name + " config fails; run it to see why";
         origin = cause + ". Quorate has read " + main.getFileName() + " itself.";
       }
-    } catch (IllegalArgumentException impossible) {
+    } catch (IllegalArgumentException | IOException impossible) {
       throw CommandException.badUsage(given + ": " + impossible.getMessage());
     }
     if (services.isEmpty()) {
@@ -110,11 +120,6 @@ public final class ComposeProject {
             .filter(Files::isRegularFile)
             .limit(1);
     return Stream.concat(Stream.of(main), override).toList();
-  }
-
-  /** Whether the files include others, which {@link #sources} then lacks. */
-  public boolean hasInclude() {
-    return hasInclude;
   }
 
   /** What Compose makes of the files, without the services of inactive profiles. */

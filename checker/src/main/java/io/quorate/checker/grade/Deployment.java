@@ -59,19 +59,15 @@ public final class Deployment implements AutoCloseable {
     Path directory = store.composeDirectory();
     Map<String, String> variables = new HashMap<>(program.environment());
     variables.put("PWD", directory.toString());
-    ComposeProject project = new ComposeProject(directory, program, variables);
-
-    if (!trusted) {
-      Privileges privileges = new Privileges(store.folder());
-      for (Path source : project.sources) {
-        privileges.checkInside(source);
-      }
-      if (project.hasInclude()) {
-        throw Privileges.refusal("include");
-      }
-      privileges.check(project.merged());
-    }
+    Privileges privileges = new Privileges(store.folder());
+    ComposeProject project =
+        trusted
+            ? new ComposeProject(directory, program, variables)
+            : new ComposeProject(directory, program, variables, privileges::checkSources);
     merged = project.merged();
+    if (!trusted) {
+      privileges.check(merged);
+    }
     Path file = results.resolve(FILE);
     Path override = results.resolve(TargetDraft.OVERRIDE);
     compose = program.with("-p", store.project(), "-f", file.toString(), "-f", override.toString());

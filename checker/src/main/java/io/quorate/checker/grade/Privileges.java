@@ -6,6 +6,7 @@ import io.quorate.command.CommandException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 
 /** Refuses more than a container usually has. A key that is not known to be harmless counts. */
 record Privileges(Path folder) {
@@ -22,6 +23,16 @@ record Privileges(Path folder) {
   private static final String HARMLESS_VALUES =
       "\\w+: false|driver: \"(bridge|local)\"|network_mode: \"(none|service:.*)\"|"
           + "security_opt: \\[\"no-new-privileges([:=]true)?\"]";
+
+  void checkSources(Set<Path> sources, List<String> unresolved)
+      throws CommandException, IOException {
+    if (!unresolved.isEmpty()) {
+      throw refusal(unresolved.get(0));
+    }
+    for (Path source : sources) {
+      checkInside(source);
+    }
+  }
 
   /** Checks what {@code compose config} has printed, in which all paths are absolute. */
   void check(JsonNode project) throws CommandException, IOException {
@@ -63,17 +74,21 @@ record Privileges(Path folder) {
     }
   }
 
-  void checkInside(Path path) throws CommandException, IOException {
+  private void checkInside(Path path) throws CommandException, IOException {
     // Compose reads $$ as $, and so would open another path than the one that is checked here.
     Path opened = Path.of(path.toString().replace("$$", "$"));
     for (Path each : List.of(path, opened)) {
       if (!each.isAbsolute() || !Folders.real(each).startsWith(folder)) {
         throw refusal(path + ", which is outside its folder");
       }
+      // Compose drops link/.. from a path, whereas the file system follows the link first.
+      if (!Folders.real(each).equals(Folders.real(each.normalize()))) {
+        throw refusal(path + ", which has .. after a symbolic link");
+      }
     }
   }
 
-  static CommandException refusal(String request) {
+  private static CommandException refusal(String request) {
     return CommandException.badUsage(
         "the Compose file requests " + request + "; remove that, or allow it with --trust");
   }

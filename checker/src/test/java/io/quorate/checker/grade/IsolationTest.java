@@ -7,9 +7,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.charts.AtomicFile;
 import io.quorate.charts.file.SweepFile;
 import io.quorate.charts.json.Json;
+import io.quorate.checker.compose.ComposeProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -83,5 +86,31 @@ final class IsolationTest {
     assertThat(store.isDone(store.fingerprint())).isTrue();
     Files.writeString(folder.resolve("app.py"), "code");
     assertThat(store.isDone(store.fingerprint())).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "env_file: ~/variables}}",
+        "env_file: deep/../../variables}}",
+        "env_file: '${FILE:-x}'}}",
+        "env_file: 'x !reset'}}",
+        "env_file: ../variables}}",
+        "ports: !reset [], image: !override x}}\ninclude: [other.yml]"
+      })
+  void composeOpensOtherFilesOnlyWithTrust(String end) throws Exception {
+    Files.createSymbolicLink(
+        folder.resolve("deep"), Files.createDirectories(folder.resolve("a/b")));
+    Files.writeString(folder.resolve("compose.yml"), "services: {leader: {" + end);
+    Path ran = folder.resolveSibling("ran");
+    String script = ": > \"$0\"; echo 'services: {leader: {privileged: true}, follower1: {}}'";
+    var compose = new ComposeProgram(List.of("sh", "-c", script, ran.toString()), Map.of());
+    var store = new Submission("ann", folder, folder.resolveSibling("results"));
+    store.clearResults();
+    assertThatThrownBy(() -> new Deployment(store, compose, false, line -> {}))
+        .hasMessageEndingWith("--trust");
+    assertThat(ran).doesNotExist();
+    new Deployment(store, compose, true, line -> {}).close();
+    assertThat(ran).exists();
   }
 }
