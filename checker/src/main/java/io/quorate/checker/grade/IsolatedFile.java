@@ -52,18 +52,18 @@ final class IsolatedFile {
         }
       }
     }
-    Map<JsonNode, JsonNode> builds = new HashMap<>();
+    Map<String, JsonNode> builds = new HashMap<>();
     for (JsonNode service : project.path("services")) {
       if (service.has("build") && service.has("image")) {
-        builds.put(service.get("image"), service.get("build"));
+        builds.put(imageName(service.get("image")), service.get("build"));
       }
     }
     boolean awaitsHealth = project.findValuesAsText("condition").contains("service_healthy");
     for (JsonNode each : project.path("services")) {
       ObjectNode service = (ObjectNode) each;
       // Without a tag, an image is named after the project, and is removed with it.
-      if (builds.containsKey(service.path("image"))) {
-        service.putIfAbsent("build", builds.get(service.remove("image")));
+      if (service.has("image") && builds.containsKey(imageName(service.path("image")))) {
+        service.putIfAbsent("build", builds.get(imageName(service.remove("image"))));
       }
       // Each restart would wait for a whole interval, which is 30 s by default.
       if (awaitsHealth
@@ -77,6 +77,10 @@ final class IsolatedFile {
       service.remove(List.of("ports", "profiles", "logging", "pull_policy"));
       copyMounts(service.withArrayProperty("volumes"));
     }
+  }
+
+  private static String imageName(JsonNode image) {
+    return image.asText().replaceFirst(":latest$", "");
   }
 
   private static void replaceContainerName(ObjectNode service) {

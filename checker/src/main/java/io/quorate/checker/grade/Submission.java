@@ -30,7 +30,7 @@ public record Submission(String name, Path folder, Path results) {
     return "quorate-" + hash(results.toString()).substring(0, 8);
   }
 
-  /** The folder itself, unless only a folder below it has a Compose file. */
+  /** The outermost folder with a Compose file, apart from hidden ones. */
   public Path composeDirectory() throws CommandException, IOException {
     if (ComposeProject.mainFile(folder).isPresent()) {
       return folder;
@@ -40,10 +40,10 @@ public record Submission(String name, Path folder, Path results) {
           below
               .filter(path -> ComposeProject.mainFile(path).isPresent())
               .map(folder::relativize)
-              .filter(path -> !path.toString().startsWith("."))
+              .filter(path -> !(File.separator + path).contains(File.separator + "."))
               .sorted()
               .toList();
-      if (found.size() > 1) {
+      if (!found.stream().allMatch(path -> path.startsWith(found.get(0)))) {
         throw CommandException.badUsage(
             "several folders have a Compose file; name one of " + found);
       }

@@ -63,7 +63,7 @@ final class IsolationTest {
             networks: {net: {name: shared, driver: bridge}}
             services:
               a: {build: {context: HERE}, image: shared, container_name: one, networks: {net: null}}
-              b: {image: shared, privileged: false, ports: ['80:80'], volumes: ['HERE:/app:rw', 'data:/d']}
+              b: {image: 'shared:latest', privileged: false, ports: ['80:80'], volumes: ['HERE:/app:rw', 'data:/d']}
             """);
     new Privileges(folder).check(project);
     Path mounts = folder.resolveSibling("mounts");
@@ -112,5 +112,16 @@ final class IsolationTest {
     assertThat(ran).doesNotExist();
     new Deployment(store, compose, true, line -> {}).close();
     assertThat(ran).exists();
+  }
+
+  @Test
+  void outermostVisibleComposeFileIsTheStore() throws Exception {
+    for (String each : List.of("pr/lab 4", "pr/lab 4/tests", "pr/.devcontainer")) {
+      AtomicFile.write(folder.resolve(each).resolve("compose.yml"), "");
+    }
+    var store = new Submission("ann", folder, folder.resolveSibling("results"));
+    assertThat(store.composeDirectory()).isEqualTo(folder.resolve("pr/lab 4"));
+    AtomicFile.write(folder.resolve("pr/lab 3/compose.yml"), "");
+    assertThatThrownBy(store::composeDirectory).hasMessageContaining("several folders");
   }
 }
