@@ -24,12 +24,11 @@ import io.quorate.loadgen.sweep.progress.SweepOutput;
 import io.quorate.loadgen.sweep.report.SweepDirectory;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import picocli.CommandLine;
 
 /**
@@ -46,6 +45,9 @@ record Grader(
     List<String> commandLine) {
   private static final int LOG_BYTES = 16 << 10;
 
+  /** A reason may quote the store, and the class table reads only a small file. */
+  private static final int MAX_REASON_CHARS = 8 << 10;
+
   /** Leaves a report, whatever the store does. */
   void grade(Submission store) throws CommandException, IOException {
     String fingerprint = store.fingerprint();
@@ -61,12 +63,10 @@ record Grader(
       if (relabel(store).complete()) {
         store.markDone(fingerprint);
       }
-    } catch (CommandException
-        | TargetException
-        | IOException
-        | UncheckedIOException
-        | InvalidPathException failed) {
-      String reason = String.valueOf(failed.getMessage());
+    } catch (CommandException | TargetException | IOException | RuntimeException failed) {
+      // Even a bug that one store provokes must not cost the rest of the class their verdicts.
+      String reason = Objects.requireNonNullElse(failed.getMessage(), failed.toString());
+      reason = reason.substring(0, Math.min(reason.length(), MAX_REASON_CHARS));
       if (context.stop().isRequested()) {
         reason = StopSignal.STOPPED;
       } else if (stop.isRequested()) {

@@ -1,0 +1,36 @@
+package io.quorate.loadgen;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.charts.AtomicFile;
+import io.quorate.checker.compose.ComposeProgram;
+import io.quorate.checker.grade.Submission;
+import io.quorate.loadgen.client.CommandContext;
+import io.quorate.loadgen.client.StopSignal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class GraderTest {
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "printf '<script>%070000d' 0; exit 1",
+        "echo 'services: {leader: {}, follower1: {volumes: 1}}'"
+      })
+  void storeGetsARowWhateverComposePrints(String script, @TempDir Path directory) throws Exception {
+    Path folder = directory.toRealPath().resolve("Ann Lee");
+    AtomicFile.write(folder.resolve("compose.yml"), "services:\r\n  leader: {}\r\n");
+    var store = new Submission("<script>", folder, folder.resolveSibling("results"));
+    var compose = new ComposeProgram(List.of("sh", "-c", script), Map.of());
+    var context = new CommandContext(System.out, false, new StopSignal(), List.of());
+    new Grader(compose, false, Duration.ofMinutes(1), List.of(), context, List.of()).grade(store);
+    assertThat(ResultFolders.row("ann", store.results()).outcome()).isEqualTo("none");
+    assertThat(Files.readString(store.results().resolve("report.html"))).doesNotContain("<script>");
+  }
+}
