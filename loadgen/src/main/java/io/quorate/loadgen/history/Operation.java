@@ -53,7 +53,7 @@ public record Operation(
     UNKNOWN
   }
 
-  boolean isWrite() {
+  public boolean isWrite() {
     return kind == Kind.PUT || kind == Kind.DELETE;
   }
 
