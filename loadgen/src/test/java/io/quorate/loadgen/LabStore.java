@@ -25,7 +25,6 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -161,13 +160,15 @@ final class LabStore implements AutoCloseable {
   }
 
   String targetFile() {
+    return targetFile(ports(), maxDelayMs);
+  }
+
+  static String targetFile(List<Integer> ports, int maxDelayMs) {
+    List<String> urls = ports.stream().map(port -> "http://localhost:" + port).toList();
     return String.join(
         "\n",
-        "leader = " + url(0),
-        "followers = "
-            + IntStream.rangeClosed(1, FOLLOWERS)
-                .mapToObj(this::url)
-                .collect(Collectors.joining(", ")),
+        "leader = " + urls.get(0),
+        "followers = " + String.join(", ", urls.subList(1, urls.size())),
         "delay = 0-" + maxDelayMs + " ms",
         "write = POST /set {\"key\": \"{key}\", \"value\": \"{value}\"}",
         "read = GET /dump",

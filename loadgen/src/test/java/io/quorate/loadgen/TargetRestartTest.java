@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.charts.json.Json;
+import io.quorate.command.LoopbackPort;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,12 +21,10 @@ import org.junit.jupiter.api.io.TempDir;
 final class TargetRestartTest {
   @Test
   void storeIsStartedForEachQuorumAndStoppedAtTheEnd(@TempDir Path directory) throws Exception {
-    String file;
-    List<Integer> ports;
-    try (LabStore store = new LabStore(LabStore.Switch.CORRECT, 1)) {
-      file = store.targetFile();
-      ports = store.ports();
-    }
+    // While the store is down, another test's socket could take an ephemeral port.
+    List<Integer> ports =
+        Stream.generate(LoopbackPort::next).limit(LabStore.FOLLOWERS + 1L).toList();
+    String file = LabStore.targetFile(ports, 1);
     List<String> command =
         new ArrayList<>(
             List.of(
@@ -44,6 +44,7 @@ final class TargetRestartTest {
             directory,
             file.replace("quorum.request", "#") + "quorum.server = " + Json.compact(command),
             "-w=1,5");
+    assertThat(sweep.results().resolve("sweep.json")).as(sweep.printed()).exists();
     assertThat(sweep.findings()).as(sweep.printed()).endsWith(" converged").doesNotStartWith("1");
     assertThat(sweep.printed()).contains("LabStore 1 ", "LabStore 5 ");
     assertThatThrownBy(() -> new Socket(InetAddress.getLoopbackAddress(), ports.get(0)).close())
