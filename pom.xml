@@ -110,7 +110,8 @@
       <dependency>
         <groupId>org.apache.httpcomponents.core5</groupId>
         <artifactId>httpcore5</artifactId>
-        <version>5.5.1</version>
+        <!-- 5.5 closes the socket after a failed write, and so loses a node's 413 for an oversized body. -->
+        <version>5.4.4</version>
       </dependency>
       <dependency>
         <groupId>io.quorate</groupId>
