@@ -40,6 +40,7 @@ import io.quorate.replication.CatchUpMonitor;
 import io.quorate.replication.NodeDriver;
 import io.quorate.replication.Persistence;
 import io.quorate.replication.api.LeaderSearch;
+import io.quorate.replication.api.Replica;
 import io.quorate.replication.api.Role;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -233,6 +234,13 @@ final class NodeRuntime {
             startedNanos);
     Failover failover = disk == null ? Failover.inMemory() : disk.failover();
     AtomicBoolean stopping = new AtomicBoolean();
+    Consumer<Replica> onRole = http::serve;
+    if (disk != null && Fatal.ownsProcess() && FailoverRehearsal.suitsThisJvm()) {
+      onRole =
+          onRole.andThen(
+              new RehearsalTrigger(
+                  owner, () -> failover.isAutomatic() && FailoverRehearsal.tryStart(config)));
+    }
     NodeDriver driver =
         new NodeDriver(
             identity,
@@ -253,7 +261,7 @@ final class NodeRuntime {
             config.settings(),
             config.linkConnections(),
             random.nextLong(),
-            http::serve,
+            onRole,
             bug -> {
               stopping.set(true);
               try {
@@ -493,7 +501,7 @@ final class NodeRuntime {
     }
   }
 
-  private static NodeState emptyState(NodeConfig config) {
+  static NodeState emptyState(NodeConfig config) {
     HeapBudget heap = HeapBudget.ofThisNode();
     NodeState state =
         new NodeState(

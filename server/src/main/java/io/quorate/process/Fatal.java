@@ -15,8 +15,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class Fatal {
 
-  /** Has its released name, which JSON logs show and operators' filters may match. */
-  private static final Logger LOG = LoggerFactory.getLogger("io.quorate.replication.api.Fatal");
+  /** The released name, which JSON logs show and operators' filters may match. */
+  public static final String LOGGER_NAME = "io.quorate.replication.api.Fatal";
+
+  private static final Logger LOG = LoggerFactory.getLogger(LOGGER_NAME);
 
   private static final int EXIT_UNUSABLE_DATA = 1;
   private static final int EXIT_BROKEN = 3;

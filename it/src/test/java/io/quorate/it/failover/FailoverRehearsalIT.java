@@ -1,0 +1,93 @@
+package io.quorate.it.failover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.it.Nodes;
+import io.quorate.it.support.cluster.ClusterPlan;
+import io.quorate.it.support.process.ProcessCluster;
+import io.quorate.it.support.process.ProcessNode;
+import io.quorate.it.support.util.Eventually;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Followers load the code of a failover before they need it. */
+@EnabledOnOs(OS.LINUX) // reads the names of threads from /proc
+final class FailoverRehearsalIT {
+  /** Undoes the options of other tests, which skip the rehearsal and may preload classes. */
+  private static final String PLAIN_JVM =
+      "-Xmx256m -XX:TieredStopAtLevel=4 -XX:+IgnoreUnrecognizedVMOptions -XX:AOTMode=off";
+
+  @RegisterExtension private final Nodes nodes = new Nodes();
+  @TempDir private Path classLogs = Path.of("");
+
+  @Test
+  void firstFailoverLoadsFewClassesAfterASilentRehearsal() throws IOException {
+    String options = PLAIN_JVM + " -Xlog:class+load:file=" + classLogs.resolve("%p");
+    // This read lease is not shortened, so a busy machine causes no election before the kill.
+    ProcessCluster cluster =
+        nodes.processes(
+            ClusterPlan.withDisks(2)
+                .withElections()
+                .everywhere("LEASE_MS", "2500")
+                .everywhere("_JAVA_OPTIONS", options));
+    List<ProcessNode> followers = List.of(cluster.follower(1), cluster.follower(2));
+    Eventually.asserted(() -> assertConfirmsAWrite(cluster.leader()));
+    Map<ProcessNode, Integer> loadedBefore = new HashMap<>();
+    for (ProcessNode follower : followers) {
+      Eventually.asserted(
+          Duration.ofMinutes(2),
+          () -> assertThat(hasRehearsed(follower)).as("has rehearsed").isTrue());
+      assertThat(follower.printed())
+          .doesNotContain("InProcessChannels", "Exception")
+          .doesNotContainPattern("127\\.0\\.0\\.1:[123]\\b");
+      assertThat(follower.client().value("key", "")).as("the rehearsal's key").isEmpty();
+      loadedBefore.put(follower, loadedClasses(follower).size());
+    }
+
+    cluster.leader().kill();
+    Eventually.asserted(
+        () -> assertThat(followers).anySatisfy(FailoverRehearsalIT::assertConfirmsAWrite));
+
+    for (Map.Entry<ProcessNode, Integer> before : loadedBefore.entrySet()) {
+      assertThat(loadedClasses(before.getKey()).stream().skip(before.getValue()))
+          .hasSizeLessThan(50);
+    }
+  }
+
+  private static void assertConfirmsAWrite(ProcessNode node) {
+    assertThat(node.client().put("real", "value", "").status()).isEqualTo(200);
+  }
+
+  private List<String> loadedClasses(ProcessNode node) throws IOException {
+    return Files.readAllLines(classLogs.resolve(Long.toString(node.processId())));
+  }
+
+  /** Whether the rehearsal has started its nodes, and its threads have ended. */
+  private boolean hasRehearsed(ProcessNode node) throws IOException {
+    if (loadedClasses(node).stream().noneMatch(line -> line.contains("InProcessChannels"))) {
+      return false;
+    }
+    try (DirectoryStream<Path> threads =
+        Files.newDirectoryStream(Path.of("/proc/" + node.processId() + "/task"))) {
+      for (Path thread : threads) {
+        if (Files.readString(thread.resolve("comm")).startsWith("rehearsal")) {
+          return false;
+        }
+      }
+      return true;
+    } catch (IOException threadEnded) {
+      return false;
+    }
+  }
+}

@@ -1,0 +1,174 @@
+package io.quorate.node;
+
+import io.netty.channel.EventLoop;
+import io.netty.channel.SingleThreadIoEventLoop;
+import io.netty.channel.local.LocalIoHandler;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.internal.PlatformDependent;
+import io.quorate.access.Credentials;
+import io.quorate.cluster.Failover;
+import io.quorate.cluster.Identity;
+import io.quorate.http.HttpServer;
+import io.quorate.http.forward.InternalRequest;
+import io.quorate.http.forward.LeaderConnections;
+import io.quorate.logging.MutedThreads;
+import io.quorate.node.config.Environment;
+import io.quorate.node.config.InvalidVariableException;
+import io.quorate.node.config.NodeConfig;
+import io.quorate.node.control.CloneCheck;
+import io.quorate.process.Fatal;
+import io.quorate.replication.NodeDriver;
+import io.quorate.replication.Persistence;
+import java.io.Closeable;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs a failover among three throwaway nodes in this process, so that a real one finds its code
+ * loaded and linked. A list of classes would not do: Java links a lambda or a string concatenation
+ * only by running it. The nodes have no sockets and no files, and share only the JVM with the real
+ * one.
+ */
+final class FailoverRehearsal {
+  private static final Logger LOG = LoggerFactory.getLogger(FailoverRehearsal.class);
+
+  private static final String THREAD_PREFIX = "rehearsal";
+  private static final ThreadFactory THREADS = new DefaultThreadFactory(THREAD_PREFIX, true);
+  private static final String HOST = "127.0.0.1";
+  private static final List<Integer> PORTS = List.of(1, 2, 3);
+  private static final String KEY_PATH = "/v1/kv/key";
+  private static final long TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(1);
+  private static final long RETRY_MILLIS = 50;
+  private static final long MIN_FREE_HEAP_BYTES = 16 << 20;
+
+  /** With less heap or direct memory, as in a container of 256 MiB, a node has none to spare. */
+  private static final long MIN_MEMORY_LIMIT_BYTES = 128 << 20;
+
+  private final long deadlineNanos = System.nanoTime() + TIMEOUT_NANOS;
+
+  /** What has stopped the core of a throwaway node. */
+  private volatile @Nullable Throwable bug;
+
+  /**
+   * Not the real node's, which class loading would stall. Only one, as each takes a buffer arena.
+   */
+  private final EventLoop loop =
+      new SingleThreadIoEventLoop(null, THREADS, LocalIoHandler.newFactory());
+
+  private final LeaderConnections connections =
+      new LeaderConnections(
+          InProcessChannels.Client.class, Credentials.UNSECURED, List.of(), TIMEOUT_NANOS, 1);
+
+  /** Whether this JVM is set up for a long life, and with enough memory. */
+  static boolean suitsThisJvm() {
+    // That is how HotSpot reports -XX:TieredStopAtLevel=1.
+    boolean shortLived = System.getProperty("java.vm.info", "").contains("emulated-client");
+    long limitBytes =
+        Math.min(Runtime.getRuntime().maxMemory(), PlatformDependent.maxDirectMemory());
+    return !shortLived && limitBytes >= MIN_MEMORY_LIMIT_BYTES;
+  }
+
+  /** Rehearses in the background. Returns false instead while the heap is nearly full. */
+  static boolean tryStart(NodeConfig real) {
+    Runtime jvm = Runtime.getRuntime();
+    if (jvm.maxMemory() - jvm.totalMemory() + jvm.freeMemory() < MIN_FREE_HEAP_BYTES) {
+      return false;
+    }
+    THREADS.newThread(() -> new FailoverRehearsal().run(real.forwardsToLeader())).start();
+    return true;
+  }
+
+  private void run(boolean forwards) {
+    MutedThreads muted = new MutedThreads(THREAD_PREFIX, Fatal.LOGGER_NAME);
+    Closeable nodes = () -> loop.shutdownGracefully(0, 0, TimeUnit.SECONDS).awaitUninterruptibly();
+    try (muted;
+        nodes) {
+      startNode(PORTS.get(2), forwards);
+      startNode(PORTS.get(1), forwards);
+      Runnable stopLeader = startNode(PORTS.get(0), forwards);
+      writeUntilConfirmed(KEY_PATH + "?w=all");
+      stopLeader.run();
+      writeUntilConfirmed(KEY_PATH);
+    } catch (Exception failure) {
+      LOG.debug("the failover rehearsal failed, so the first failover may be slower", failure);
+    }
+  }
+
+  /** Returns the action that stops the node. */
+  private Runnable startNode(int port, boolean forwards) throws InvalidVariableException {
+    String url = url(port);
+    String cluster = String.join(",", PORTS.stream().map(FailoverRehearsal::url).toList());
+    // Only nodes with a DATA_DIR hold elections. Nothing opens this one.
+    Map<String, String> variables =
+        Map.of("CLUSTER_URLS", cluster, "NODE_URL", url, "DATA_DIR", "unused", "LEASE_MS", "300");
+    NodeConfig config = NodeConfig.read(new Environment(variables));
+    Identity identity =
+        new Identity(url, url, url, config.clusterUrls(), "local", port, System.nanoTime());
+    HttpServer http = new HttpServer(config.http(), Credentials.UNSECURED, connections, forwards);
+    http.bind(loop, InProcessChannels.Server.class, HOST, port).syncUninterruptibly();
+    NodeDriver driver =
+        new NodeDriver(
+            identity,
+            loop,
+            InProcessChannels.Client.class,
+            CoreSettings.of(
+                config, port, 0, () -> true, url, MachineClock.of(null), new SecureRandom()),
+            Credentials.UNSECURED,
+            Failover.configured(true),
+            NodeRuntime.emptyState(config),
+            Persistence.NOTHING,
+            config.settings(),
+            config.linkConnections(),
+            port,
+            role -> {
+              http.serve(role);
+              // Clients reach a new leader before it serves.
+              send(HttpMethod.PUT, port, KEY_PATH);
+              send(HttpMethod.GET, port, KEY_PATH);
+              send(HttpMethod.GET, port, "/v1/status");
+            },
+            failure -> bug = failure);
+    driver.start().toCompletableFuture().join();
+    new CloneCheck(identity, driver::unreachedUrl, connections, loop, reason -> {}).checkNow(url);
+    return () -> {
+      http.stop();
+      driver.stop();
+    };
+  }
+
+  private void writeUntilConfirmed(String target) throws Exception {
+    for (int attempt = 0; System.nanoTime() - deadlineNanos < 0; attempt++) {
+      if (bug != null) {
+        throw new ExecutionException(bug);
+      }
+      var status = send(HttpMethod.PUT, PORTS.get(attempt % PORTS.size()), target);
+      if (status.get(TIMEOUT_NANOS, TimeUnit.NANOSECONDS).equals(HttpResponseStatus.OK)) {
+        return;
+      }
+      Thread.sleep(RETRY_MILLIS);
+    }
+    throw new TimeoutException("no node has confirmed " + target);
+  }
+
+  private CompletableFuture<HttpResponseStatus> send(HttpMethod method, int port, String target) {
+    CompletableFuture<HttpResponseStatus> status = new CompletableFuture<>();
+    new InternalRequest(method, target, "", (code, body) -> status.complete(code))
+        .send(url(port), connections, loop);
+    return status;
+  }
+
+  private static String url(int port) {
+    return "http://" + HOST + ":" + port;
+  }
+}
