@@ -34,7 +34,7 @@ final class MarkdownReport {
             .column("aim", result -> TableText.aim(result.row()))
             .column("verdict", result -> result.verdict().label())
             .column("behind it", Result::measured);
-    return text + table.markdown() + costs(run.costs());
+    return text + TableText.markdown(table) + costs(run.costs());
   }
 
   private static String costs(List<OperationCost> costs) {
@@ -56,7 +56,7 @@ final class MarkdownReport {
             .distinct()
             .map(reason -> "\nSkipped: " + reason + "\n")
             .collect(Collectors.joining());
-    return "\nCounts per operation:\n\n" + table.markdown() + skipped;
+    return "\nCounts per operation:\n\n" + TableText.markdown(table) + skipped;
   }
 
   private static String count(@Nullable Double perOperation) {

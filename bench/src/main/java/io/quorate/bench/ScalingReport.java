@@ -1,5 +1,6 @@
 package io.quorate.bench;
 
+import io.quorate.bench.results.TableText;
 import io.quorate.bench.tools.WrkReport;
 import io.quorate.charts.Numbers;
 import io.quorate.charts.json.Json;
@@ -22,13 +23,13 @@ final class ScalingReport {
     StringBuilder text = new StringBuilder();
     for (ScalingCurve curve : curves) {
       text.append(
-          new Table<>(curve.points())
-              .column(curve.quantity(), point -> Numbers.grouped((double) point.at()))
-              .column("GET/s", point -> rate(point.get()))
-              .column("GET p99 ms", point -> p99(point.get()))
-              .column("PUT/s", point -> rate(point.put()))
-              .column("PUT p99 ms", point -> p99(point.put()))
-              .markdown());
+          TableText.markdown(
+              new Table<>(curve.points())
+                  .column(curve.quantity(), point -> Numbers.grouped((double) point.at()))
+                  .column("GET/s", point -> rate(point.get()))
+                  .column("GET p99 ms", point -> p99(point.get()))
+                  .column("PUT/s", point -> rate(point.put()))
+                  .column("PUT p99 ms", point -> p99(point.put()))));
       text.append("\n").append(curve.fixed()).append(".\n");
       curve.problems().forEach(problem -> text.append(problem).append("\n"));
       text.append("\n");

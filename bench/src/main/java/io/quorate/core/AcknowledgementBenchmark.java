@@ -3,6 +3,7 @@ package io.quorate.core;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.data.VersionRanges;
+import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.Waiter;
 import io.quorate.core.kv.WriteRequest;
@@ -128,7 +129,14 @@ public class AcknowledgementBenchmark {
         .writes()
         .propose(
             new WriteRequest(
-                key, value, Condition.NONE, required, now + TimeUnit.MINUTES.toNanos(1), waiter),
+                List.of(new Change(key, value, Condition.NONE, 0)),
+                null,
+                required,
+                required == 0,
+                now + TimeUnit.MINUTES.toNanos(1),
+                waiter,
+                1,
+                null),
             now);
   }
 

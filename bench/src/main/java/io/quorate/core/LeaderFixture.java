@@ -18,6 +18,7 @@ import io.quorate.core.state.ClusterClock;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.RequestNumbers;
+import io.quorate.core.store.HeapRegions;
 import io.quorate.core.store.Store;
 import io.quorate.core.view.FollowerState;
 import io.quorate.core.view.FollowerView;
@@ -71,7 +72,7 @@ public final class LeaderFixture implements Outbox {
                 new NodeState(1 << 20),
                 "",
                 limits,
-                new ClusterClock(now -> 0, new Store(), 0),
+                new ClusterClock(now -> 0, new Store(HeapRegions.NONE), 0),
                 new PendingResponses(limits),
                 this,
                 new RequestNumbers())
@@ -103,8 +104,13 @@ public final class LeaderFixture implements Outbox {
         Reply.Verdict.ACCEPTED,
         followers.get(follower).process(),
         leader.leadership(),
+        leader.leadership(),
         appliedVersion,
         appliedVersion,
+        true,
+        false,
+        0,
+        Reply.Install.NONE,
         acknowledged);
   }
 

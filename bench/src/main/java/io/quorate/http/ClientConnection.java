@@ -4,7 +4,10 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.util.concurrent.GlobalEventExecutor;
+import io.quorate.access.Credentials;
 import io.quorate.http.exchange.HttpOptions;
+import io.quorate.http.exchange.Routes;
+import io.quorate.http.request.CurrentRoutes;
 import io.quorate.replication.api.Replica;
 import java.nio.charset.StandardCharsets;
 
@@ -15,13 +18,16 @@ final class ClientConnection {
 
   ClientConnection(Replica replica) {
     HttpOptions options = HttpOptions.DEFAULT;
+    Routes routes = HttpServer.routes(replica, options);
     channel =
         new EmbeddedChannel(
             new HttpChannelInitializer(
-                HttpServer.routes(replica, options),
+                new CurrentRoutes(CurrentRoutes.RoleRoutes.of(routes, options)),
                 options,
+                Credentials.UNSECURED,
                 new DefaultChannelGroup(GlobalEventExecutor.INSTANCE),
-                () -> false));
+                () -> false,
+                routes.counts()));
   }
 
   /** Makes the pipeline read the bytes as from a socket: in one pooled buffer outside the heap. */

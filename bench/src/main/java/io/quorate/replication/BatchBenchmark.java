@@ -8,6 +8,7 @@ import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.data.VersionRanges;
+import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.Waiter;
 import io.quorate.core.kv.WriteRequest;
@@ -78,12 +79,14 @@ public class BatchBenchmark {
           .writes()
           .propose(
               new WriteRequest(
-                  mutation.key(),
-                  mutation.value(),
-                  Condition.NONE,
+                  List.of(new Change(mutation.key(), mutation.value(), Condition.NONE, 0)),
+                  null,
                   0,
+                  /* skipsLog= */ true,
                   Long.MAX_VALUE,
-                  new IgnoringWaiter()),
+                  new IgnoringWaiter(),
+                  1,
+                  null),
               0);
     }
     Expect.equal((long) mutations, leader.lastVersion());
@@ -92,8 +95,13 @@ public class BatchBenchmark {
             Reply.Verdict.ACCEPTED,
             PROCESS,
             LEADERSHIP,
+            LEADERSHIP,
             mutations,
             mutations,
+            true,
+            false,
+            0,
+            Reply.Install.NONE,
             new VersionRanges().add(1, mutations));
     encodedAppend = ByteBufAllocator.DEFAULT.directBuffer();
     ReplicationFormat.writeAppendHead(
@@ -101,7 +109,9 @@ public class BatchBenchmark {
     Bytes.writeMutations(encodedAppend, batch);
     encodedReply = ByteBufAllocator.DEFAULT.directBuffer();
     ReplyFormat.write(
-        encodedReply, Formats.SUPPORTED.newest(), new ReplyFormat.SentReply(reply, "f0:8080"));
+        encodedReply,
+        Formats.SUPPORTED.newest(),
+        new ReplyFormat.SentReply(reply, "f0:8080", 0, null, null));
 
     List<Mutation> read = decode().mutations();
     Expect.equal(mutations, read.size());
@@ -144,7 +154,9 @@ public class BatchBenchmark {
   public int encodeReply() {
     ByteBuf encoded = ByteBufAllocator.DEFAULT.buffer();
     ReplyFormat.write(
-        encoded, Formats.SUPPORTED.newest(), new ReplyFormat.SentReply(reply, "f0:8080"));
+        encoded,
+        Formats.SUPPORTED.newest(),
+        new ReplyFormat.SentReply(reply, "f0:8080", 0, null, null));
     int bytes = encoded.readableBytes();
     encoded.release();
     return bytes;

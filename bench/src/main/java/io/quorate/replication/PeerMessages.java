@@ -10,6 +10,8 @@ import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.VersionRanges;
 import io.quorate.core.message.Append;
 import io.quorate.core.message.Heartbeat;
+import io.quorate.core.message.LeaderHealth;
+import io.quorate.core.message.QuorumMarks;
 import io.quorate.core.message.Reply;
 import io.quorate.core.state.MemberSupport;
 import io.quorate.peer.format.Bytes;
@@ -40,7 +42,20 @@ public final class PeerMessages {
             0,
             false);
     Heartbeat heartbeat =
-        new Heartbeat(LEADERSHIP, ProcessIdentity.NONE, 0, false, false, 0, 0, 0, 0, 1, 0);
+        new Heartbeat(
+            LEADERSHIP,
+            ProcessIdentity.NONE,
+            0,
+            false,
+            false,
+            0,
+            0,
+            0,
+            0,
+            1,
+            0,
+            LeaderHealth.UNREPORTED,
+            QuorumMarks.NONE);
     ReplicationFormat.writeHeartbeat(
         body,
         Formats.SUPPORTED.newest(),
@@ -63,10 +78,23 @@ public final class PeerMessages {
     long last = VersionedBytes.MARKER + mutations - 1;
     VersionRanges acknowledged = new VersionRanges().add(VersionedBytes.MARKER, last);
     Reply reply =
-        new Reply(like.verdict(), like.process(), like.leadership(), last, last, acknowledged);
+        new Reply(
+            like.verdict(),
+            like.process(),
+            like.leadership(),
+            like.leadership(),
+            last,
+            last,
+            true,
+            false,
+            0,
+            Reply.Install.NONE,
+            acknowledged);
     ByteBuf body = Unpooled.buffer();
     ReplyFormat.write(
-        body, Formats.SUPPORTED.newest(), new ReplyFormat.SentReply(reply, "f0:8080"));
+        body,
+        Formats.SUPPORTED.newest(),
+        new ReplyFormat.SentReply(reply, "f0:8080", 0, null, null));
     return new VersionedBytes(body, mutations, 4);
   }
 

@@ -319,7 +319,10 @@ public final class Sweeps {
 
   /** The prediction for equal links, with bounds in microseconds. */
   public static Prediction prediction(int quorum, int followers, double minUs, double maxUs) {
-    return new Prediction(quorum, Topology.uniform(followers, minUs / 1000, maxUs / 1000).links());
+    return new Prediction(
+        quorum,
+        1,
+        new Topology(null, Topology.uniform(followers, minUs / 1000, maxUs / 1000).links()));
   }
 
   /** Two followers nearby, and three overseas. */

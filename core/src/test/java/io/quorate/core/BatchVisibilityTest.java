@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.store.Entry;
+import io.quorate.core.store.HeapRegions;
 import io.quorate.core.store.Store;
 import io.quorate.core.store.StoreCopy;
 import java.util.ArrayList;
@@ -24,7 +25,7 @@ final class BatchVisibilityTest {
   private static final Key FIRST = Key.of("a");
   private static final Key LAST = Key.of("b");
 
-  private final Store store = new Store();
+  private final Store store = new Store(HeapRegions.NONE);
 
   @Test
   void batchAppliesOnlyWhereItIsNewer() {

@@ -74,7 +74,17 @@ final class ClusterIdGuardTest {
     var foreign = new ClusterHeader(new ClusterIdentity(7, 0, null, 0), 3, false, "");
     var reply =
         new Reply(
-            Reply.Verdict.ACCEPTED, new ProcessIdentity(2, 2), EARLIER, 0, 0, new VersionRanges());
+            Reply.Verdict.ACCEPTED,
+            new ProcessIdentity(2, 2),
+            EARLIER,
+            EARLIER,
+            0,
+            0,
+            true,
+            false,
+            0,
+            Reply.Install.NONE,
+            new VersionRanges());
     assertThat(node.guard().checkResponse(0, foreign, reply)).isNull();
     assertThat(state.clusterIdentity().preferred().id()).isEqualTo(7);
 

@@ -9,7 +9,9 @@ import io.quorate.core.leader.Leader;
 import io.quorate.core.leader.LeaderFactory;
 import io.quorate.core.message.Append;
 import io.quorate.core.message.Heartbeat;
+import io.quorate.core.message.LeaderHealth;
 import io.quorate.core.message.Outbox;
+import io.quorate.core.message.QuorumMarks;
 import io.quorate.core.message.Reply;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.response.PendingResponses;
@@ -22,6 +24,7 @@ import io.quorate.core.state.NodeState;
 import io.quorate.core.state.RequestNumbers;
 import io.quorate.core.state.TestLimits;
 import io.quorate.core.state.WallClock;
+import io.quorate.core.store.HeapRegions;
 import io.quorate.core.store.Store;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,7 +54,7 @@ public final class Cores {
 
   /** The clock of a cluster that began at 0 ns. */
   public static ClusterClock clock() {
-    return new ClusterClock(WALL, new Store(), 0);
+    return new ClusterClock(WALL, new Store(HeapRegions.NONE), 0);
   }
 
   /**
@@ -141,7 +144,20 @@ public final class Cores {
 
   /** The first leader's heartbeat to a process that it knows, before the first write. */
   public static Heartbeat heartbeat(Leadership leadership, ProcessIdentity process) {
-    return new Heartbeat(leadership, process, 0, false, false, 0, 0, 0, 0, MIN_WRITE_QUORUM, 0);
+    return new Heartbeat(
+        leadership,
+        process,
+        0,
+        false,
+        false,
+        0,
+        0,
+        0,
+        0,
+        MIN_WRITE_QUORUM,
+        0,
+        LeaderHealth.UNREPORTED,
+        QuorumMarks.NONE);
   }
 
   /** The reply of a follower with intact data that has applied everything through this version. */

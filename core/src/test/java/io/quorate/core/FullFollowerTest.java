@@ -9,6 +9,7 @@ import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Receipt;
+import io.quorate.core.data.RequestId;
 import io.quorate.core.data.SnapshotHead;
 import io.quorate.core.follower.Follower;
 import io.quorate.core.message.Append;
@@ -18,6 +19,7 @@ import io.quorate.core.state.Capacity.Fit;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.Replay;
 import io.quorate.core.state.TestLimits;
+import io.quorate.core.store.HeapRegions;
 import io.quorate.core.store.ReceiptReserve;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +36,7 @@ final class FullFollowerTest {
   private static final int CHUNK_BYTES = 300;
 
   /** Stages almost nothing, so that a full snapshot is soon installed in place. */
-  private final NodeState state = new NodeState(1_000, STORE_BYTES);
+  private final NodeState state = new NodeState(1_000, STORE_BYTES, HeapRegions.NONE);
 
   private final Follower follower = new Follower(PROCESS, state, 1, 0, 0, 0);
 
@@ -88,7 +90,8 @@ final class FullFollowerTest {
     fillWithOldKeys();
     Reply.Verdict verdict = Reply.Verdict.ACCEPTED;
     for (int version = KEYS + 1; version < 1_000 && verdict == Reply.Verdict.ACCEPTED; version++) {
-      var receipt = new Receipt("id" + version, new Receipt.Fingerprint(1, 2), 1, 0);
+      var receipt =
+          new Receipt(new RequestId.Text("id" + version), new Receipt.Fingerprint(1, 2), 1, 0);
       var attributes = new Attributes(1, 0, false, 0, receipt, false);
       verdict = append(new Mutation(Key.of("old1"), new byte[100], 1, version, attributes));
     }
@@ -97,7 +100,7 @@ final class FullFollowerTest {
     assertThat(state.store().sizeBytes())
         .isBetween(STORE_BYTES + reserveBytes, STORE_BYTES + 2 * reserveBytes);
 
-    var receipt = new Receipt("later", new Receipt.Fingerprint(1, 2), 1, 0);
+    var receipt = new Receipt(new RequestId.Text("later"), new Receipt.Fingerprint(1, 2), 1, 0);
     var delete =
         new Mutation(
             Key.of("old2"), null, 2, 2_000, new Attributes(1, 0, false, 0, receipt, false));
@@ -116,7 +119,8 @@ final class FullFollowerTest {
     replay.entered(new EpochState(FIRST, 0, false, false, List.of()));
 
     for (int millis = 1; millis <= 5_000; millis++) {
-      var receipt = new Receipt("id" + millis, new Receipt.Fingerprint(1, 2), 1, millis);
+      var receipt =
+          new Receipt(new RequestId.Text("id" + millis), new Receipt.Fingerprint(1, 2), 1, millis);
       replay.stored(
           new Mutation(
               Key.of("k"), null, 1, millis, new Attributes(1, 0, false, 0, receipt, false)));

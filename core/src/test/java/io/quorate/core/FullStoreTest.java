@@ -11,7 +11,6 @@ import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.follower.Follower;
 import io.quorate.core.kv.Condition;
-import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.message.Append;
 import io.quorate.core.message.Reply;
@@ -19,6 +18,7 @@ import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.Replay;
 import io.quorate.core.state.TestLimits;
+import io.quorate.core.store.HeapRegions;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -61,7 +61,7 @@ final class FullStoreTest {
     leader
         .writes()
         .propose(
-            new WriteRequest(Key.of(key), value, Condition.NONE, 0, nowNanos + SECOND, waiter),
+            TestRequests.write(Key.of(key), value, Condition.NONE, 0, nowNanos + SECOND, waiter),
             nowNanos);
     return waiter;
   }
@@ -115,7 +115,8 @@ final class FullStoreTest {
   void followerRefusesAppendsBeyondItsStoreLimit() {
     ProcessIdentity process = new ProcessIdentity(7, 7);
     Leadership leadership = new Leadership(1, 1);
-    Follower small = new Follower(process, new NodeState(1 << 20, STORE_BYTES), 1, 0, 0, 0);
+    Follower small =
+        new Follower(process, new NodeState(1 << 20, STORE_BYTES, HeapRegions.NONE), 1, 0, 0, 0);
     small.onHeartbeat(Cores.heartbeat(leadership, process), 0);
     assertThat(append(small, leadership, process, 1, 1_000)).isEqualTo(Reply.Verdict.ACCEPTED);
     assertThat(append(small, leadership, process, 2, 1_000)).isEqualTo(Reply.Verdict.FULL);

@@ -83,7 +83,13 @@ final class GracePeriodTest {
     write(put("lock", TTL_MILLIS));
     write(
         new Change(
-            Key.of("key"), new byte[1], Condition.NONE, 0, Key.of("lease"), Operation.Basic.WRITE));
+            Key.of("key"),
+            new byte[1],
+            Condition.NONE,
+            0,
+            Key.of("lease"),
+            Operation.Basic.WRITE,
+            0));
     loseFollowerFor(10_000);
     run(10);
     assertThat(read("lock")).isEqualTo(Presence.ABSENT);
@@ -139,7 +145,7 @@ final class GracePeriodTest {
     write(lease("counter"));
     for (long millis = 0; millis < TTL_MILLIS + 50; millis += 10) {
       run(10);
-      write(Change.of(new Operation.Add(1), Key.of("counter"), Condition.NONE));
+      write(Change.of(new Operation.Add(1, 0), Key.of("counter"), Condition.NONE));
     }
     assertThat(store.expiries().size()).as("the counter has begun again").isZero();
   }

@@ -55,7 +55,7 @@ final class HandoverTest extends NoOpOutbox {
   }
 
   private static WriteRequest request(byte @Nullable [] value, Condition condition) {
-    return new WriteRequest(Key.of("lock"), value, condition, 1, LATE, Waiter.NONE);
+    return TestRequests.write(Key.of("lock"), value, condition, 1, LATE, Waiter.NONE);
   }
 
   private void write(byte @Nullable [] value) {

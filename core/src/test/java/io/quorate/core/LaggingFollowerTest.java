@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.data.ClusterSettings;
 import io.quorate.core.data.Key;
+import io.quorate.core.data.ZoneSettings;
 import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.Waiter.Outcome;
@@ -103,7 +104,7 @@ final class LaggingFollowerTest {
   @Test
   void delayThatIsInjectedOnAllLinksIsNoLag() {
     long delayNanos = 5 * LINK_TIMEOUT_NANOS;
-    var settings = new ClusterSettings(1, delayNanos, delayNanos);
+    var settings = new ClusterSettings(1, delayNanos, delayNanos, ZoneSettings.NONE);
     cluster.leader.operator().changeSettings(settings, LATE, done -> {}, cluster.nowNanos());
     beginLag();
     cluster.run(delayNanos + LINK_TIMEOUT_NANOS);

@@ -12,7 +12,6 @@ import io.quorate.core.data.Key;
 import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.Operation;
-import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.queue.WaitingWrite;
 import io.quorate.core.state.TestLimits;
 import io.quorate.core.store.EntityTags;
@@ -65,7 +64,7 @@ final class ListOrderTest {
 
   @Test
   void onlyTheAddThatCreatesACounterSetsItsTimeToLive() {
-    Change plain = Change.of(new Operation.Add(1), Key.of("plain"), Condition.NONE);
+    Change plain = Change.of(new Operation.Add(1, 0), Key.of("plain"), Condition.NONE);
     Change limited = Change.of(new Operation.Add(1, 60_000), Key.of("limited"), Condition.NONE);
 
     assertThat(
@@ -82,7 +81,7 @@ final class ListOrderTest {
 
   private RecordingWaiter await(Change... changes) {
     var waiter = new RecordingWaiter();
-    var request = new WriteRequest(List.of(changes), null, 1, LATE, waiter);
+    var request = TestRequests.write(List.of(changes), null, 1, LATE, waiter);
     var options = new WaitingWrite.Options(0, LATE, LATE, 0, LATE);
     cluster
         .leader
@@ -116,7 +115,8 @@ final class ListOrderTest {
             Condition.NONE,
             0,
             Key.of("lease"),
-            Operation.Basic.WRITE);
+            Operation.Basic.WRITE,
+            0);
     RecordingWaiter waiter = await(put("lock", ABSENT), attach);
 
     assertThat(skipped(put("owner"), delete("lock"), put("owner"), delete("lease"), put("other")))
@@ -137,7 +137,7 @@ final class ListOrderTest {
   void waiterSeesTheCountThatAListPasses() {
     byte[] five = "5".getBytes(StandardCharsets.US_ASCII);
     RecordingWaiter waiter = await(put("n", Condition.of(null, null, five)));
-    Change add = Change.of(new Operation.Add(1), Key.of("n"), Condition.NONE);
+    Change add = Change.of(new Operation.Add(1, 0), Key.of("n"), Condition.NONE);
 
     assertThat(skipped(add, add, add)).isEmpty();
     assertThat(skipped(add, add, add, add)).containsExactly(2, 3);

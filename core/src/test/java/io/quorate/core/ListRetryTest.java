@@ -14,7 +14,6 @@ import io.quorate.core.data.Refusal;
 import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.Operation;
-import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.kv.WriteRequest.Idempotency;
 import io.quorate.core.state.MemberSupport;
 import io.quorate.core.state.TestLimits;
@@ -26,7 +25,7 @@ import org.junit.jupiter.api.Test;
 final class ListRetryTest {
 
   private static final Change ADD =
-      Change.of(new Operation.Add(4711), Key.of("a/balance"), Condition.NONE);
+      Change.of(new Operation.Add(4711, 0), Key.of("a/balance"), Condition.NONE);
 
   private final ScriptedCluster cluster =
       new ScriptedCluster(1, new TestLimits().storeBytes(20_000).receiptReserveBytes(10_000));
@@ -35,7 +34,7 @@ final class ListRetryTest {
   private long attempts;
 
   private Idempotency id(String key, String prefix, List<Change> items) {
-    var ofBatch = new Idempotency(key, new Receipt.Fingerprint(++attempts, 0));
+    var ofBatch = TestRequests.idempotency(key, new Receipt.Fingerprint(++attempts, 0));
     return ofBatch.ofList(items, Key.of(prefix));
   }
 
@@ -96,18 +95,18 @@ final class ListRetryTest {
   void receiptsWithSumsStayWithinTheReserveOfAFullStore() {
     List<Change> adds = new ArrayList<>();
     for (int key = 0; key < 100; key++) {
-      adds.add(Change.of(new Operation.Add(0), Key.of("n" + key), Condition.NONE));
+      adds.add(Change.of(new Operation.Add(0, 0), Key.of("n" + key), Condition.NONE));
     }
     cluster.write(1, LATE, adds.toArray(Change[]::new));
 
     RecordingWaiter last = new RecordingWaiter();
     for (int batch = 0; batch < 20; batch++) {
       last = new RecordingWaiter();
-      var id = new Idempotency("batch" + batch, new Receipt.Fingerprint(batch, 0));
+      var id = TestRequests.idempotency("batch" + batch, new Receipt.Fingerprint(batch, 0));
       cluster
           .leader
           .clients()
-          .propose(new WriteRequest(adds, id, 1, LATE, last), cluster.nowNanos());
+          .propose(TestRequests.write(adds, id, 1, LATE, last), cluster.nowNanos());
       cluster.deliver();
     }
 

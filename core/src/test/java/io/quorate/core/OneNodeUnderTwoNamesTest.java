@@ -7,7 +7,6 @@ import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.follower.Follower;
 import io.quorate.core.kv.Condition;
-import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeState;
@@ -47,7 +46,7 @@ class OneNodeUnderTwoNamesTest {
     leader
         .writes()
         .propose(
-            new WriteRequest(Key.of("k"), new byte[1], Condition.NONE, 2, now + SECOND, waiter),
+            TestRequests.write(Key.of("k"), new byte[1], Condition.NONE, 2, now + SECOND, waiter),
             now);
     assertThat(waiter.outcomes).isEmpty();
     assertThat(waiter.refusals)

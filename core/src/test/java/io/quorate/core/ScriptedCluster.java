@@ -88,7 +88,7 @@ public final class ScriptedCluster extends NoOpOutbox {
     var waiter = new Writes.RecordingWaiter();
     waiter.connection = connection;
     var request =
-        new WriteRequest(List.of(changes), null, writeQuorum, nowNanos + timeoutNanos, waiter);
+        TestRequests.write(List.of(changes), null, writeQuorum, nowNanos + timeoutNanos, waiter);
     leader.clients().propose(request, nowNanos);
     deliver();
     return waiter;
@@ -98,7 +98,7 @@ public final class ScriptedCluster extends NoOpOutbox {
   public Writes.RecordingWaiter list(
       int writeQuorum, WriteRequest.@Nullable Idempotency idempotency, List<Change> items) {
     var waiter = new Writes.RecordingWaiter();
-    var request = new WriteRequest(items, idempotency, writeQuorum, LATE, waiter);
+    var request = TestRequests.write(items, idempotency, writeQuorum, LATE, waiter);
     leader.clients().propose(request.asList(), nowNanos);
     deliver();
     return waiter;

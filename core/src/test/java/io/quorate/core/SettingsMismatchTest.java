@@ -6,6 +6,8 @@ import io.quorate.core.data.Leadership;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.follower.LeaderAddress;
 import io.quorate.core.message.Heartbeat;
+import io.quorate.core.message.LeaderHealth;
+import io.quorate.core.message.QuorumMarks;
 import io.quorate.core.message.Reply;
 import io.quorate.core.message.VoteRequest;
 import io.quorate.core.state.AvailabilitySettings;
@@ -63,7 +65,9 @@ final class SettingsMismatchTest {
             0,
             0,
             initialMinimum,
-            readLeaseNanos);
+            readLeaseNanos,
+            LeaderHealth.UNREPORTED,
+            QuorumMarks.NONE);
     node.peers()
         .onHeartbeat(heartbeat, new LeaderAddress("http://leader", null), null, replies::add, 0);
     return replies.get(replies.size() - 1).verdict();

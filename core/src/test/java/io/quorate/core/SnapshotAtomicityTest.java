@@ -12,6 +12,7 @@ import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Receipt;
+import io.quorate.core.data.RequestId;
 import io.quorate.core.data.Revision;
 import io.quorate.core.data.Sequence;
 import io.quorate.core.data.SnapshotHead;
@@ -229,7 +230,7 @@ final class SnapshotAtomicityTest {
   }
 
   private static Mutation withReceipt(Key key, long version) {
-    var receipt = new Receipt("once", new Receipt.Fingerprint(1, 2), 1, 0);
+    var receipt = new Receipt(new RequestId.Text("once"), new Receipt.Fingerprint(1, 2), 1, 0);
     var attributes = new Attributes(1, 0, false, 0, receipt, false);
     return new Mutation(key, new byte[0], 1, version, attributes);
   }

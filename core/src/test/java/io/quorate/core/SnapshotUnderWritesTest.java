@@ -10,7 +10,6 @@ import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.Operation;
 import io.quorate.core.kv.Waiter;
-import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.message.Append;
 import io.quorate.core.message.Heartbeat;
@@ -94,7 +93,7 @@ final class SnapshotUnderWritesTest extends NoOpOutbox {
     leader
         .writes()
         .propose(
-            new WriteRequest(
+            TestRequests.write(
                 Key.of("key" + key),
                 new byte[30],
                 condition,
@@ -152,7 +151,7 @@ final class SnapshotUnderWritesTest extends NoOpOutbox {
     // The leader drops tombstones that the first attempt needs, and so begins a second one.
     for (int key = 0; key < KEYS / 2; key++) {
       var delete =
-          new WriteRequest(Key.of("key" + key), null, Condition.NONE, 0, 1_000, Waiter.NONE);
+          TestRequests.write(Key.of("key" + key), null, Condition.NONE, 0, 1_000, Waiter.NONE);
       leader.writes().propose(delete, 1);
     }
     leader.tick(2_001);
@@ -223,7 +222,7 @@ final class SnapshotUnderWritesTest extends NoOpOutbox {
     leader
         .writes()
         .propose(
-            new WriteRequest(List.of(changes), null, 0, 1_000, new Writes.RecordingWaiter()), 1);
+            TestRequests.write(List.of(changes), null, 0, 1_000, new Writes.RecordingWaiter()), 1);
   }
 
   private long versionOnFollower(Key key) {

@@ -93,7 +93,8 @@ final class DelaysCommand extends LoadCommand {
     DelayRange first = new DelayRange(DELAYS_MS.get(0), DELAYS_MS.get(0));
     Path logs = ScratchDirectory.temporary("quorate-delays-", "output");
     LocalCluster.Config config =
-        new LocalCluster.Config(count, "all", first, LocalCluster.ANY_PORT, logs, Map.of(), null);
+        new LocalCluster.Config(
+            count, "all", first, LocalCluster.ANY_PORT, logs, Map.of(), null, List.of());
     WriteLog log =
         new WriteLog(Workload.uniform(ThreadLocalRandom.current().nextLong(), KEYS, VALUE_BYTES));
     try (HttpClient client = new HttpClient();

@@ -57,7 +57,9 @@ final class TargetCommand extends LoadCommand {
   @Override
   protected int call(Terminal terminal) throws CommandException {
     Map<String, String> variables = terminal.variables();
-    var project = new ComposeProject(given, ComposeProgram.installed(variables), variables);
+    var project =
+        new ComposeProject(
+            given, ComposeProgram.installed(variables), variables, (sources, unresolved) -> {});
     Path directory =
         out != null
             ? out

@@ -67,7 +67,10 @@ final class ComposeTargetTest {
 
   private TargetDraft draft() throws CommandException, IOException {
     TargetDraft draft =
-        TargetDraft.inPlace(new ComposeProject(directory, null, Map.of()), directory, "");
+        TargetDraft.inPlace(
+            new ComposeProject(directory, null, Map.of(), (sources, unresolved) -> {}),
+            directory,
+            "");
     draft.complete(null);
     return draft;
   }
@@ -324,7 +327,10 @@ final class ComposeTargetTest {
                 "read = GET /x/{key}",
                 "quorum.command = NEED={w+1} ./restart"));
     TargetDraft draft =
-        TargetDraft.ofCopy(new ComposeProject(directory, null, Map.of()), List.of("compose"), own);
+        TargetDraft.ofCopy(
+            new ComposeProject(directory, null, Map.of(), (sources, unresolved) -> {}),
+            List.of("compose"),
+            own);
     draft.complete(null);
     assertThat(draft.services()).containsExactly("b", "a");
     assertThat(draft.overrideText()).contains("NEED: ${QUORATE_W:-1}");

@@ -144,11 +144,6 @@ public final class Credentials {
     }
   }
 
-  /** As {@link #read(Settings, OwnName)}, for a certificate with any name. */
-  public static Credentials read(Settings settings) throws UnusableFileException {
-    return read(settings, null);
-  }
-
   /** Loads all files, and starts polling them for changes. */
   public static Credentials read(Settings settings, @Nullable OwnName name)
       throws UnusableFileException {

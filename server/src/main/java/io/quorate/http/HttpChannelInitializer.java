@@ -11,7 +11,6 @@ import io.quorate.http.exchange.Caller;
 import io.quorate.http.exchange.ConnectionActivity;
 import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.exchange.HttpOptions;
-import io.quorate.http.exchange.Routes;
 import io.quorate.http.request.BodyAggregationHandler;
 import io.quorate.http.request.BodyLimitHandler;
 import io.quorate.http.request.CurrentRoutes;
@@ -55,18 +54,6 @@ public final class HttpChannelInitializer extends ChannelInitializer<Channel> {
   private final BooleanSupplier stopping;
   private final HttpCounts counts;
   private final CurrentRoutes currentRoutes;
-
-  /** Serves a fixed set of routes without authentication. */
-  HttpChannelInitializer(
-      Routes routes, HttpOptions options, ChannelGroup connections, BooleanSupplier stopping) {
-    this(
-        new CurrentRoutes(CurrentRoutes.RoleRoutes.of(routes, options)),
-        options,
-        Credentials.UNSECURED,
-        connections,
-        stopping,
-        routes.counts());
-  }
 
   /**
    * @param connections collects every connection, so that shutdown can close them

@@ -57,7 +57,8 @@ final class CredentialsTest {
   void clientAuthenticatesWithItsTokenAsBearerOrPassword() throws Exception {
     String cluster = Secrets.newToken();
     Credentials credentials =
-        Credentials.read(settings(cluster, accounts("# all", "", line("a", TOKEN, "read x%20/"))));
+        Credentials.read(
+            settings(cluster, accounts("# all", "", line("a", TOKEN, "read x%20/"))), null);
     Login known = new Login("a", Role.READ, false, Key.of("x /"), Secrets.hashed(TOKEN));
     assertThat(login(credentials, "Bearer " + TOKEN)).isEqualTo(known);
     assertThat(login(credentials, "bearer  " + TOKEN)).isEqualTo(known);
@@ -82,7 +83,7 @@ final class CredentialsTest {
 
   @Test
   void clientTokensAreIgnoredWithoutAnAuthFile() throws Exception {
-    Credentials credentials = Credentials.read(settings("a-token-of-the-nodes", null));
+    Credentials credentials = Credentials.read(settings("a-token-of-the-nodes", null), null);
     assertThat(login(credentials, "Bearer whatever")).isEqualTo(credentials.anonymous());
     assertThat(credentials.anonymous().role()).isEqualTo(Role.ADMIN);
     assertThat(credentials.anonymous().node()).isFalse();
@@ -102,7 +103,7 @@ final class CredentialsTest {
 
   private void assertRefused(String where, String why, String... lines) throws Exception {
     Path file = accounts(lines);
-    assertThatThrownBy(() -> Credentials.read(settings("a-token-of-the-nodes", file)))
+    assertThatThrownBy(() -> Credentials.read(settings("a-token-of-the-nodes", file), null))
         .isInstanceOf(UnusableFileException.class)
         .hasMessageStartingWith("AUTH_FILE: " + where + ": ")
         .hasMessageContaining(why)
@@ -112,7 +113,7 @@ final class CredentialsTest {
   @Test
   void reloadRevokesOldTokensAndAbortsTheirRequests() throws Exception {
     Path file = accounts(line("a", TOKEN, "read"), line("b", "other", "read"));
-    Credentials credentials = Credentials.read(settings("a-token-of-the-nodes", file));
+    Credentials credentials = Credentials.read(settings("a-token-of-the-nodes", file), null);
     int generation = credentials.generation();
     AtomicBoolean revokedA = new AtomicBoolean();
     AtomicBoolean revokedB = new AtomicBoolean();
@@ -136,7 +137,7 @@ final class CredentialsTest {
     Path file =
         Files.writeString(directory.resolve("cluster"), "new-token-0123456\nold-token-0123456\n");
     Credentials credentials =
-        Credentials.read(new Settings(Tls.OFF, null, null, null, "", file, null));
+        Credentials.read(new Settings(Tls.OFF, null, null, null, "", file, null), null);
     assertThat(credentials.authorization()).isEqualTo("Bearer new-token-0123456");
     assertThat(login(credentials, "Bearer old-token-0123456")).isEqualTo(Login.NODE);
     assertThat(credentials.anonymous().node()).isFalse();
@@ -150,7 +151,7 @@ final class CredentialsTest {
     TestAuthority ca = new TestAuthority("ca");
     ca.write(directory, "n0");
     Credentials credentials =
-        Credentials.read(TestAuthority.settings(Tls.REQUIRED, directory, null));
+        Credentials.read(TestAuthority.settings(Tls.REQUIRED, directory, null), null);
     assertThat(credentials.status().daysLeft()).isZero();
     String names = "TLS_CERT, TLS_KEY, TLS_CA";
     assertThat(credentials.status().problems()).containsEntry(names, Optional.empty());
@@ -171,7 +172,7 @@ final class CredentialsTest {
     assertThatThrownBy(
             () ->
                 Credentials.read(
-                    TestAuthority.settings(Tls.REQUIRED, directory.resolve("other"), null)))
+                    TestAuthority.settings(Tls.REQUIRED, directory.resolve("other"), null), null))
         .hasMessageStartingWith("TLS_CERT: other nodes would refuse the certificate of CN=x: ");
   }
 }

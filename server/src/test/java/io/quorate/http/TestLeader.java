@@ -5,6 +5,7 @@ import io.quorate.cluster.Settings;
 import io.quorate.core.Cores;
 import io.quorate.core.NoOpOutbox;
 import io.quorate.core.Node;
+import io.quorate.core.TestRequests;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
@@ -323,7 +324,7 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
     }
     long timeoutNanos = request.deadlineNanos() - System.nanoTime();
     var simulated =
-        new WriteRequest(
+        TestRequests.write(
             request.changes(),
             request.idempotency(),
             request.writeQuorum(),

@@ -1,6 +1,9 @@
 package io.quorate.http;
 
+import io.quorate.http.exchange.AllowedOrigins;
 import io.quorate.http.exchange.HttpOptions;
+import io.quorate.http.exchange.HttpOptions.Timeouts;
+import io.quorate.http.exchange.HttpOptions.Watching;
 
 /** Options that differ from the defaults in what a test is about. */
 public final class TestOptions {
@@ -17,6 +20,77 @@ public final class TestOptions {
 
   public static HttpOptions withTestRoutes() {
     return with(HttpOptions.DEFAULT.maxValueBytes(), HttpOptions.DEFAULT.maxReceivedBytes(), true);
+  }
+
+  /** Uses the default timeouts and the default node-wide limits. */
+  public static HttpOptions withLimits(
+      int maxValueBytes,
+      int maxReplicationBytes,
+      int maxInitialLineBytes,
+      int maxHeaderBytes,
+      int maxConnections,
+      int maxPipelinedRequests,
+      boolean faultInjection) {
+    return new HttpOptions(
+        maxValueBytes,
+        maxReplicationBytes,
+        HttpOptions.DEFAULT.maxReceivedBytes(),
+        maxInitialLineBytes,
+        maxHeaderBytes,
+        maxConnections,
+        maxPipelinedRequests,
+        Timeouts.DEFAULT,
+        HttpOptions.DEFAULT.maxRequests(),
+        HttpOptions.DEFAULT.maxResponseBytes(),
+        Watching.DEFAULT,
+        AllowedOrigins.NONE,
+        faultInjection);
+  }
+
+  /** Returns a copy with other timeouts. */
+  public static HttpOptions with(HttpOptions base, Timeouts other) {
+    return with(base, other, base.maxRequests(), base.maxResponseBytes());
+  }
+
+  /** Returns a copy with other timeouts and node-wide limits. */
+  public static HttpOptions with(
+      HttpOptions base, Timeouts other, int requests, long responseBytes) {
+    return with(base, other, requests, responseBytes, base.watching(), base.origins());
+  }
+
+  /** Returns a copy with other watch options. */
+  public static HttpOptions with(HttpOptions base, Watching other) {
+    return with(
+        base, base.timeouts(), base.maxRequests(), base.maxResponseBytes(), other, base.origins());
+  }
+
+  /** Returns a copy with other allowed origins. */
+  public static HttpOptions with(HttpOptions base, AllowedOrigins other) {
+    return with(
+        base, base.timeouts(), base.maxRequests(), base.maxResponseBytes(), base.watching(), other);
+  }
+
+  private static HttpOptions with(
+      HttpOptions base,
+      Timeouts otherTimeouts,
+      int requests,
+      long responseBytes,
+      Watching otherWatching,
+      AllowedOrigins otherOrigins) {
+    return new HttpOptions(
+        base.maxValueBytes(),
+        base.maxReplicationBytes(),
+        base.maxReceivedBytes(),
+        base.maxInitialLineBytes(),
+        base.maxHeaderBytes(),
+        base.maxConnections(),
+        base.maxPipelinedRequests(),
+        otherTimeouts,
+        requests,
+        responseBytes,
+        otherWatching,
+        otherOrigins,
+        base.faultInjection());
   }
 
   private static HttpOptions with(int maxValueBytes, long maxReceivedBytes, boolean testRoutes) {

@@ -42,7 +42,8 @@ final class TlsTest {
 
   /** The header timeout must allow for the first handshake of a JVM. */
   private static final HttpOptions SHORT_TIMEOUTS =
-      HttpOptions.DEFAULT.with(
+      TestOptions.with(
+          HttpOptions.DEFAULT,
           new Timeouts(
               TimeUnit.SECONDS.toNanos(5),
               TimeUnit.SECONDS.toNanos(2),
@@ -66,7 +67,7 @@ final class TlsTest {
   }
 
   private int serve(HttpOptions options, Tls tls) throws Exception {
-    Credentials credentials = Credentials.read(TestAuthority.settings(tls, directory, null));
+    Credentials credentials = Credentials.read(TestAuthority.settings(tls, directory, null), null);
     return loopback.serve(new HttpServer(options, credentials, null, false), leader);
   }
 
@@ -147,7 +148,7 @@ final class TlsTest {
 
   @Test
   void connectionsBeyondTheLimitGetARefusal() throws Exception {
-    HttpOptions one = new HttpOptions(1 << 20, 1 << 20, 8192, 8192, 1, 8, false);
+    HttpOptions one = TestOptions.withLimits(1 << 20, 1 << 20, 8192, 8192, 1, 8, false);
     int port = serve(one, Tls.REQUIRED);
     try (Socket first = connect(port);
         Socket second = connect(port)) {
@@ -163,7 +164,7 @@ final class TlsTest {
   void clientThatReadsNothingIsCutOff() throws Exception {
     long never = TimeUnit.HOURS.toNanos(1);
     Timeouts timeouts = new Timeouts(never, never, never, TimeUnit.MILLISECONDS.toNanos(300));
-    int port = serve(HttpOptions.DEFAULT.with(timeouts), Tls.REQUIRED);
+    int port = serve(TestOptions.with(HttpOptions.DEFAULT, timeouts), Tls.REQUIRED);
     try (Socket socket = connect(port)) {
       Loopback.send(socket, Wire.request("PUT", "/v1/kv/k", "v".repeat(1_000_000)));
       assertThat(socket.getInputStream().read()).isEqualTo('H');

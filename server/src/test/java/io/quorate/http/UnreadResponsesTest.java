@@ -9,7 +9,10 @@ import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.util.concurrent.GlobalEventExecutor;
+import io.quorate.access.Credentials;
 import io.quorate.http.exchange.HttpOptions;
+import io.quorate.http.exchange.Routes;
+import io.quorate.http.request.CurrentRoutes;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -29,15 +32,15 @@ final class UnreadResponsesTest {
 
   private static HttpOptions options(long responseMillis, long responseBytes) {
     HttpOptions.Timeouts defaults = HttpOptions.Timeouts.DEFAULT;
-    return TestOptions.withMaxValueBytes(LARGE)
-        .with(
-            new HttpOptions.Timeouts(
-                defaults.idleNanos(),
-                defaults.headNanos(),
-                defaults.bodyNanos(),
-                TimeUnit.MILLISECONDS.toNanos(responseMillis)),
-            100,
-            responseBytes);
+    return TestOptions.with(
+        TestOptions.withMaxValueBytes(LARGE),
+        new HttpOptions.Timeouts(
+            defaults.idleNanos(),
+            defaults.headNanos(),
+            defaults.bodyNanos(),
+            TimeUnit.MILLISECONDS.toNanos(responseMillis)),
+        100,
+        responseBytes);
   }
 
   private int serveLargeValue(HttpOptions options) {
@@ -68,11 +71,8 @@ final class UnreadResponsesTest {
   void slowClientIsCutOffOnlyOnceItStopsReading() {
     Throttled slow =
         new Throttled(
-            new HttpChannelInitializer(
-                HttpServer.routes(new TestFollower(), HttpOptions.DEFAULT),
-                HttpOptions.DEFAULT,
-                new DefaultChannelGroup(GlobalEventExecutor.INSTANCE),
-                () -> false));
+            initializer(
+                HttpServer.routes(new TestFollower(), HttpOptions.DEFAULT), HttpOptions.DEFAULT));
     slow.freezeTime();
     slow.writeInbound(
         Unpooled.copiedBuffer(Wire.request("GET", "/v1/status", ""), StandardCharsets.US_ASCII));
@@ -135,12 +135,7 @@ final class UnreadResponsesTest {
       assertThat(writer.put("/v1/kv/k" + key, "v".repeat(2_000)).status()).isEqualTo(200);
     }
     HttpOptions options = options(60_000, 800_000);
-    HttpChannelInitializer pipeline =
-        new HttpChannelInitializer(
-            HttpServer.routes(leader, options),
-            options,
-            new DefaultChannelGroup(GlobalEventExecutor.INSTANCE),
-            () -> false);
+    HttpChannelInitializer pipeline = initializer(HttpServer.routes(leader, options), options);
     Throttled lazy = new Throttled(pipeline);
 
     lazy.writeInbound(
@@ -175,5 +170,15 @@ final class UnreadResponsesTest {
       head.append((char) socket.getInputStream().read());
     }
     return Integer.parseInt(head.substring(9, 12));
+  }
+
+  private static HttpChannelInitializer initializer(Routes routes, HttpOptions options) {
+    return new HttpChannelInitializer(
+        new CurrentRoutes(CurrentRoutes.RoleRoutes.of(routes, options)),
+        options,
+        Credentials.UNSECURED,
+        new DefaultChannelGroup(GlobalEventExecutor.INSTANCE),
+        () -> false,
+        routes.counts());
   }
 }

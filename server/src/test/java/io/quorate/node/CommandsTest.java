@@ -448,7 +448,8 @@ final class CommandsTest {
             0,
             true,
             null);
-    SnapshotFile.Writer writer = new SnapshotFile.Writer(new SnapshotFile.Head(1, 1, 0, state));
+    SnapshotFile.Writer writer =
+        new SnapshotFile.Writer(new SnapshotFile.Head(1, 1, 0, state, List.of()));
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (WritableByteChannel to = Channels.newChannel(bytes)) {
       to.write(writer.bytes());

@@ -7,6 +7,7 @@ import io.quorate.core.data.Mutation;
 import io.quorate.core.state.NodeState;
 import io.quorate.log.Log;
 import io.quorate.log.directory.DataDirectory;
+import io.quorate.log.recovery.ReadProgress;
 import io.quorate.node.config.Environment;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.peer.link.BatchLane;
@@ -69,7 +70,7 @@ final class MinSegmentSizeTest {
   private Log open(NodeConfig config) throws Exception {
     DataDirectory directory = DataDirectory.open(temporary.resolve("disk"), 1, 7);
     Log log = new Log(directory, config.log(), System::nanoTime, LISTENER);
-    log.replay(new NodeState(1 << 20).replay());
+    log.replay(new NodeState(1 << 20).replay(), new ReadProgress());
     return log;
   }
 

@@ -7,12 +7,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.quorate.cluster.Settings;
+import io.quorate.core.TestRequests;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.data.Revision;
 import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.Waiter;
-import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.kv.WriteResult;
 import io.quorate.core.membership.ClusterChangeOutcome;
 import java.util.List;
@@ -61,7 +61,8 @@ final class CoreFailureTest {
     follower.cutOff();
     leader
         .leader()
-        .write(new WriteRequest(Key.of("k"), null, Condition.NONE, 1, System.nanoTime(), throwing));
+        .write(
+            TestRequests.write(Key.of("k"), null, Condition.NONE, 1, System.nanoTime(), throwing));
     assertStopped(leader);
   }
 

@@ -16,6 +16,7 @@ import io.quorate.log.Log;
 import io.quorate.log.LogSettings;
 import io.quorate.log.directory.DataDirectory;
 import io.quorate.log.offline.Restore;
+import io.quorate.log.recovery.ReadProgress;
 import io.quorate.log.snapshot.SnapshotFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -93,7 +94,7 @@ final class ExportedStateTest {
     NodeState restored = new NodeState(1 << 20);
     DataDirectory opened = DataDirectory.open(directory, 1, 0);
     Log log = new Log(opened, SETTINGS, System::nanoTime, NO_OP_LISTENER);
-    log.replay(restored.replay());
+    log.replay(restored.replay(), new ReadProgress());
     log.close();
     assertThat(opened.incarnation()).isEqualTo(NEW_INCARNATION);
     assertThat(restored.epochState().ledBySelf()).isFalse();

@@ -5,11 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.netty.channel.EventLoop;
 import io.quorate.cluster.Settings;
+import io.quorate.core.TestRequests;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.Waiter;
-import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.kv.WriteResult;
 import io.quorate.replication.api.LeaderReplica;
 import io.quorate.replication.api.NodeStatus;
@@ -58,7 +58,7 @@ class InjectedDelayTest {
     submittedNanos[version] = System.nanoTime();
     Objects.requireNonNull(leader)
         .write(
-            new WriteRequest(
+            TestRequests.write(
                 Key.of("k" + version % 10),
                 new byte[] {1},
                 Condition.NONE,

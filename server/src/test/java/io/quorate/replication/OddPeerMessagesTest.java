@@ -17,13 +17,16 @@ import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.data.Receipt;
+import io.quorate.core.data.RequestId;
 import io.quorate.core.data.SnapshotHead;
 import io.quorate.core.data.Zoning;
 import io.quorate.core.feed.WatchedKeys;
 import io.quorate.core.kv.Waiter;
 import io.quorate.core.message.Append;
 import io.quorate.core.message.Heartbeat;
+import io.quorate.core.message.LeaderHealth;
 import io.quorate.core.message.Pull;
+import io.quorate.core.message.QuorumMarks;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.message.VoteRequest;
 import io.quorate.core.state.MemberSupport;
@@ -136,7 +139,9 @@ final class OddPeerMessagesTest {
                   number(12),
                   number(12),
                   1,
-                  0);
+                  0,
+                  LeaderHealth.UNREPORTED,
+                  QuorumMarks.NONE);
           var info = new LeaderInfo("peer", node.url(), members(), null, (int) number(3), false);
           ReplicationFormat.writeHeartbeat(
               out,
@@ -231,7 +236,10 @@ final class OddPeerMessagesTest {
               random.nextInt(4) > 0
                   ? null
                   : new Receipt(
-                      "r" + number(2), new Receipt.Fingerprint(1, 2), (int) number(3), number(3));
+                      new RequestId.Text("r" + number(2)),
+                      new Receipt.Fingerprint(1, 2),
+                      (int) number(3),
+                      number(3));
           var attributes =
               new Attributes(
                   (int) number(3),

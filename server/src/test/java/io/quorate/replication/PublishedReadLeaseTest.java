@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.state.ClusterClock;
 import io.quorate.core.state.ReadLease;
+import io.quorate.core.store.HeapRegions;
 import io.quorate.core.store.Store;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,7 +21,8 @@ final class PublishedReadLeaseTest {
   @Test
   void clusterTimeIsTheLeadersAndCountsASuspensionAtOnce() {
     long startMillis = 1_800_000_000_000L;
-    reads.setClock(new ClusterClock(now -> startMillis, new Store(), nowNanos).originNanos());
+    reads.setClock(
+        new ClusterClock(now -> startMillis, new Store(HeapRegions.NONE), nowNanos).originNanos());
     nowNanos += 999_999;
     assertThat(reads.clusterMillis()).isEqualTo(startMillis);
     nowNanos++;

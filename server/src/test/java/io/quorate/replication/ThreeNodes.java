@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.quorate.cluster.Settings;
+import io.quorate.core.TestRequests;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.kv.Condition;
@@ -67,7 +68,7 @@ public final class ThreeNodes implements BeforeEachCallback, AfterEachCallback {
 
   /** A put with the timeout that all writes have here. */
   static WriteRequest request(String key, String value, int required, Waiter waiter) {
-    return new WriteRequest(
+    return TestRequests.write(
         Key.of(key),
         bytes(value),
         Condition.NONE,

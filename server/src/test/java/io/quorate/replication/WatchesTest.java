@@ -9,6 +9,7 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.quorate.cluster.Settings;
+import io.quorate.core.TestRequests;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Refusal;
@@ -19,7 +20,6 @@ import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.Waiter;
 import io.quorate.core.kv.Waiter.Outcome;
-import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.kv.WriteResult;
 import io.quorate.replication.api.EventTexts;
 import io.quorate.replication.api.StreamAbortedException;
@@ -98,7 +98,8 @@ final class WatchesTest {
     byte[] bytes = value.getBytes(StandardCharsets.US_ASCII);
     node.leader()
         .write(
-            new WriteRequest(Key.of(key), bytes, Condition.NONE, 0, Long.MAX_VALUE, NO_OP_WAITER));
+            TestRequests.write(
+                Key.of(key), bytes, Condition.NONE, 0, Long.MAX_VALUE, NO_OP_WAITER));
   }
 
   private WatchStream watch(Key prefix, EventTexts texts) {
@@ -282,7 +283,7 @@ final class WatchesTest {
         Stream.of("a", "b", "ab", "c")
             .map(key -> new Change(Key.of(key), new byte[0], Condition.NONE, 0))
             .toList();
-    node.leader().write(new WriteRequest(batch, null, 0, Long.MAX_VALUE, NO_OP_WAITER));
+    node.leader().write(TestRequests.write(batch, null, 0, Long.MAX_VALUE, NO_OP_WAITER));
     write("a", "again");
 
     assertThat(read(watchEvents("", false, texts), 11)).isEqualTo("a+b+ab+c;a;");

@@ -104,14 +104,10 @@ public final class Log implements Disk {
    * replayed log, all of which is fsynced and persisted; on a full disk, that happens once space is
    * free.
    *
+   * @param progress counts the bytes read
    * @throws CorruptionException when data that was on the disk is lost or damaged. No file is
    *     changed in that case
    */
-  public RecoverySummary replay(Replay replay) throws CorruptionException, IOException {
-    return replay(replay, new ReadProgress());
-  }
-
-  /** Does the same as {@link #replay(Replay)}, and counts the bytes read. */
   public RecoverySummary replay(Replay replay, ReadProgress progress)
       throws CorruptionException, IOException {
     StoredFiles files = progress.counting(storage());
@@ -169,7 +165,11 @@ public final class Log implements Disk {
   SnapshotTask beginSnapshot(StateHead state, Iterator<Mutation> entries) {
     var head =
         new SnapshotFile.Head(
-            directory.incarnation(), directory.minWriteQuorum(), queue.position(), state);
+            directory.incarnation(),
+            directory.minWriteQuorum(),
+            queue.position(),
+            state,
+            List.of());
     plan.begun();
     return new SnapshotTask(this, head, entries);
   }

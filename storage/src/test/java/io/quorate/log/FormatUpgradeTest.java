@@ -14,6 +14,7 @@ import io.quorate.core.data.Receipt;
 import io.quorate.core.data.Sequence;
 import io.quorate.core.state.NodeState;
 import io.quorate.log.directory.DataDirectory;
+import io.quorate.log.recovery.ReadProgress;
 import io.quorate.log.storage.CorruptionException;
 import io.quorate.log.storage.FaultyStorage;
 import io.quorate.log.storage.MemoryStorage;
@@ -44,7 +45,7 @@ final class FormatUpgradeTest {
 
   private static Log open(FaultyStorage storage) throws Exception {
     Log log = new Log(DataDirectory.open(storage, 1, 5), SETTINGS, () -> 0, LISTENER);
-    log.replay(new NodeState(1 << 20).replay());
+    log.replay(new NodeState(1 << 20).replay(), new ReadProgress());
     log.drain();
     return log;
   }
@@ -108,7 +109,7 @@ final class FormatUpgradeTest {
 
       var state = new NodeState(1 << 20);
       var directory = DataDirectory.open(disk, 1, 6);
-      new Log(directory, SETTINGS, () -> 0, LISTENER).replay(state.replay());
+      new Log(directory, SETTINGS, () -> 0, LISTENER).replay(state.replay(), new ReadProgress());
 
       assertThat(directory.incarnation()).as("seed %d", seed).isEqualTo(5);
       assertThat(formatOf(disk)).as("seed %d", seed).isIn(state.isEmpty() ? 3 : 8, 8);

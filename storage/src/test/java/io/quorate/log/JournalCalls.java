@@ -9,6 +9,7 @@ import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Receipt;
+import io.quorate.core.data.RequestId;
 import io.quorate.core.data.SnapshotHead;
 import io.quorate.core.data.ZoneSettings;
 import io.quorate.core.data.Zoning;
@@ -50,7 +51,8 @@ final class JournalCalls {
       case 0 -> new Attributes(1, 1 + version, false, 0, null, false);
       case 1 -> {
         Receipt.Fingerprint payload = new Receipt.Fingerprint(random.nextLong(), random.nextLong());
-        yield new Attributes(1, 0, false, 0, new Receipt("id", payload, 1, version), false);
+        yield new Attributes(
+            1, 0, false, 0, new Receipt(new RequestId.Text("id"), payload, 1, version), false);
       }
       default -> Attributes.NONE;
     };

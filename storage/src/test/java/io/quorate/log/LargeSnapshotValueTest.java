@@ -17,6 +17,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.channels.Channels;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** A node verifies each snapshot that it writes, while its store may be full. */
@@ -40,7 +41,7 @@ final class LargeSnapshotValueTest {
   private static byte[] snapshot() {
     var state =
         new StateHead(EpochState.NONE, Leadership.NONE, 1, 1, new VersionRanges(), 0, true, null);
-    var writer = new SnapshotFile.Writer(new SnapshotFile.Head(7, 1, 0, state));
+    var writer = new SnapshotFile.Writer(new SnapshotFile.Head(7, 1, 0, state, List.of()));
     GrowableBuffer file = new GrowableBuffer(100).bytes(writer.bytes());
     assertThat(writer.add(new Mutation(Key.of("k"), new byte[VALUE_BYTES], 1, 1))).isTrue();
     file.bytes(writer.bytes()).bytes(writer.end(0));

@@ -4,6 +4,7 @@ import io.quorate.core.data.Journal;
 import io.quorate.core.state.StateHead;
 import io.quorate.log.LogInvariantViolation.Invariant;
 import io.quorate.log.directory.DataDirectory;
+import io.quorate.log.recovery.ReadProgress;
 import io.quorate.log.recovery.RecoverySummary;
 import io.quorate.log.storage.CorruptionException;
 import io.quorate.log.storage.MemoryStorage;
@@ -61,7 +62,7 @@ public final class LogProcess implements Log.Listener {
   }
 
   public StateModel replay() throws CorruptionException, IOException {
-    recovered = log.replay(state);
+    recovered = log.replay(state, new ReadProgress());
     persisted = log.persisted();
     return state;
   }

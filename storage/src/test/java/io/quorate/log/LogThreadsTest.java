@@ -5,9 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
+import io.quorate.core.store.HeapRegions;
 import io.quorate.core.store.Store;
 import io.quorate.log.directory.DataDirectory;
 import io.quorate.log.record.RecordQueue;
+import io.quorate.log.recovery.ReadProgress;
 import io.quorate.log.storage.FaultyStorage;
 import io.quorate.log.storage.FileSystemStorage;
 import io.quorate.log.storage.NoSpaceException;
@@ -62,7 +64,7 @@ final class LogThreadsTest {
 
   private Log open(Storage storage) throws Exception {
     Log log = new Log(DataDirectory.open(storage, 1, 77), SETTINGS, System::nanoTime, listener);
-    log.replay(new StateModel());
+    log.replay(new StateModel(), new ReadProgress());
     return log;
   }
 
@@ -175,7 +177,7 @@ final class LogThreadsTest {
   }
 
   private static boolean begin(LogThreads threads) {
-    return threads.beginSnapshot(new StateModel().stateHead(), new Store());
+    return threads.beginSnapshot(new StateModel().stateHead(), new Store(HeapRegions.NONE));
   }
 
   @Test

@@ -13,12 +13,14 @@ import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.state.MemberSupport;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.store.Entry;
+import io.quorate.core.store.HeapRegions;
 import io.quorate.core.store.Store;
 import io.quorate.log.directory.ClockRecord;
 import io.quorate.log.directory.DataDirectory;
 import io.quorate.log.directory.ReleasesFile;
 import io.quorate.log.offline.Restore;
 import io.quorate.log.offline.Verify;
+import io.quorate.log.recovery.ReadProgress;
 import io.quorate.log.snapshot.SnapshotFile;
 import io.quorate.log.snapshot.Snapshots;
 import io.quorate.log.storage.CorruptionException;
@@ -77,7 +79,7 @@ final class RealFilesTest {
     DataDirectory data = DataDirectory.open(directory, 1, 77);
     Log log = new Log(data, SETTINGS, System::nanoTime, listener);
     try {
-      log.replay(state);
+      log.replay(state, new ReadProgress());
       return log;
     } catch (CorruptionException refused) {
       data.close();
@@ -131,7 +133,7 @@ final class RealFilesTest {
         state.stored(mutation(version));
       }
       assertThat(log.snapshotDue()).isTrue();
-      assertThat(threads.beginSnapshot(state.stateHead(), new Store())).isTrue();
+      assertThat(threads.beginSnapshot(state.stateHead(), new Store(HeapRegions.NONE))).isTrue();
       await().until(() -> log.counts().snapshotVersion() == 100);
       assertThat(log.snapshotDue()).isFalse();
     }
@@ -187,7 +189,7 @@ final class RealFilesTest {
 
     NodeState state = new NodeState(1 << 20);
     Log again = new Log(DataDirectory.open(temporary, 1, 77), SETTINGS, System::nanoTime, listener);
-    again.replay(state.replay());
+    again.replay(state.replay(), new ReadProgress());
     again.close();
     assertThat(state.membership()).isEqualTo(members);
     assertThat(formatOf(temporary)).isEqualTo(6);
@@ -205,7 +207,7 @@ final class RealFilesTest {
 
     NodeState state = new NodeState(1 << 20);
     Log again = new Log(DataDirectory.open(temporary, 1, 77), SETTINGS, System::nanoTime, listener);
-    again.replay(state.replay());
+    again.replay(state.replay(), new ReadProgress());
     again.close();
     assertThat(state.store().newest(key)).extracting(Entry::graceMillis).isEqualTo(10_000L);
     assertThat(state.allowsGrace()).isTrue();
@@ -385,7 +387,7 @@ final class RealFilesTest {
     DataDirectory data = DataDirectory.open(temporary, 1, 77);
     LogSettings never = new LogSettings(Fsync.NEVER, 64 << 10, 10_000);
     Log log = new Log(data, never, System::nanoTime, listener);
-    log.replay(new StateModel());
+    log.replay(new StateModel(), new ReadProgress());
     log.stored(mutation(1));
     log.drain();
     long written = log.position();
@@ -408,14 +410,19 @@ final class RealFilesTest {
               throw new IllegalStateException("planted");
             })) {
       threads.start();
-      assertThat(threads.beginSnapshot(new StateModel().stateHead(), new Store())).isTrue();
-      await().until(() -> threads.beginSnapshot(new StateModel().stateHead(), new Store()));
+      assertThat(threads.beginSnapshot(new StateModel().stateHead(), new Store(HeapRegions.NONE)))
+          .isTrue();
+      await()
+          .until(
+              () ->
+                  threads.beginSnapshot(new StateModel().stateHead(), new Store(HeapRegions.NONE)));
     }
     assertThat(failure.get()).isNull();
   }
 
   private static void write(Path file, StateModel state, long through) throws IOException {
-    var writer = new SnapshotFile.Writer(new SnapshotFile.Head(3, 1, 0, state.stateHead()));
+    var writer =
+        new SnapshotFile.Writer(new SnapshotFile.Head(3, 1, 0, state.stateHead(), List.of()));
     try (FileChannel out =
         FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
       out.write(writer.bytes());

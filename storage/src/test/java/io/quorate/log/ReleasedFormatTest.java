@@ -11,6 +11,7 @@ import io.quorate.core.store.Store;
 import io.quorate.log.directory.DataDirectory;
 import io.quorate.log.offline.Restore;
 import io.quorate.log.offline.Verify;
+import io.quorate.log.recovery.ReadProgress;
 import io.quorate.log.storage.FileSystemStorage;
 import io.quorate.log.storage.MemoryStorage;
 import io.quorate.log.storage.Storage;
@@ -106,7 +107,7 @@ final class ReleasedFormatTest {
   private static List<String> opened(Storage storage) throws Exception {
     NodeState state = new NodeState(1 << 20);
     LogProcess process = new LogProcess(DataDirectory.open(storage, 1, 9), SETTINGS, () -> 0);
-    process.log.replay(state.replay());
+    process.log.replay(state.replay(), new ReadProgress());
     process.close();
     return contents(state.store());
   }

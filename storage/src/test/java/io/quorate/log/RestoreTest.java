@@ -24,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class RestoreTest {
 
   private static final LogSettings SETTINGS = new LogSettings(Fsync.ALWAYS, 1536, 100_000);
-  private static final DirectoryIdentity IDENTITY = new DirectoryIdentity(99, 1);
+  private static final DirectoryIdentity IDENTITY = new DirectoryIdentity(99, 1, 0, 0, 0);
   private static final String SNAPSHOT = Snapshots.name(1);
 
   @TempDir Path temporary;
@@ -46,7 +47,8 @@ final class RestoreTest {
       state.stored(mutation(version));
     }
     backup = temporary.resolve("backup");
-    var writer = new SnapshotFile.Writer(new SnapshotFile.Head(3, 1, 0, state.stateHead()));
+    var writer =
+        new SnapshotFile.Writer(new SnapshotFile.Head(3, 1, 0, state.stateHead(), List.of()));
     try (FileChannel out =
         FileChannel.open(backup, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
       out.write(writer.bytes());

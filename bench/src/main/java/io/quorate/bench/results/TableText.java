@@ -1,7 +1,11 @@
 package io.quorate.bench.results;
 
 import io.quorate.bench.tools.Samples;
+import io.quorate.command.table.Cell;
+import io.quorate.command.table.Table;
 import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Formats a result as text. */
 public final class TableText {
@@ -76,5 +80,18 @@ public final class TableText {
             ? "%,.0f"
             : size >= SOME_DIGITS_FROM ? "%.1f" : size >= 1 ? "%.2f" : "%.3f";
     return String.format(Locale.ROOT, format, value);
+  }
+
+  public static String markdown(Table<?> table) {
+    StringBuilder text = new StringBuilder(markdownRow(table.headings().stream()));
+    text.append("|---".repeat(table.headings().size())).append("|\n");
+    table.rows().forEach(row -> text.append(markdownRow(row.stream().map(Cell::text))));
+    return text.toString();
+  }
+
+  private static String markdownRow(Stream<String> cells) {
+    return cells
+        .map(cell -> cell.replace("|", "\\|"))
+        .collect(Collectors.joining(" | ", "| ", " |\n"));
   }
 }

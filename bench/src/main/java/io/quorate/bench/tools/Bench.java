@@ -49,7 +49,8 @@ public record Bench(Plan plan, HttpClient client, CommandContext context, Path s
   private static final int CONNECT_TIMEOUT_MILLIS = 200;
 
   static {
-    NodeStatus.preload();
+    // Loads the parser, which would otherwise happen during a measurement.
+    NodeStatus.of(new byte[] {'{', '}'});
   }
 
   /** The same bench, whose nodes get these Java options for their heap. */
@@ -97,7 +98,7 @@ public record Bench(Plan plan, HttpClient client, CommandContext context, Path s
     Path logs = scratch.resolve("cluster-" + System.nanoTime());
     return LocalCluster.start(
         new LocalCluster.Config(
-            followers, null, NO_DELAY, LocalCluster.ANY_PORT, logs, variables, data),
+            followers, null, NO_DELAY, LocalCluster.ANY_PORT, logs, variables, data, List.of()),
         client,
         nodeContext);
   }

@@ -43,7 +43,7 @@ public class StoreBenchmark {
   @Param({"100", "100000"})
   public int keys;
 
-  private final Store store = new Store();
+  private final Store store = new Store(HeapRegions.NONE);
   private final List<Key> requested = new ArrayList<>();
   private final List<Key> absent = new ArrayList<>();
   private final List<Mutation> late = new ArrayList<>();

@@ -53,18 +53,18 @@ final class Blocks {
 
   private static String table(PublishedRun run, List<Row> rows) {
     if (!run.isComparison(rows.get(0))) {
-      return new Table<>(rows)
-          .column("figure", Row::subject)
-          .column("measured", row -> measured(row, run.samples(row)))
-          .markdown();
+      return TableText.markdown(
+          new Table<>(rows)
+              .column("figure", Row::subject)
+              .column("measured", row -> measured(row, run.samples(row))));
     }
-    return new Table<>(rows.stream().map(run::comparison).toList())
-        .column("figure", Comparison::subject)
-        .column("Quorate", row -> operand(row.operands(), row.operands().quorate()))
-        .column("other", row -> operand(row.operands(), row.operands().other()))
-        .column("compared with", row -> row.operands().peer())
-        .column("ratio", row -> TableText.number(row.ratio()) + spread(row.ratios()))
-        .markdown();
+    return TableText.markdown(
+        new Table<>(rows.stream().map(run::comparison).toList())
+            .column("figure", Comparison::subject)
+            .column("Quorate", row -> operand(row.operands(), row.operands().quorate()))
+            .column("other", row -> operand(row.operands(), row.operands().other()))
+            .column("compared with", row -> row.operands().peer())
+            .column("ratio", row -> TableText.number(row.ratio()) + spread(row.ratios())));
   }
 
   private static String operand(Operands operands, List<Double> rounds) {
@@ -127,9 +127,9 @@ final class Blocks {
           time.system() + ": " + time.seconds() + " s",
           (earlier, next) -> earlier + "; " + next);
     }
-    return new Table<>(List.copyOf(byExperiment.entrySet()))
-        .column("experiment", Map.Entry::getKey)
-        .column("warm-up", Map.Entry::getValue)
-        .markdown();
+    return TableText.markdown(
+        new Table<>(List.copyOf(byExperiment.entrySet()))
+            .column("experiment", Map.Entry::getKey)
+            .column("warm-up", Map.Entry::getValue));
   }
 }

@@ -35,11 +35,6 @@ public record Prediction(int quorum, int zones, Topology topology) {
     }
   }
 
-  /** Of a write that may stay within one zone. */
-  public Prediction(int quorum, List<Topology.Link> links) {
-    this(quorum, 1, new Topology(null, links));
-  }
-
   /** The shortest possible wait, microseconds. */
   public double minUs() {
     return atQuorum(Topology.Link::minMs);

@@ -84,7 +84,10 @@ public record StalenessPrediction(int quorum, Topology topology) {
     List<Topology.Link> others = new ArrayList<>(topology.untilAcknowledged().links());
     others.remove(follower);
     Prediction acknowledged =
-        new Prediction(quorum, others.stream().map(StalenessPrediction::widened).toList());
+        new Prediction(
+            quorum,
+            1,
+            new Topology(null, others.stream().map(StalenessPrediction::widened).toList()));
     Topology.Link own = widened(topology.untilReceived().links().get(follower));
     return Prediction.average(
         arrival -> acknowledged.cumulative(arrival - us),

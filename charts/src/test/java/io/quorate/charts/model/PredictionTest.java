@@ -145,7 +145,7 @@ class PredictionTest {
         Arrays.sort(delays);
         waits[draw] = delays[quorum - 1];
       }
-      assertAgrees(new Prediction(quorum, links), waits, seed);
+      assertAgrees(new Prediction(quorum, 1, new Topology(null, links)), waits, seed);
     }
   }
 
@@ -154,7 +154,11 @@ class PredictionTest {
     Prediction prediction =
         new Prediction(
             2,
-            List.of(new Topology.Link(80, 80), new Topology.Link(1, 1), new Topology.Link(5, 5)));
+            1,
+            new Topology(
+                null,
+                List.of(
+                    new Topology.Link(80, 80), new Topology.Link(1, 1), new Topology.Link(5, 5))));
 
     assertThat(prediction.mean()).isCloseTo(5_000, within(1e-6));
     assertThat(prediction.quantile(0.5)).isEqualTo(5_000);

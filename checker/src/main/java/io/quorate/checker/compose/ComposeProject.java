@@ -41,12 +41,6 @@ public final class ComposeProject {
 
   /** Reads a file, or the files that Compose would use in a directory. */
   public ComposeProject(
-      Path given, @Nullable ComposeProgram compose, Map<String, String> environment)
-      throws CommandException {
-    this(given, compose, environment, (sources, unresolved) -> {});
-  }
-
-  public ComposeProject(
       Path given,
       @Nullable ComposeProgram compose,
       Map<String, String> environment,

@@ -62,7 +62,7 @@ public final class Deployment implements AutoCloseable {
     Privileges privileges = new Privileges(store.folder());
     ComposeProject project =
         trusted
-            ? new ComposeProject(directory, program, variables)
+            ? new ComposeProject(directory, program, variables, (sources, unresolved) -> {})
             : new ComposeProject(directory, program, variables, privileges::checkSources);
     merged = project.merged();
     if (!trusted) {

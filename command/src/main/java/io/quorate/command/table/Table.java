@@ -82,15 +82,6 @@ public final class Table<T> {
     return padded.stream().map(line -> line.toString().stripTrailing()).toList();
   }
 
-  public String markdown() {
-    List<String> lines = new ArrayList<>();
-    for (List<String> line : lines(cell -> cell.text().replace("|", "\\|"))) {
-      lines.add("| " + String.join(" | ", line) + " |\n");
-    }
-    lines.add(1, "|---".repeat(columns.size()) + "|\n");
-    return String.join("", lines);
-  }
-
   /** According to RFC 4180, with a header, and with quotes only where it requires them. */
   public String csv() {
     return csv(field -> field.chars().anyMatch(one -> ",\"\r\n".indexOf(one) >= 0));

@@ -26,11 +26,6 @@ final class TableTest {
   }
 
   @Test
-  void markdownEscapesTheSeparator() {
-    assertThat(words("a|b").markdown()).isEqualTo("| word | n |\n|---|---|\n| a\\|b | 3 |\n");
-  }
-
-  @Test
   void csvQuotesOnlyTheFieldsThatNeedIt() {
     assertThat(words("a b", "a,\"b").csv()).isEqualTo("word,n\r\na b,3\r\n\"a,\"\"b\",4\r\n");
   }

@@ -11,11 +11,6 @@ package io.quorate.core.data;
 public record ClusterSettings(
     int writeQuorum, long minDelayNanos, long maxDelayNanos, ZoneSettings zones) {
 
-  /** Settings that make no use of zones. */
-  public ClusterSettings(int writeQuorum, long minDelayNanos, long maxDelayNanos) {
-    this(writeQuorum, minDelayNanos, maxDelayNanos, ZoneSettings.NONE);
-  }
-
   public ClusterSettings with(ZoneSettings newZones) {
     return new ClusterSettings(writeQuorum, minDelayNanos, maxDelayNanos, newZones);
   }

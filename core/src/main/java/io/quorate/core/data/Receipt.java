@@ -34,24 +34,9 @@ public record Receipt(
   /** The approximate memory of a boxed index in its list. */
   private static final int INDEX_BYTES = 20;
 
-  /** The receipt of a write that is not a list. */
-  public Receipt(
-      RequestId id,
-      Fingerprint fingerprint,
-      int mutationCount,
-      long appendedMillis,
-      List<Long> sums) {
-    this(id, fingerprint, mutationCount, appendedMillis, sums, List.of(), null);
-  }
-
   /** The receipt of a write without adds. */
   public Receipt(RequestId id, Fingerprint fingerprint, int mutationCount, long appendedMillis) {
-    this(id, fingerprint, mutationCount, appendedMillis, List.of());
-  }
-
-  /** The receipt of a write with an opaque key. */
-  public Receipt(String key, Fingerprint fingerprint, int mutationCount, long appendedMillis) {
-    this(new RequestId.Text(key), fingerprint, mutationCount, appendedMillis);
+    this(id, fingerprint, mutationCount, appendedMillis, List.of(), List.of(), null);
   }
 
   /** The approximate memory of the parts that grow with the number of items. */

@@ -35,20 +35,9 @@ public record Change(
   /** This record, its operation, and the objects around its key, value and lease. */
   private static final long BYTES = 160;
 
-  /** A change without a grace period. */
-  public Change(
-      Key key,
-      byte @Nullable [] value,
-      Condition condition,
-      long ttlMillis,
-      @Nullable Key lease,
-      Operation operation) {
-    this(key, value, condition, ttlMillis, lease, operation, 0);
-  }
-
   /** A put, delete or renewal. */
   public Change(Key key, byte @Nullable [] value, Condition condition, long ttlMillis) {
-    this(key, value, condition, ttlMillis, null, Operation.Basic.WRITE);
+    this(key, value, condition, ttlMillis, null, Operation.Basic.WRITE, 0);
   }
 
   /** An operation that takes no value. An add keeps the time to live. */
@@ -58,7 +47,7 @@ public record Change(
           case ADD -> KEEP_TTL;
           case WRITE, UPDATE, CHECK, GET, DEPEND, REQUIRE_LEASE -> 0;
         };
-    return new Change(key, null, condition, ttlMillis, null, operation);
+    return new Change(key, null, condition, ttlMillis, null, operation, 0);
   }
 
   public static List<Change> dependingOn(Collection<Key> keys) {

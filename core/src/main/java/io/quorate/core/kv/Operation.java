@@ -76,10 +76,6 @@ public sealed interface Operation {
     /** The length of the longest counter, {@link Long#MIN_VALUE}. */
     public static final int MAX_VALUE_BYTES = 20;
 
-    public Add(long amount) {
-      this(amount, 0);
-    }
-
     @Override
     public Kind kind() {
       return Kind.ADD;

@@ -58,16 +58,6 @@ public record WriteRequest(
       long timeMillis,
       @Nullable ItemDigests itemDigests) {
 
-    /** For a request that is not a list. */
-    public Idempotency(RequestId id, Receipt.Fingerprint fingerprint, long timeMillis) {
-      this(id, fingerprint, timeMillis, null);
-    }
-
-    /** For an opaque key. */
-    public Idempotency(String key, Receipt.Fingerprint fingerprint) {
-      this(new RequestId.Text(key), fingerprint, 0);
-    }
-
     /**
      * Identifies the same changes as the items of a list.
      *
@@ -78,44 +68,6 @@ public record WriteRequest(
       return new Idempotency(
           id, fingerprint.asList(items.size()), timeMillis, ListDigests.of(items, prefix));
     }
-  }
-
-  /** A request that is not a list. */
-  public WriteRequest(
-      List<Change> changes,
-      @Nullable Idempotency idempotency,
-      int writeQuorum,
-      boolean skipsLog,
-      long deadlineNanos,
-      Waiter waiter,
-      int zones) {
-    this(changes, idempotency, writeQuorum, skipsLog, deadlineNanos, waiter, zones, null);
-  }
-
-  /** A request that names its quorum as a number. */
-  public WriteRequest(
-      List<Change> changes,
-      @Nullable Idempotency idempotency,
-      int writeQuorum,
-      long deadlineNanos,
-      Waiter waiter) {
-    this(changes, idempotency, writeQuorum, writeQuorum == 0, deadlineNanos, waiter, 1);
-  }
-
-  /** A put, or a delete where the value is null, of one key. */
-  public WriteRequest(
-      Key key,
-      byte @Nullable [] value,
-      Condition condition,
-      int required,
-      long deadlineNanos,
-      Waiter waiter) {
-    this(List.of(new Change(key, value, condition, 0)), null, required, deadlineNanos, waiter);
-  }
-
-  public WriteRequest withZones(int count) {
-    return new WriteRequest(
-        changes, idempotency, writeQuorum, skipsLog, deadlineNanos, waiter, count, skipped);
   }
 
   public WriteRequest withWaiter(Waiter other, long otherDeadlineNanos) {

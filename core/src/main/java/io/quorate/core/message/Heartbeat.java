@@ -37,34 +37,6 @@ public record Heartbeat(
     long readLeaseNanos,
     LeaderHealth health,
     QuorumMarks marks) {
-  /** A heartbeat that reports nothing about the leader's health. */
-  public Heartbeat(
-      Leadership leadership,
-      ProcessIdentity process,
-      long startVersion,
-      boolean elected,
-      boolean unclean,
-      long lastVersion,
-      long confirmedVersion,
-      long tombstoneFloor,
-      long receiptFloor,
-      int initialMinimum,
-      long readLeaseNanos) {
-    this(
-        leadership,
-        process,
-        startVersion,
-        elected,
-        unclean,
-        lastVersion,
-        confirmedVersion,
-        tombstoneFloor,
-        receiptFloor,
-        initialMinimum,
-        readLeaseNanos,
-        LeaderHealth.UNREPORTED,
-        QuorumMarks.NONE);
-  }
 
   public Heartbeat with(LeaderHealth reported, QuorumMarks reached) {
     return new Heartbeat(
@@ -105,6 +77,8 @@ public record Heartbeat(
         0,
         0,
         initialMinimum,
-        readLeaseNanos);
+        readLeaseNanos,
+        LeaderHealth.UNREPORTED,
+        QuorumMarks.NONE);
   }
 }

@@ -96,28 +96,6 @@ public record Reply(
     public static final Install NONE = new Install(0, 0);
   }
 
-  /** The reply of a node whose latest vote is for the leadership that it has entered. */
-  public Reply(
-      Verdict verdict,
-      ProcessIdentity process,
-      Leadership leadership,
-      long appliedVersion,
-      long lastVersion,
-      VersionRanges acknowledged) {
-    this(
-        verdict,
-        process,
-        leadership,
-        leadership,
-        appliedVersion,
-        lastVersion,
-        true,
-        false,
-        0,
-        Install.NONE,
-        acknowledged);
-  }
-
   /** The reply of a node that is neither a candidate nor removed. */
   public Reply(
       Verdict verdict,

@@ -140,6 +140,7 @@ public final class WaitingWrite extends QueuedWrite {
         /* skipsLog= */ false,
         nowNanos + options.timeoutNanos(),
         listener.onRevoking(writeQuorum),
-        1);
+        1,
+        null);
   }
 }

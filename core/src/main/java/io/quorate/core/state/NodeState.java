@@ -82,22 +82,17 @@ public final class NodeState {
 
   /** An empty state without a limit on the store's size. */
   public NodeState(long historyBytes) {
-    this(historyBytes, Long.MAX_VALUE);
+    this(historyBytes, Long.MAX_VALUE, HeapRegions.NONE);
   }
 
   /**
-   * An empty state.
+   * An empty state, in a heap that has these regions.
    *
    * @param historyBytes the limit of the history, which serves followers and watches, and of a
    *     staged snapshot
    * @param storeBytes above this size the node refuses what its leader sends, so that memory does
    *     not run out
    */
-  public NodeState(long historyBytes, long storeBytes) {
-    this(historyBytes, storeBytes, HeapRegions.NONE);
-  }
-
-  /** As {@link #NodeState(long, long)}, in a heap that has these regions. */
   public NodeState(long historyBytes, long storeBytes, HeapRegions regions) {
     this.store = new Store(regions);
     this.capacity = new Capacity(this, storeBytes);

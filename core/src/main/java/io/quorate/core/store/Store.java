@@ -115,11 +115,6 @@ public final class Store {
 
   private final HeapRegions regions;
 
-  /** An empty store in a heap without regions. */
-  public Store() {
-    this(HeapRegions.NONE);
-  }
-
   public Store(HeapRegions regions) {
     this.regions = regions;
   }

@@ -10,7 +10,11 @@ import org.junit.jupiter.api.Test;
 final class MutationCodecTest {
 
   private static final Receipt RECEIPT =
-      new Receipt("a-key", new Receipt.Fingerprint(-3, Long.MAX_VALUE), 1000, 1_800_000_000_123L);
+      new Receipt(
+          new RequestId.Text("a-key"),
+          new Receipt.Fingerprint(-3, Long.MAX_VALUE),
+          1000,
+          1_800_000_000_123L);
   private static final List<Attributes> ALL =
       List.of(
           Attributes.NONE,
@@ -24,7 +28,14 @@ final class MutationCodecTest {
               0,
               false,
               0,
-              new Receipt(RECEIPT.id(), RECEIPT.fingerprint(), 2, 1, List.of(Long.MIN_VALUE, 7L)),
+              new Receipt(
+                  RECEIPT.id(),
+                  RECEIPT.fingerprint(),
+                  2,
+                  1,
+                  List.of(Long.MIN_VALUE, 7L),
+                  List.of(),
+                  null),
               false,
               Key.of("lease"),
               0,
@@ -36,7 +47,7 @@ final class MutationCodecTest {
               7,
               false,
               0,
-              new Receipt(RECEIPT.id(), RECEIPT.fingerprint(), 1, 1, List.of(3L)),
+              new Receipt(RECEIPT.id(), RECEIPT.fingerprint(), 1, 1, List.of(3L), List.of(), null),
               false,
               null,
               5,
@@ -85,7 +96,7 @@ final class MutationCodecTest {
   @Test
   void longestAttributesFitTheStatedOverhead() {
     String longest = "x".repeat(Receipt.MAX_ID_LENGTH);
-    Receipt receipt = new Receipt(longest, RECEIPT.fingerprint(), 1, 1);
+    Receipt receipt = new Receipt(new RequestId.Text(longest), RECEIPT.fingerprint(), 1, 1);
     Mutation largest = with(new Attributes(1, 1, false, 0, receipt, false));
     assertThat(MutationCodec.sizeBytes(largest)).isEqualTo(MutationCodec.MAX_OVERHEAD_BYTES + 1);
     ByteBuffer bytes = ByteBuffer.allocate(MutationCodec.sizeBytes(largest));

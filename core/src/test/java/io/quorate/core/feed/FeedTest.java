@@ -7,6 +7,7 @@ import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Revision;
 import io.quorate.core.state.History;
+import io.quorate.core.store.HeapRegions;
 import io.quorate.core.store.Store;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +19,7 @@ final class FeedTest {
   private static final WatchedKeys ALL = prefix("");
 
   private final History history = new History(20_000);
-  private final Feed feed = new Feed(history, new Store());
+  private final Feed feed = new Feed(history, new Store(HeapRegions.NONE));
   private long appended;
 
   private void append(String... keys) {
@@ -53,7 +54,7 @@ final class FeedTest {
     feed.publish(3);
     assertThat(revisions(feed.next(Revision.NONE, ALL, 1))).containsExactly(revision(1));
     History wide = new History(10_000_000);
-    Feed large = new Feed(wide, new Store());
+    Feed large = new Feed(wide, new Store(HeapRegions.NONE));
     for (long version = 1; version <= 10_000; version++) {
       wide.append(Writes.mutation("a", "v", 1, version), 1);
     }

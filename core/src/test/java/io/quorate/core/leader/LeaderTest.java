@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.Cores;
 import io.quorate.core.NoOpOutbox;
+import io.quorate.core.TestRequests;
 import io.quorate.core.data.Attributes;
 import io.quorate.core.data.EpochState;
 import io.quorate.core.data.Key;
@@ -13,12 +14,12 @@ import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Receipt;
 import io.quorate.core.data.Refusal;
+import io.quorate.core.data.RequestId;
 import io.quorate.core.data.Revision;
 import io.quorate.core.identity.ClusterIdentity;
 import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.Waiter;
-import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.kv.WriteResult;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.Outbox;
@@ -127,7 +128,7 @@ final class LeaderTest {
     if (state.isUninitialised()) {
       state.enterEpoch(new EpochState(EARLIER, 0, false, false, List.of()));
     }
-    Receipt receipt = new Receipt(id, PAYLOAD, 1, BEGAN_MILLIS);
+    Receipt receipt = new Receipt(new RequestId.Text(id), PAYLOAD, 1, BEGAN_MILLIS);
     state.apply(
         new Mutation(
             Key.of(id),
@@ -180,9 +181,9 @@ final class LeaderTest {
     leader
         .writes()
         .propose(
-            new WriteRequest(
+            TestRequests.write(
                 List.of(new Change(Key.of(id), new byte[1], Condition.NONE, 0)),
-                new WriteRequest.Idempotency(id, PAYLOAD),
+                TestRequests.idempotency(id, PAYLOAD),
                 1,
                 nowNanos + timeoutMillis * MILLI,
                 waiter),
@@ -195,7 +196,7 @@ final class LeaderTest {
     leader
         .writes()
         .propose(
-            new WriteRequest(
+            TestRequests.write(
                 Key.of(key), new byte[valueBytes], Condition.NONE, 1, nowNanos + MILLI, waiter),
             nowNanos);
     return waiter;
@@ -384,7 +385,7 @@ final class LeaderTest {
     leader
         .writes()
         .propose(
-            new WriteRequest(
+            TestRequests.write(
                 Key.of(key),
                 new byte[1],
                 new Condition(EntityTags.ANY, null),

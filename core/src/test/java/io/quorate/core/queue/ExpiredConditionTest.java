@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.Cores;
 import io.quorate.core.NoOpOutbox;
 import io.quorate.core.Node;
+import io.quorate.core.TestRequests;
 import io.quorate.core.Writes;
 import io.quorate.core.Writes.RecordingWaiter;
 import io.quorate.core.data.Disk;
@@ -20,7 +21,6 @@ import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.Waiter;
 import io.quorate.core.kv.Waiter.Outcome;
-import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.state.AvailabilitySettings;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.MemberSupport;
@@ -123,7 +123,8 @@ final class ExpiredConditionTest {
   }
 
   private void write(Change change) {
-    node.clients().propose(new WriteRequest(List.of(change), null, 0, LATE, Waiter.NONE), nowNanos);
+    node.clients()
+        .propose(TestRequests.write(List.of(change), null, 0, LATE, Waiter.NONE), nowNanos);
   }
 
   private void enqueue() {
@@ -132,7 +133,7 @@ final class ExpiredConditionTest {
             put("state", Condition.of(null, null, new byte[1])),
             put("lock", new Condition(null, EntityTags.ANY)));
     var options = new WaitingWrite.Options(0, LATE, LATE, 0, LATE);
-    var request = new WriteRequest(changes, null, 0, 0, waiter);
+    var request = TestRequests.write(changes, null, 0, 0, waiter);
     node.clients().enqueue(new WaitingWrite(request, options, Writes.IGNORING_LISTENER), nowNanos);
   }
 

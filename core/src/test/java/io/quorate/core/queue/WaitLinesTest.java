@@ -4,13 +4,13 @@ import static io.quorate.core.ScriptedCluster.LATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.ScriptedCluster;
+import io.quorate.core.TestRequests;
 import io.quorate.core.Writes;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
 import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.Waiter;
-import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.state.TestLimits;
 import io.quorate.core.store.EntityTags;
 import io.quorate.core.store.Store;
@@ -87,7 +87,7 @@ final class WaitLinesTest {
     }
     var write =
         new WaitingWrite(
-            new WriteRequest(changes, null, 1, 0, Waiter.NONE),
+            TestRequests.write(changes, null, 1, 0, Waiter.NONE),
             new WaitingWrite.Options(0, LATE, LATE, 0, LATE),
             Writes.IGNORING_LISTENER);
     write.ticket = (long) step - random.nextInt(100);

@@ -8,6 +8,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.ScriptedCluster;
+import io.quorate.core.TestRequests;
 import io.quorate.core.Writes;
 import io.quorate.core.Writes.RecordingWaiter;
 import io.quorate.core.data.Key;
@@ -17,7 +18,6 @@ import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.Operation;
 import io.quorate.core.kv.Waiter.Outcome;
-import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.state.TestLimits;
 import io.quorate.core.store.EntityTags;
 import java.util.AbstractList;
@@ -109,7 +109,7 @@ final class WaiterCostTest {
     var options = new WaitingWrite.Options(0, now + LATE, now + pollNanos, RESERVE, LATE);
     List<Change> probed = new ArrayList<>(changes);
     probed.add(0, probe());
-    var request = new WriteRequest(probed, null, 1, 0, waiter);
+    var request = TestRequests.write(probed, null, 1, 0, waiter);
     cluster
         .leader
         .clients()
@@ -201,7 +201,7 @@ final class WaiterCostTest {
   void handoverScansNoWaitersThatAttachTheirLockToALease() {
     write(new Change(Key.of("lease"), new byte[1], Condition.NONE, 60_000));
     Change lock =
-        new Change(Key.of("a"), new byte[1], ABSENT, 0, Key.of("lease"), Operation.Basic.WRITE);
+        new Change(Key.of("a"), new byte[1], ABSENT, 0, Key.of("lease"), Operation.Basic.WRITE, 0);
     assertServedOneByOne(i -> List.of(put("own" + i, ABSENT), lock), i -> write(delete("a")));
   }
 
@@ -246,7 +246,8 @@ final class WaiterCostTest {
   @Test
   void addsThatAreRefusedAtTheirTurnLeaveTheQueue() {
     List<RecordingWaiter> waiters =
-        allWait(i -> List.of(Change.of(new Operation.Add(1), Key.of("a"), hasValue("text" + i))));
+        allWait(
+            i -> List.of(Change.of(new Operation.Add(1, 0), Key.of("a"), hasValue("text" + i))));
     IntStream.range(0, WAITERS).forEach(i -> write(set("a", "text" + i, Condition.NONE)));
     assertThat(waiters)
         .flatExtracting(waiter -> waiter.refusals)

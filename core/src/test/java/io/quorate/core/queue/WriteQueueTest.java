@@ -8,6 +8,7 @@ import static io.quorate.core.ScriptedCluster.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.ScriptedCluster;
+import io.quorate.core.TestRequests;
 import io.quorate.core.Writes;
 import io.quorate.core.Writes.RecordingWaiter;
 import io.quorate.core.data.Key;
@@ -17,7 +18,6 @@ import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.Operation;
 import io.quorate.core.kv.Waiter.Outcome;
-import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.state.TestLimits;
 import io.quorate.core.store.EntityTags;
 import io.quorate.core.store.Entry;
@@ -43,7 +43,7 @@ final class WriteQueueTest {
     var waiter = new RecordingWaiter();
     long now = cluster.nowNanos();
     var options = new WaitingWrite.Options(0, now + waitNanos, now + pollNanos, RESERVE, LATE);
-    var request = new WriteRequest(List.of(changes), null, writeQuorum, 0, waiter);
+    var request = TestRequests.write(List.of(changes), null, writeQuorum, 0, waiter);
     var write = new WaitingWrite(request, options, Writes.IGNORING_LISTENER);
     cluster.leader.clients().enqueue(write, now);
     cluster.deliver();

@@ -21,8 +21,13 @@ final class LeadershipClaimTest {
         Reply.Verdict.ACCEPTED,
         new ProcessIdentity(1, 2),
         new Leadership(epoch, epoch),
+        new Leadership(epoch, epoch),
         lastVersion,
         lastVersion,
+        true,
+        false,
+        0,
+        Reply.Install.NONE,
         new VersionRanges());
   }
 

@@ -97,7 +97,8 @@ final class ClientRequest implements Waiter {
 
   WriteRequest toWriteRequest() {
     var request =
-        new WriteRequest(changes, idempotency, required, skipsLog, deadlineNanos, this, zones);
+        new WriteRequest(
+            changes, idempotency, required, skipsLog, deadlineNanos, this, zones, null);
     return isList ? request.asList() : request;
   }
 

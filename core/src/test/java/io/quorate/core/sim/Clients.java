@@ -1,5 +1,6 @@
 package io.quorate.core.sim;
 
+import io.quorate.core.TestRequests;
 import io.quorate.core.data.Receipt;
 import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Condition;
@@ -166,7 +167,7 @@ final class Clients {
     List<Change> changes = items.isEmpty() ? drawChanges(node, key) : items;
     WriteRequest.@Nullable Idempotency idempotency =
         random.nextInt(6) == 0
-            ? new WriteRequest.Idempotency("r" + requests, new Receipt.Fingerprint(requests, 0))
+            ? TestRequests.idempotency("r" + requests, new Receipt.Fingerprint(requests, 0))
             : world.sequenceClients.draw(requests, node.node().clusterMillis(node.nowNanos()));
     if (idempotency == null && (!items.isEmpty() || changes.stream().anyMatch(Change::hasResult))) {
       idempotency =
@@ -273,7 +274,8 @@ final class Clients {
                 : new WriteRequest.Idempotency(
                     idempotency.id(),
                     new Receipt.Fingerprint(requests, requests),
-                    idempotency.timeMillis()),
+                    idempotency.timeMillis(),
+                    null),
             first.required,
             drawDeadline(node));
     send(node, again);

@@ -76,7 +76,7 @@ final class ConditionCheck {
       return change;
     }
     oracle.events().record(SimEvent.TTL_IF_NEW_APPLIED);
-    return new Change(change.key(), null, change.condition(), add.ttlIfNewMillis(), null, add);
+    return new Change(change.key(), null, change.condition(), add.ttlIfNewMillis(), null, add, 0);
   }
 
   /** Whether the conditions of all changes hold for the newest writes of their keys. */

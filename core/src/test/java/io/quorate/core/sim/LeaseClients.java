@@ -68,7 +68,7 @@ final class LeaseClients {
           default -> Condition.NONE;
         };
     byte[] value = Long.toString(++values).getBytes(StandardCharsets.UTF_8);
-    return new Change(key, value, condition, ttlMillis, lease, Operation.Basic.WRITE);
+    return new Change(key, value, condition, ttlMillis, lease, Operation.Basic.WRITE, 0);
   }
 
   private static Change delete(Key key) {

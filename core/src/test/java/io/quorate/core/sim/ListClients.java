@@ -67,7 +67,7 @@ final class ListClients {
       long content = items.stream().map(ListCheck::describe).toList().hashCode();
       id =
           new WriteRequest.Idempotency(
-                  id.id(), new Receipt.Fingerprint(content, 1), id.timeMillis())
+                  id.id(), new Receipt.Fingerprint(content, 1), id.timeMillis(), null)
               .ofList(items, ALL_KEYS);
     }
     var again = new ClientRequest(world, node, items, id, first.required, deadlineNanos);
@@ -86,9 +86,9 @@ final class ListClients {
     long ttlMillis = random.nextInt(6) == 0 ? random.nextLong(1, 100) : 0;
     if (counts && random.nextInt(5) > 0) {
       var add =
-          new Operation.Add(random.nextInt(10) == 0 ? Long.MAX_VALUE : random.nextLong(-9, 10));
+          new Operation.Add(random.nextInt(10) == 0 ? Long.MAX_VALUE : random.nextLong(-9, 10), 0);
       return new Change(
-          key, null, Condition.NONE, ttlMillis == 0 ? Change.KEEP_TTL : ttlMillis, null, add);
+          key, null, Condition.NONE, ttlMillis == 0 ? Change.KEEP_TTL : ttlMillis, null, add, 0);
     }
     return random.nextInt(4) == 0
         ? new Change(key, null, Condition.NONE, 0)

@@ -467,7 +467,7 @@ final class Liveness {
   }
 
   private Change add() {
-    return Change.of(new Operation.Add(1), key(COUNTER), Condition.NONE);
+    return Change.of(new Operation.Add(1, 0), key(COUNTER), Condition.NONE);
   }
 
   /** Each value is a new number, so that adds succeed and the oracle tells the puts apart. */

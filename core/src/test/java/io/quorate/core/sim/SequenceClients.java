@@ -59,7 +59,8 @@ final class SequenceClients {
     return new WriteRequest.Idempotency(
         new Sequence(slot, number),
         new Receipt.Fingerprint(number, 0),
-        clusterMillis + drawSkewMillis());
+        clusterMillis + drawSkewMillis(),
+        null);
   }
 
   private long drawSkewMillis() {

@@ -2,6 +2,7 @@ package io.quorate.core.sim;
 
 import io.quorate.core.data.ClusterSettings;
 import io.quorate.core.data.Revision;
+import io.quorate.core.data.ZoneSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -31,7 +32,10 @@ final class SettingsCheck {
           Ledger ledger = world.oracle.ledgerOf(leader);
           ClusterSettings settings =
               new ClusterSettings(
-                  writeQuorum, leader.node().state().epochState().leadership().epoch(), changes);
+                  writeQuorum,
+                  leader.node().state().epochState().leadership().epoch(),
+                  changes,
+                  ZoneSettings.NONE);
           world.trace(() -> "operator sends " + leader + " " + settings);
           leader
               .node()

@@ -1,5 +1,6 @@
 package io.quorate.core.sim;
 
+import io.quorate.core.TestRequests;
 import io.quorate.core.data.ClientSlot;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Receipt;
@@ -69,8 +70,8 @@ final class TransactionClients {
       case 1 -> all.add(Change.of(Operation.Basic.GET, keys.get(other), Condition.NONE));
       default -> {
         long ttlMillis = first.ttlMillis() == 0 ? Change.KEEP_TTL : first.ttlMillis();
-        var add = new Operation.Add(random.nextInt(4) == 0 ? Long.MIN_VALUE : Long.MAX_VALUE);
-        all.set(0, new Change(first.key(), null, Condition.NONE, ttlMillis, null, add));
+        var add = new Operation.Add(random.nextInt(4) == 0 ? Long.MIN_VALUE : Long.MAX_VALUE, 0);
+        all.set(0, new Change(first.key(), null, Condition.NONE, ttlMillis, null, add, 0));
       }
     }
     return all;
@@ -115,7 +116,7 @@ final class TransactionClients {
   }
 
   private Change add(int key, long amount) {
-    return Change.of(new Operation.Add(amount), keys.get(key), Condition.NONE);
+    return Change.of(new Operation.Add(amount, 0), keys.get(key), Condition.NONE);
   }
 
   private Change put(int key, long number) {
@@ -131,8 +132,8 @@ final class TransactionClients {
   WriteRequest.Idempotency drawId(long number, long clusterMillis) {
     var payload = new Receipt.Fingerprint(number, 0);
     return random.nextBoolean()
-        ? new WriteRequest.Idempotency("t" + number, payload)
+        ? TestRequests.idempotency("t" + number, payload)
         : new WriteRequest.Idempotency(
-            new Sequence(new ClientSlot(3, number, 0), number), payload, clusterMillis);
+            new Sequence(new ClientSlot(3, number, 0), number), payload, clusterMillis, null);
   }
 }

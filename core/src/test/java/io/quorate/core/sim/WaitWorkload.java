@@ -1,5 +1,6 @@
 package io.quorate.core.sim;
 
+import io.quorate.core.TestRequests;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Receipt;
 import io.quorate.core.kv.Change;
@@ -67,7 +68,7 @@ final class WaitWorkload {
     List<Change> changes = lock(keys).stream().map(this::maybeAwaitValue).toList();
     WriteRequest.@Nullable Idempotency idempotency =
         random.nextInt(5) == 0
-            ? new WriteRequest.Idempotency("w" + arrivals, new Receipt.Fingerprint(arrivals, 1))
+            ? TestRequests.idempotency("w" + arrivals, new Receipt.Fingerprint(arrivals, 1))
             : null;
     int quorum = random.nextInt(world.plan.followers() + 1);
     var request = new ClientRequest(world, node, changes, idempotency, quorum, node.nowNanos());

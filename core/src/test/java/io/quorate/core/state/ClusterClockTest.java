@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.Cores;
 import io.quorate.core.NoOpOutbox;
 import io.quorate.core.Node;
+import io.quorate.core.TestRequests;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
@@ -13,8 +14,8 @@ import io.quorate.core.data.Revision;
 import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.Waiter;
-import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.store.Entry;
+import io.quorate.core.store.HeapRegions;
 import io.quorate.core.store.Store;
 import java.util.List;
 import java.util.Objects;
@@ -63,7 +64,7 @@ final class ClusterClockTest {
   }
 
   private final Machine machine = new Machine();
-  private final Store store = new Store();
+  private final Store store = new Store(HeapRegions.NONE);
 
   private ClusterClock clock() {
     return new ClusterClock(machine, store, 0);
@@ -93,7 +94,7 @@ final class ClusterClockTest {
 
   private static void putWithTimeToLive(Node node) {
     List<Change> changes = List.of(new Change(KEY, new byte[1], Condition.NONE, TTL_MILLIS));
-    node.clients().propose(new WriteRequest(changes, null, 0, MILLI, Waiter.NONE), 0);
+    node.clients().propose(TestRequests.write(changes, null, 0, MILLI, Waiter.NONE), 0);
   }
 
   @ParameterizedTest

@@ -7,6 +7,8 @@ import io.quorate.core.data.Leadership;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.follower.Follower;
 import io.quorate.core.message.Heartbeat;
+import io.quorate.core.message.LeaderHealth;
+import io.quorate.core.message.QuorumMarks;
 import io.quorate.core.message.Reply;
 import io.quorate.core.message.VoteRequest;
 import java.util.List;
@@ -45,7 +47,9 @@ final class ReadLeasePromiseTest {
             0,
             0,
             MIN_WRITE_QUORUM,
-            READ_LEASE_NANOS),
+            READ_LEASE_NANOS,
+            LeaderHealth.UNREPORTED,
+            QuorumMarks.NONE),
         0);
     assertThat(state.epochState().leadership()).isEqualTo(FIRST);
   }

@@ -49,7 +49,9 @@ final class ClientSlotsTest {
               new Receipt.Fingerprint(0, 0),
               1_000,
               client,
-              Collections.nCopies(1_000, 0L));
+              Collections.nCopies(1_000, 0L),
+              List.of(),
+              null);
       slots.add(
           new Mutation(
               Key.of("key"), null, 1, client, new Attributes(1, 0, false, 0, receipt, false)));

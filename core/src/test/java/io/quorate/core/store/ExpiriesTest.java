@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 final class ExpiriesTest {
 
-  private final Store store = new Store();
+  private final Store store = new Store(HeapRegions.NONE);
   private long version;
 
   @Test

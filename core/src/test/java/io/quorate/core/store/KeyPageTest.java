@@ -30,7 +30,7 @@ final class KeyPageTest {
 
   private static final int PAIRS = 40;
 
-  private final Store store = new Store();
+  private final Store store = new Store(HeapRegions.NONE);
   private long version;
 
   @Test

@@ -24,7 +24,7 @@ final class KeyRangeTest {
   /** Their UTF-16 order equals that of their bytes, so the model can use strings. */
   private static final List<String> PARTS = List.of("a", "b", "/", "/", "0", "\u0000", "\u00e9");
 
-  private final Store store = new Store();
+  private final Store store = new Store(HeapRegions.NONE);
   private final NavigableMap<String, Long> model = new TreeMap<>();
   private long version;
 

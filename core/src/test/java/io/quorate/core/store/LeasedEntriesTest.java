@@ -34,7 +34,14 @@ final class LeasedEntriesTest {
   @Test
   void leaseAndReceiptAreEncodedTogether() {
     var receipt =
-        new Receipt(new RequestId.Text("id"), new Receipt.Fingerprint(1, 2), 1, 3, List.of(4L));
+        new Receipt(
+            new RequestId.Text("id"),
+            new Receipt.Fingerprint(1, 2),
+            1,
+            3,
+            List.of(4L),
+            List.of(),
+            null);
     var attributes = new Attributes(2, 0, false, 0, receipt, false, LEASE, 0, false);
     assertThat(MutationCodec.readAttributes(encode(put(1, attributes)), 0)).isEqualTo(attributes);
   }
@@ -50,7 +57,7 @@ final class LeasedEntriesTest {
 
   @Test
   void leaseTakesMemoryUntilTheKeyIsDetached() {
-    Store store = new Store();
+    Store store = new Store(HeapRegions.NONE);
     store.apply(put(1, Attributes.NONE));
     long plainBytes = store.sizeBytes();
     Mutation attach = put(2, Attributes.leased(1, LEASE));
@@ -65,7 +72,7 @@ final class LeasedEntriesTest {
 
   @Test
   void slowReaderDoesNotJudgeAValueByALaterLease() {
-    Store store = new Store();
+    Store store = new Store(HeapRegions.NONE);
     store.setLeaderEpoch(2);
     store.apply(put(2, Attributes.leased(1, LEASE)));
     Entry read = store.confirmed(KEY);

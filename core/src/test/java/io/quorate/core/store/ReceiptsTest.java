@@ -7,6 +7,7 @@ import io.quorate.core.data.Attributes;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Receipt;
+import io.quorate.core.data.RequestId;
 import io.quorate.core.data.RequestId.Text;
 import io.quorate.core.data.Revision;
 import java.util.Objects;
@@ -141,7 +142,8 @@ final class ReceiptsTest {
   }
 
   private static Mutation appended(String id, long epoch, long version, long appendedMillis) {
-    Receipt receipt = new Receipt(id, new Receipt.Fingerprint(1, 2), 1, appendedMillis);
+    Receipt receipt =
+        new Receipt(new RequestId.Text(id), new Receipt.Fingerprint(1, 2), 1, appendedMillis);
     Attributes attributes = new Attributes(1, 0, false, 0, receipt, false);
     return new Mutation(Key.of("k"), new byte[] {1}, epoch, version, attributes);
   }

@@ -21,7 +21,7 @@ final class StoreCopyTest {
   private static final long NO_LIMIT = Long.MAX_VALUE;
   private static final int KEYS = 3_000;
 
-  private final Store store = new Store();
+  private final Store store = new Store(HeapRegions.NONE);
   private final ExecutorService readers = Executors.newSingleThreadExecutor();
 
   /** The newest mutation's version. */

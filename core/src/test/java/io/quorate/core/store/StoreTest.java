@@ -17,7 +17,7 @@ final class StoreTest {
 
   private static final Key KEY = Key.of("key");
 
-  private final Store store = new Store();
+  private final Store store = new Store(HeapRegions.NONE);
 
   @Test
   void lateOlderWriteDoesNotOverwriteANewerOne() {
@@ -98,7 +98,7 @@ final class StoreTest {
   void keyAndTombstoneCountsAreRightForAnyOrderOfWrites() {
     for (long seed = 1; seed <= 100; seed++) {
       SplittableRandom random = new SplittableRandom(seed);
-      Store counted = new Store();
+      Store counted = new Store(HeapRegions.NONE);
       Map<Key, Mutation> model = new HashMap<>();
       for (int step = 0; step < 200; step++) {
         Mutation next =

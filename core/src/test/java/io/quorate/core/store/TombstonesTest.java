@@ -10,7 +10,7 @@ final class TombstonesTest {
 
   private static final long EPOCH = 2;
 
-  private final Store store = new Store();
+  private final Store store = new Store(HeapRegions.NONE);
   private final Tombstones tombstones = store.tombstoneList();
 
   private void delete(String key, long version) {

@@ -5,11 +5,11 @@ import static io.quorate.core.ScriptedCluster.MILLI;
 import static io.quorate.core.ScriptedCluster.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.TestRequests;
 import io.quorate.core.Writes;
 import io.quorate.core.Writes.RecordingWaiter;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.kv.Condition;
-import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.queue.WaitingWrite;
 import io.quorate.core.store.EntityTags;
 import java.util.List;
@@ -24,7 +24,7 @@ final class LastAttemptTest {
     var waiter = new RecordingWaiter();
     long now = story.nowNanos();
     var lock = put("lock", new Condition(null, EntityTags.ANY));
-    var request = new WriteRequest(List.of(lock), null, 0, 0, waiter);
+    var request = TestRequests.write(List.of(lock), null, 0, 0, waiter);
     var options = new WaitingWrite.Options(0, now + waitNanos, now + pollNanos, LATE, 500 * MILLI);
     story
         .node("n0")

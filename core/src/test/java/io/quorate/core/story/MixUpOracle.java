@@ -1,6 +1,7 @@
 package io.quorate.core.story;
 
 import io.quorate.core.Cores;
+import io.quorate.core.TestRequests;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Refusal;
@@ -8,7 +9,6 @@ import io.quorate.core.identity.ClusterIdentity;
 import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.Waiter;
-import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.kv.WriteResult;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.state.NodeState;
@@ -122,7 +122,7 @@ final class MixUpOracle {
       var change = new Change(key, new byte[1], Condition.NONE, 0);
       int required = Math.min(quorum, followers(node));
       node.put(
-          new WriteRequest(
+          TestRequests.write(
               List.of(change),
               null,
               required,

@@ -1,13 +1,13 @@
 package io.quorate.core.story;
 
 import io.quorate.core.Cores;
+import io.quorate.core.TestRequests;
 import io.quorate.core.Writes;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.Waiter;
-import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.state.AvailabilitySettings;
 import io.quorate.core.state.TestLimits;
 import java.util.ArrayList;
@@ -104,7 +104,7 @@ final class SlowCluster {
 
   private void put(StoryNode node, Waiter waiter) {
     Change change = new Change(Key.of("k"), new byte[1], Condition.NONE, 0);
-    node.put(new WriteRequest(List.of(change), null, nodes.size() / 2, Long.MAX_VALUE, waiter));
+    node.put(TestRequests.write(List.of(change), null, nodes.size() / 2, Long.MAX_VALUE, waiter));
   }
 
   private void step() {

@@ -1,5 +1,6 @@
 package io.quorate.core.story;
 
+import io.quorate.core.TestRequests;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Receipt;
@@ -245,18 +246,20 @@ final class Story {
         case "timeout" -> timeoutNanos = Long.parseLong(value) * MILLI;
         case "ttl" -> ttlMillis = Long.parseLong(value);
         case "lease" -> lease = Key.of(value);
-        case "id" -> once = new WriteRequest.Idempotency(value, new Receipt.Fingerprint(0, 0));
+        case "id" -> once = TestRequests.idempotency(value, new Receipt.Fingerprint(0, 0));
         default -> {
           byte[] bytes = equals < 0 ? null : value.getBytes(StandardCharsets.UTF_8);
           changes.add(
-              new Change(Key.of(name), bytes, condition, ttlMillis, lease, Operation.Basic.WRITE));
+              new Change(
+                  Key.of(name), bytes, condition, ttlMillis, lease, Operation.Basic.WRITE, 0));
         }
       }
     }
     StoryNode node = node(arguments.get(arguments.size() - 1));
     long deadlineNanos = nowNanos + timeoutNanos;
     node.put(
-        new WriteRequest(changes, once, required, deadlineNanos, node).withZones(requiredZones));
+        new WriteRequest(
+            changes, once, required, required == 0, deadlineNanos, node, requiredZones, null));
   }
 
   /** Parses "n0 to n1 n2" into a filter of senders and receivers. No receivers means all. */

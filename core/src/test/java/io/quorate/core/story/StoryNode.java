@@ -246,7 +246,7 @@ final class StoryNode implements Waiter {
   }
 
   void changeDefault(int quorum) {
-    changeSettings("default", new ClusterSettings(quorum, 0, 0));
+    changeSettings("default", new ClusterSettings(quorum, 0, 0, ZoneSettings.NONE));
   }
 
   void changeZones(ZoneSettings zones) {

@@ -2,13 +2,13 @@ package io.quorate.core.write;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.TestRequests;
 import io.quorate.core.Writes;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.Results;
 import io.quorate.core.kv.Waiter.Outcome;
-import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.quorum.LeaderProgress;
 import io.quorate.core.replicate.FollowerProgress;
 import io.quorate.core.replicate.Followers;
@@ -44,7 +44,7 @@ final class QuorumCompletionCountsTest {
 
   private long append(int required) {
     var request =
-        new WriteRequest(Key.of("k"), new byte[] {1}, Condition.NONE, required, DEADLINE, waiter);
+        TestRequests.write(Key.of("k"), new byte[] {1}, Condition.NONE, required, DEADLINE, waiter);
     Write write = appended.append(request, null, Results.NONE, 1);
     writes.onAppended(write, 1);
     responses.add(new FirstResponse(request, write, appended.pending()));

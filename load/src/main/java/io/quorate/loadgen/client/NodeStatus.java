@@ -148,13 +148,6 @@ public record NodeStatus(
     return alone && !Json.parse(json).hasNonNull("followers") ? null : status;
   }
 
-  /**
-   * Loads what {@link #of} needs, for a caller that may read its first status while it measures.
-   */
-  public static void preload() {
-    of(new byte[] {'{', '}'});
-  }
-
   static final class UrlParser extends StdConverter<String, NodeUrl> {
     @Override
     public NodeUrl convert(String text) {

@@ -54,18 +54,6 @@ public final class LocalCluster implements AutoCloseable {
       @Nullable Path data,
       List<String> zones) {
 
-    /** A cluster without zones. */
-    public Config(
-        int followers,
-        @Nullable String writeQuorum,
-        DelayRange delays,
-        int leaderPort,
-        Path logs,
-        Map<String, String> variables,
-        @Nullable Path data) {
-      this(followers, writeQuorum, delays, leaderPort, logs, variables, data, List.of());
-    }
-
     /** Nodes that keep their data can change roles, so they are not named by role. */
     private String name(int node) {
       return data != null ? "node-" + node : node == 0 ? "leader" : "follower-" + node;

@@ -64,21 +64,19 @@ final class LocalClusterTest {
   }
 
   @Test
-  void restartedNodeGetsItsPortAndContinuesItsLog() throws CommandException {
+  void restartedNodeGetsItsPortAndContinuesItsLog() throws CommandException, IOException {
     try (LocalCluster cluster = start(null)) {
       NodeProcess node = cluster.nodes().get(0);
       String port = Integer.toString(cluster.followers().get(0).port());
       node.kill();
-      String before = node.output();
+      Path log = directory.resolve("follower-1.log");
+      String before = Files.readString(log);
       node.restart();
       assertThat(node.variables()).containsEntry("PORT", port);
       node.awaitListening(LIMIT, stop);
       assertThat(node.exitMessage()).isNull();
-      assertThat(node.output()).containsOnlyOnce("listening on");
-      assertThat(directory.resolve("follower-1.log"))
-          .content()
-          .startsWith(before)
-          .isNotEqualTo(before);
+      assertThat(log).content().startsWith(before);
+      assertThat(Files.readString(log).substring(before.length())).containsOnlyOnce("listening on");
     }
   }
 
@@ -135,7 +133,7 @@ final class LocalClusterTest {
     DelayRange delays = new DelayRange(0.25, 1);
     LocalCluster.Config config =
         new LocalCluster.Config(
-            2, writeQuorum, delays, LocalCluster.ANY_PORT, directory, variables, data);
+            2, writeQuorum, delays, LocalCluster.ANY_PORT, directory, variables, data, List.of());
     PrintStream nowhere =
         new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
     return LocalCluster.start(

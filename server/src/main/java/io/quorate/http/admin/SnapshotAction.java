@@ -85,7 +85,7 @@ public final class SnapshotAction implements Action {
   private void begin(Exchange exchange) {
     SnapshotStream snapshot;
     try {
-      snapshot = new PermitHoldingStream(replica.node().snapshot(), permits);
+      snapshot = new PermitHoldingStream(replica.node().snapshot(), permits, new AtomicBoolean());
     } catch (RuntimeException | Error bug) {
       permits.release();
       throw bug;
@@ -130,10 +130,6 @@ public final class SnapshotAction implements Action {
   /** A snapshot stream that releases its permit on the first close. */
   private record PermitHoldingStream(
       SnapshotStream snapshot, Semaphore permits, AtomicBoolean closed) implements SnapshotStream {
-
-    PermitHoldingStream(SnapshotStream snapshot, Semaphore permits) {
-      this(snapshot, permits, new AtomicBoolean());
-    }
 
     @Override
     public CompletionStage<Boolean> begin(long timeoutNanos) {

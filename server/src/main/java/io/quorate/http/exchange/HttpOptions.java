@@ -83,72 +83,18 @@ public record HttpOptions(
 
   /** The defaults of a node, without fault injection. */
   public static final HttpOptions DEFAULT =
-      new HttpOptions(1 << 20, 16 << 20, 8 << 10, 16 << 10, 10_000, 128, false);
-
-  /** Uses the default timeouts and the default node-wide limits. */
-  public HttpOptions(
-      int maxValueBytes,
-      int maxReplicationBytes,
-      int maxInitialLineBytes,
-      int maxHeaderBytes,
-      int maxConnections,
-      int maxPipelinedRequests,
-      boolean faultInjection) {
-    this(
-        maxValueBytes,
-        maxReplicationBytes,
-        Runtime.getRuntime().maxMemory() / HEAP_SHARE,
-        maxInitialLineBytes,
-        maxHeaderBytes,
-        maxConnections,
-        maxPipelinedRequests,
-        Timeouts.DEFAULT,
-        MAX_REQUESTS,
-        Runtime.getRuntime().maxMemory() / RESPONSES_HEAP_SHARE,
-        Watching.DEFAULT,
-        AllowedOrigins.NONE,
-        faultInjection);
-  }
-
-  /** Returns a copy with other timeouts. */
-  public HttpOptions with(Timeouts other) {
-    return with(other, maxRequests, maxResponseBytes);
-  }
-
-  /** Returns a copy with other timeouts and node-wide limits. */
-  public HttpOptions with(Timeouts other, int requests, long responseBytes) {
-    return with(other, requests, responseBytes, watching, origins);
-  }
-
-  /** Returns a copy with other watch options. */
-  public HttpOptions with(Watching other) {
-    return with(timeouts, maxRequests, maxResponseBytes, other, origins);
-  }
-
-  /** Returns a copy with other allowed origins. */
-  public HttpOptions with(AllowedOrigins other) {
-    return with(timeouts, maxRequests, maxResponseBytes, watching, other);
-  }
-
-  private HttpOptions with(
-      Timeouts otherTimeouts,
-      int requests,
-      long responseBytes,
-      Watching otherWatching,
-      AllowedOrigins otherOrigins) {
-    return new HttpOptions(
-        maxValueBytes,
-        maxReplicationBytes,
-        maxReceivedBytes,
-        maxInitialLineBytes,
-        maxHeaderBytes,
-        maxConnections,
-        maxPipelinedRequests,
-        otherTimeouts,
-        requests,
-        responseBytes,
-        otherWatching,
-        otherOrigins,
-        faultInjection);
-  }
+      new HttpOptions(
+          1 << 20,
+          16 << 20,
+          Runtime.getRuntime().maxMemory() / HEAP_SHARE,
+          8 << 10,
+          16 << 10,
+          10_000,
+          128,
+          Timeouts.DEFAULT,
+          MAX_REQUESTS,
+          Runtime.getRuntime().maxMemory() / RESPONSES_HEAP_SHARE,
+          Watching.DEFAULT,
+          AllowedOrigins.NONE,
+          false);
 }

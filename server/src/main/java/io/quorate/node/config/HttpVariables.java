@@ -21,23 +21,21 @@ public final class HttpVariables {
     HttpOptions defaults = HttpOptions.DEFAULT;
     HeapBudget budget = HeapBudget.ofThisNode();
     return new HttpOptions(
-            budget.valueBytes(DiskVariables.valueBytes(environment)),
-            budget.replicationBytes(
-                defaults.maxReplicationBytes() + DiskVariables.VALUE_BYTES_LIMIT),
-            defaults.maxInitialLineBytes(),
-            defaults.maxHeaderBytes(),
-            DescriptorBudget.ofThisNode().clientConnections(configuredConnections(environment)),
-            defaults.maxPipelinedRequests(),
-            environment.flag(Variable.TEST_DOOR))
-        .with(
-            timeouts(environment),
-            (int) environment.number(Variable.MAX_REQUESTS, 1, 1 << 24),
-            environment.bytes(Variable.MAX_ANSWER_BYTES, defaults.maxResponseBytes()))
-        .with(
-            new HttpOptions.Watching(
-                (int) environment.number(Variable.MAX_WATCHES, 0, 1_000_000),
-                nanos(environment, Variable.WATCH_HEARTBEAT_MS, MIN_HEARTBEAT_MILLIS)))
-        .with(origins(environment));
+        budget.valueBytes(DiskVariables.valueBytes(environment)),
+        budget.replicationBytes(defaults.maxReplicationBytes() + DiskVariables.VALUE_BYTES_LIMIT),
+        defaults.maxReceivedBytes(),
+        defaults.maxInitialLineBytes(),
+        defaults.maxHeaderBytes(),
+        DescriptorBudget.ofThisNode().clientConnections(configuredConnections(environment)),
+        defaults.maxPipelinedRequests(),
+        timeouts(environment),
+        (int) environment.number(Variable.MAX_REQUESTS, 1, 1 << 24),
+        environment.bytes(Variable.MAX_ANSWER_BYTES, defaults.maxResponseBytes()),
+        new HttpOptions.Watching(
+            (int) environment.number(Variable.MAX_WATCHES, 0, 1_000_000),
+            nanos(environment, Variable.WATCH_HEARTBEAT_MS, MIN_HEARTBEAT_MILLIS)),
+        origins(environment),
+        environment.flag(Variable.TEST_DOOR));
   }
 
   /** Waiters get only half of a node's capacity, so that a holder can still release its lock. */

@@ -8,6 +8,7 @@ import io.quorate.core.data.ClusterSettings;
 import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.QuorumPolicy;
+import io.quorate.core.data.ZoneSettings;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -66,7 +67,7 @@ final class MembersFormat {
     long minDelayNanos = Bytes.readNumber(in, "minimum delay");
     long maxDelayNanos = Bytes.readNumber(in, "maximum delay");
     check(minDelayNanos <= maxDelayNanos, "minimum delay", minDelayNanos);
-    return new ClusterSettings(writeQuorum, minDelayNanos, maxDelayNanos);
+    return new ClusterSettings(writeQuorum, minDelayNanos, maxDelayNanos, ZoneSettings.NONE);
   }
 
   /** Writes the receiver's index and the URLs of all nodes. */

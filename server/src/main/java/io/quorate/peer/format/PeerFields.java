@@ -87,33 +87,10 @@ record PeerFields(
           null,
           null,
           LeaderHealth.UNREPORTED,
-          QuorumMarks.NONE);
-
-  /** Fields without settings, zones and URL. */
-  PeerFields(
-      long sentMillis,
-      @Nullable Boolean automaticFailover,
-      int leader,
-      boolean encrypted,
-      @Nullable JointConfig config,
-      @Nullable Membership members,
-      @Nullable QuorumPolicy policy,
-      LeaderHealth health,
-      QuorumMarks marks) {
-    this(
-        sentMillis,
-        automaticFailover,
-        leader,
-        encrypted,
-        config,
-        members,
-        policy,
-        health,
-        null,
-        marks,
-        ZoneFields.NONE,
-        null);
-  }
+          null,
+          QuorumMarks.NONE,
+          ZoneFields.NONE,
+          null);
 
   /** Writes the fields that are set, if the format has fields. */
   void write(ByteBuf out, int format) {

@@ -15,7 +15,9 @@ import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.data.SnapshotHead;
 import io.quorate.core.message.Append;
 import io.quorate.core.message.Heartbeat;
+import io.quorate.core.message.LeaderHealth;
 import io.quorate.core.message.Pull;
+import io.quorate.core.message.QuorumMarks;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.message.VoteRequest;
 import io.quorate.core.state.MemberSupport;
@@ -156,7 +158,9 @@ public final class ReplicationFormat {
             Bytes.readNumber(in, "tombstone floor"),
             Bytes.readNumber(in, "receipt floor"),
             in.readInt(),
-            in.readLong());
+            in.readLong(),
+            LeaderHealth.UNREPORTED,
+            QuorumMarks.NONE);
     String id = Bytes.readText(in);
     String url = Bytes.readText(in);
     Membership members = MembersFormat.readUrls(in, MembersFormat.readSettings(in));

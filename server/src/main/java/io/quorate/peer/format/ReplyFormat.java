@@ -41,10 +41,18 @@ public final class ReplyFormat {
               Reply.Verdict.ACCEPTED,
               ProcessIdentity.NONE,
               Leadership.NONE,
+              Leadership.NONE,
               0,
               0,
+              true,
+              false,
+              0,
+              Reply.Install.NONE,
               new VersionRanges()),
-          "");
+          "",
+          0,
+          null,
+          null);
 
   private ReplyFormat() {}
 
@@ -60,13 +68,7 @@ public final class ReplyFormat {
       String nodeId,
       long sentMillis,
       @Nullable Boolean automaticFailover,
-      @Nullable String advertiseUrl) {
-
-    /** A reply without fields. */
-    public SentReply(Reply reply, String nodeId) {
-      this(reply, nodeId, 0, null, null);
-    }
-  }
+      @Nullable String advertiseUrl) {}
 
   public static void write(ByteBuf out, int format, SentReply message) {
     Reply reply = message.reply();

@@ -58,7 +58,7 @@ final class RolesTest {
     tokens.put("unknown", Secrets.newToken());
     Path accounts = Files.write(directory.resolve("auth"), lines);
     credentials =
-        Credentials.read(new Settings(Tls.OFF, null, null, null, CLUSTER, null, accounts));
+        Credentials.read(new Settings(Tls.OFF, null, null, null, CLUSTER, null, accounts), null);
   }
 
   private void addLine(List<String> lines, String name, String rest) {

@@ -24,7 +24,7 @@ final class CallerTest {
   private Caller caller() throws Exception {
     Path clients = Files.writeString(directory.resolve("clients"), "");
     return new Caller(
-        Credentials.read(new Settings(Tls.OFF, null, null, null, CLUSTER, null, clients)),
+        Credentials.read(new Settings(Tls.OFF, null, null, null, CLUSTER, null, clients), null),
         new InetSocketAddress("192.0.2.1", 1),
         new InetSocketAddress("192.0.2.1", 2));
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.data.Key;
 import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestLeader;
+import io.quorate.http.TestOptions;
 import io.quorate.http.Wire;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -49,7 +50,7 @@ final class ConnectionTest {
 
   @Test
   void connectionAcceptsOnlyItsLimitOfRequestsAtATime() {
-    HttpOptions options = new HttpOptions(1 << 20, 1 << 20, 8192, 8192, 10, 3, false);
+    HttpOptions options = TestOptions.withLimits(1 << 20, 1 << 20, 8192, 8192, 10, 3, false);
     Wire narrow = new Wire(leader.holding(), options);
     StringBuilder requests = new StringBuilder();
     for (int i = 0; i < 10; i++) {
@@ -73,7 +74,7 @@ final class ConnectionTest {
 
   @Test
   void responseFromTheLeaderDoesNotTriggerAReentrantRead() {
-    HttpOptions options = new HttpOptions(1 << 20, 1 << 20, 8192, 8192, 10, 1, false);
+    HttpOptions options = TestOptions.withLimits(1 << 20, 1 << 20, 8192, 8192, 10, 1, false);
     Wire narrow = new Wire(leader.holding(), options);
     narrow.send(Wire.request("PUT", "/v1/kv/a", "v") + Wire.request("PUT", "/v1/kv/b", "v"));
     leader.deliver(0, 1);

@@ -44,9 +44,9 @@ final class ForwardedLoginTest {
         Files.writeString(
             directory.resolve("clients"), "a " + Secrets.hashed(token) + " write some/");
     Credentials ofLeader =
-        Credentials.read(TestAuthority.settings(Tls.REQUIRED, directory, clients));
+        Credentials.read(TestAuthority.settings(Tls.REQUIRED, directory, clients), null);
     Credentials ofFollower =
-        Credentials.read(TestAuthority.settings(Tls.OPTIONAL, directory, clients));
+        Credentials.read(TestAuthority.settings(Tls.OPTIONAL, directory, clients), null);
     int leader =
         loopback.serve(
             Loopback.forwardingServer(HttpOptions.DEFAULT, ofLeader, false), new TestLeader(1));

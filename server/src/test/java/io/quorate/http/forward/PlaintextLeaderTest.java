@@ -42,7 +42,7 @@ final class PlaintextLeaderTest {
   private ReceivedResponse forwardPut(String scheme) throws Exception {
     new TestAuthority("ca").write(directory, "node");
     Credentials credentials =
-        Credentials.read(TestAuthority.settings(Tls.OPTIONAL, directory, null));
+        Credentials.read(TestAuthority.settings(Tls.OPTIONAL, directory, null), null);
     int leader = loopback.serve(Loopback.server(HttpOptions.DEFAULT), new TestLeader(1));
     TestFollower follower = new TestFollower();
     String url = scheme + "://127.0.0.1:" + leader;

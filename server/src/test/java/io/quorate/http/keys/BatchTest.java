@@ -9,6 +9,7 @@ import io.quorate.http.HttpServer;
 import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestFollower;
 import io.quorate.http.TestLeader;
+import io.quorate.http.TestOptions;
 import io.quorate.http.Wire;
 import io.quorate.http.exchange.HttpOptions;
 import io.quorate.http.exchange.RequestKind;
@@ -178,7 +179,7 @@ final class BatchTest {
 
   @Test
   void bodyAboveTheValueLimitIsRefused() {
-    HttpOptions small = new HttpOptions(100, 1 << 20, 8 << 10, 16 << 10, 10, 128, false);
+    HttpOptions small = TestOptions.withLimits(100, 1 << 20, 8 << 10, 16 << 10, 10, 128, false);
     new Wire(leader, small)
         .callWithBody("POST", BATCH, TWO + " ".repeat(100))
         .assertNotApplied(413);
@@ -188,7 +189,7 @@ final class BatchTest {
   /** The items are larger in the log than in JSON. */
   @Test
   void batchAboveTheValueLimitInTheLogIsRefused() {
-    HttpOptions small = new HttpOptions(30_000, 1 << 20, 8 << 10, 16 << 10, 10, 128, false);
+    HttpOptions small = TestOptions.withLimits(30_000, 1 << 20, 8 << 10, 16 << 10, 10, 128, false);
     Wire tight = new Wire(leader, small);
     String body = deletes(1000).replace('\'', '"');
     assertThat(body.length()).isLessThan(30_000);

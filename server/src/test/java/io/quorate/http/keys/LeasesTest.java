@@ -2,12 +2,12 @@ package io.quorate.http.keys;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.TestRequests;
 import io.quorate.core.data.Key;
 import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.Operation;
 import io.quorate.core.kv.Waiter;
-import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.state.MemberSupport;
 import io.quorate.core.store.KeyPage;
 import io.quorate.core.store.KeyRange;
@@ -186,12 +186,12 @@ final class LeasesTest {
     fill("l", 1_000);
     leader.holding();
     leader.write(
-        new WriteRequest(Key.of("of/l/0"), null, Condition.NONE, 1, Long.MAX_VALUE, Waiter.NONE));
+        TestRequests.write(Key.of("of/l/0"), null, Condition.NONE, 1, Long.MAX_VALUE, Waiter.NONE));
     long detachment = leader.lastVersion();
     var attach =
         new Change(
-            Key.of("more"), new byte[0], Condition.NONE, 0, Key.of("l"), Operation.Basic.WRITE);
-    leader.write(new WriteRequest(List.of(attach), null, 0, Long.MAX_VALUE, Waiter.NONE));
+            Key.of("more"), new byte[0], Condition.NONE, 0, Key.of("l"), Operation.Basic.WRITE, 0);
+    leader.write(TestRequests.write(List.of(attach), null, 0, Long.MAX_VALUE, Waiter.NONE));
     assertThat(keys()).doesNotContain("more");
     leader.deliver(0, detachment);
     assertThat(keys()).contains("more");

@@ -117,7 +117,7 @@ final class FastPathDecoderTest {
     String agent = "x".repeat(1500);
     ByteBuf in = buffer("GET /v1/kv/k HTTP/1.1\r\nHost: a\r\nUser-Agent: " + agent + "\r\n\r\n");
     assertThat(ofLeader.read(in, CALLER)).isNotNull();
-    HttpOptions small = new HttpOptions(10, 10, 1000, 8192, 10, 8, false);
+    HttpOptions small = TestOptions.withLimits(10, 10, 1000, 8192, 10, 8, false);
     FastPathDecoder limited =
         FastPathDecoder.of(HttpServer.routes(new TestLeader(1), small), small);
     assertThat(limited.read(in.readerIndex(0), CALLER)).isNull();

@@ -6,6 +6,7 @@ import io.quorate.core.data.Key;
 import io.quorate.core.store.Entry;
 import io.quorate.http.TestFollower;
 import io.quorate.http.TestLeader;
+import io.quorate.http.TestOptions;
 import io.quorate.http.Wire;
 import io.quorate.http.exchange.HttpOptions;
 import io.quorate.replication.api.Replica;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.Test;
 @SuppressWarnings("StringConcatToTextBlock") // line ends are the point
 final class FastPathTest {
 
-  private static final HttpOptions NARROW = new HttpOptions(40, 60, 90, 160, 10, 3, false);
+  private static final HttpOptions NARROW = TestOptions.withLimits(40, 60, 90, 160, 10, 3, false);
 
   private static final List<String> LINES =
       List.of(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestFollower;
 import io.quorate.http.TestLeader;
+import io.quorate.http.TestOptions;
 import io.quorate.http.Wire;
 import io.quorate.http.exchange.HttpOptions;
 import io.quorate.http.wire.IdleCloseHandlerTest;
@@ -136,7 +137,7 @@ final class SlowClientsTest {
 
   @Test
   void requestNotYetReadHasNoTimeLimit() {
-    HttpOptions one = new HttpOptions(1 << 20, 1 << 20, 8192, 8192, 10, 1, false);
+    HttpOptions one = TestOptions.withLimits(1 << 20, 1 << 20, 8192, 8192, 10, 1, false);
     Wire narrow = new Wire(leader.holding(), one);
     narrow.send(Wire.request("PUT", "/v1/kv/a", "v") + HEAD);
     IdleCloseHandlerTest.passSeconds(narrow, 100);

@@ -13,6 +13,7 @@ import io.quorate.http.HttpChannelInitializer;
 import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestFollower;
 import io.quorate.http.TestLeader;
+import io.quorate.http.TestOptions;
 import io.quorate.http.Wire;
 import io.quorate.http.exchange.HttpOptions;
 import io.quorate.replication.api.StreamAbortedException;
@@ -28,7 +29,7 @@ final class WatchActionTest {
 
   private final TestLeader leader = new TestLeader(1);
   private final HttpOptions options =
-      HttpOptions.DEFAULT.with(new HttpOptions.Watching(1, 7_000_000_000L));
+      TestOptions.with(HttpOptions.DEFAULT, new HttpOptions.Watching(1, 7_000_000_000L));
   private final Wire wire = new Wire(leader, options);
 
   private static WatchPart expired() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestLeader;
+import io.quorate.http.TestOptions;
 import io.quorate.http.Wire;
 import io.quorate.http.exchange.HttpOptions;
 import java.util.List;
@@ -15,7 +16,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What gets through while clients hold all connections. */
 final class ConnectionLimitTest {
-  private static final HttpOptions ONE = new HttpOptions(1 << 20, 1 << 20, 8192, 8192, 1, 8, false);
+  private static final HttpOptions ONE =
+      TestOptions.withLimits(1 << 20, 1 << 20, 8192, 8192, 1, 8, false);
 
   private final TestLeader leader = new TestLeader(1);
   private final Wire client = new Wire(leader, ONE);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestLeader;
+import io.quorate.http.TestOptions;
 import io.quorate.http.Wire;
 import io.quorate.http.exchange.HttpOptions;
 import org.junit.jupiter.api.Test;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Test;
 final class NodeLoadTest {
 
   private static final HttpOptions FEW =
-      HttpOptions.DEFAULT.with(HttpOptions.Timeouts.DEFAULT, 3, 1000);
+      TestOptions.with(HttpOptions.DEFAULT, HttpOptions.Timeouts.DEFAULT, 3, 1000);
 
   private final TestLeader leader = new TestLeader(1);
   private final Wire wire = new Wire(leader, FEW);

@@ -11,6 +11,7 @@ import io.quorate.core.data.Mutation;
 import io.quorate.http.HttpServer;
 import io.quorate.http.TestFollower;
 import io.quorate.http.TestLeader;
+import io.quorate.http.TestOptions;
 import io.quorate.http.Wire;
 import io.quorate.http.exchange.Caller;
 import io.quorate.http.exchange.FastPathRequest;
@@ -88,7 +89,8 @@ final class ResponseBytesTest {
   private String keepAliveFieldFor(int millis) {
     HttpOptions.Timeouts defaults = HttpOptions.DEFAULT.timeouts();
     HttpOptions options =
-        HttpOptions.DEFAULT.with(
+        TestOptions.with(
+            HttpOptions.DEFAULT,
             new HttpOptions.Timeouts(
                 TimeUnit.MILLISECONDS.toNanos(millis),
                 defaults.headNanos(),

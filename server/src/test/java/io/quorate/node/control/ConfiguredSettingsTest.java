@@ -52,8 +52,8 @@ final class ConfiguredSettingsTest {
   @Test
   void onlyChangedVariablesApplyAndOnlyOnce() throws Exception {
     start(1, 5, null);
-    assertThat(start(2, 5, PATCHED)).isEqualTo(new ClusterSettings(2, 7, 8));
-    assertThat(start(2, 0, PATCHED)).isEqualTo(new ClusterSettings(0, 0, 0));
+    assertThat(start(2, 5, PATCHED)).isEqualTo(new ClusterSettings(2, 7, 8, ZoneSettings.NONE));
+    assertThat(start(2, 0, PATCHED)).isEqualTo(new ClusterSettings(0, 0, 0, ZoneSettings.NONE));
     assertThat(start(2, 0, PATCHED)).isEqualTo(PATCHED.settings());
     assertThat(start(AUTO, 0, PATCHED)).isEqualTo(PATCHED.settings());
   }

@@ -16,6 +16,7 @@ import io.quorate.core.data.Revision;
 import io.quorate.core.message.LeaderHealth;
 import io.quorate.core.message.QuorumMarks;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class PeerFieldsTest {
 
   private static final PeerFields EMPTY =
-      new PeerFields(0, null, LeaderInfo.UNKNOWN_INDEX, false, null, null, null, UNREPORTED, NONE);
+      basicFields(0, null, LeaderInfo.UNKNOWN_INDEX, false, null, null, null, UNREPORTED, NONE);
 
   private static final JointConfig CONFIG = new JointConfig(9, -1, Long.MIN_VALUE, 63, 0);
 
@@ -42,15 +43,15 @@ final class PeerFieldsTest {
   void fieldsAreReadAsTheyWereWritten() {
     for (PeerFields fields :
         List.of(
-            new PeerFields(1_800_000_000_000L, true, 0, false, null, null, null, UNREPORTED, NONE),
-            new PeerFields(-1, false, 63, true, null, null, null, UNREPORTED, NONE),
-            new PeerFields(
+            basicFields(1_800_000_000_000L, true, 0, false, null, null, null, UNREPORTED, NONE),
+            basicFields(-1, false, 63, true, null, null, null, UNREPORTED, NONE),
+            basicFields(
                 7, null, LeaderInfo.UNKNOWN_INDEX, false, null, null, null, UNREPORTED, NONE),
-            new PeerFields(
+            basicFields(
                 0, null, LeaderInfo.UNKNOWN_INDEX, false, CONFIG, null, null, UNREPORTED, NONE),
-            new PeerFields(
+            basicFields(
                 0, null, LeaderInfo.UNKNOWN_INDEX, false, null, MEMBERS, null, UNREPORTED, NONE),
-            new PeerFields(
+            basicFields(
                 0,
                 null,
                 LeaderInfo.UNKNOWN_INDEX,
@@ -60,7 +61,7 @@ final class PeerFieldsTest {
                 null,
                 UNREPORTED,
                 NONE),
-            new PeerFields(7, true, 2, true, CONFIG, MEMBERS, null, UNREPORTED, NONE),
+            basicFields(7, true, 2, true, CONFIG, MEMBERS, null, UNREPORTED, NONE),
             EMPTY)) {
       assertThat(PeerFields.read(written(fields, 7), 7)).isEqualTo(fields);
     }
@@ -74,11 +75,11 @@ final class PeerFieldsTest {
             new LeaderHealth(500, true, false),
             new LeaderHealth(0, false, true),
             LeaderHealth.UNREPORTED.withReceiverLagging(true))) {
-      PeerFields fields = new PeerFields(1, true, 0, false, CONFIG, null, policy, health, NONE);
+      PeerFields fields = basicFields(1, true, 0, false, CONFIG, null, policy, health, NONE);
 
       assertThat(PeerFields.read(written(fields, 9), 9)).isEqualTo(fields);
       assertThat(PeerFields.read(written(fields, 8), 8))
-          .isEqualTo(new PeerFields(1, true, 0, false, CONFIG, null, null, health, NONE));
+          .isEqualTo(basicFields(1, true, 0, false, CONFIG, null, null, health, NONE));
     }
   }
 
@@ -90,17 +91,17 @@ final class PeerFieldsTest {
   @Test
   void earlierFormatHasNoFields() {
     ByteBuf out =
-        written(new PeerFields(1, true, 0, false, CONFIG, MEMBERS, null, UNREPORTED, NONE), 6);
+        written(basicFields(1, true, 0, false, CONFIG, MEMBERS, null, UNREPORTED, NONE), 6);
     assertThat(out.isReadable()).isFalse();
     assertThat(PeerFields.read(out, 6)).isEqualTo(EMPTY);
   }
 
   @Test
   void fieldsOfALaterReleaseAreSkipped() {
-    ByteBuf out = written(new PeerFields(1, true, 0, false, null, null, null, UNREPORTED, NONE), 7);
+    ByteBuf out = written(basicFields(1, true, 0, false, null, null, null, UNREPORTED, NONE), 7);
     Fields.write(out, 99, value -> value.writeLong(1));
     assertThat(PeerFields.read(out, 7))
-        .isEqualTo(new PeerFields(1, true, 0, false, null, null, null, UNREPORTED, NONE));
+        .isEqualTo(basicFields(1, true, 0, false, null, null, null, UNREPORTED, NONE));
   }
 
   @Test
@@ -119,9 +120,9 @@ final class PeerFieldsTest {
   void incompleteConfigAndMembersAreRefused() {
     for (PeerFields fields :
         List.of(
-            new PeerFields(
+            basicFields(
                 0, null, LeaderInfo.UNKNOWN_INDEX, false, CONFIG, null, null, UNREPORTED, NONE),
-            new PeerFields(
+            basicFields(
                 0, null, LeaderInfo.UNKNOWN_INDEX, false, null, MEMBERS, null, UNREPORTED, NONE))) {
       ByteBuf field = written(fields, 8);
       int tag = field.readUnsignedByte();
@@ -145,8 +146,7 @@ final class PeerFieldsTest {
   @CsvSource({"2, -1", "-2, -1", "-1, 2", "-1, -128"})
   void nodeOutsideTheMembersIsRefused(int learner, int replaced) {
     Membership wrong = MEMBERS.with(new JointConfig(7, 0b11, 0b11, learner, replaced));
-    ByteBuf out =
-        written(new PeerFields(0, null, 0, false, null, wrong, null, UNREPORTED, NONE), 8);
+    ByteBuf out = written(basicFields(0, null, 0, false, null, wrong, null, UNREPORTED, NONE), 8);
     assertThatThrownBy(() -> PeerFields.read(out, 8)).isInstanceOf(CorruptedFrameException.class);
   }
 
@@ -154,7 +154,33 @@ final class PeerFieldsTest {
   void quorumMarksNeedNoNewFormat() {
     var marks =
         new QuorumMarks(new Leadership(3, 9), List.of(new Revision(3, 8), new Revision(1, 2)));
-    PeerFields fields = new PeerFields(1, true, 0, false, null, null, null, UNREPORTED, marks);
+    PeerFields fields = basicFields(1, true, 0, false, null, null, null, UNREPORTED, marks);
     assertThat(PeerFields.read(written(fields, 7), 7)).isEqualTo(fields);
+  }
+
+  /** Fields without settings, zones and URL. */
+  private static PeerFields basicFields(
+      long sentMillis,
+      @Nullable Boolean automaticFailover,
+      int leader,
+      boolean encrypted,
+      @Nullable JointConfig config,
+      @Nullable Membership members,
+      @Nullable QuorumPolicy policy,
+      LeaderHealth health,
+      QuorumMarks marks) {
+    return new PeerFields(
+        sentMillis,
+        automaticFailover,
+        leader,
+        encrypted,
+        config,
+        members,
+        policy,
+        health,
+        null,
+        marks,
+        ZoneFields.NONE,
+        null);
   }
 }

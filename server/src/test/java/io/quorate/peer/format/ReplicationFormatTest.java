@@ -15,11 +15,14 @@ import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Receipt;
+import io.quorate.core.data.RequestId;
 import io.quorate.core.data.Sequence;
 import io.quorate.core.data.SnapshotHead;
 import io.quorate.core.message.Append;
 import io.quorate.core.message.Heartbeat;
+import io.quorate.core.message.LeaderHealth;
 import io.quorate.core.message.Pull;
+import io.quorate.core.message.QuorumMarks;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.message.VoteRequest;
 import io.quorate.core.state.MemberSupport;
@@ -57,7 +60,12 @@ public class ReplicationFormatTest {
               3,
               44,
               new Attributes(
-                  2, 0, false, 0, new Receipt("id", new Receipt.Fingerprint(5, 6), 2, 77), false)));
+                  2,
+                  0,
+                  false,
+                  0,
+                  new Receipt(new RequestId.Text("id"), new Receipt.Fingerprint(5, 6), 2, 77),
+                  false)));
   public static final HeartbeatMessage HEARTBEAT =
       new HeartbeatMessage(
           new Heartbeat(
@@ -71,7 +79,9 @@ public class ReplicationFormatTest {
               12,
               1_800_000_000_000L,
               2,
-              2_000_000_000L),
+              2_000_000_000L,
+              LeaderHealth.UNREPORTED,
+              QuorumMarks.NONE),
           new LeaderInfo(
               "leader:8080",
               "http://leader:8080",
@@ -102,7 +112,20 @@ public class ReplicationFormatTest {
   @Test
   void flagsAndFieldsOfAHeartbeatAreNotMixedUp() {
     Heartbeat unclean =
-        new Heartbeat(LEADERSHIP, ProcessIdentity.NONE, 39, false, true, 42, 40, 12, 0, 2, 7);
+        new Heartbeat(
+            LEADERSHIP,
+            ProcessIdentity.NONE,
+            39,
+            false,
+            true,
+            42,
+            40,
+            12,
+            0,
+            2,
+            7,
+            LeaderHealth.UNREPORTED,
+            QuorumMarks.NONE);
     LeaderInfo leaderInfo =
         new LeaderInfo("l", "http://l", HEARTBEAT.leaderInfo().members(), true, 0, true);
     HeartbeatMessage message =

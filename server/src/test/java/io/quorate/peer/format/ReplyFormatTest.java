@@ -45,7 +45,10 @@ final class ReplyFormatTest {
             2_100_000_000L,
             new Reply.Install(6, 13),
             acknowledged),
-        "f1");
+        "f1",
+        0,
+        null,
+        null);
   }
 
   private static ByteBuf written(SentReply reply) {
@@ -66,11 +69,16 @@ final class ReplyFormatTest {
             Reply.Verdict.ACCEPTED,
             new ProcessIdentity(PROCESS.incarnation(), -3),
             new Leadership(ENTERED.epoch(), -8),
+            new Leadership(ENTERED.epoch(), -8),
             7,
             8,
+            true,
+            false,
+            0,
+            Reply.Install.NONE,
             new VersionRanges());
     for (String nodeId : List.of("f1", "f2", "f", "f11")) {
-      SentReply last = new SentReply(other, nodeId);
+      SentReply last = new SentReply(other, nodeId, 0, null, null);
       assertThat(ReplyFormat.read(written(reply), last)).isEqualTo(reply);
       assertThat(ReplyFormat.read(written(last), reply)).isEqualTo(last);
     }
@@ -95,7 +103,7 @@ final class ReplyFormatTest {
             .atEpoch(9);
     SentReply plain = reply(Reply.Verdict.ACCEPTED, true, false, ACKNOWLEDGED);
     for (Membership sent : List.of(members, members.seenBy(JointConfig.NO_NODE))) {
-      SentReply reply = new SentReply(plain.reply().with(sent), "f1");
+      SentReply reply = new SentReply(plain.reply().with(sent), "f1", 0, null, null);
       assertThat(read(written(reply))).isEqualTo(reply);
       ByteBuf earlier = Unpooled.buffer();
       ReplyFormat.write(earlier, 6, reply);

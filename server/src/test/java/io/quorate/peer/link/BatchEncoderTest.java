@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.quorate.core.Cores;
+import io.quorate.core.TestRequests;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.Waiter;
-import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.state.TestLimits;
 import io.quorate.peer.format.Bytes;
@@ -39,7 +39,7 @@ final class BatchEncoderTest {
     for (int i = 0; i < WRITES; i++) {
       byte[] value = i % 7 == 0 ? null : new byte[i % 50];
       Key key = Key.of("k" + i);
-      var request = new WriteRequest(key, value, Condition.NONE, 0, Long.MAX_VALUE, Waiter.NONE);
+      var request = TestRequests.write(key, value, Condition.NONE, 0, Long.MAX_VALUE, Waiter.NONE);
       leader.writes().propose(request, 0);
       written.add(new Mutation(key, value, leader.leadership().epoch(), leader.lastVersion()));
     }

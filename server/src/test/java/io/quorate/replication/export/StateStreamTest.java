@@ -17,6 +17,7 @@ import io.quorate.replication.SnapshotBytes;
 import io.quorate.replication.TestLoops;
 import io.quorate.replication.ThreeNodes;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -61,7 +62,7 @@ final class StateStreamTest {
 
   private SnapshotFile.Head head() {
     begun.incrementAndGet();
-    return new SnapshotFile.Head(9, 1, 0, state.head());
+    return new SnapshotFile.Head(9, 1, 0, state.head(), List.of());
   }
 
   /** On the loop, which owns the state. */

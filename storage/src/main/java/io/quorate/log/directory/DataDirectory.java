@@ -101,7 +101,7 @@ public final class DataDirectory implements AutoCloseable {
       Quarantine.complete(storage);
       DirectoryIdentity found = identity(storage);
       DirectoryIdentity identity =
-          found == null ? new DirectoryIdentity(newIncarnation, minWriteQuorum) : found;
+          found == null ? new DirectoryIdentity(newIncarnation, minWriteQuorum, 0, 0, 0) : found;
       if (found == null) {
         writeIdentity(storage, identity);
       } else if (found.minWriteQuorum() != minWriteQuorum) {

@@ -277,7 +277,7 @@ public final class LogMerger {
   private void write(NodeState state) throws CorruptionException, IOException {
     var head =
         new SnapshotFile.Head(
-            identity.incarnation(), identity.minWriteQuorum(), POSITION, state.head());
+            identity.incarnation(), identity.minWriteQuorum(), POSITION, state.head(), List.of());
     var writer = new SnapshotFile.Writer(head);
     String unfinished = JOINED + Storage.UNFINISHED;
     try (StorageFile out = storage.create(unfinished)) {

@@ -115,7 +115,8 @@ public record LogsByStart(LogView newest, List<LogView> earlier, List<LogView> b
       try (StorageFile file = log.openToRead(name)) {
         Long header = SegmentFormat.firstPosition(file, number, incarnation);
         long first = header != null ? header : last != null ? last.end() : 0;
-        SegmentReader reader = new SegmentReader(number, file, groups, first);
+        SegmentReader reader =
+            new SegmentReader(number, file, groups, first, SegmentFormat.HEADER_BYTES);
         reader.replay(Long.MAX_VALUE, new LatestRevisionFinder());
         long torn = reader.scanTail().end() - reader.offset();
         boolean isEmpty =

@@ -114,7 +114,9 @@ public final class Recovery {
       Header header = headers.get(i);
       Header next = i + 1 < headers.size() ? headers.get(i + 1) : null;
       try (StorageFile file = storage.openToRead(SegmentFormat.name(header.number()))) {
-        SegmentReader reader = new SegmentReader(header.number(), file, groups, header.first());
+        SegmentReader reader =
+            new SegmentReader(
+                header.number(), file, groups, header.first(), SegmentFormat.HEADER_BYTES);
         reader.replay(from, replay);
         records += reader.records();
         position = reader.position();
@@ -204,7 +206,10 @@ public final class Recovery {
         }
         if (first != null) {
           headers.add(new Header(number, first));
-        } else if (new SegmentReader(number, file, groups, 0).scanTail().laterGroup() >= 0) {
+        } else if (new SegmentReader(number, file, groups, 0, SegmentFormat.HEADER_BYTES)
+                .scanTail()
+                .laterGroup()
+            >= 0) {
           headless = headless == null ? name : headless;
         } else {
           empty.add(name);

@@ -36,12 +36,7 @@ public final class SegmentReader {
   private long position;
   private long records;
 
-  public SegmentReader(long number, StorageFile file, GroupFormat groups, long firstPosition)
-      throws IOException {
-    this(number, file, groups, firstPosition, SegmentFormat.HEADER_BYTES);
-  }
-
-  /** Begins at a group in the middle of the segment. */
+  /** Begins at the group with this offset in the file. */
   public SegmentReader(
       long number, StorageFile file, GroupFormat groups, long position, long offset)
       throws IOException {

@@ -73,10 +73,6 @@ public final class SnapshotFile {
   public record Head(
       long incarnation, int minWriteQuorum, long position, StateHead state, List<String> members) {
 
-    public Head(long incarnation, int minWriteQuorum, long position, StateHead state) {
-      this(incarnation, minWriteQuorum, position, state, List.of());
-    }
-
     /** The head of a standalone file, whose members are only information for the operator. */
     public static Head ofBackup(long incarnation, int minWriteQuorum, StateHead state) {
       Membership nodes = state.membership();

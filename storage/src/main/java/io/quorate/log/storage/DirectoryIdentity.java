@@ -16,10 +16,4 @@ public record DirectoryIdentity(
     int minWriteQuorum,
     long readLeaseNanos,
     long clockOffsetMillis,
-    int logFormat) {
-
-  /** For a directory that no process has used yet. */
-  public DirectoryIdentity(long incarnation, int floor) {
-    this(incarnation, floor, 0, 0, 0);
-  }
-}
+    int logFormat) {}

@@ -14,6 +14,7 @@ import io.quorate.log.LogSettings;
 import io.quorate.log.SnapshotTask;
 import io.quorate.log.directory.DataDirectory;
 import io.quorate.log.offline.Verify;
+import io.quorate.log.recovery.ReadProgress;
 import io.quorate.log.segment.GroupFormat;
 import io.quorate.log.segment.SegmentFormat;
 import io.quorate.log.storage.MemoryStorage;
@@ -32,7 +33,7 @@ final class LogMergerTest {
 
   private static Log open(MemoryStorage storage, NodeState state) throws Exception {
     LogProcess process = new LogProcess(DataDirectory.open(storage, 1, 5), SETTINGS, () -> 0);
-    process.log.replay(state.replay());
+    process.log.replay(state.replay(), new ReadProgress());
     state.attach(process.log);
     return process.log;
   }

@@ -27,6 +27,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -298,7 +299,7 @@ final class DamageTest {
     var state =
         new StateHead(
             EpochState.NONE, Leadership.NONE, 9, 5, new VersionRanges().add(7, 9), 0, true, null);
-    var writer = new SnapshotFile.Writer(new SnapshotFile.Head(7, 1, 0, state));
+    var writer = new SnapshotFile.Writer(new SnapshotFile.Head(7, 1, 0, state, List.of()));
     GrowableBuffer file = new GrowableBuffer(100).bytes(writer.bytes());
     for (int i = 0; i < 15; i++) {
       assertThat(writer.add(new Mutation(Key.of("k" + i), new byte[i], 1, i))).isFalse();

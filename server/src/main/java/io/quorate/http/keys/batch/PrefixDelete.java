@@ -147,7 +147,8 @@ public final class PrefixDelete implements Action {
             options.skipsLog(),
             now + options.timeoutNanos(),
             responder,
-            options.zones()));
+            options.zones(),
+            null));
   }
 
   /** Shortens a page whose leases have too many keys for one write. */

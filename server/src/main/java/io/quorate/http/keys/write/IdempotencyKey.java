@@ -121,7 +121,7 @@ public final class IdempotencyKey {
         fingerprint.listItems() == 0
             ? fingerprint
             : new Receipt.Fingerprint(fingerprint.high(), fingerprint.low() + 1);
-    return new WriteRequest.Idempotency(id, unlikeAList, timeMillis);
+    return new WriteRequest.Idempotency(id, unlikeAList, timeMillis, null);
   }
 
   /** Far cheaper than a digest, and enough to catch a client that reuses its own number. */

@@ -90,7 +90,8 @@ public record WriteOptions(
         skipsLog,
         startNanos + timeoutNanos,
         waiter,
-        zones);
+        zones,
+        null);
   }
 
   /**
@@ -113,7 +114,8 @@ public record WriteOptions(
             skipsLog,
             startNanos + timeoutNanos,
             waiter,
-            zones)
+            zones,
+            null)
         .asList();
   }
 }
