@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     description =
         "Prints keys with their values and expiry times as JSON Lines, for import. While writes go on,"
-            + " the lines show different moments; backup saves a single one.")
+            + " the lines may reflect different moments. To save all data as of one moment, use backup.")
 final class ExportCommand extends ClientCommand {
   private static final String INCOMPLETE = "{\"incomplete\":true}";
   private static final JsonFactory JSON =

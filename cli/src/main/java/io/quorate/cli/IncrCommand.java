@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     description =
-        "Adds to an integer, and prints the sum. Starts from 0, keeps the time to live, and loses no update.")
+        "Adds to an integer, and prints the sum. An absent key counts as 0. Keeps the time to live; loses no update.")
 final class IncrCommand extends WriteCommand {
   @Parameters(index = "0", paramLabel = "KEY", description = "1 to 512 bytes of text")
   private String key = "";

@@ -50,7 +50,7 @@ final class ListCommand extends ClientCommand {
   @Option(
       names = "--delimiter",
       paramLabel = "TEXT",
-      description = "one level of a tree: keys with this text after PREFIX are cut off there")
+      description = "list one level of a tree: with /, the keys a/b and a/c are printed as a/")
   private @Nullable String delimiter;
 
   @Option(names = "--count", description = "print only the number of lines")

@@ -66,7 +66,7 @@ final class LockCommand extends WriteCommand {
   @Option(
       names = "--value",
       paramLabel = "TEXT",
-      description = "what others see as the holder, such as this machine's address")
+      description = "text that tells others who holds the lock, such as this machine's address")
   private String value = "";
 
   @Override

@@ -29,14 +29,14 @@ final class PutCommand extends WriteCommand {
   @Option(
       names = "--ttl",
       paramLabel = "TIME",
-      description = "delete the value after this time, such as 30s or 5m; or keep")
+      description = "delete the value after this time, such as 30s or 5m; keep: retain its expiry")
   private @Nullable String ttl;
 
   @Option(
       names = "--grace",
       paramLabel = "TIME",
       description =
-          "with --ttl: keep the value during an outage of the cluster, and this long after it")
+          "with --ttl: keep the value during an outage of the cluster, and for this long after the outage")
   private @Nullable String grace;
 
   @Option(

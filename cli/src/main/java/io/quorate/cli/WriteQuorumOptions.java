@@ -18,7 +18,7 @@ final class WriteQuorumOptions {
       paramLabel = "N",
       converter = ZonesConverter.class,
       description =
-          "in how many zones the write must be, the leader's included (default: the cluster's)")
+          "how many zones must have the write, including the leader's zone (default: the cluster's)")
   private @Nullable Integer zones;
 
   Quorum get() {

@@ -41,7 +41,7 @@ final class ChooseCommand extends LoadCommand {
       names = "--lose",
       paramLabel = "N",
       description =
-          "how many nodes may be lost without losing a confirmed write or the next election"
+          "how many nodes may be lost while all confirmed writes survive and an election stays possible"
               + " (default ${DEFAULT-VALUE})")
   private String lose = "1";
 

@@ -59,7 +59,7 @@ final class ClusterCommand extends LoadCommand {
       names = "--write-quorum",
       paramLabel = "W",
       description =
-          "followers that must confirm a write without w: a number, majority or all"
+          "followers that must confirm a write that does not specify w: a number, majority or all"
               + " (default: majority, or with --data-dir half of the nodes)")
   private @Nullable String writeQuorum;
 

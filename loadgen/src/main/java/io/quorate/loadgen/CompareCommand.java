@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     description = {
       "Compares two sweeps side by side, or the verdicts on any number of stores.",
-      "With two sweeps, A and B, prints the ratio of B to A, and draws them over each other."
+      "With two sweeps, A and B, prints the ratio of B to A, and draws both in the same charts."
           + " The verdicts of sweeps with --target go into one table, as HTML and CSV, in which each is named by its folder.",
       "Exit status: 0; 3 if B is worse than --fail-over allows; 2 for files that"
           + " cannot be read or have no result in common.",
@@ -48,15 +48,15 @@ final class CompareCommand extends LoadCommand {
       description =
           "the directory that a sweep prints at the end, or the "
               + SweepFile.NAME
-              + " in it; of two, the earlier comes first")
+              + " in it; to compare two sweeps, name the earlier one first")
   private List<Path> sweeps = new ArrayList<>();
 
   @Option(
       names = "--fail-over",
       paramLabel = "FACTOR",
       description =
-          "exit with status 3 when a mean or percentile of B is more than this times A's, or a"
-              + " closed loop has that many times less throughput; such as 1.2")
+          "exit with status 3 when a mean or percentile of B's latency is more than FACTOR times A's, or a"
+              + " closed loop's throughput in B is less than A's divided by FACTOR; for example, 1.2")
   private @Nullable String failOver;
 
   @Option(

@@ -39,7 +39,7 @@ import picocli.CommandLine.Option;
 /** Measures the accuracy of the leader's injected delay. */
 @Command(
     description = {
-      "Measures how exact the injected delay is: how much later than the injected delay writes are sent to the followers, at"
+      "Measures how exact the injected delay is. Reports how long after their delay writes are sent, with delays of"
           + " 0.1, 0.3 and 1 ms, idle (one connection) and loaded (20 connections), on a cluster of"
           + " its own.",
       ""

@@ -62,13 +62,13 @@ final class GradeCommand extends LoadCommand {
       names = "--advisory",
       paramLabel = "QUESTION",
       split = ",",
-      description = "show these questions without counting them, such as agreement")
+      description = "checks to report without counting them in the result, such as agreement")
   private List<String> advisory = new ArrayList<>();
 
   @Option(
       names = "--limit",
       paramLabel = "TIME",
-      description = "for each store, with its build (default 15m)")
+      description = "time limit for each store, including its build (default 15m)")
   private String limit = "15m";
 
   @Option(

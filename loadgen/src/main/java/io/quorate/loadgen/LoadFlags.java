@@ -46,7 +46,7 @@ final class LoadFlags {
       names = "--writes",
       paramLabel = "N",
       description =
-          "measured writes of each pass; reads come on top (default 10000, unless --duration is given; under load more, until the throughput is known to 7 %%; with --topology, fewer if that many would take long)")
+          "measured writes of each pass, not counting reads (default 10000, unless --duration is given; under load more, until the throughput is known to 7 %%; with --topology, fewer if that many would take long)")
   private @Nullable String writes;
 
   @Option(
@@ -59,7 +59,7 @@ final class LoadFlags {
       names = "--warmup-limit",
       paramLabel = "TIME",
       description =
-          "warm-up before each load; an opening one takes four times as long; 0s: none (default and at most 5s, with --quick 500ms)")
+          "warm-up before each load; the sweep's first takes four times as long; 0s: none (default and at most 5s, with --quick 500ms)")
   private @Nullable String warmupLimit;
 
   @Option(
@@ -68,7 +68,7 @@ final class LoadFlags {
       description =
           "connections of the loaded pass (default 20); of an open loop: the maximum (default "
               + OPEN_CONNECTIONS
-              + "). Each may mean one connection to every node")
+              + "). Each of them may open one TCP connection to every node")
   private @Nullable String connections;
 
   @Option(
@@ -81,7 +81,7 @@ final class LoadFlags {
       names = "--read-from",
       paramLabel = "WHICH",
       description =
-          "leader (confirmed reads), followers (local reads) or both, all nodes alike (default"
+          "leader (confirmed reads), followers (local reads) or both, which spreads reads evenly over all nodes (default"
               + " ${DEFAULT-VALUE})")
   private String readFrom = "leader";
 

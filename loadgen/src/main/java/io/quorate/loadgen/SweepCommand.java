@@ -51,13 +51,13 @@ import picocli.CommandLine.Mixin;
           + " of each, and proves that every follower holds exactly what the leader holds.",
       "The quorums take turns in short blocks, in a random order; the blocks give 95 %% confidence intervals.",
       "Each quorum has two passes, both closed loops, in which a connection sends its next request"
-          + " when the last one completes: 'light', one connection (the quorum's latency), and"
-          + " 'loaded', many (the cluster's throughput). With --rate it has one, an open loop."
-          + " The light or open ones are repeated without injected delay, as a baseline."
+          + " when the last one completes. The 'light' pass uses one connection, to measure the quorum's latency. The"
+          + " 'loaded' pass uses many, to measure throughput. With --rate, each quorum has one open-loop pass."
+          + " The light or open-loop passes are repeated without injected delay, as a baseline."
           + " If the nodes are in several zones, each quorum is also measured with zones=2.",
       "Exit status: 0 if every pass was completed, every write was confirmed and every"
           + " follower converged, 1 if not,"
-          + " 2 for bad input. With --target: 0 if all verdicts pass, 1 if one fails, 5 if evidence is lacking, 2 if the file or its trial fails.",
+          + " 2 for bad input. With --target: 0 if all verdicts pass, 1 if one fails, 5 if evidence is lacking, 2 if the file or the trial write and read fail.",
       ""
     })
 final class SweepCommand extends LoadCommand {

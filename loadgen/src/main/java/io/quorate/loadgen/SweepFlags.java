@@ -66,12 +66,12 @@ final class SweepFlags {
   @Option(
       names = "--lab",
       description =
-          "the assignment's usual variant: as --quick, with 100 writes, 10 at a time, 10 keys and delays of 0 to 1000 ms, unless other flags say otherwise")
+          "the usual lab assignment: like --quick, with 100 writes, 10 at a time, 10 keys and delays of 0 to 1000 ms, unless other flags say otherwise")
   private boolean lab;
 
   @Option(
       names = "--verbose",
-      description = "print every pass and all tables on a terminal too, as into a file or a pipe")
+      description = "print every pass and all tables (default if output goes to a file or pipe)")
   private boolean verbose;
 
   @Mixin private final TopologyFlags links = new TopologyFlags();

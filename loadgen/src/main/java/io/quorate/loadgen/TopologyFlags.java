@@ -39,7 +39,7 @@ final class TopologyFlags {
       names = Topologies.FLAG,
       paramLabel = "LINKS",
       description =
-          "a delay in ms for each follower, such as 2x0.5-1.5,3x76-84@west, where @ names a zone other than the leader's; or an illustrative example: "
+          "a delay in ms for each follower, such as 2x0.5-1.5,3x76-84@west, where 2x means two followers and @ names a zone other than the leader's; or an illustrative example: "
               + Topologies.NAMES)
   private @Nullable String topology;
 

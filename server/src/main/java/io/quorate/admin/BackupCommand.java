@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     description = {
       "Downloads a snapshot of a running cluster, and verifies it.",
-      "With --data-dir, or with DATA_DIR and no URL, makes it from the directory of a stopped node instead. It then lacks any writes that this node had not received."
+      "With --data-dir, or with DATA_DIR and no URL, reads the directory of a stopped node instead. The snapshot then lacks any writes that this node had not received."
     })
 final class BackupCommand extends ClientCommand {
 

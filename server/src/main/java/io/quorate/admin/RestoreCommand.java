@@ -60,7 +60,7 @@ final class RestoreCommand implements Subcommand {
       names = "--config",
       paramLabel = "FILE",
       description =
-          "the node's variables, to compare with the backup's members. Default: the environment, or else "
+          "file of the node's variables, to compare with the backup's members. Default: the environment, or else "
               + UNIT_CONFIG)
   private @Nullable Path config;
 

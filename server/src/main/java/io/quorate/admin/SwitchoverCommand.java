@@ -20,7 +20,7 @@ final class SwitchoverCommand extends AdminCommand {
       arity = "1..2",
       paramLabel = "[URL] TO",
       hideParamSyntax = true,
-      description = "any node, instead of --url; then the id or URL of the follower")
+      description = "URL is any node, instead of --url; TO is the id or URL of the follower")
   private List<String> arguments = new ArrayList<>();
 
   SwitchoverCommand() {

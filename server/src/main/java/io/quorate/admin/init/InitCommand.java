@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     description = {
       "Writes the settings, certificates and tokens of a secured cluster.",
-      "Each host gets a folder for its /etc/quorate, and the administrator one with credentials."
+      "Writes one folder for each host, to copy to its /etc/quorate, and one with the administrator's credentials."
           + " Run it again to add a host, or to renew certificates with less than 30 days left."
     })
 final class InitCommand implements Subcommand {
@@ -37,7 +37,7 @@ final class InitCommand implements Subcommand {
   @Parameters(
       paramLabel = "HOST",
       description =
-          "a host name or IP address, with :PORT unless that is 8080. More names for its"
+          "a host name or IP address, with :PORT unless the port is 8080. More names for its"
               + " certificate follow after commas. Default: all hosts in the directory")
   private List<String> arguments = new ArrayList<>();
 

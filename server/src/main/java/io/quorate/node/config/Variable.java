@@ -12,7 +12,7 @@ public enum Variable {
   ROLE(
       "follower",
       "leader or follower",
-      "role at the first start; with DATA_DIR, the last role takes precedence"),
+      "role at the first start; with DATA_DIR, later starts use the role that the node last had"),
   PORT("8080", "0 to 65535", "port to listen on; 0 picks a free one"),
   BIND_ADDRESS("0.0.0.0", "an IP address or a host name", "address to listen on"),
   NODE_ID(
@@ -33,21 +33,21 @@ public enum Variable {
       "none",
       "2 to 64 different http or https URLs without a path, comma-separated; only with NODE_URL, and"
           + " without ROLE and FOLLOWER_URLS",
-      "the nodes of a new cluster, the same on each: the first one leads first"),
+      "all nodes of a new cluster; give every node the same list; the first node in it is the first leader"),
   SPARE_FOR(
       "none",
       "up to 64 different http or https URLs without a path, comma-separated; only with DATA_DIR",
-      "nodes of a cluster in which this node replaces a failed member"),
+      "makes this node a spare, which replaces a failed member; lists nodes of the cluster to monitor"),
   FALLBACK_SUFFIX(
       "none",
       "the end of a host name, such as -peer.default.svc",
-      "gives other nodes a second name to try: with -peer.default.svc, a.nodes falls back to"
+      "forms a second host name to try if another node's name fails: with -peer.default.svc, a.nodes falls back to"
           + " a-peer.default.svc"),
   WRITE_QUORUM(
       "auto",
       "auto, 0, MIN_WRITE_QUORUM to the number of followers, majority or all",
       "followers that must acknowledge a write that does not specify w; auto is half of the nodes"
-          + " in a new cluster with DATA_DIR, the stored value in an existing one, and majority in memory"),
+          + " in a new cluster with DATA_DIR, the stored value in an existing one, and majority without DATA_DIR"),
   MIN_WRITE_QUORUM(
       "auto",
       "auto, or 1 to the number of followers, at most 63",
@@ -60,11 +60,11 @@ public enum Variable {
   WRITE_ZONES(
       "1",
       "1 to the number of nodes",
-      "zones, the leader's included, in which a write is persisted if it does not specify zones"),
+      "how many zones, including the leader's, must persist a write that does not specify zones"),
   LEADER_ZONE(
       "none",
       ZoneSettings.NAMES,
-      "zone to which the leadership moves once a node there has kept up for a while"),
+      "preferred zone of the leader; a voter there takes over once it has kept up for 5 x LINK_TIMEOUT_MS"),
   MIN_DELAY_MS(
       "0", "milliseconds from 0 to MAX_DELAY_MS", "lower bound of the delay injected on each link"),
   MAX_DELAY_MS(
@@ -75,11 +75,11 @@ public enum Variable {
       "5000",
       "1 to 3600000",
       "how long a write waits for its quorum if it does not specify timeout"),
-  LINK_TIMEOUT_MS("2000", "50 to 600000", "silence after which a follower is considered lost"),
+  LINK_TIMEOUT_MS("2000", "50 to 600000", "time until a silent follower is considered lost"),
   LEASE_MS(
       "LINK_TIMEOUT_MS",
       "50 to 600000",
-      "longest read lease; up to 2000, the leader uses 500 ms on fast links; must be the same on"
+      "longest read lease; if this is 2000 or less, the leader uses 500 ms on fast links; must be the same on"
           + " all nodes"),
   FAILOVER(
       "the stored value; automatic in a new cluster with DATA_DIR, otherwise manual",
@@ -92,7 +92,7 @@ public enum Variable {
       "what a follower does with requests that only the leader can serve: redirect the client, or"
           + " forward the request"),
   LINK_CONNECTIONS(
-      "8", "1 to 256", "batches in flight to a follower with injected delay or behind a proxy"),
+      "8", "1 to 256", "concurrent requests to a follower with injected delay or behind a proxy"),
   DATA_DIR(
       "none: data is in memory only",
       "a directory that is empty, does not exist yet, or belongs to this node",
@@ -105,7 +105,7 @@ public enum Variable {
   SNAPSHOT_BYTES(
       "268435456",
       "4096 to 1099511627776",
-      "log size after which a snapshot replaces the log; at least the size of the last snapshot"),
+      "log size after which a snapshot replaces the log; if the last snapshot is larger, its size is used instead"),
   MAX_STORE_BYTES(
       "half of the heap, less if MAX_VALUE_BYTES is large",
       "1024 to 1099511627776",
@@ -123,12 +123,12 @@ public enum Variable {
   MAX_PENDING_BYTES(
       "256 MiB, at most an eighth of the heap",
       "1024 to 1099511627776",
-      "heap of waiting and unconfirmed writes; beyond it, all writes are refused"),
+      "memory that waiting and unconfirmed writes may use; beyond it, all writes are refused"),
   MAX_UNCONFIRMED_WRITES(
       "10000",
       "1 to 16777216",
-      "writes that are stuck or timed out; beyond it, writes are refused if their w exceeds the"
-          + " number of streaming followers"),
+      "how many writes may be stuck or timed out; beyond it, new writes are refused if their w exceeds the"
+          + " number of followers that are up to date"),
   MAX_TOMBSTONES(
       "1000000, at most a quarter of the heap",
       "0 to 1000000000",
@@ -141,7 +141,7 @@ public enum Variable {
   MAX_CLIENT_SLOTS(
       "100000, at most a sixteenth of the heap",
       "0 to 16777216",
-      "slots of sequenced writes remembered; beyond it, the oldest are dropped; 0 refuses such writes"),
+      "how many slots of sequenced writes are remembered; beyond it, the oldest are dropped; 0 refuses such writes"),
   MAX_CONNECTIONS(
       "10000", "1 to 1000000", "client connections; fewer if the limit of open files requires it"),
   MAX_REQUESTS(
@@ -157,7 +157,7 @@ public enum Variable {
   ALLOWED_ORIGINS(
       "none",
       "up to 64 origins such as https://example.org, comma-separated, or * for any",
-      "origins whose web pages may use this node (CORS), and under whose host names browsers may reach it"),
+      "origins whose web pages may use this node (CORS); browsers may also reach the node under these host names"),
   TLS(
       "required if TLS_CERT is set, otherwise off",
       "off, or with TLS_CERT and TLS_KEY: optional or required",
@@ -173,8 +173,8 @@ public enum Variable {
   TLS_CA(
       "none: other nodes need no certificate",
       "a PEM file with one or more certificates",
-      "with TLS_CERT, issuers of the nodes' certificates: only peers that present one may replicate; read again when it"
-          + " changes"),
+      "with TLS_CERT, the CAs of the nodes' certificates: only peers with a certificate from one of them"
+          + " may replicate; read again when it changes"),
   CLUSTER_TOKEN(
       "none",
       "16 to 256 letters, digits and ._~+/=-",
@@ -191,12 +191,12 @@ public enum Variable {
   UNSECURED_START(
       "the value stored in DATA_DIR, or warn",
       "warn, refuse or allow",
-      "what a node without AUTH_FILE does with data that was served with one"),
-  HEADER_TIMEOUT_MS("10000", "1 to 3600000", "time for the head of a request, from its first byte"),
+      "what a node does if it starts without AUTH_FILE, but its data was previously protected by one"),
+  HEADER_TIMEOUT_MS("10000", "1 to 3600000", "time to read a request head, from its first byte"),
   BODY_TIMEOUT_MS(
       "60000",
       "1 to 3600000",
-      "time for a request body, from its first byte; ten times as long for other nodes"),
+      "time to read a request body, from its first byte; ten times as long for requests from other nodes"),
   ANSWER_TIMEOUT_MS("30000", "4 to 3600000", "how long a client may stop reading its response"),
   IDLE_TIMEOUT_MS(
       "60000",
