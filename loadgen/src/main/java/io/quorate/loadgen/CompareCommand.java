@@ -55,8 +55,8 @@ final class CompareCommand extends LoadCommand {
       names = "--fail-over",
       paramLabel = "FACTOR",
       description =
-          "exit with status 3 when a mean or percentile of B's latency is more than FACTOR times A's, or a"
-              + " closed loop's throughput in B is less than A's divided by FACTOR; for example, 1.2")
+          "exit with status 3 when a mean or percentile of B's latency is more than FACTOR (such as 1.2) times A's, or a"
+              + " closed loop's throughput falls by more than FACTOR; also if B has new failures or lacks a result")
   private @Nullable String failOver;
 
   @Option(
