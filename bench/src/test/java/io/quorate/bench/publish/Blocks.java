@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The generated Markdown of the performance page and the README, by the name of each block. */
 final class Blocks {
@@ -34,9 +33,7 @@ final class Blocks {
 
   static Map<String, String> ofReadme(PublishedRun run) {
     List<Row> rows =
-        Stream.of(Section.APPLICATIONS.rows(), Section.LARGE.rows(), List.of(Row.FAILOVER_THREE))
-            .flatMap(List::stream)
-            .toList();
+        List.of(Row.YCSB_A, Row.ALONE, Row.TRANSFER, Row.FAILOVER_THREE, Row.LARGE_MEMORY);
     return Map.of(
         "headline",
         table(run, rows)

@@ -85,6 +85,18 @@ final class RecipesIT {
   }
 
   @Test
+  void firstJavaProgramPrintsWhatThePageShows() throws IOException {
+    Block first = blocks("java-client.md", "java").get(0);
+    Path source = Files.writeString(nodes.directory().resolve("Hello.java"), first.code());
+    assertOutput(
+        List.of(first),
+        Jars.java(),
+        "-cp",
+        System.getProperty("java.class.path"),
+        source.toString());
+  }
+
+  @Test
   void javaRecipesPrintWhatThePageShows() throws IOException {
     List<Block> blocks = blocks("java");
     // The first empty line ends the imports.

@@ -171,6 +171,11 @@ public final class NodeProcess implements AutoCloseable {
     return process().pid();
   }
 
+  /** What the latest run has printed. */
+  public String output() {
+    return readLog(run.logStart);
+  }
+
   private String lastLine() {
     return readLog(Math.max(run.logStart, log.toFile().length() - MAX_LAST_LINE_BYTES))
         .lines()

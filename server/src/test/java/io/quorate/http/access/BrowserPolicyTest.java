@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.cluster.HttpUrl;
 import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestLeader;
-import io.quorate.http.TestOptions;
 import io.quorate.http.Wire;
 import io.quorate.http.exchange.AllowedOrigins;
 import io.quorate.http.exchange.HttpOptions;
@@ -24,9 +23,7 @@ final class BrowserPolicyTest {
 
   private ReceivedResponse send(String line, String host, String fields) {
     String head = line + " HTTP/1.1\r\nHost: " + host + "\r\n" + fields.replace(" & ", "\r\n");
-    return new Wire(leader, TestOptions.with(HttpOptions.DEFAULT, ORIGINS))
-        .send(head + "\r\n\r\n")
-        .response();
+    return new Wire(leader, HttpOptions.DEFAULT.with(ORIGINS)).send(head + "\r\n\r\n").response();
   }
 
   @ParameterizedTest

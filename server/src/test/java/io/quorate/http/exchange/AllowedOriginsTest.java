@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestFollower;
 import io.quorate.http.TestLeader;
-import io.quorate.http.TestOptions;
 import io.quorate.http.Wire;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -28,7 +27,7 @@ final class AllowedOriginsTest {
   }
 
   private static HttpOptions options(String origins) {
-    return TestOptions.with(HttpOptions.DEFAULT, AllowedOrigins.parse(origins).orElseThrow());
+    return HttpOptions.DEFAULT.with(AllowedOrigins.parse(origins).orElseThrow());
   }
 
   private static String allowed(ReceivedResponse response) {
