@@ -55,19 +55,12 @@ public final class TestOptions {
   /** Returns a copy with other timeouts and node-wide limits. */
   public static HttpOptions with(
       HttpOptions base, Timeouts other, int requests, long responseBytes) {
-    return with(base, other, requests, responseBytes, base.watching(), base.origins());
+    return with(base, other, requests, responseBytes, base.watching());
   }
 
   /** Returns a copy with other watch options. */
   public static HttpOptions with(HttpOptions base, Watching other) {
-    return with(
-        base, base.timeouts(), base.maxRequests(), base.maxResponseBytes(), other, base.origins());
-  }
-
-  /** Returns a copy with other allowed origins. */
-  public static HttpOptions with(HttpOptions base, AllowedOrigins other) {
-    return with(
-        base, base.timeouts(), base.maxRequests(), base.maxResponseBytes(), base.watching(), other);
+    return with(base, base.timeouts(), base.maxRequests(), base.maxResponseBytes(), other);
   }
 
   private static HttpOptions with(
@@ -75,8 +68,7 @@ public final class TestOptions {
       Timeouts otherTimeouts,
       int requests,
       long responseBytes,
-      Watching otherWatching,
-      AllowedOrigins otherOrigins) {
+      Watching otherWatching) {
     return new HttpOptions(
         base.maxValueBytes(),
         base.maxReplicationBytes(),
@@ -89,7 +81,7 @@ public final class TestOptions {
         requests,
         responseBytes,
         otherWatching,
-        otherOrigins,
+        base.origins(),
         base.faultInjection());
   }
 

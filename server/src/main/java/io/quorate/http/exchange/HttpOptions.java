@@ -97,4 +97,22 @@ public record HttpOptions(
           Watching.DEFAULT,
           AllowedOrigins.NONE,
           false);
+
+  /** Returns a copy with other allowed origins. */
+  public HttpOptions with(AllowedOrigins other) {
+    return new HttpOptions(
+        maxValueBytes,
+        maxReplicationBytes,
+        maxReceivedBytes,
+        maxInitialLineBytes,
+        maxHeaderBytes,
+        maxConnections,
+        maxPipelinedRequests,
+        timeouts,
+        maxRequests,
+        maxResponseBytes,
+        watching,
+        other,
+        faultInjection);
+  }
 }

@@ -6,9 +6,7 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -43,9 +41,9 @@ public final class Routes {
     }
   }
 
-  private final Map<String, Map<HttpMethod, Match>> exact = new LinkedHashMap<>();
-  private final Map<String, Map<HttpMethod, Match>> prefixes = new LinkedHashMap<>();
-  private final Map<String, Match> anyMethod = new HashMap<>();
+  final Map<String, Map<HttpMethod, Match>> exact = new LinkedHashMap<>();
+  final Map<String, Map<HttpMethod, Match>> prefixes = new LinkedHashMap<>();
+  final Map<String, Match> anyMethod = new HashMap<>();
   private final int maxBodyBytes;
   private final HttpCounts counts;
 
@@ -143,20 +141,5 @@ public final class Routes {
   private Match rejecting(Function<Exchange, Problem> problem) {
     Action.Refusing action = exchange -> exchange.refusal(problem.apply(exchange));
     return new Match(Permission.NOTHING, action, maxBodyBytes, null, RequestKind.OTHER);
-  }
-
-  /** Returns the required permissions by path and method. {@code *} means any method. */
-  public Map<String, Map<String, Permission>> permissions() {
-    Map<String, Map<String, Permission>> all = new TreeMap<>();
-    for (Map<String, Map<HttpMethod, Match>> paths : List.of(exact, prefixes)) {
-      paths.forEach(
-          (path, methods) ->
-              methods.forEach(
-                  (method, match) ->
-                      all.computeIfAbsent(path, p -> new LinkedHashMap<>())
-                          .put(method.name(), match.permission())));
-    }
-    anyMethod.forEach((path, match) -> all.put(path, Map.of("*", match.permission())));
-    return all;
   }
 }

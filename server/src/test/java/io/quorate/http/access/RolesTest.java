@@ -14,6 +14,7 @@ import io.quorate.http.TestLeader;
 import io.quorate.http.TestOptions;
 import io.quorate.http.Wire;
 import io.quorate.http.exchange.Permission;
+import io.quorate.http.exchange.RoutePermissions;
 import io.quorate.replication.api.Replica;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -108,7 +109,7 @@ final class RolesTest {
     List<String> callers = new ArrayList<>(tokens.keySet());
     callers.add("nobody");
     int checked = 0;
-    for (Map.Entry<String, Map<String, Permission>> path : routes.permissions().entrySet()) {
+    for (Map.Entry<String, Map<String, Permission>> path : RoutePermissions.of(routes).entrySet()) {
       for (Map.Entry<String, Permission> route : path.getValue().entrySet()) {
         for (String caller : callers) {
           String method = route.getKey().equals("*") ? "GET" : route.getKey();
@@ -173,8 +174,10 @@ final class RolesTest {
   /** The table of docs/operate/access.md. To change it, copy the rows that this test expects. */
   @Test
   void documentationListsWhatEachRouteNeeds() throws IOException {
-    var leading = HttpServer.routes(leader, TestOptions.withTestRoutes()).permissions();
-    assertThat(HttpServer.routes(new TestFollower(), TestOptions.withTestRoutes()).permissions())
+    var leading = RoutePermissions.of(HttpServer.routes(leader, TestOptions.withTestRoutes()));
+    assertThat(
+            RoutePermissions.of(
+                HttpServer.routes(new TestFollower(), TestOptions.withTestRoutes())))
         .isEqualTo(leading);
     List<String> rows = new ArrayList<>();
     leading.forEach(

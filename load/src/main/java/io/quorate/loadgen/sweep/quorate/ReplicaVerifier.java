@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * confirmed writes. Both checks must pass, and the URLs must belong to distinct nodes.
  */
 public final class ReplicaVerifier {
-  private static final Duration CONVERGENCE_TIMEOUT = Duration.ofSeconds(30);
+  static final Duration CONVERGENCE_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration RESPONSE_SLACK = Duration.ofSeconds(5);
   private static final Duration STOP_POLL = Duration.ofMillis(10);
   private static final int MAX_PROBLEMS = 20;
@@ -38,10 +38,6 @@ public final class ReplicaVerifier {
   private final Duration convergenceTimeout;
   private final List<String> problems = new ArrayList<>();
   private int unlistedProblems;
-
-  public ReplicaVerifier(HttpClient client, WriteLog log) {
-    this(client, log, CONVERGENCE_TIMEOUT);
-  }
 
   ReplicaVerifier(HttpClient client, WriteLog log, Duration convergenceTimeout) {
     this.client = client;

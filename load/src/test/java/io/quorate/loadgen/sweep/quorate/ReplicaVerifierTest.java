@@ -120,7 +120,7 @@ final class ReplicaVerifierTest {
   @Test
   void proofFailsWithoutKeys() {
     Sweep.Proof proof =
-        new ReplicaVerifier(client, new WriteLog(workload))
+        new ReplicaVerifier(client, new WriteLog(workload), ReplicaVerifier.CONVERGENCE_TIMEOUT)
             .check(leader.url(), leader.followerUrls(), List.of(), new StopSignal());
     assertThat(proof.converged()).isFalse();
     assertThat(proof.problems()).anyMatch(line -> line.contains("no key was written"));
@@ -130,7 +130,7 @@ final class ReplicaVerifierTest {
   void proofFailsWithoutFollowers() {
     leader.convergence = "{\"converged\":true,\"followers\":[]}";
     Sweep.Proof proof =
-        new ReplicaVerifier(client, log)
+        new ReplicaVerifier(client, log, ReplicaVerifier.CONVERGENCE_TIMEOUT)
             .check(leader.url(), List.of(), List.of(), new StopSignal());
     assertThat(proof.converged()).isFalse();
     assertThat(proof.problems()).anyMatch(line -> line.contains("no followers"));
@@ -140,7 +140,7 @@ final class ReplicaVerifierTest {
   void proofFindsAFollowerListedTwice() {
     NodeUrl again = new NodeUrl("localhost", first.url().port());
     Sweep.Proof proof =
-        new ReplicaVerifier(client, log)
+        new ReplicaVerifier(client, log, ReplicaVerifier.CONVERGENCE_TIMEOUT)
             .check(leader.url(), List.of(first.url(), again), List.of(), new StopSignal());
     assertThat(proof.converged()).isFalse();
     assertThat(proof.problems())
@@ -151,7 +151,7 @@ final class ReplicaVerifierTest {
   void proofFindsTheLeaderListedAsAFollower() {
     NodeUrl again = new NodeUrl("localhost", leader.url().port());
     Sweep.Proof proof =
-        new ReplicaVerifier(client, log)
+        new ReplicaVerifier(client, log, ReplicaVerifier.CONVERGENCE_TIMEOUT)
             .check(leader.url(), List.of(first.url(), again), List.of(), new StopSignal());
     assertThat(proof.problems())
         .containsExactly(leader.url() + " and " + again + " are the same node");
