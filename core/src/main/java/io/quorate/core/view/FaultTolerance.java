@@ -46,7 +46,7 @@ public record FaultTolerance(
           + Plural.of(zones.all().size(), "zone")
           + (zones.available() == 1 ? " is" : " are")
           + " available; a write needs "
-          + zones.settings().writeZones();
+          + Plural.of(zones.settings().writeZones(), "zone");
     }
     String text =
         available
@@ -54,9 +54,9 @@ public record FaultTolerance(
             + Plural.of(nodes, "node")
             + (available == 1 ? " is" : " are")
             + " available; a write needs "
-            + neededToWrite()
-            + " and an election "
-            + neededToElect();
+            + Plural.of(neededToWrite(), "node")
+            + " including the leader, and an election "
+            + Plural.of(neededToElect(), "node");
     if (neededToElect() == nodes / 2 + 1) {
       return text;
     }

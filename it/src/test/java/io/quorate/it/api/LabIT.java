@@ -60,7 +60,17 @@ final class LabIT {
       }
       browser.awaitText("#summary", leader + " leads, and all 5 followers");
       assertThat(page.settings()).isEqualTo(settings);
-      assertThat(browser.text(".steps")).as("rendered Markdown").doesNotContain("`", "*", "](");
+      assertThat(browser.text("#exercise"))
+          .contains("Predict:", "Do:")
+          .doesNotContain("See:", "Why:");
+      Browser.activate(
+          () -> {
+            browser.click("#exercise summary");
+            assertThat(browser.text("#exercise")).contains("See:", "Why:");
+          });
+      assertThat(browser.text("#exercise"))
+          .as("rendered Markdown")
+          .doesNotContain("`", "*", "](", ".md");
       exercises.get(number - 1).perform();
     }
     assertThat(browser.consoleErrors()).isEmpty();
@@ -70,7 +80,7 @@ final class LabIT {
     says("move the write quorum between the two");
     for (int w : new int[] {2, 3}) {
       setQuorum(w);
-      browser.awaitText("#journey-text", "It waits for " + w + " of 5");
+      browser.awaitText("#journey-text", "It waits for " + w + " of 5 followers");
     }
     says("63 ms with w=2, 100 ms with w=3");
     Eventually.asserted(
@@ -123,7 +133,7 @@ final class LabIT {
     page.choose(second, "kill");
     browser.awaitText(
         "#outage",
-        "An election needs 5 of 6 nodes, because writes use w=1. 4 nodes are connected. Start one.");
+        "An election needs 5 of 6 nodes, because writes use w=1. 4 nodes are connected. Start one node.");
     assertThat(browser.text("#leadership")).doesNotContainIgnoringCase("promote");
     screenshots("lab-no-leader");
 
@@ -166,7 +176,7 @@ final class LabIT {
   }
 
   private void says(String instruction) {
-    browser.awaitText(".steps", instruction);
+    browser.awaitText("#exercise", instruction);
   }
 
   /** Kills the leader, waits for the next one, and returns the killed node. */
@@ -186,7 +196,7 @@ final class LabIT {
   }
 
   private void setQuorum(int w) {
-    browser.slide("Write quorum", w + " of 5");
+    browser.slide("Write quorum", w + " of 5 followers");
     awaitSetting("\"write_quorum\":" + w);
   }
 

@@ -50,7 +50,7 @@ final class PageIT {
 
     browser.awaitText("#summary", leader.id() + " leads, and all 3 followers have its writes");
     browser.click("#settings label:last-of-type input[type=checkbox]");
-    browser.awaitText("#journey-text", "It waits for 2 of 3");
+    browser.awaitText("#journey-text", "It waits for 2 of 3 followers");
     browser.awaitText("#cost-text", "writes of the last seconds");
 
     browser.type("#settings input[type=range]", Keys.ARROW_RIGHT);
@@ -114,14 +114,15 @@ final class PageIT {
     browser.clickButton("More");
     browser.awaitText(".keys", "k69");
 
+    browser.clickButton("Unlock");
     edit("a", "which expires");
     browser.type("#keys textarea", " edited");
     client.put("a", "theirs", "ttl=keep");
-    edit("Write", "Not written: the key has changed");
+    write("Write", "Not written: the key has changed");
     assertThat(client.value("a", "")).contains("theirs");
     browser.screenshot(SCREENSHOTS.resolve("keys-390.png"), 390, "dark");
     browser.screenshot(SCREENSHOTS.resolve("keys-1400.png"), 1400, "light");
-    edit("Overwrite it", "Confirmed by 1 follower as");
+    write("Overwrite it", "Confirmed by 1 follower as");
     assertThat(client.value("a", "")).contains("first edited");
     edit("Read", "which expires");
 
@@ -139,6 +140,7 @@ final class PageIT {
     rewrite("crlf");
     assertThat(client.value("crlf", "")).contains("1\r\n2");
     open(client);
+    browser.clickButton("Unlock");
     String put = "fetch('v1/kv/binary', {method: 'PUT', body: Uint8Array.of(255, 0, 13)})";
     assertThat(browser.evaluate(put + ".then(response => response.status)")).isEqualTo("200");
     browser.clickButton("List");
@@ -146,6 +148,51 @@ final class PageIT {
     assertThat(
             browser.evaluate("fetch('v1/kv?prefix=binary&values=true').then(page => page.text())"))
         .contains("\"value_base64\":\"/wAN\"");
+    assertThat(browser.consoleErrors()).isEmpty();
+  }
+
+  @Test
+  @Timeout(180)
+  void clusterWithoutADelayChangesOnlyAfterUnlockingAndConfirming() throws IOException {
+    Cluster cluster = nodes.processes(ClusterPlan.withDisks(2).with("WRITE_QUORUM", "1"));
+    cluster.awaitStreaming();
+    NodeClient leader = cluster.leader().client();
+    leader.put("kept", "v", "");
+    open(leader);
+    assertThat(browser.evaluate("document.querySelectorAll('#settings input:enabled').length"))
+        .isEqualTo("0");
+    edit("kept", "Read revision");
+    browser.type("#keys textarea", " edited");
+    browser.clickButton("Write");
+    browser.awaitText("#keys .question", "unlock the controls first");
+    edit("Delete", "Delete “kept”?");
+    browser.clickButton("Delete it");
+    Browser.activate(
+        () -> {
+          browser.click("[data-node='" + cluster.follower(1).id() + "']");
+          browser.click("[data-act=lead]");
+        });
+    browser.awaitText("#cluster + .question", "unlock the controls first");
+    browser.screenshot(SCREENSHOTS.resolve("locked-390.png"), 390, "dark");
+
+    browser.clickButton("Unlock");
+    browser.slide("Write quorum", "2 of 2 followers");
+    browser.awaitText(".question", "2 of 2 followers. One failed follower will stop them.");
+    browser.screenshot(SCREENSHOTS.resolve("confirm-1400.png"), 1400, "light");
+    browser.type(".question button", Keys.ESCAPE);
+    browser.awaitText("#settings output", "1 of 2 followers");
+
+    browser.slide("to", "1000 ms");
+    browser.slide("to", "5.00 ms");
+    assertThat(config("max_delay_ms")).isEqualTo("0");
+    confirm("will reach every follower 0.00 ms to 5.00 ms later");
+    Eventually.asserted(() -> assertThat(config("max_delay_ms")).isEqualTo("5"));
+    assertThat(config("write_quorum")).isEqualTo("1");
+    assertThat(leader.value("kept", "")).contains("v");
+
+    open(leader);
+    assertThat(browser.text("#guard")).as("after the page's own delay").contains("are locked");
+    assertThat(browser.text("#summary")).startsWith(cluster.leader().id());
     assertThat(browser.consoleErrors()).isEmpty();
   }
 
@@ -158,7 +205,23 @@ final class PageIT {
   /** Opens a key from the list, and writes it unchanged. */
   private void rewrite(String key) {
     edit(key, "Read revision");
-    edit("Write", "Confirmed");
+    write("Write", "Confirmed");
+  }
+
+  private void write(String button, String feedback) {
+    Browser.activate(() -> browser.clickButton(button));
+    confirm("will be replaced");
+    browser.awaitText("#keys .feedback", feedback);
+  }
+
+  private void confirm(String effect) {
+    browser.awaitText(".question", effect);
+    browser.type(".question button", Keys.ENTER);
+  }
+
+  private String config(String field) {
+    return browser.evaluate(
+        "fetch('v1/config').then(response => response.json()).then(json => json." + field + ")");
   }
 
   private void edit(String button, String feedback) {

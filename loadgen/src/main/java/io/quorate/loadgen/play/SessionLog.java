@@ -20,6 +20,7 @@ final class SessionLog {
       List.of(
           "dom.js",
           "replay.js",
+          "guard.js",
           "prediction.js",
           "zones.js",
           "journey.js",
@@ -72,8 +73,7 @@ final class SessionLog {
     String script = MODULES.stream().map(SessionLog::inline).collect(Collectors.joining("\n"));
     String recording = String.join(",\n", all).replace("</", "<\\/");
     return PageFiles.text("index.html")
-        .replaceAll("<link rel=\"icon\".*\n", "")
-        .replaceAll("<(link|script) .*(stylesheet|main\\.js).*\n", "")
+        .replaceAll("<(link|script) .*\n", "")
         .replace(
             "<header>",
             "<style>\n"

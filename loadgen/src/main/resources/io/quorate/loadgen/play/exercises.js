@@ -3,16 +3,11 @@
 import { button, element } from './dom.js';
 import { act } from './playfeed.js';
 
-/** The path in the repository of the file that a link of the lab sheet names. */
-function fileOf(link) {
-  return new URL(link, 'file:///docs/learn/lab.md').pathname.slice(1);
-}
-
-/** Renders Markdown's code, emphasis and links. A link only names its file, as the playground has no other docs. */
+/** Renders Markdown's code, emphasis and links. The playground has no manual, so a link's text must name its page. */
 function inline(text) {
   return text.split(/(`[^`]+`|\*\*[^*]+\*\*|\*[^*]+\*|\[[^\]]+\]\([^)]+\))/).map((part, index) => {
     if (index % 2 === 0) return part;
-    if (part.startsWith('[')) return part.replace(/\[([^\]]+)\]\((.+)\)/, (_, label, link) => `${label} (${fileOf(link)})`);
+    if (part.startsWith('[')) return element('cite', {}, part.slice(1, part.indexOf(']')));
     if (part.startsWith('**')) return element('strong', {}, part.slice(2, -2));
     return element(part.startsWith('`') ? 'code' : 'em', {}, part.slice(1, -1));
   });
@@ -34,6 +29,19 @@ function exercisesOf(sheet) {
   });
 }
 
+const isAnswer = step => /^\*\*(See|Why):/.test(step);
+const stepsOf = steps => element('div', { class: 'steps' }, ...steps.map(step => element('div', {}, ...blocks(step))));
+
+/** The task, a field for the student's prediction, and the answer once the student reveals it. */
+function exerciseView({ title, steps }) {
+  const prediction = element('input', { placeholder: 'Your prediction', 'aria-label': 'Your prediction', value: history.state?.[title] });
+  // The history's state survives the reload after a reset.
+  prediction.addEventListener('change', () => history.replaceState({ [title]: prediction.value }, ''));
+  const task = stepsOf(steps.filter(step => !isAnswer(step)));
+  task.firstChild.append(element('p', {}, prediction));
+  return [task, element('details', {}, element('summary', {}, 'Reveal the answer'), stepsOf(steps.filter(isAnswer)))];
+}
+
 class Exercises {
   constructor(exercises) {
     this.exercises = exercises;
@@ -42,7 +50,7 @@ class Exercises {
       ...exercises.map(({ title }, index) => element('option', { value: `#exercise-${index + 1}` }, title)));
     this.resetButton = button('Reset', () => this.reset());
     this.feedback = element('p', { class: 'feedback', role: 'status' });
-    this.steps = element('div', { class: 'steps' });
+    this.steps = element('div', { id: 'exercise' });
     document.querySelector('main').prepend(element('section', { id: 'exercises', class: 'play', 'aria-labelledby': 'exercises-title' },
       element('div', { class: 'row' }, element('h2', { id: 'exercises-title' }, 'Exercises'), this.choice, this.resetButton,
         element('small', { class: 'quiet' }, 'Reset undoes all faults and settings, and deletes all keys.')),
@@ -54,8 +62,8 @@ class Exercises {
 
   show() {
     this.choice.selectedIndex = Math.max(0, [...this.choice.options].findIndex(option => option.value === location.hash));
-    const steps = this.exercises[this.choice.selectedIndex - 1]?.steps ?? [];
-    this.steps.replaceChildren(...steps.map(step => element('div', {}, ...blocks(step))));
+    const exercise = this.exercises[this.choice.selectedIndex - 1];
+    this.steps.replaceChildren(...(exercise ? exerciseView(exercise) : []));
   }
 
   /** Reloading clears the charts and the forms. The address keeps the exercise. */

@@ -1,6 +1,7 @@
 // Adds faults to the cluster picture, and shows the checker's verdict.
 
 import { counted, element, inMs, onWidth, setText, shape, textWidth } from './dom.js';
+import { guard } from './guard.js';
 import { picture, reportAction } from './main.js';
 import { act, followPlay } from './playfeed.js';
 
@@ -117,6 +118,7 @@ class Playground {
   }
 }
 
+guard.enter('lab');
 const playground = new Playground();
 followPlay(play => playground.show(play));
 if (typeof showPlayer === 'function') showPlayer(document.querySelector('header').appendChild(element('div', { class: 'player' })));

@@ -2,6 +2,7 @@
 
 import { keyPath, readNewest, request } from './api.js';
 import { button, counted, element, inLocalTime } from './dom.js';
+import { guard } from './guard.js';
 
 /** A text area would change carriage returns, and hide the other control characters. */
 const UNEDITABLE = /[\0-\x08\x0b-\x1f\x7f]/;
@@ -109,6 +110,9 @@ export class KeyEditor {
 
   /** @param replaced the entry whose expiry and lease the value keeps; null to create the key */
   async write(key, replaced) {
+    this.report('');
+    if (!(await guard.confirm(this.choices, replaced ? `The value of “${key}” will be replaced.` : `The key “${key}” will be created.`))) return;
+    this.report('Waiting for the response…');
     const body = this.encoding.value === 'Base64' ? fromBase64(this.value.value) : this.value.value;
     if (body == null) {
       this.report('The value is not Base64. Correct it, or choose Text.', 'bad');
@@ -154,6 +158,10 @@ export class KeyEditor {
   }
 
   async remove(key, revision) {
+    if (guard.blocks(this.choices)) {
+      this.report('');
+      return;
+    }
     const { ok, status, problem } = await request('DELETE', keyPath(key), undefined, { 'If-Match': `"${revision}"` });
     if (ok) this.seen = null;
     this.report(ok ? 'Deleted.' : status === 412 ? 'Not deleted: the key has changed meanwhile.' : problem, ok ? 'good' : 'bad');

@@ -1,6 +1,6 @@
 // Animates sampled writes on the cluster picture in slow motion, one at a time.
 
-import { inMs } from './dom.js';
+import { counted, inMs } from './dom.js';
 import { timeToSpan } from './zones.js';
 
 const SHOWN_MS = 1600;
@@ -47,7 +47,7 @@ export class Journey {
     const copies = [{ zone: stage.leaderZone, time: 0 }, ...lanes.map((lane, index) => ({ zone: lane.zone, time: times[index] }))];
     const completes = Math.max(arrived[write.w - 1], write.zones ? timeToSpan(write.zones, copies) : 0);
     const slowed = Math.max(1, Number(scale.toPrecision(1)));
-    this.text.textContent = `Write ${write.token}${slowed > 1 ? `, slowed about ${slowed.toLocaleString('en')} times` : ''}. It waits for ${write.w} of ${times.length}${write.zones ? `, in ${write.zones} zones` : ''}.`;
+    this.text.textContent = `Write ${write.token}${slowed > 1 ? `, slowed about ${slowed.toLocaleString('en')} times` : ''}. It waits for ${write.w} of ${counted(times.length, 'follower')}${write.zones ? `, in ${write.zones} zones` : ''}.`;
     stage.confirmed.textContent = write.w === 0 ? '✓ at once' : '';
     lanes.forEach(lane => this.label(lane, ...lane.plain));
     const pending = new Set(times.keys());

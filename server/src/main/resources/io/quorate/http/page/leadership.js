@@ -2,6 +2,7 @@
 
 import { request } from './api.js';
 import { button, counted, element, setText } from './dom.js';
+import { guard } from './guard.js';
 import { missingVoters } from './outage.js';
 
 /** How many nodes may fail, and why. Empty if the leader is of a release that does not report it. */
@@ -78,6 +79,8 @@ export class Leadership {
   }
 
   async promote(force) {
+    // A forced promotion has its own confirmation.
+    if (force ? guard.blocks(this.more) : !(await guard.confirm(this.more, 'This node will start an election, and replace the leader if it wins.'))) return;
     this.report('Requesting votes…');
     const { ok, json, problem } = await request('POST', `v1/promote?timeout=5s${force ? '&force=true' : ''}`);
     this.report(ok ? `${json.id} leads now, with epoch ${json.epoch}.` : problem, ok ? 'good' : 'bad');

@@ -5,6 +5,7 @@ import { ArrivalsTable } from './arrivals.js';
 import { byId, counted, setText } from './dom.js';
 import { ClusterPicture } from './cluster.js';
 import { follow } from './feed.js';
+import { guard } from './guard.js';
 import { Keys } from './keys.js';
 import { Leadership } from './leadership.js';
 import { electionShortfall, otherProblems, writeShortfall } from './outage.js';
@@ -19,6 +20,7 @@ export function reportAction(text, kind = '') {
 }
 
 async function handOver(id) {
+  if (!(await guard.confirm(byId('cluster'), `${id} will become the leader. The writes of all clients will pause briefly.`))) return;
   reportAction(`Transferring leadership to ${id}. No write is lost; new writes pause briefly.`);
   const { ok, json, problem } = await request('POST', `v1/switchover?to=${encodeURIComponent(id)}`);
   reportAction(ok ? `${json.to} leads now. Writes waited ${Math.round(json.paused_ms)} ms.` : problem, ok ? 'good' : 'bad');
@@ -91,6 +93,7 @@ async function explain(silence) {
   statusPending = true;
   const { json } = await request('GET', 'v1/status');
   statusPending = false;
+  guard.start(null);
   if (!json) {
     setSummary(picture.faults ? 'No node responds' : 'This node does not respond');
   } else if (json.leader && !json.election) {
@@ -104,6 +107,7 @@ async function explain(silence) {
 
 follow(
   figures => {
+    guard.start(figures.config);
     nameFollowers(figures.status);
     markBehind(figures.status);
     setSummary(headline(figures.status), writeShortfall(figures.status, remedy()), figures.status);

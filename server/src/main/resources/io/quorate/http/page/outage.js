@@ -8,7 +8,7 @@ export function missingVoters({ election }) {
 }
 
 function bringBack(nodes, verb) {
-  return `${verb[0].toUpperCase()}${verb.slice(1)} ${nodes === 1 ? 'one' : nodes}`;
+  return `${verb[0].toUpperCase()}${verb.slice(1)} ${nodes === 1 ? 'one node' : `${nodes} nodes`}`;
 }
 
 /**

@@ -1,7 +1,8 @@
 // Controls for the write quorum, the injected delays and a small write load.
 
 import { request, keyPath } from './api.js';
-import { element, inMs } from './dom.js';
+import { counted, element, inMs } from './dom.js';
+import { guard } from './guard.js';
 
 /** The steps of the delay sliders, in milliseconds. */
 const STEPS = [0, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1000];
@@ -33,11 +34,26 @@ function slider(label, max, changed, format) {
   };
 }
 
+function quorumEffect(w, followers) {
+  if (w === 'auto') return 'Writes that name no w will wait for a majority of the nodes.';
+  const risk = w === 0 ? ' A failover can lose such writes.'
+    : w === followers ? ' One failed follower will stop them.'
+      : w < Math.floor(followers / 2) ? ' The cluster may then tolerate fewer failed nodes.' : '';
+  return `Writes that name no w will wait for ${w} of ${counted(followers, 'follower')}.${risk}`;
+}
+
+function delayEffect(settings) {
+  const [follower, { min_delay_ms: min, max_delay_ms: max }] = Object.entries(settings.followers ?? { 'every follower': settings })[0];
+  return max === 0
+    ? `Writes will reach ${follower} without an injected delay.`
+    : `The writes of all clients will reach ${follower} ${min === max ? '' : `${inMs(min)} to `}${inMs(max)} later.`;
+}
+
 export class Settings {
   constructor(form) {
     this.problem = element('p', { class: 'feedback bad', role: 'alert' });
-    this.quorum = slider('Write quorum w: how many followers a write waits for', 1, w => this.change(() => ({ write_quorum: w })), w => `${w} of ${this.quorum?.input.max ?? 1}`);
-    this.automatic = element('input', { type: 'checkbox', onchange: () => this.change(config => ({ write_quorum: this.automatic.checked ? 'auto' : config.write_quorum })) });
+    this.quorum = slider('Write quorum w: how many followers a write waits for', 1, w => this.propose(this.quorum.row, () => ({ write_quorum: w })), w => `${w} of ${counted(Number(this.quorum.input.max), 'follower')}`);
+    this.automatic = element('input', { type: 'checkbox', onchange: () => this.propose(this.automaticRow, config => ({ write_quorum: this.automatic.checked ? 'auto' : config.write_quorum })) });
     this.automaticRow = element('label', { class: 'row' }, this.automatic, element('span', {}, 'Choose w from the number of nodes'));
     this.links = element('select', { 'aria-label': 'Links', onchange: () => this.showDelays() }, element('option', { value: '' }, 'all links'));
     this.minDelay = slider('Injected delay, from', STEPS.length - 1, () => this.changeDelays(this.minDelay), index => inMs(STEPS[index]));
@@ -54,10 +70,16 @@ export class Settings {
       element('label', { class: 'row' }, this.traffic, element('span', {}, 'Write 20 times a second from this page')),
       this.refusal,
       this.problem);
+    const showLock = () => {
+      form.querySelectorAll('input').forEach(input => (input.disabled = guard.isLocked));
+      if (guard.isLocked) this.traffic.checked = false;
+    };
+    addEventListener('lockchange', showLock);
+    showLock();
   }
 
   show({ status, config }) {
-    if (this.changing) return; // the controls would jump back
+    if (this.changing || this.proposed) return; // the controls would jump back
     this.config = config;
     const ids = (status.followers ?? []).map(follower => follower.id);
     this.quorum.input.max = ids.length;
@@ -81,13 +103,25 @@ export class Settings {
   changeDelays(moved) {
     const chosen = STEPS[Number(moved.input.value)];
     const link = this.links.value;
-    this.change(config => {
+    this.propose(moved.row, config => {
       const now = config.followers?.[link] ?? config;
       const delays = moved === this.minDelay
         ? { min_delay_ms: chosen, max_delay_ms: Math.max(chosen, now.max_delay_ms) }
         : { min_delay_ms: Math.min(chosen, now.min_delay_ms), max_delay_ms: chosen };
       return link ? { followers: { [link]: delays } } : delays;
     });
+  }
+
+  /** Outside a lab, sends only what the user has confirmed. After a cancellation, the next status resets the controls. */
+  async propose(row, settingsFor) {
+    if (guard.isLab) {
+      this.change(settingsFor);
+    } else if (this.config) {
+      const settings = (this.proposed = settingsFor(this.config));
+      const effect = 'write_quorum' in settings ? quorumEffect(settings.write_quorum, Number(this.quorum.input.max)) : delayEffect(settings);
+      if (await guard.confirm(row, effect)) this.change(() => settings);
+      if (this.proposed === settings) this.proposed = null;
+    }
   }
 
   /** Sends changes in order, each derived from the result of the one before, so that one slider cannot undo another. */
@@ -104,6 +138,8 @@ export class Settings {
 
   async write() {
     const run = (this.run = {});
+    const effect = 'This page will keep overwriting the keys page/0 to page/19.';
+    if (this.traffic.checked && !(await guard.confirm(this.refusal, effect)) && this.run === run) this.traffic.checked = false;
     for (let number = 0; this.traffic.checked && this.run === run; number++) {
       const response = await request('PUT', keyPath(`page/${number % 20}`), `written at ${new Date().toISOString()}`);
       this.refusal.textContent = response.ok ? '' : response.problem;

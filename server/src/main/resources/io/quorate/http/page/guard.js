@@ -1,0 +1,81 @@
+// Prevents accidental changes. Only a lab's cluster, which injects a delay, changes at the first click.
+
+import { button, byId, element } from './dom.js';
+
+/** Set once this tab has changed a guarded cluster, so that its own delay does not make a lab of it after a reload. */
+const CHANGED = `quorate-changed ${location.pathname}`;
+
+/** Null if the browser blocks storage. */
+function tabStorage() {
+  try {
+    return sessionStorage;
+  } catch {
+    return null;
+  }
+}
+
+function injectsDelay(config) {
+  return [config, ...Object.values(config.followers ?? {})].some(link => link.max_delay_ms > 0);
+}
+
+class Guard {
+  constructor() {
+    /** @type {'unknown' | 'lab' | 'locked' | 'unlocked'} */
+    this.state = 'unknown';
+    this.notice = element('span', { class: 'quiet', role: 'status' });
+    this.toggle = button('', () => this.enter(this.state === 'locked' ? 'unlocked' : 'locked'));
+    this.question = element('div', { class: 'question', role: 'alert', onkeydown: event => event.key === 'Escape' && this.settle(false) });
+  }
+
+  get isLab() {
+    return this.state === 'lab';
+  }
+
+  get isLocked() {
+    return !this.isLab && this.state !== 'unlocked';
+  }
+
+  /** The first call decides. Without a leader there is no config, and the controls start locked. */
+  start(config) {
+    if (this.state === 'unknown') this.enter(config && injectsDelay(config) && !tabStorage()?.getItem(CHANGED) ? 'lab' : 'locked');
+  }
+
+  enter(state) {
+    this.state = state;
+    this.settle(false);
+    this.notice.textContent = this.isLocked ? 'The controls are locked, because this cluster may be in use.' : 'Each change needs your confirmation.';
+    this.toggle.textContent = this.isLocked ? 'Unlock' : 'Lock';
+    if (this.isLab) byId('guard').replaceChildren();
+    else if (!this.toggle.isConnected) byId('guard').append(this.toggle, this.notice);
+    dispatchEvent(new Event('lockchange'));
+  }
+
+  /** Whether the controls are locked. If they are, says so below the anchor. */
+  blocks(anchor) {
+    if (this.isLocked) this.display(anchor, 'Nothing has changed: unlock the controls first, at the top of the page.');
+    return this.isLocked;
+  }
+
+  /** Resolves to whether the user wants this effect. A newer question cancels it, so that a slider can keep moving. */
+  async confirm(anchor, effect) {
+    if (this.isLab) return true;
+    if (this.blocks(anchor)) return false;
+    this.display(anchor, effect, button('Confirm', () => this.settle(true), 'bad'), button('Cancel', () => this.settle(false)));
+    return new Promise(resolve => (this.resolve = resolve));
+  }
+
+  display(anchor, text, ...choices) {
+    this.settle(false);
+    this.question.replaceChildren(element('p', { class: 'feedback' }, text), element('div', { class: 'row' }, ...choices));
+    anchor.after(this.question);
+    this.question.scrollIntoView({ block: 'nearest' });
+  }
+
+  settle(confirmed) {
+    this.question.remove();
+    this.resolve?.(confirmed);
+    if (confirmed) tabStorage()?.setItem(CHANGED, 'yes');
+  }
+}
+
+export const guard = new Guard();
