@@ -59,8 +59,8 @@ final class Health {
     if (readiness.lacksFollowers()) {
       problems.add(
           Kind.TOO_FEW_FOLLOWERS.because(
-              "the write quorum is "
-                  + readiness.neededFollowers()
+              "a write needs "
+                  + Plural.of(readiness.neededFollowers(), "follower")
                   + ", and "
                   + Plural.of(readiness.connected(), "follower is", "followers are")
                   + " connected"

@@ -35,9 +35,12 @@ class Guard {
     return !this.isLab && this.state !== 'unlocked';
   }
 
-  /** The first call decides. Without a leader there is no config, and the controls start locked. */
+  /** The first config decides. Without a leader there is no config: the controls are locked until one arrives. */
   start(config) {
-    if (this.state === 'unknown') this.enter(config && injectsDelay(config) && !tabStorage()?.getItem(CHANGED) ? 'lab' : 'locked');
+    if (this.hasConfig) return;
+    this.hasConfig = config != null;
+    if (config && injectsDelay(config) && !tabStorage()?.getItem(CHANGED)) this.enter('lab');
+    else if (this.state === 'unknown') this.enter('locked');
   }
 
   enter(state) {
