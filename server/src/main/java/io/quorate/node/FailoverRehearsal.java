@@ -25,11 +25,14 @@ import java.io.Closeable;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,6 +58,7 @@ final class FailoverRehearsal {
   /** With less heap or direct memory, as in a container of 256 MiB, a node has none to spare. */
   private static final long MIN_MEMORY_LIMIT_BYTES = 128 << 20;
 
+  private final BooleanSupplier mayContinue;
   private final long deadlineNanos = System.nanoTime() + TIMEOUT_NANOS;
 
   /** What has stopped the core of a throwaway node. */
@@ -70,6 +74,10 @@ final class FailoverRehearsal {
       new LeaderConnections(
           InProcessChannels.Client.class, Credentials.UNSECURED, List.of(), TIMEOUT_NANOS, 1);
 
+  private FailoverRehearsal(BooleanSupplier mayContinue) {
+    this.mayContinue = mayContinue;
+  }
+
   /** Whether this JVM is set up for a long life, and with enough memory. */
   static boolean suitsThisJvm() {
     // That is how HotSpot reports -XX:TieredStopAtLevel=1.
@@ -79,17 +87,21 @@ final class FailoverRehearsal {
     return !shortLived && limitBytes >= MIN_MEMORY_LIMIT_BYTES;
   }
 
-  /** Rehearses in the background. Returns false instead while the heap is nearly full. */
-  static boolean tryStart(NodeConfig real) {
+  /** Starts a {@link RehearsalTrigger.Attempt} in the background, if one is of use and fits. */
+  static CompletionStage<Boolean> start(
+      NodeConfig real, Failover failover, BooleanSupplier mayContinue) {
     Runtime jvm = Runtime.getRuntime();
-    if (jvm.maxMemory() - jvm.totalMemory() + jvm.freeMemory() < MIN_FREE_HEAP_BYTES) {
-      return false;
+    long freeBytes = jvm.maxMemory() - jvm.totalMemory() + jvm.freeMemory();
+    if (!failover.isAutomatic() || freeBytes < MIN_FREE_HEAP_BYTES) {
+      return CompletableFuture.completedFuture(false);
     }
-    THREADS.newThread(() -> new FailoverRehearsal().run(real.forwardsToLeader())).start();
-    return true;
+    return CompletableFuture.supplyAsync(
+        () -> new FailoverRehearsal(mayContinue).run(real.forwardsToLeader()),
+        task -> THREADS.newThread(task).start());
   }
 
-  private void run(boolean forwards) {
+  /** Returns false if the rehearsal was abandoned. A failed one is not worth repeating. */
+  private boolean run(boolean forwards) {
     MutedThreads muted = new MutedThreads(THREAD_PREFIX, Fatal.LOGGER_NAME);
     Closeable nodes = () -> loop.shutdownGracefully(0, 0, TimeUnit.SECONDS).awaitUninterruptibly();
     try (muted;
@@ -100,13 +112,23 @@ final class FailoverRehearsal {
       writeUntilConfirmed(KEY_PATH + "?w=all");
       stopLeader.run();
       writeUntilConfirmed(KEY_PATH);
-    } catch (Exception failure) {
+    } catch (CancellationException abandoned) {
+      return false;
+    } catch (Exception | LinkageError failure) {
       LOG.debug("the failover rehearsal failed, so the first failover may be slower", failure);
+    }
+    return true;
+  }
+
+  private void yieldToRealFailover() {
+    if (!mayContinue.getAsBoolean()) {
+      throw new CancellationException();
     }
   }
 
   /** Returns the action that stops the node. */
   private Runnable startNode(int port, boolean forwards) throws InvalidVariableException {
+    yieldToRealFailover();
     String url = url(port);
     String cluster = String.join(",", PORTS.stream().map(FailoverRehearsal::url).toList());
     // Only nodes with a DATA_DIR hold elections. Nothing opens this one.
@@ -149,6 +171,7 @@ final class FailoverRehearsal {
 
   private void writeUntilConfirmed(String target) throws Exception {
     for (int attempt = 0; System.nanoTime() - deadlineNanos < 0; attempt++) {
+      yieldToRealFailover();
       if (bug != null) {
         throw new ExecutionException(bug);
       }

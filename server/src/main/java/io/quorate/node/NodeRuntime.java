@@ -239,7 +239,7 @@ final class NodeRuntime {
       onRole =
           onRole.andThen(
               new RehearsalTrigger(
-                  owner, () -> failover.isAutomatic() && FailoverRehearsal.tryStart(config)));
+                  owner, mayContinue -> FailoverRehearsal.start(config, failover, mayContinue)));
     }
     NodeDriver driver =
         new NodeDriver(

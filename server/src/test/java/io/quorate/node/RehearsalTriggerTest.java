@@ -9,15 +9,19 @@ import io.quorate.replication.api.Replica;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
 final class RehearsalTriggerTest {
   private int starts;
-  private boolean possible = true;
+  private CompletableFuture<Boolean> outcome = CompletableFuture.completedFuture(true);
+  private BooleanSupplier mayContinue = () -> false;
   private Optional<String> notReadyReason = Optional.empty();
   private final EmbeddedChannel clock = new EmbeddedChannel();
-  private final RehearsalTrigger trigger = new RehearsalTrigger(clock.eventLoop(), this::tryStart);
+  private final RehearsalTrigger trigger = new RehearsalTrigger(clock.eventLoop(), this::start);
 
   @Test
   void followerRehearsesOnlyOnceAndNotBeforeItIsReady() {
@@ -43,18 +47,38 @@ final class RehearsalTriggerTest {
   }
 
   @Test
-  void refusedStartIsTriedAgain() {
-    possible = false;
+  void declinedAttemptIsRepeatedLessAndLessOften() {
+    outcome = CompletableFuture.completedFuture(false);
     become(FollowerReplica.class);
-    assertThat(startsAfterASecond()).isZero();
-
-    possible = true;
-    assertThat(startsAfterASecond()).isOne();
+    for (int second = 0; second < 300; second++) {
+      startsAfterASecond();
+    }
+    assertThat(starts).isBetween(8, 12);
   }
 
-  private boolean tryStart() {
-    starts += possible ? 1 : 0;
-    return possible;
+  @Test
+  void rehearsalYieldsToARealFailoverAndIsRepeatedAfterIt() {
+    outcome = new CompletableFuture<>();
+    become(FollowerReplica.class);
+    assertThat(startsAfterASecond()).isOne();
+    assertThat(mayContinue.getAsBoolean()).isTrue();
+
+    notReadyReason = Optional.of("no leader");
+    assertThat(mayContinue.getAsBoolean()).isFalse();
+    notReadyReason = Optional.empty();
+    become(FollowerReplica.class);
+    assertThat(mayContinue.getAsBoolean()).as("in a later role").isFalse();
+    assertThat(startsAfterASecond()).as("while the first attempt runs").isOne();
+
+    outcome.complete(false);
+    clock.runPendingTasks();
+    assertThat(startsAfterASecond()).isEqualTo(2);
+  }
+
+  private CompletionStage<Boolean> start(BooleanSupplier condition) {
+    starts++;
+    mayContinue = condition;
+    return outcome;
   }
 
   private void become(Class<? extends Replica> role) {
@@ -68,6 +92,7 @@ final class RehearsalTriggerTest {
   private int startsAfterASecond() {
     clock.advanceTimeBy(1, TimeUnit.SECONDS);
     clock.runScheduledPendingTasks();
+    clock.runPendingTasks();
     return starts;
   }
 }
