@@ -58,6 +58,9 @@ final class Connection implements Closeable {
   /** No idle timeout is this short, and any other close can cross a request despite a probe. */
   private static final long BUSY_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
+  /** A paused client may read a response long after it came, and the node has closed since. */
+  private static final long PROMPT_EXCHANGE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
   private final NodeUrl node;
   private final Endpoint peer;
   private final InetAddress address;
@@ -70,6 +73,7 @@ final class Connection implements Closeable {
   private final Watchdog watchdog;
   private boolean keepAlive;
   private long responses;
+  private long lastRequestNanos;
   private long lastResponseNanos;
 
   private Connection(NodeUrl node, Endpoint peer, InetAddress address, Watchdog.Timer timer)
@@ -190,6 +194,7 @@ final class Connection implements Closeable {
       message.setEntity(
           new EntityTemplate(request.body().length, null, null, out -> write(request.body(), out)));
     }
+    lastRequestNanos = System.nanoTime();
     try {
       try {
         http.sendRequestHeader(message);
@@ -249,7 +254,9 @@ final class Connection implements Closeable {
   /** Whether another request can be sent: the node has neither announced nor begun a close. */
   boolean isReusable() {
     boolean busy =
-        responses >= PROVEN_RESPONSES && System.nanoTime() - lastResponseNanos < BUSY_NANOS;
+        responses >= PROVEN_RESPONSES
+            && lastResponseNanos - lastRequestNanos < PROMPT_EXCHANGE_NANOS
+            && System.nanoTime() - lastResponseNanos < BUSY_NANOS;
     return keepAlive && !watchdog.hasExpired() && (busy ? channel.isOpen() : isSilent());
   }
 

@@ -205,9 +205,9 @@ public final class Transport implements AutoCloseable {
       Receiver<T> receiver)
       throws IOException {
     Watchdog watchdog = connection.watchdog();
-    watchdog.arm(deadlineNanos);
     boolean connected = false;
     try {
+      watchdog.arm(deadlineNanos);
       connection.handshake(credentials);
       connected = true;
       return receiver.receive(connection.exchange(request, token));
