@@ -182,7 +182,15 @@ final class PageIT {
     browser.type(".question button", Keys.ESCAPE);
     browser.awaitText("#settings output", "1 of 2 followers");
 
+    browser.type("#settings input[type=range]", Keys.ARROW_RIGHT);
+    browser.awaitText(".question", "2 of 2 followers");
+    browser.type("#settings input[type=range]", Keys.ESCAPE);
+    browser.awaitText("#settings output", "1 of 2 followers");
+
+    // A newer question replaces the one about the quorum, whose slider returns.
+    browser.slide("Write quorum", "2 of 2 followers");
     browser.slide("to", "1000 ms");
+    browser.awaitText("#settings output", "1 of 2 followers");
     browser.slide("to", "5.00 ms");
     assertThat(config("max_delay_ms")).isEqualTo("0");
     confirm("will reach every follower 0.00 ms to 5.00 ms later");

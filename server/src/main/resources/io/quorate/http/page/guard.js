@@ -24,7 +24,9 @@ class Guard {
     this.state = 'unknown';
     this.notice = element('span', { class: 'quiet', role: 'status' });
     this.toggle = button('', () => this.enter(this.state === 'locked' ? 'unlocked' : 'locked'));
-    this.question = element('div', { class: 'question', role: 'alert', onkeydown: event => event.key === 'Escape' && this.settle(false) });
+    this.question = element('div', { class: 'question', role: 'alert' });
+    // The focus stays on the control that raised the question, so Escape must work there too.
+    addEventListener('keydown', event => event.key === 'Escape' && this.settle(false));
   }
 
   get isLab() {
@@ -69,12 +71,14 @@ class Guard {
 
   display(anchor, text, ...choices) {
     this.settle(false);
+    this.opener = document.activeElement;
     this.question.replaceChildren(element('p', { class: 'feedback' }, text), element('div', { class: 'row' }, ...choices));
     anchor.after(this.question);
     this.question.scrollIntoView({ block: 'nearest' });
   }
 
   settle(confirmed) {
+    if (this.question.contains(document.activeElement)) this.opener?.focus({ preventScroll: true });
     this.question.remove();
     this.resolve?.(confirmed);
     if (confirmed) tabStorage()?.setItem(CHANGED, 'yes');

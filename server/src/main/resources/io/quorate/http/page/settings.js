@@ -79,12 +79,12 @@ export class Settings {
   }
 
   show({ status, config }) {
-    if (this.changing || this.proposed) return; // the controls would jump back
+    if (this.changing) return; // the controls would jump back
     this.config = config;
     const ids = (status.followers ?? []).map(follower => follower.id);
     this.quorum.input.max = ids.length;
-    this.quorum.set(config.write_quorum);
-    this.automatic.checked = status.write_quorum_mode === 'automatic';
+    if (!this.isProposing(this.quorum.row)) this.quorum.set(config.write_quorum);
+    if (!this.isProposing(this.automaticRow)) this.automatic.checked = status.write_quorum_mode === 'automatic';
     this.automaticRow.style.display = status.durability.data_dir && ids.length > 0 ? '' : 'none';
     if (ids.join() !== [...this.links.options].slice(1).map(option => option.value).join()) {
       this.links.replaceChildren(element('option', { value: '' }, 'all links'), ...status.followers.map(({ id, name }) => element('option', { value: id }, name)));
@@ -95,8 +95,13 @@ export class Settings {
   showDelays() {
     const own = this.config?.followers?.[this.links.value] ?? this.config;
     if (!own) return;
-    this.minDelay.set(nearest(own.min_delay_ms), inMs(own.min_delay_ms));
-    this.maxDelay.set(nearest(own.max_delay_ms), inMs(own.max_delay_ms));
+    if (!this.isProposing(this.minDelay.row)) this.minDelay.set(nearest(own.min_delay_ms), inMs(own.min_delay_ms));
+    if (!this.isProposing(this.maxDelay.row)) this.maxDelay.set(nearest(own.max_delay_ms), inMs(own.max_delay_ms));
+  }
+
+  /** Whether this row's control waits for a confirmation. All other controls show the cluster's settings. */
+  isProposing(row) {
+    return this.proposed != null && this.proposedRow === row;
   }
 
   /** Applies the moved slider, and pushes the other bound along if the two would cross. */
@@ -118,6 +123,7 @@ export class Settings {
       this.change(settingsFor);
     } else if (this.config) {
       const settings = (this.proposed = settingsFor(this.config));
+      this.proposedRow = row;
       const effect = 'write_quorum' in settings ? quorumEffect(settings.write_quorum, Number(this.quorum.input.max)) : delayEffect(settings);
       if (await guard.confirm(row, effect)) this.change(() => settings);
       if (this.proposed === settings) this.proposed = null;
