@@ -78,11 +78,11 @@ public final class Deployment implements AutoCloseable {
 
   /** Writes an isolated copy of the Compose file into the results, and builds its nodes. */
   public void build(StopSignal stop) throws CommandException, IOException {
-    isolated.rewrite(merged);
+    isolated.rewrite(merged, stop);
     AtomicFile.write(results.resolve(FILE), Json.pretty(merged));
     AtomicFile.write(results.resolve(TargetDraft.OVERRIDE), draft.overrideText());
     String[] nodes = draft.services().toArray(String[]::new);
-    if (!log(compose.with("build", "--force-rm").with(nodes).run(stop))) {
+    if (stop.isRequested() || !log(compose.with("build", "--force-rm").with(nodes).run(stop))) {
       throw CommandException.failed("the store does not build; correct the error in the log");
     }
   }

@@ -4,11 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.checker.compose.Folders;
+import io.quorate.loadgen.client.StopSignal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -43,7 +45,8 @@ final class IsolatedFile {
         : Path.of(volume.path("source").asText());
   }
 
-  void rewrite(ObjectNode project) throws IOException {
+  /** The copies are incomplete if the signal has come. */
+  void rewrite(ObjectNode project, StopSignal stop) throws IOException {
     project.remove(List.of("name", "version"));
     for (String kind : RESOURCES) {
       for (JsonNode each : project.path(kind)) {
@@ -75,7 +78,7 @@ final class IsolatedFile {
       service.withObjectProperty("environment").removeNulls();
       replaceContainerName(service);
       service.remove(List.of("ports", "profiles", "logging", "pull_policy"));
-      copyMounts(service.withArrayProperty("volumes"));
+      copyMounts(service.withArrayProperty("volumes"), stop);
     }
   }
 
@@ -97,12 +100,12 @@ final class IsolatedFile {
     }
   }
 
-  private void copyMounts(ArrayNode volumes) throws IOException {
+  private void copyMounts(ArrayNode volumes, StopSignal stop) throws IOException {
     for (int at = 0; at < volumes.size(); at++) {
       JsonNode volume = volumes.get(at);
       Path source = hostPath(volume);
       if (source != null && Folders.real(source).startsWith(folder)) {
-        String copy = copy(Folders.real(source)).toString().replace("$", "$$");
+        String copy = copy(Folders.real(source), stop).toString().replace("$", "$$");
         if (volume instanceof ObjectNode fields) {
           fields.put("source", copy);
         } else {
@@ -116,12 +119,13 @@ final class IsolatedFile {
     return !copies.isEmpty();
   }
 
-  private Path copy(Path source) throws IOException {
+  private Path copy(Path source, StopSignal stop) throws IOException {
     Path copy = copies.computeIfAbsent(source, first -> mounts.resolve("m" + copies.size()));
     Files.createDirectories(Files.exists(source) ? mounts : copy);
     if (!Files.exists(copy)) {
       try (Stream<Path> files = Files.walk(source)) {
-        for (Path file : files.toList()) {
+        for (Iterator<Path> rest = files.iterator(); !stop.isRequested() && rest.hasNext(); ) {
+          Path file = rest.next();
           Files.copy(file, copy.resolve(source.relativize(file)), LinkOption.NOFOLLOW_LINKS);
         }
       }

@@ -8,6 +8,7 @@ import io.quorate.charts.AtomicFile;
 import io.quorate.charts.file.SweepFile;
 import io.quorate.charts.json.Json;
 import io.quorate.checker.compose.ComposeProgram;
+import io.quorate.loadgen.client.StopSignal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,7 +68,7 @@ final class IsolationTest {
             """);
     new Privileges(folder).check(project);
     Path mounts = folder.resolveSibling("mounts");
-    new IsolatedFile(folder, mounts).rewrite(project);
+    new IsolatedFile(folder, mounts).rewrite(project, new StopSignal());
     assertThat(project.toString())
         .doesNotContain("shared", "ports", "container_name")
         .contains(mounts + "/m0:/app:rw", "data:/d");
@@ -75,6 +76,17 @@ final class IsolationTest {
     assertThat(project.at("/services/b/build/context").asText()).isEqualTo(folder.toString());
     assertThat(mounts.resolve("m0/app.py")).hasContent("code");
     assertThat(mounts.resolve("m0/link")).isSymbolicLink();
+  }
+
+  @Test
+  void mountIsNotCopiedAfterTheTimeLimit() throws Exception {
+    Files.writeString(folder.resolve("app.py"), "code");
+    Path mounts = folder.resolveSibling("mounts");
+    StopSignal limit = new StopSignal();
+    limit.request();
+    ObjectNode project = project("services: {a: {volumes: ['HERE:/app']}}");
+    new IsolatedFile(folder, mounts).rewrite(project, limit);
+    assertThat(mounts).isEmptyDirectory();
   }
 
   @Test
