@@ -161,6 +161,7 @@ final class GradeCommand extends LoadCommand {
   private int grade(List<Submission> stores, Grader grader, Path results)
       throws CommandException, IOException {
     PrintStream stdout = context().out();
+    Map<Path, VerdictTable.Row> table = ResultFolders.graded(results);
     List<VerdictTable.Row> rows = new ArrayList<>();
     for (Submission store : stores) {
       stdout.println("[" + (rows.size() + 1) + "/" + stores.size() + "] " + store.name());
@@ -168,7 +169,8 @@ final class GradeCommand extends LoadCommand {
       VerdictTable.Row row = ResultFolders.row(store.name(), store.results());
       stdout.println("  " + row.summary());
       rows.add(row);
-      new VerdictTable(rows).write(results);
+      table.put(store.results(), row);
+      new VerdictTable(List.copyOf(table.values())).write(results);
       if (context().stop().isRequested()) {
         throw CommandException.failed(StopSignal.STOPPED + "; repeat the command to continue");
       }

@@ -4,12 +4,17 @@ import io.quorate.charts.Audit;
 import io.quorate.charts.report.FailureReport;
 import io.quorate.charts.report.VerdictTable;
 import io.quorate.checker.external.SettingsFile;
+import io.quorate.checker.grade.Submission;
 import io.quorate.command.CommandException;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 import java.util.stream.StreamSupport;
 
@@ -40,6 +45,21 @@ final class ResultFolders {
               + "; name results of sweep --target, or exactly two sweeps to compare their figures");
     }
     return new VerdictTable(rows);
+  }
+
+  /** The rows of the stores that {@code grade} has finished, sorted by their directories. */
+  static Map<Path, VerdictTable.Row> graded(Path directory) throws IOException {
+    Map<Path, VerdictTable.Row> rows = new TreeMap<>();
+    try (DirectoryStream<Path> children = Files.newDirectoryStream(directory)) {
+      for (Path results : children) {
+        try {
+          rows.put(results, row(Files.readString(results.resolve(Submission.NAME)), results));
+        } catch (CommandException | IOException noRow) {
+          // These are other files, or a killed run has left neither verdicts nor a reason.
+        }
+      }
+    }
+    return rows;
   }
 
   static VerdictTable.Row row(String name, Path results) throws CommandException {

@@ -3,6 +3,8 @@ package io.quorate.loadgen;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.charts.AtomicFile;
+import io.quorate.charts.report.FailureReport;
+import io.quorate.charts.report.VerdictTable;
 import io.quorate.checker.compose.ComposeProgram;
 import io.quorate.checker.grade.Submission;
 import io.quorate.loadgen.client.CommandContext;
@@ -12,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,5 +35,21 @@ final class GraderTest {
     new Grader(compose, false, Duration.ofMinutes(1), List.of(), context, List.of()).grade(store);
     assertThat(ResultFolders.row("ann", store.results()).outcome()).isEqualTo("none");
     assertThat(Files.readString(store.results().resolve("report.html"))).doesNotContain("<script>");
+  }
+
+  @Test
+  void finishedStoresOfEarlierRunsKeepTheirRows(@TempDir Path results) throws Exception {
+    Path folder = results.resolve("lab4");
+    for (String name : List.of("bob", "ann.lee")) {
+      var store = new Submission(name, folder, results.resolve(name.replace('.', '_')));
+      store.clearResults();
+      FailureReport.write(store.results(), name, "does not build", "");
+    }
+    new Submission("killed", folder, results.resolve("killed")).clearResults();
+    FailureReport.write(results.resolve("foreign"), "foreign", "not graded here", "");
+    AtomicFile.write(results.resolve(VerdictTable.CSV), "");
+    assertThat(ResultFolders.graded(results).values())
+        .map(row -> row.name() + " " + row.summary())
+        .containsExactly("ann.lee none: does not build", "bob none: does not build");
   }
 }

@@ -23,6 +23,9 @@ public record Submission(String name, Path folder, Path results) {
   /** Marks the results as ours. Has the folder's fingerprint once the verdicts are final. */
   private static final String MARKER = ".graded";
 
+  /** The file in the results with the store's name, which a directory's name cannot always be. */
+  public static final String NAME = ".name";
+
   private static final int MAX_DEPTH = 3;
 
   /** The same in each run, so that a run replaces what a killed one has left. */
@@ -96,5 +99,6 @@ public record Submission(String name, Path folder, Path results) {
     }
     SweepDirectory.at(results).create();
     AtomicFile.write(results.resolve(MARKER), "");
+    AtomicFile.write(results.resolve(NAME), name);
   }
 }

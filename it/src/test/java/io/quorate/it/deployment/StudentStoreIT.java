@@ -132,6 +132,7 @@ final class StudentStoreIT {
     assertThat(grade(directory, "ann/lab4", "bob/lab4", "--advisory=follower_writes").waitFor())
         .isIn(0, 5);
     assertThat(printed).content().doesNotContain("building");
+    assertThat(rows()).as("with those of the first run").hasSize(4);
   }
 
   @Tag("soak")
