@@ -98,7 +98,18 @@ public record VerdictTable(List<Row> rows) {
       table.column(name, field(question, verdict -> EnumNames.of(verdict.outcome())));
       table.column(name + "_finding", field(question, Audit.Verdict::finding));
     }
-    return table.column("note", row -> inert(row.note())).csv(field -> !field.matches("\\w*"));
+    table.column("note", row -> inert(row.note()));
+    // Last and optional, because programs may rely on the other columns.
+    if (rows.stream().anyMatch(row -> !advisory(row).isEmpty())) {
+      table.column("advisory", VerdictTable::advisory);
+    }
+    return table.csv(field -> !field.matches("\\w*"));
+  }
+
+  private static String advisory(Row row) {
+    Audit audit = row.audit();
+    List<Audit.Question> questions = audit == null ? List.of() : audit.advisory();
+    return questions.stream().map(EnumNames::of).collect(Collectors.joining(" "));
   }
 
   private static Function<Row, String> field(

@@ -53,6 +53,24 @@ final class VerdictTableTest {
   }
 
   @Test
+  void csvNamesAdvisoryQuestionsOnlyIfThereAreAny(@TempDir Path directory) throws IOException {
+    var ann = new VerdictTable.Row("ann", directory, failing(Question.OUTAGE), "");
+    new VerdictTable(List.of(ann)).write(directory);
+    List<String> plain = Files.readAllLines(directory.resolve(VerdictTable.CSV));
+    assertThat(plain.get(0)).endsWith(",catch_up_finding,note");
+
+    List<Question> advisory = List.of(Question.AGREEMENT, Question.OUTAGE);
+    Audit excused =
+        new Audit(
+            "bob", YES, YES, NO, null, null, null, null, NO, null, List.of(), advisory, List.of());
+    var bob = new VerdictTable.Row("bob", directory, excused, "");
+    new VerdictTable(List.of(ann, bob)).write(directory);
+    List<String> marked = Files.readAllLines(directory.resolve(VerdictTable.CSV));
+    assertThat(marked).startsWith(plain.get(0) + ",advisory", plain.get(1) + ",");
+    assertThat(marked.get(2)).startsWith("bob,pass,").endsWith(",\"agreement outage\"");
+  }
+
+  @Test
   void openVerdictIsNotListedAsAFailure() {
     Audit audit =
         Audit.of(
