@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The description of another store. {@code docs/learn/target.md} lists the settings. */
 public final class TargetFile {
-  static final List<String> NAMES =
+  public static final List<String> NAMES =
       List.of(
           "name",
           "leader",

@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.checker.compose;
+
+import org.jspecify.annotations.NullMarked;
