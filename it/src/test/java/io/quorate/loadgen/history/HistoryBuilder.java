@@ -88,7 +88,7 @@ final class HistoryBuilder {
   }
 
   List<Violation> violations() {
-    return HistoryChecker.violations(operations);
+    return ClusterHistoryChecker.violations(operations);
   }
 
   /** The guarantees that the history violates. */

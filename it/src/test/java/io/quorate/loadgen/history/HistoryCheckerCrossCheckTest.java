@@ -47,7 +47,7 @@ final class HistoryCheckerCrossCheckTest {
    * may accept more histories, as documented, but never fewer.
    */
   private void compare(int number, boolean sound, List<Operation> history) {
-    List<Violation> violations = HistoryChecker.violations(history);
+    List<Violation> violations = ClusterHistoryChecker.violations(history);
     boolean linearizable = VersionedRegister.isLinearizable(history);
     String description =
         "seed " + seed + ", history " + number + ": " + format(history) + "\nfound " + violations;

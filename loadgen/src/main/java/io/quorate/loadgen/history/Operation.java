@@ -62,11 +62,6 @@ public record Operation(
     return kind == Kind.DELETE && outcome != Outcome.NOT_APPLIED;
   }
 
-  /** Whether this is an acknowledged write, or a read that returns only confirmed writes. */
-  boolean observesConfirmed() {
-    return outcome == Outcome.OK && (isWrite() || kind == Kind.CONFIRMED_READ);
-  }
-
   @Override
   public String toString() {
     String what = kind.name().toLowerCase(Locale.ROOT).replace('_', ' ');

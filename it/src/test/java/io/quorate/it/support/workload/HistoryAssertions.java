@@ -6,7 +6,7 @@ import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.NodeAddress;
 import io.quorate.it.support.cluster.Replicas;
 import io.quorate.it.support.util.Eventually;
-import io.quorate.loadgen.history.HistoryChecker;
+import io.quorate.loadgen.history.ClusterHistoryChecker;
 import io.quorate.loadgen.history.Operation;
 import io.quorate.loadgen.history.Operation.Kind;
 import io.quorate.loadgen.history.Operation.Outcome;
@@ -44,7 +44,7 @@ public final class HistoryAssertions {
     for (NodeAddress node : nodes) {
       operations.addAll(finalReads(node, history));
     }
-    List<Violation> violations = HistoryChecker.violations(operations);
+    List<Violation> violations = ClusterHistoryChecker.violations(operations);
     if (!violations.isEmpty()) {
       throw new AssertionError(
           violations.stream()
