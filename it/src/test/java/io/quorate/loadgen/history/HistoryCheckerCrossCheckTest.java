@@ -48,9 +48,10 @@ final class HistoryCheckerCrossCheckTest {
    */
   private void compare(int number, boolean sound, List<Operation> history) {
     List<Violation> violations = ClusterHistoryChecker.violations(history);
+    List<String> found = violations.stream().map(HistoryText::ofViolation).toList();
     boolean linearizable = VersionedRegister.isLinearizable(history);
     String description =
-        "seed " + seed + ", history " + number + ": " + format(history) + "\nfound " + violations;
+        "seed " + seed + ", history " + number + ": " + format(history) + "\nfound " + found;
     if (sound) {
       assertThat(linearizable).as("undamaged, %s", description).isTrue();
     }
@@ -84,7 +85,7 @@ final class HistoryCheckerCrossCheckTest {
 
   private static String format(List<Operation> history) {
     return history.stream()
-        .map(Operation::toString)
+        .map(HistoryText::ofOperation)
         .collect(Collectors.joining("\n  ", "\n  ", ""));
   }
 }

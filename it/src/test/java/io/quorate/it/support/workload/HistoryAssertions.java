@@ -7,6 +7,7 @@ import io.quorate.it.support.cluster.NodeAddress;
 import io.quorate.it.support.cluster.Replicas;
 import io.quorate.it.support.util.Eventually;
 import io.quorate.loadgen.history.ClusterHistoryChecker;
+import io.quorate.loadgen.history.HistoryText;
 import io.quorate.loadgen.history.Operation;
 import io.quorate.loadgen.history.Operation.Kind;
 import io.quorate.loadgen.history.Operation.Outcome;
@@ -49,7 +50,7 @@ public final class HistoryAssertions {
       throw new AssertionError(
           violations.stream()
               .limit(MAX_REPORTED_VIOLATIONS)
-              .map(Violation::toString)
+              .map(HistoryText::ofViolation)
               .collect(
                   Collectors.joining(
                       "\n",
