@@ -14,13 +14,8 @@ final class LoopbackPortTest {
   @Test
   void portsAreNeverHandedOutTwice() {
     Set<Integer> ports = new HashSet<>();
-    for (int round = 0; round < 20; round++) {
+    for (int round = 0; round < 220; round++) {
       assertThat(ports.add(LoopbackPort.next())).isTrue();
-      int first = LoopbackPort.nextBlock(10);
-      assertThat(first % 10).isZero();
-      for (int port = first; port < first + 10; port++) {
-        assertThat(ports.add(port)).as("%s", port).isTrue();
-      }
     }
   }
 

@@ -6,8 +6,6 @@ import java.net.BindException;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ThreadLocalRandom;
@@ -29,7 +27,8 @@ public final class LoopbackPort implements AutoCloseable {
 
   private final DatagramSocket lock;
 
-  private LoopbackPort(int number) throws IOException {
+  /** Reserves this port until it is closed. */
+  public LoopbackPort(int number) throws IOException {
     lock = new DatagramSocket(address(number));
     if (!isFree(number)) {
       lock.close();
@@ -39,42 +38,25 @@ public final class LoopbackPort implements AutoCloseable {
 
   /** Reserves a port until it is closed. */
   public static LoopbackPort reserve() throws IOException {
-    return reserveBlock(1).get(0);
+    for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+      try {
+        return new LoopbackPort(ThreadLocalRandom.current().nextInt(LOWEST, HIGHEST));
+      } catch (BindException taken) {
+        // The next attempt draws another port.
+      }
+    }
+    throw new BindException("no port of " + HOST + " is free from " + LOWEST + " to " + HIGHEST);
   }
 
   /** Reserves a port until the JVM exits. */
   public static int next() {
-    return nextBlock(1);
-  }
-
-  /**
-   * Reserves consecutive ports until the JVM exits, and returns the first, a multiple of {@code
-   * size}.
-   */
-  public static int nextBlock(int size) {
     try {
-      List<LoopbackPort> block = reserveBlock(size);
-      KEPT.addAll(block);
-      return block.get(0).number();
+      LoopbackPort port = reserve();
+      KEPT.add(port);
+      return port.number();
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }
-  }
-
-  private static List<LoopbackPort> reserveBlock(int size) throws IOException {
-    for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-      int first = size * ThreadLocalRandom.current().nextInt(LOWEST / size, HIGHEST / size);
-      List<LoopbackPort> block = new ArrayList<>();
-      try {
-        while (block.size() < size) {
-          block.add(new LoopbackPort(first + block.size()));
-        }
-        return block;
-      } catch (BindException taken) {
-        block.forEach(LoopbackPort::close);
-      }
-    }
-    throw new BindException("no port of " + HOST + " is free from " + LOWEST + " to " + HIGHEST);
   }
 
   /** Whether a server could listen on this port now. Reserves nothing. */

@@ -3,7 +3,6 @@ package io.quorate.it.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.quorate.command.LoopbackPort;
 import io.quorate.command.process.Launcher;
 import io.quorate.it.Nodes;
 import io.quorate.it.support.cluster.Cluster;
@@ -12,6 +11,7 @@ import io.quorate.it.support.cluster.NodeHandle;
 import io.quorate.it.support.util.Command;
 import io.quorate.it.support.util.Eventually;
 import io.quorate.it.support.util.Jars;
+import io.quorate.it.support.util.PortBlock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -89,7 +89,7 @@ final class ArchiveIT {
   @Test
   @Tag("smoke")
   void archiveRunsAClusterAndItsKeysAreBytes() {
-    int port = LoopbackPort.nextBlock(10);
+    int port = PortBlock.next(10);
     start("exec quorate cluster --followers 2 --port " + port, "cluster.log");
     quorate.set("QUORATE_URL", "http://127.0.0.1:" + (port + 1));
     quorate.output(

@@ -2,9 +2,9 @@ package io.quorate.it.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.command.LoopbackPort;
 import io.quorate.it.support.util.Command;
 import io.quorate.it.support.util.Jars;
+import io.quorate.it.support.util.PortBlock;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
@@ -51,7 +51,7 @@ final class ClusterWithoutLeaderIT {
   @Timeout(120)
   void clusterWithDisksReportsTheElectedLeader(@TempDir Path data) throws Exception {
     withCluster(
-        List.of("--port=" + LoopbackPort.nextBlock(10), "--data-dir=" + data.resolve("nodes")),
+        List.of("--port=" + PortBlock.next(10), "--data-dir=" + data.resolve("nodes")),
         (cluster, lines) -> {
           awaitLine("failover    automatic", lines);
           awaitLine("Ctrl-C", lines);

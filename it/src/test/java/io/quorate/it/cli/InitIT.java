@@ -3,10 +3,10 @@ package io.quorate.it.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.command.LoopbackPort;
 import io.quorate.command.process.Launcher;
 import io.quorate.it.support.util.Command;
 import io.quorate.it.support.util.Eventually;
+import io.quorate.it.support.util.PortBlock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +38,7 @@ final class InitIT {
   private Installation quorate;
 
   /** A last digit completes it to the address of a free port. */
-  private final String hostPrefix = "127.0.0.1:" + (LoopbackPort.nextBlock(10) / 10);
+  private final String hostPrefix = "127.0.0.1:" + (PortBlock.next(10) / 10);
 
   private final List<Process> nodes = new ArrayList<>();
 

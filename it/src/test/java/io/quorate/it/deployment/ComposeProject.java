@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.model.Image;
-import io.quorate.command.LoopbackPort;
 import io.quorate.command.process.Launcher;
 import io.quorate.it.support.client.Access;
 import io.quorate.it.support.client.ClientCredentials;
 import io.quorate.it.support.client.NodeClient;
 import io.quorate.it.support.container.ContainerEngine;
 import io.quorate.it.support.util.Command;
+import io.quorate.it.support.util.PortBlock;
 import io.quorate.it.support.util.Unchecked;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -58,7 +58,7 @@ final class ComposeProject implements AutoCloseable {
   private final Map<String, String> variables = new HashMap<>();
 
   /** All digits but the last of ten free ports. */
-  private final String ports = Integer.toString(LoopbackPort.nextBlock(10) / 10);
+  private final String ports = Integer.toString(PortBlock.next(10) / 10);
 
   private final Instant startedAt = Instant.now();
 

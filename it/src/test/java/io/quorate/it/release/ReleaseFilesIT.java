@@ -7,10 +7,10 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quorate.client.Operation;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.Quorum;
-import io.quorate.command.LoopbackPort;
 import io.quorate.command.process.Launcher;
 import io.quorate.it.support.util.Command;
 import io.quorate.it.support.util.Jars;
+import io.quorate.it.support.util.PortBlock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +37,7 @@ final class ReleaseFilesIT {
 
   @TempDir private static Path release;
   @TempDir private Path directory;
-  private final int port = LoopbackPort.nextBlock(10);
+  private final int port = PortBlock.next(10);
   private final String url = "http://127.0.0.1:" + port;
   private final List<Process> background = new ArrayList<>();
   private Shell shell;
