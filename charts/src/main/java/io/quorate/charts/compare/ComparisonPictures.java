@@ -62,7 +62,9 @@ final class ComparisonPictures {
     List<Curve> all = new ArrayList<>();
     for (Statistic statistic : Statistic.PREDICTED) {
       List<Curve> curves =
-          curves(dots(before(pairs), statistic, -STEP), dots(after(pairs), statistic, STEP));
+          curves(
+              QuorumPictures.dots(before(pairs), statistic, -STEP),
+              QuorumPictures.dots(after(pairs), statistic, STEP));
       NumberAxis scale = QuorumPictures.scale("latency (ms)", 0, HEADROOM * Curve.highest(curves));
       panels.add(CurvePanel.of(curves, null, scale, statistic.label()));
       all.addAll(curves);
@@ -166,13 +168,6 @@ final class ComparisonPictures {
 
   private String label(String letter, Sweep sweep) {
     return a.audit() == null && b.audit() == null ? letter : letter + ": " + sweep.storeName();
-  }
-
-  private static List<Curve.Dot> dots(
-      List<Sweep.Result> results, Statistic statistic, double shift) {
-    return results.stream()
-        .map(result -> QuorumPictures.dot(result, statistic, result.quorum() + shift))
-        .toList();
   }
 
   private static List<Curve.Dot> rates(List<Sweep.Result> results, double shift) {

@@ -88,4 +88,9 @@ public record Curve(
   public static Curve solid(String label, int index, List<Dot> dots) {
     return new Curve(label, Style.color(index), Style.Line.SOLID, Style.mark(index), dots);
   }
+
+  /** A prediction: a dashed line with crosses, in the color of the series at {@code index}. */
+  public static Curve dashed(String label, int index, List<Dot> dots) {
+    return new Curve(label, Style.color(index), Style.Line.DASHED, Style.CROSS, dots);
+  }
 }

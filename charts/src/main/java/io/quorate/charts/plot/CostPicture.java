@@ -7,9 +7,6 @@ import io.quorate.charts.draw.Curve;
 import io.quorate.charts.draw.CurvePanel;
 import io.quorate.charts.draw.Picture;
 import io.quorate.charts.draw.Style;
-import io.quorate.charts.model.Prediction;
-import io.quorate.charts.model.Residual;
-import java.util.ArrayList;
 import java.util.List;
 import org.jfree.chart.annotations.XYTextAnnotation;
 import org.jfree.chart.plot.CombinedRangeXYPlot;
@@ -58,18 +55,9 @@ public final class CostPicture {
 
   /** The measured curve, then the predicted one. */
   private static List<Curve> curves(Sweep sweep, List<Sweep.Result> writes, Statistic statistic) {
-    List<Curve.Dot> measured = new ArrayList<>();
-    List<Curve.Dot> predicted = new ArrayList<>();
-    for (Sweep.Result result : writes) {
-      measured.add(QuorumPictures.dot(result, statistic, result.quorum()));
-      Prediction prediction = Residual.lowerBound(sweep, result);
-      if (prediction != null) {
-        predicted.add(Curve.Dot.of(result.quorum(), Numbers.toMs(prediction.at(statistic))));
-      }
-    }
     return List.of(
-        Curve.solid("measured", 0, measured),
-        new Curve("predicted", Style.color(1), Style.Line.DASHED, Style.CROSS, predicted));
+        Curve.solid("measured", 0, QuorumPictures.dots(writes, statistic, 0)),
+        Curve.dashed("predicted", 1, QuorumPictures.predicted(sweep, writes, statistic, 0)));
   }
 
   private static XYPlot panel(

@@ -42,7 +42,9 @@ public final class QuorumPictures {
     for (Statistic statistic : Statistic.PREDICTED) {
       curves.add(measured(results, statistic));
       if (predicted) {
-        curves.add(predicted(sweep, results, statistic));
+        int at = Statistic.PREDICTED.indexOf(statistic);
+        List<Curve.Dot> dots = predicted(sweep, results, statistic, shift(at));
+        curves.add(Curve.dashed(statistic.label() + " predicted", at, dots));
       }
     }
     String operation = EnumNames.of(first.operation());
@@ -71,10 +73,16 @@ public final class QuorumPictures {
     return Curve.solid(
         statistic.label() + (results.get(0).load() == Sweep.Load.LOADED ? "" : " measured"),
         at,
-        results.stream().map(result -> dot(result, statistic, shifted(result, at))).toList());
+        dots(results, statistic, shift(at)));
   }
 
-  public static Curve.Dot dot(Sweep.Result result, Statistic statistic, double x) {
+  /** The measured figures, this far to the right of their quorums. */
+  public static List<Curve.Dot> dots(
+      List<Sweep.Result> results, Statistic statistic, double shift) {
+    return results.stream().map(result -> dot(result, statistic, result.quorum() + shift)).toList();
+  }
+
+  private static Curve.Dot dot(Sweep.Result result, Statistic statistic, double x) {
     Sweep.Latency latency = result.latency();
     if (latency == null) {
       return Curve.Dot.of(x, Double.NaN);
@@ -87,17 +95,17 @@ public final class QuorumPictures {
         latency.isUnreliable(statistic));
   }
 
-  private static Curve predicted(Sweep sweep, List<Sweep.Result> results, Statistic statistic) {
-    int at = Statistic.PREDICTED.indexOf(statistic);
+  /** As {@link #dots}, for the figures that have a prediction. */
+  static List<Curve.Dot> predicted(
+      Sweep sweep, List<Sweep.Result> results, Statistic statistic, double shift) {
     List<Curve.Dot> dots = new ArrayList<>();
     for (Sweep.Result result : results) {
-      Prediction prediction = Residual.prediction(sweep, result);
+      Prediction prediction = Residual.lowerBound(sweep, result);
       if (prediction != null) {
-        dots.add(Curve.Dot.of(shifted(result, at), Numbers.toMs(prediction.at(statistic))));
+        dots.add(Curve.Dot.of(result.quorum() + shift, Numbers.toMs(prediction.at(statistic))));
       }
     }
-    return new Curve(
-        statistic.label() + " predicted", Style.color(at), Style.Line.DASHED, Style.CROSS, dots);
+    return dots;
   }
 
   /** Measured minus predicted of one load, raw and, if there is a baseline, beyond it. */
@@ -185,10 +193,6 @@ public final class QuorumPictures {
     axis.setTickUnit(Style.ticks(Math.max(1, (max - min) / 20)));
     axis.setRange(min - 0.5, max + 0.5);
     return axis;
-  }
-
-  private static double shifted(Sweep.Result result, int at) {
-    return result.quorum() + shift(at);
   }
 
   private static double shift(int at) {

@@ -1,14 +1,10 @@
 package io.quorate.charts.plot;
 
-import io.quorate.charts.Numbers;
 import io.quorate.charts.Statistic;
 import io.quorate.charts.Sweep;
 import io.quorate.charts.draw.Curve;
 import io.quorate.charts.draw.CurvePanel;
 import io.quorate.charts.draw.Picture;
-import io.quorate.charts.draw.Style;
-import io.quorate.charts.model.Prediction;
-import io.quorate.charts.model.Residual;
 import io.quorate.charts.model.ZoneCost;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,19 +41,10 @@ public final class ZonePicture {
 
   private static List<Curve> curves(
       Sweep sweep, List<Sweep.Result> results, String label, int series) {
-    List<Curve.Dot> measured = new ArrayList<>();
-    List<Curve.Dot> predicted = new ArrayList<>();
-    for (Sweep.Result result : results) {
-      double x = result.quorum() + (series == 0 ? -SHIFT : SHIFT);
-      measured.add(QuorumPictures.dot(result, Statistic.P50, x));
-      Prediction prediction = Residual.lowerBound(sweep, result);
-      if (prediction != null) {
-        predicted.add(Curve.Dot.of(x, Numbers.toMs(prediction.at(Statistic.P50))));
-      }
-    }
+    double shift = series == 0 ? -SHIFT : SHIFT;
+    List<Curve.Dot> predicted = QuorumPictures.predicted(sweep, results, Statistic.P50, shift);
     return List.of(
-        Curve.solid(label, series, measured),
-        new Curve(
-            label + ", predicted", Style.color(series), Style.Line.DASHED, Style.CROSS, predicted));
+        Curve.solid(label, series, QuorumPictures.dots(results, Statistic.P50, shift)),
+        Curve.dashed(label + ", predicted", series, predicted));
   }
 }
