@@ -95,11 +95,6 @@ public final class Comparison {
     return pairs;
   }
 
-  /** Whether no result of A is in B, so that there is nothing to compare and nothing to judge. */
-  public boolean isEmpty() {
-    return pairs.isEmpty();
-  }
-
   /**
    * What else differs between the two, one line each: settings and machines that differ, results
    * that only one of them has, and the warnings about each.

@@ -61,9 +61,6 @@ final class Differences {
   private void results(Sweep a, Sweep b) {
     List<String> inA = a.resultNames();
     List<String> inB = b.resultNames();
-    if (inA.stream().noneMatch(inB::contains)) {
-      lines.add("NOTHING TO COMPARE: no load, delay, quorum and operation is in both");
-    }
     inA.stream()
         .filter(name -> !inB.contains(name))
         .forEach(name -> lines.add("only in A: " + name));

@@ -130,12 +130,6 @@ class ComparisonTest {
     }
   }
 
-  @Test
-  void comparisonWithoutCommonResultsIsEmpty() {
-    assertThat(Comparison.of(Sweeps.complete(), Sweeps.open()).isEmpty()).isTrue();
-    assertThat(Comparison.of(Sweeps.complete(), Sweeps.partial()).isEmpty()).isFalse();
-  }
-
   private static Sweep withFirstResultChanged(Sweep sweep, Consumer<ResultBuilder> change) {
     List<Sweep.Result> results = new ArrayList<>(sweep.results());
     ResultBuilder draft = new ResultBuilder(results.get(0));
@@ -167,7 +161,6 @@ class ComparisonTest {
         .contains(
             "DIFFERENT mode: A has Closed loop, loaded passes on 20 connections; B has Open loop, "
                 + "target 4,000 requests/s, Poisson arrivals, 20 connections",
-            "NOTHING TO COMPARE: no load, delay, quorum and operation is in both",
             "only in A: light w=1 write",
             "only in B: open w=1 read")
         .anyMatch(line -> line.startsWith("B: RATE NOT REACHED"));
