@@ -76,11 +76,10 @@ final class SweepResults {
     List<Block> blocks = blocks(rounds, operation);
     Histogram total = Block.merge(blocks);
     Histogram late = Block.merge(rounds.stream().map(PassOutcome::late).toList());
-    List<Figures> figures =
+    List<Histogram> byRound =
         rounds.stream()
             .map(round -> Block.merge(round.of(operation).blocks()))
             .filter(nanos -> nanos.getTotalCount() > 0)
-            .map(Figures::of)
             .toList();
     String name = name(pass, operation);
     return new Sweep.Result(
@@ -97,7 +96,7 @@ final class SweepResults {
         rounds.stream().mapToDouble(round -> round.of(operation).seconds()).sum(),
         open ? rounds.stream().allMatch(round -> Boolean.TRUE.equals(round.rateReached())) : null,
         open ? new Sweep.Late(late.getValueAtPercentile(99) / 1e3, late.getMaxValue() / 1e3) : null,
-        Figures.latency(total, figures, blocks),
+        Figures.latency(total, byRound, blocks),
         Figures.spectrum(total),
         rounds.size(),
         blocks.size(),

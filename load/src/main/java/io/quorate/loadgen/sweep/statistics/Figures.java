@@ -10,46 +10,36 @@ import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramIterationValue;
 import org.jspecify.annotations.Nullable;
 
-/** The figures of one round's distribution, microseconds. */
-public record Figures(
-    double mean, double p50, double p90, double p95, double p99, double p999, double max) {
+/** The figures of a histogram of nanoseconds, in microseconds. */
+public final class Figures {
   private static final double NANOS_PER_MICRO = 1e3;
   private static final double NANOS_PER_MILLI = 1e6;
   private static final int SPECTRUM_TICKS_PER_HALF_DISTANCE = 5;
   private static final double ALL = 100;
 
-  /** The figures of a histogram of nanoseconds, which must not be empty. */
-  public static Figures of(Histogram nanos) {
-    return new Figures(
-        nanos.getMean() / NANOS_PER_MICRO,
-        at(nanos, 50),
-        at(nanos, 90),
-        at(nanos, 95),
-        at(nanos, 99),
-        at(nanos, 99.9),
-        nanos.getMaxValue() / NANOS_PER_MICRO);
-  }
-
-  private static double at(Histogram nanos, double percentile) {
-    return nanos.getValueAtPercentile(percentile) / NANOS_PER_MICRO;
-  }
+  private Figures() {}
 
   /** All rounds together, with the lowest and the highest; null without any latency. */
   public static Sweep.@Nullable Latency latency(
-      Histogram nanos, List<Figures> rounds, List<Block> blocks) {
+      Histogram nanos, List<Histogram> rounds, List<Block> blocks) {
     if (nanos.getTotalCount() == 0) {
       return null;
     }
-    Figures all = of(nanos);
     Confidence confidence = new Confidence(blocks, nanos);
     return new Sweep.Latency(
-        figure(all, rounds, Figures::mean, nanos.getTotalCount(), confidence.ofMean()),
-        figure(all, rounds, Figures::p50, beyond(nanos, 50), confidence.ofPercentile(50)),
-        figure(all, rounds, Figures::p90, beyond(nanos, 90), confidence.ofPercentile(90)),
-        figure(all, rounds, Figures::p95, beyond(nanos, 95), confidence.ofPercentile(95)),
-        figure(all, rounds, Figures::p99, beyond(nanos, 99), confidence.ofPercentile(99)),
-        figure(all, rounds, Figures::p999, beyond(nanos, 99.9), confidence.ofPercentile(99.9)),
-        figure(all, rounds, Figures::max, 0, null));
+        figure(nanos, rounds, Histogram::getMean, nanos.getTotalCount(), confidence.ofMean()),
+        percentile(nanos, rounds, confidence, 50),
+        percentile(nanos, rounds, confidence, 90),
+        percentile(nanos, rounds, confidence, 95),
+        percentile(nanos, rounds, confidence, 99),
+        percentile(nanos, rounds, confidence, 99.9),
+        figure(nanos, rounds, each -> (double) each.getMaxValue(), 0, null));
+  }
+
+  private static Sweep.Figure percentile(
+      Histogram all, List<Histogram> rounds, Confidence confidence, double percentile) {
+    ToDoubleFunction<Histogram> nanos = each -> (double) each.getValueAtPercentile(percentile);
+    return figure(all, rounds, nanos, beyond(all, percentile), confidence.ofPercentile(percentile));
   }
 
   /** Whether too few samples lie beyond the percentile to rely on it. */
@@ -72,11 +62,12 @@ public record Figures(
   }
 
   private static Sweep.Figure figure(
-      Figures all,
-      List<Figures> rounds,
-      ToDoubleFunction<Figures> figure,
+      Histogram all,
+      List<Histogram> rounds,
+      ToDoubleFunction<Histogram> nanos,
       long beyond,
       @Nullable Interval interval) {
+    ToDoubleFunction<Histogram> figure = each -> nanos.applyAsDouble(each) / NANOS_PER_MICRO;
     boolean several = rounds.size() > 1;
     return new Sweep.Figure(
         figure.applyAsDouble(all),
