@@ -10,7 +10,6 @@ import io.quorate.command.Terminal;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.NodeStatus;
 import io.quorate.loadgen.client.StatusReader;
-import io.quorate.loadgen.client.StopSignal;
 import io.quorate.loadgen.cluster.DelayRange;
 import io.quorate.loadgen.cluster.LinkDelays;
 import io.quorate.loadgen.cluster.LocalCluster;
@@ -19,6 +18,8 @@ import io.quorate.loadgen.flags.Flags;
 import io.quorate.loadgen.load.PassRecording;
 import io.quorate.loadgen.load.Quota;
 import io.quorate.loadgen.load.Traffic;
+import io.quorate.loadgen.monitor.ProgressLine;
+import io.quorate.loadgen.monitor.RunMonitor;
 import io.quorate.loadgen.workload.Mix;
 import io.quorate.loadgen.workload.Workload;
 import io.quorate.loadgen.workload.WriteLog;
@@ -28,10 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -56,8 +54,7 @@ final class DelaysCommand extends LoadCommand {
   private static final int VALUE_BYTES = 64;
   private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(5);
 
-  private static final Duration RUN_TIMEOUT = Duration.ofMinutes(5);
-  private static final Duration POLL = Duration.ofMillis(50);
+  private static final Duration MAX_STALL = Duration.ofMinutes(1);
 
   private static final String ROW = "%9s  %-6s  %9s  %7s  %10s  %10s  %10s%n";
 
@@ -148,27 +145,14 @@ final class DelaysCommand extends LoadCommand {
 
   private void await(Traffic traffic, int writesEach, LocalCluster cluster)
       throws CommandException {
-    var run = traffic.closedLoop(Quota.ofWrites(writesEach), new PassRecording());
-    long deadlineNanos = System.nanoTime() + RUN_TIMEOUT.toNanos();
-    while (true) {
-      try {
-        run.get(POLL.toMillis(), TimeUnit.MILLISECONDS);
-        return;
-      } catch (TimeoutException notYet) {
-        String ended = cluster.exitMessage();
-        if (context().stop().isRequested()) {
-          throw CommandException.failed(StopSignal.STOPPED);
-        }
-        if (ended != null) {
-          throw CommandException.failed(ended);
-        }
-        if (System.nanoTime() > deadlineNanos) {
-          throw CommandException.failed(
-              "the writes did not complete within " + RUN_TIMEOUT.toSeconds() + " s");
-        }
-      } catch (InterruptedException | ExecutionException bug) {
-        throw new IllegalStateException(bug);
-      }
+    PassRecording recording = new PassRecording();
+    var run = traffic.closedLoop(Quota.ofWrites(writesEach), recording);
+    var monitor =
+        new RunMonitor(
+            context().stop(), ProgressLine.silent(), cluster::exitMessage, () -> null, MAX_STALL);
+    String cutShort = monitor.await(run, recording, "writes", seconds -> "");
+    if (cutShort != null) {
+      throw CommandException.failed(cutShort);
     }
   }
 

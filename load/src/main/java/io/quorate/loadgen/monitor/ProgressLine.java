@@ -1,7 +1,9 @@
 package io.quorate.loadgen.monitor;
 
 import java.io.Console;
+import java.io.OutputStream;
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.function.Supplier;
 
@@ -31,6 +33,11 @@ public final class ProgressLine {
     this.out = out;
     this.live = live;
     this.columns = columns;
+  }
+
+  public static ProgressLine silent() {
+    var nowhere = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
+    return new ProgressLine(nowhere, false);
   }
 
   /** Shows the line, unless the last one was shown only just before. */

@@ -4,7 +4,6 @@ import io.quorate.loadgen.client.CommandContext;
 import io.quorate.loadgen.monitor.ProgressLine;
 import io.quorate.loadgen.monitor.TerminalWidth;
 import io.quorate.loadgen.sweep.plan.SweepPlan;
-import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.function.ObjDoubleConsumer;
@@ -41,14 +40,11 @@ public final class SweepOutput implements AutoCloseable {
       return new SweepOutput(context, new ProgressLine(context.out(), context.terminal()), null);
     }
     BarScreen screen = new BarScreen(context.out(), TerminalWidth.columns());
+    PrintStream out = new PrintStream(screen, true, StandardCharsets.UTF_8);
     return new SweepOutput(
-        new CommandContext(printer(screen), true, context.stop(), context.nodeCommand()),
-        new ProgressLine(printer(OutputStream.nullOutputStream()), false),
+        new CommandContext(out, true, context.stop(), context.nodeCommand()),
+        ProgressLine.silent(),
         screen);
-  }
-
-  private static PrintStream printer(OutputStream out) {
-    return new PrintStream(out, true, StandardCharsets.UTF_8);
   }
 
   /** The command's context, with an output that does not garble the bar. */
