@@ -52,4 +52,9 @@ public final class Numbers {
   public static String brief(double number) {
     return fixed(number, number < 10 ? 2 : number < 100 ? 1 : 0);
   }
+
+  /** Microseconds as {@link #brief} milliseconds. */
+  public static String briefMs(double us) {
+    return brief(toMs(us));
+  }
 }

@@ -214,12 +214,7 @@ public record Topology(
     }
     String ranges =
         groups().entrySet().stream()
-            .map(
-                group ->
-                    group.getKey().range()
-                        + " on "
-                        + group.getValue()
-                        + (group.getValue() == 1 ? " link" : " links"))
+            .map(group -> group.getKey().range() + " on " + Numbers.count(group.getValue(), "link"))
             .collect(Collectors.joining(", "));
     return example == null ? ranges : ranges + " (" + example + ", illustrative)";
   }

@@ -17,4 +17,10 @@ public final class Resources {
       throw new UncheckedIOException(unreadable);
     }
   }
+
+  /** The version in the manifest of the program's jar. */
+  public static String version() {
+    String version = Resources.class.getPackage().getImplementationVersion();
+    return Objects.requireNonNullElse(version, "unpackaged");
+  }
 }

@@ -1,7 +1,6 @@
 package io.quorate.command;
 
 import java.io.IOException;
-import java.util.Objects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -14,16 +13,11 @@ final class VersionCommand implements Subcommand {
     // Only quorate.jar has this file, which also names the commit.
     boolean hasCommit = getClass().getResource("version.txt") != null;
     String text = hasCommit ? Resources.text(getClass(), "version.txt").strip() : release();
-    json.print(terminal, text, out -> out.writeStringField("version", number()));
+    json.print(terminal, text, out -> out.writeStringField("version", Resources.version()));
     return ExitStatus.OK;
   }
 
   static String release() {
-    return "quorate " + number();
-  }
-
-  private static String number() {
-    String version = VersionCommand.class.getPackage().getImplementationVersion();
-    return Objects.requireNonNullElse(version, "unpackaged");
+    return "quorate " + Resources.version();
   }
 }

@@ -1,6 +1,7 @@
 package io.quorate.loadgen;
 
 import io.quorate.client.http.NodeUrl;
+import io.quorate.command.process.Launcher;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -90,22 +91,15 @@ final class ClusterAdvice {
     String assignments =
         new TreeMap<>(variables)
             .entrySet().stream()
-                .map(variable -> variable.getKey() + "=" + quoted(variable.getValue()))
+                .map(variable -> variable.getKey() + "=" + Launcher.quoted(variable.getValue()))
                 .collect(Collectors.joining(" "));
     return assignments
         + " "
         + (launcher == null
             ? "java -cp "
-                + quoted(System.getProperty("java.class.path"))
+                + Launcher.quoted(System.getProperty("java.class.path"))
                 + " "
                 + NodeCommand.NODE_MAIN
             : launcher + " node");
-  }
-
-  /** Quotes an argument if a shell requires it. */
-  private static String quoted(String argument) {
-    return argument.matches("[A-Za-z0-9_./:,%+@-]+")
-        ? argument
-        : "'" + argument.replace("'", "'\\''") + "'";
   }
 }

@@ -6,6 +6,7 @@ import io.quorate.charts.Sweep;
 import io.quorate.charts.Topology;
 import io.quorate.charts.draw.Curve;
 import io.quorate.charts.model.Residual;
+import io.quorate.command.process.Launcher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -75,7 +76,7 @@ public final class Caption {
     Double rate = settings.rate();
     Sweep.Arrivals arrivals = settings.arrivals();
     return rate == null || arrivals == null
-        ? "Closed loop, loaded passes on " + connections(settings.connections())
+        ? "Closed loop, loaded passes on " + Numbers.count(settings.connections(), "connection")
         : String.format(
             Locale.ROOT,
             "Open loop, target %s requests/s, %s arrivals, %s",
@@ -84,7 +85,7 @@ public final class Caption {
               case CONSTANT -> "constant";
               case POISSON -> "Poisson";
             },
-            connections(settings.connections()));
+            Numbers.count(settings.connections(), "connection"));
   }
 
   /** Where the nodes keep their data. */
@@ -139,7 +140,7 @@ public final class Caption {
             : Numbers.grouped(writes)
                 + " writes a pass"
                 + (settings.reads() == 0 ? "" : ", reads on top");
-    return pass + " in " + settings.rounds() + (settings.rounds() == 1 ? " round" : " rounds");
+    return pass + " in " + Numbers.count(settings.rounds(), "round");
   }
 
   /** As {@link #length(Sweep.Settings)}, and whether the loaded passes ran for longer. */
@@ -178,19 +179,15 @@ public final class Caption {
   /** Load and mode of one result, for the heading of a chart or a table. */
   public static String load(Sweep.Result result) {
     return switch (result.load()) {
-      case LIGHT -> "light load: closed loop, " + connections(result.connections());
-      case LOADED -> "loaded: closed loop, " + connections(result.connections());
+      case LIGHT -> "light load: closed loop, " + Numbers.count(result.connections(), "connection");
+      case LOADED -> "loaded: closed loop, " + Numbers.count(result.connections(), "connection");
       case OPEN ->
           String.format(
               Locale.ROOT,
               "open loop, target %s requests/s, %s",
               Numbers.grouped(result.targetRate() == null ? 0 : result.targetRate()),
-              connections(result.connections()));
+              Numbers.count(result.connections(), "connection"));
     };
-  }
-
-  private static String connections(int connections) {
-    return Numbers.grouped(connections) + (connections == 1 ? " connection" : " connections");
   }
 
   /** One line for each reason to trust the figures less. */
@@ -263,15 +260,9 @@ public final class Caption {
   public static String command(Sweep sweep) {
     List<String> arguments = sweep.command();
     return Stream.concat(
-            arguments.stream().limit(1), arguments.stream().skip(1).map(Caption::quotedWhereNeeded))
+            arguments.stream().limit(1), arguments.stream().skip(1).map(Launcher::quoted))
         .collect(Collectors.joining(" "))
         .strip();
-  }
-
-  private static String quotedWhereNeeded(String argument) {
-    return argument.matches("[A-Za-z0-9_@%+=:,./-]+")
-        ? argument
-        : "'" + argument.replace("'", "'\\''") + "'";
   }
 
   /** The text with its first letter in upper case. */

@@ -52,12 +52,12 @@ public final class Explanation {
                 + " %s, so the mean should be %s ms at w=%d and %s ms at w=%d; this run measured %s and %s ms%s.",
             topology.followers(),
             cause(topology.untilAcknowledged()),
-            ms(first.predictedUs()),
+            Numbers.briefMs(first.predictedUs()),
             first.quorum(),
-            ms(last.predictedUs()),
+            Numbers.briefMs(last.predictedUs()),
             last.quorum(),
-            ms(first.measuredUs()),
-            ms(last.measuredUs()),
+            Numbers.briefMs(first.measuredUs()),
+            Numbers.briefMs(last.measuredUs()),
             fit(first, last, sweep.audit())));
   }
 
@@ -93,9 +93,5 @@ public final class Explanation {
     return audit == null
         ? ", including the time to send and process the requests"
         : ". The rest is the store's own work, or time in its queues, such as a thread pool's";
-  }
-
-  private static String ms(double us) {
-    return Numbers.brief(Numbers.toMs(us));
   }
 }

@@ -78,11 +78,11 @@ public record Headline(String sentence, @Nullable String warning) {
     Median first = medians.get(0);
     Median last = medians.get(medians.size() - 1);
     return "The median is "
-        + Numbers.brief(Numbers.toMs(first.measured()))
+        + Numbers.briefMs(first.measured())
         + " ms at w="
         + first.quorum()
         + " and "
-        + Numbers.brief(Numbers.toMs(last.measured()))
+        + Numbers.briefMs(last.measured())
         + " ms at w="
         + last.quorum()
         + ".";
@@ -115,7 +115,7 @@ public record Headline(String sentence, @Nullable String warning) {
                 + " is the first quorum that has to "
                 + crossing
                 + ": +"
-                + Numbers.brief(Numbers.toMs(stepUs))
+                + Numbers.briefMs(stepUs)
                 + " ms at the median.";
       }
     }
@@ -167,7 +167,7 @@ public record Headline(String sentence, @Nullable String warning) {
     }
     String sentence =
         "Each further follower costs about "
-            + Numbers.brief(Numbers.toMs(cost))
+            + Numbers.briefMs(cost)
             + " ms at the median"
             + (loaded ? " under load" : "");
     if (!predicted) {
@@ -177,7 +177,7 @@ public record Headline(String sentence, @Nullable String warning) {
     String part =
         Math.round(explained / 10) >= Math.round(cost / 10)
             ? "all of it"
-            : Numbers.brief(Numbers.toMs(explained)) + " of it";
+            : Numbers.briefMs(explained) + " of it";
     return new Headline(sentence + "; the injected delay explains " + part + ".", null);
   }
 

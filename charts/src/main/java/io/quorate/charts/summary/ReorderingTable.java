@@ -42,9 +42,8 @@ public final class ReorderingTable {
   }
 
   public static String conclusion(Reordering reordering) {
-    int keys = reordering.overtakenKeys();
     return "If the last arrival had won, the last block would have left followers with a wrong value in "
-        + Numbers.grouped(keys)
-        + (keys == 1 ? " key." : " keys.");
+        + Numbers.count(reordering.overtakenKeys(), "key")
+        + ".";
   }
 }

@@ -83,8 +83,6 @@ public record CommandTemplate(Setting setting, List<String> words) {
 
   /** The words as a shell accepts them. */
   public static String forShell(List<String> words) {
-    return words.stream()
-        .map(word -> word.matches("[\\w=./:,@+-]+") ? word : "'" + word.replace("'", "'\\''") + "'")
-        .collect(Collectors.joining(" "));
+    return words.stream().map(Launcher::quoted).collect(Collectors.joining(" "));
   }
 }

@@ -1,6 +1,7 @@
 package io.quorate.checker.external;
 
 import io.quorate.command.CommandException;
+import io.quorate.command.credentials.FileText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -85,11 +86,9 @@ public final class SettingsFile {
   }
 
   private static String decode(byte[] bytes) {
-    if (bytes.length > 1 && (bytes[0] == (byte) 0xFF || bytes[1] == 0)) {
-      return new String(bytes, StandardCharsets.UTF_16LE);
-    }
-    if (bytes.length > 1 && (bytes[0] == (byte) 0xFE || bytes[0] == 0)) {
-      return new String(bytes, StandardCharsets.UTF_16BE);
+    Charset encoding = FileText.encoding(bytes);
+    if (!encoding.equals(StandardCharsets.UTF_8)) {
+      return new String(bytes, encoding);
     }
     try {
       return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();

@@ -59,7 +59,7 @@ public final class FileText {
   }
 
   /** Keys, certificates and tokens are ASCII; the first two bytes therefore reveal UTF-16. */
-  private static Charset encoding(byte[] bytes) {
+  public static Charset encoding(byte[] bytes) {
     if (bytes.length >= 2 && (bytes[0] == (byte) 0xfe || bytes[0] == 0)) {
       return StandardCharsets.UTF_16BE;
     }

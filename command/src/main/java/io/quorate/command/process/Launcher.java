@@ -31,6 +31,11 @@ public final class Launcher {
     return builder;
   }
 
+  /** The word as a shell accepts it, with quotes only if it needs them. */
+  public static String quoted(String word) {
+    return word.matches("[\\w@%+=:,./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+  }
+
   /** Sends a signal such as {@code STOP} with {@code kill}, and returns whether that succeeded. */
   public static boolean signal(String signal, long pid) throws IOException {
     try {

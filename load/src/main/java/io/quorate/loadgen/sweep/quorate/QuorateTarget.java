@@ -2,6 +2,7 @@ package io.quorate.loadgen.sweep.quorate;
 
 import io.quorate.charts.Sweep;
 import io.quorate.client.http.NodeUrl;
+import io.quorate.command.Resources;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.LeaderChangeDetector;
 import io.quorate.loadgen.client.LeaderSearch;
@@ -17,7 +18,6 @@ import io.quorate.loadgen.load.Traffic;
 import io.quorate.loadgen.sweep.plan.Pass;
 import io.quorate.loadgen.sweep.plan.SweepPlan;
 import io.quorate.loadgen.sweep.progress.SweepOutput;
-import io.quorate.loadgen.sweep.report.SettingsText;
 import io.quorate.loadgen.sweep.store.MismatchCounter;
 import io.quorate.loadgen.sweep.store.SweepTarget;
 import io.quorate.loadgen.workload.FreeKeys;
@@ -72,7 +72,7 @@ public final class QuorateTarget implements SweepTarget {
         leader,
         plan.topology().withRoundTrips(cluster.roundTrips().roundTripsMs()),
         status.fsync(),
-        (own == null ? "" : SettingsText.version() + ", ") + "transport " + status.transport(),
+        (own == null ? "" : Resources.version() + ", ") + "transport " + status.transport(),
         !cluster.roundTrips().isComplete());
   }
 

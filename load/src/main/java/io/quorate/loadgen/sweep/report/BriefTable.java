@@ -171,18 +171,15 @@ final class BriefTable {
         results,
         result -> {
           Sweep.Latency latency = Objects.requireNonNull(result.latency());
-          return (latency.isUnreliable(statistic) ? "~" : "") + ms(latency.of(statistic).us());
+          return (latency.isUnreliable(statistic) ? "~" : "")
+              + Numbers.briefMs(latency.of(statistic).us());
         });
   }
 
   private String predictedMean(Sweep.Result result) {
     Prediction prediction =
         result.operation() == Sweep.Operation.WRITE ? Residual.lowerBound(sweep, result) : null;
-    return prediction == null ? NONE : ms(prediction.at(Statistic.MEAN));
-  }
-
-  private static String ms(double us) {
-    return Numbers.brief(Numbers.toMs(us));
+    return prediction == null ? NONE : Numbers.briefMs(prediction.at(Statistic.MEAN));
   }
 
   private static String rate(Sweep.Result result) {

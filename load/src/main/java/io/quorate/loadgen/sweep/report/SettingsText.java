@@ -1,7 +1,9 @@
 package io.quorate.loadgen.sweep.report;
 
 import io.quorate.charts.EnumNames;
+import io.quorate.charts.Numbers;
 import io.quorate.charts.Sweep;
+import io.quorate.command.Resources;
 import io.quorate.loadgen.load.Quota;
 import io.quorate.loadgen.sweep.plan.SweepPlan;
 import io.quorate.loadgen.sweep.plan.SweepSettings;
@@ -10,7 +12,6 @@ import io.quorate.loadgen.workload.Workload;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /** Converts the settings of a sweep for its files and for the terminal. */
 public final class SettingsText {
@@ -52,12 +53,7 @@ public final class SettingsText {
         System.getProperty("java.vm.name") + " " + Runtime.version(),
         Runtime.getRuntime().availableProcessors(),
         server,
-        version());
-  }
-
-  public static String version() {
-    @Nullable String packaged = SettingsText.class.getPackage().getImplementationVersion();
-    return packaged == null ? "unpackaged" : packaged;
+        Resources.version());
   }
 
   /** The load in two lines. */
@@ -70,13 +66,15 @@ public final class SettingsText {
             : String.format(
                 Locale.ROOT,
                 "open loop, %s/s, %s arrivals, at most %d connections",
-                number(settings.rate()),
+                Numbers.plain(settings.rate()),
                 EnumNames.of(Objects.requireNonNull(settings.arrivals())),
                 settings.connections());
     String reads =
         settings.reads() == 0
             ? "writes"
-            : number(100 * settings.reads()) + " % reads from " + EnumNames.of(settings.readFrom());
+            : Numbers.plain(100 * settings.reads())
+                + " % reads from "
+                + EnumNames.of(settings.readFrom());
     String theta = settings.theta() == null ? "" : " (theta " + settings.theta() + ")";
     String bytes =
         settings.minValueBytes() == settings.maxValueBytes()
@@ -103,11 +101,5 @@ public final class SettingsText {
     return settings.writes() == null
         ? settings.durationSeconds() + " s"
         : String.format(Locale.ROOT, "%,d writes", settings.writes());
-  }
-
-  private static String number(double value) {
-    return value == Math.rint(value)
-        ? String.format(Locale.ROOT, "%.0f", value)
-        : Double.toString(value);
   }
 }
