@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -188,11 +187,7 @@ public final class RouteFinder {
       return Response.none(invalid.line());
     }
     try (HttpConnection connection = http.connectionToAnyServer(node, null, timeout)) {
-      CompletableFuture<Response> response = new CompletableFuture<>();
-      http.loop()
-          .execute(
-              () -> connection.send(Unpooled.wrappedBuffer(request), true, response::complete));
-      return response.join();
+      return connection.submit(Unpooled.wrappedBuffer(request)).join();
     }
   }
 }

@@ -85,12 +85,7 @@ final class StoreClient {
 
   CompletableFuture<Response> send(
       NodeUrl node, RequestTemplate request, Map<String, String> values) {
-    HttpConnection connection = connect(node);
-    byte[] bytes = request.encode(node, values);
-    CompletableFuture<Response> response = new CompletableFuture<>();
-    http.loop()
-        .execute(() -> connection.send(Unpooled.wrappedBuffer(bytes), true, response::complete));
-    return response;
+    return connect(node).submit(Unpooled.wrappedBuffer(request.encode(node, values)));
   }
 
   CompletableFuture<Response> write(String key, String value) {

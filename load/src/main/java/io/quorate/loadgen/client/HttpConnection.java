@@ -77,10 +77,6 @@ public final class HttpConnection implements AutoCloseable {
             });
   }
 
-  EventLoop loop() {
-    return loop;
-  }
-
   /**
    * Sends a request and releases one reference to it. Calls {@code onResponse} exactly once, on the
    * event loop, with the complete response or the reason why there is none. Call it only on the
@@ -112,6 +108,11 @@ public final class HttpConnection implements AutoCloseable {
 
   /** Sends a request and keeps the body of its response. Must not be called on the event loop. */
   public CompletableFuture<Response> submit(LoadRequest request) {
+    return submit(request.encode(node, access.headers()));
+  }
+
+  /** The same for an encoded request, of which it releases one reference. */
+  public CompletableFuture<Response> submit(ByteBuf request) {
     CompletableFuture<Response> response = new CompletableFuture<>();
     loop.execute(() -> send(request, true, response::complete));
     return response;
