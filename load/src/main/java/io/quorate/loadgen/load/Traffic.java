@@ -36,7 +36,6 @@ public final class Traffic implements AutoCloseable {
    *
    * @param quorum the {@code w} of every write; null: the leader's own
    * @param timeout how long the leader may take to confirm a write
-   * @param responseTimeout how long to wait for any response
    */
   public record Config(
       NodeUrl leader,
@@ -44,17 +43,11 @@ public final class Traffic implements AutoCloseable {
       int workers,
       Mix mix,
       @Nullable Integer quorum,
-      Duration timeout,
-      Duration responseTimeout) {
+      Duration timeout) {
 
-    public Config(
-        NodeUrl leader,
-        List<NodeUrl> followers,
-        int workers,
-        Mix mix,
-        @Nullable Integer quorum,
-        Duration timeout) {
-      this(leader, followers, workers, mix, quorum, timeout, timeout.plus(RESPONSE_SLACK));
+    /** How long to wait for any response. */
+    Duration responseTimeout() {
+      return timeout.plus(RESPONSE_SLACK);
     }
 
     /** The leader, then the followers. */

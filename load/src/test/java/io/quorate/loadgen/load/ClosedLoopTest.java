@@ -89,8 +89,7 @@ final class ClosedLoopTest {
                     1,
                     Mix.WRITES,
                     1,
-                    LIMIT,
-                    Duration.ofMillis(200)),
+                    Duration.ofMillis(1)),
                 log)) {
       run(traffic, 2).join();
     }
