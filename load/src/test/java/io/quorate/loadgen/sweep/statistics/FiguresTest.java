@@ -30,8 +30,7 @@ final class FiguresTest {
     Histogram all = first.copy();
     all.add(second);
     Sweep.Latency latency =
-        Objects.requireNonNull(
-            Figures.latency(all, List.of(first, second), List.of()));
+        Objects.requireNonNull(Figures.latency(all, List.of(first, second), List.of()));
     assertThat(latency.p50().low()).isCloseTo(500, Offset.offset(1.0));
     assertThat(latency.p50().high()).isCloseTo(1_500, Offset.offset(3.0));
     assertThat(latency.p50().us()).isBetween(500.0, 1_500.0);
