@@ -13,7 +13,7 @@ public enum Guess {
   boolean affects(Question question) {
     return switch (this) {
       case ROLES, ROUTES -> true;
-      case DELAY -> question == Question.LATENCY;
+      case DELAY -> question == Question.LATENCY || question == Question.CONCURRENCY;
       case QUORUM -> Set.of(Question.LATENCY, Question.QUORUM, Question.OUTAGE).contains(question);
     };
   }

@@ -25,6 +25,13 @@ final class EvidenceTest {
   }
 
   @Test
+  void bothVerdictsThatCompareTimesWithTheDelayRestOnItsGuess() {
+    assertThat(Audit.Question.values())
+        .filteredOn(Guess.DELAY::affects)
+        .containsExactlyInAnyOrder(Audit.Question.LATENCY, Audit.Question.CONCURRENCY);
+  }
+
+  @Test
   void twoCausesGetBothRemedies() {
     settle(AgreementCheck.Writes.LONE, Map.of("k", "new"));
     settle(AgreementCheck.Writes.RACING, Map.of("k", "old"));
