@@ -7,7 +7,6 @@ import io.quorate.checker.external.SettingsFile;
 import io.quorate.checker.grade.Submission;
 import io.quorate.command.CommandException;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -50,13 +49,11 @@ final class ResultFolders {
   /** The rows of the stores that {@code grade} has finished, sorted by their directories. */
   static Map<Path, VerdictTable.Row> graded(Path directory) throws IOException {
     Map<Path, VerdictTable.Row> rows = new TreeMap<>();
-    try (DirectoryStream<Path> children = Files.newDirectoryStream(directory)) {
-      for (Path results : children) {
-        try {
-          rows.put(results, row(Files.readString(results.resolve(Submission.NAME)), results));
-        } catch (CommandException | IOException noRow) {
-          // These are other files, or a killed run has left neither verdicts nor a reason.
-        }
+    for (Submission store : Submission.in(directory)) {
+      try {
+        rows.put(store.results(), row(store.name(), store.results()));
+      } catch (CommandException noRow) {
+        // A killed run has left neither verdicts nor a reason.
       }
     }
     return rows;

@@ -12,6 +12,7 @@ import io.quorate.loadgen.client.StopSignal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -35,6 +36,26 @@ final class GraderTest {
     new Grader(compose, false, Duration.ofMinutes(1), List.of(), context, List.of()).grade(store);
     assertThat(ResultFolders.row("ann", store.results()).outcome()).isEqualTo("none");
     assertThat(Files.readString(store.results().resolve("report.html"))).doesNotContain("<script>");
+  }
+
+  @Test
+  void folderKeepsItsNameAndTakesNoOtherFoldersResults(@TempDir Path top) throws Exception {
+    Path results = top.resolve("grades");
+    List<Path> folders = new ArrayList<>();
+    for (String student : List.of("ann", "bob", "cy", "di")) {
+      folders.add(Files.createDirectories(top.resolve(student).resolve("kvstore")));
+    }
+    List<Submission> pair = GradeCommand.submissions(folders.subList(0, 2), results);
+    for (Submission store : pair) {
+      store.clearResults();
+    }
+    assertThat(GradeCommand.submissions(folders.subList(1, 2), results))
+        .containsExactly(pair.get(1));
+
+    Submission alone = GradeCommand.submissions(folders.subList(2, 3), results).get(0);
+    alone.clearResults();
+    Submission namesake = GradeCommand.submissions(folders.subList(3, 4), results).get(0);
+    assertThat(namesake.results()).isNotEqualTo(alone.results());
   }
 
   @Test

@@ -13,7 +13,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -23,10 +25,23 @@ public record Submission(String name, Path folder, Path results) {
   /** Marks the results as ours. Has the folder's fingerprint once the verdicts are final. */
   private static final String MARKER = ".graded";
 
-  /** The file in the results with the store's name, which a directory's name cannot always be. */
-  public static final String NAME = ".name";
+  /** The file in the results whose first line is the store's name. The rest is its folder. */
+  private static final String ORIGIN = ".origin";
 
   private static final int MAX_DEPTH = 3;
+
+  /** The stores that earlier runs have begun to grade into this directory. */
+  public static List<Submission> in(Path directory) throws IOException {
+    List<Submission> stores = new ArrayList<>();
+    for (File child : Objects.requireNonNullElse(directory.toFile().listFiles(), new File[0])) {
+      Path origin = child.toPath().resolve(ORIGIN);
+      String[] lines = Files.exists(origin) ? Files.readString(origin).split("\n", 2) : null;
+      if (lines != null && lines.length == 2) {
+        stores.add(new Submission(lines[0], Path.of(lines[1]), child.toPath()));
+      }
+    }
+    return stores;
+  }
 
   /** The same in each run, so that a run replaces what a killed one has left. */
   public String project() {
@@ -99,6 +114,6 @@ public record Submission(String name, Path folder, Path results) {
     }
     SweepDirectory.at(results).create();
     AtomicFile.write(results.resolve(MARKER), "");
-    AtomicFile.write(results.resolve(NAME), name);
+    AtomicFile.write(results.resolve(ORIGIN), name + "\n" + folder);
   }
 }
