@@ -24,6 +24,7 @@ import org.openqa.selenium.JavascriptExecutor;
 import org.openqa.selenium.OutputType;
 import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.WebElement;
+import org.openqa.selenium.WindowType;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
@@ -107,6 +108,11 @@ final class Browser implements BeforeEachCallback, AfterEachCallback {
 
   void open(String url) {
     driver().get(url);
+  }
+
+  /** Opens a tab, and continues in it. */
+  void newTab() {
+    driver().switchTo().newWindow(WindowType.TAB);
   }
 
   /** The text of the first element; empty if there is none. */

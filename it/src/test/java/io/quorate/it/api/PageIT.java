@@ -176,6 +176,11 @@ final class PageIT {
     browser.screenshot(SCREENSHOTS.resolve("locked-390.png"), 390, "dark");
 
     browser.clickButton("Unlock");
+    Browser.activate(() -> browser.clickButton("Write"));
+    browser.awaitText("#keys .question", "will be replaced");
+    edit("Read", "Read revision");
+    assertThat(browser.text(".question")).as("after another action").isEmpty();
+
     browser.slide("Write quorum", "2 of 2 followers");
     browser.awaitText(".question", "2 of 2 followers. One failed follower will stop them.");
     browser.screenshot(SCREENSHOTS.resolve("confirm-1400.png"), 1400, "light");
@@ -198,6 +203,15 @@ final class PageIT {
     assertThat(config("write_quorum")).isEqualTo("1");
     assertThat(leader.value("kept", "")).contains("v");
 
+    browser.click("#settings option[value='" + cluster.follower(1).id() + "']");
+    browser.slide("to", "10.0 ms");
+    confirm("will reach " + cluster.follower(1).id());
+    Eventually.asserted(() -> assertThat(config("followers")).contains("max_delay_ms=10"));
+    browser.click("#settings option[value='']");
+    browser.slide("to", "2.00 ms");
+    browser.awaitText(".question", "The delays of individual followers will be removed");
+
+    browser.newTab();
     open(leader);
     assertThat(browser.text("#guard")).as("after the page's own delay").contains("are locked");
     assertThat(browser.text("#summary")).startsWith(cluster.leader().id());

@@ -56,6 +56,7 @@ export class KeyEditor {
 
   /** Runs one action at a time, so that a double click does not conflict with itself. */
   async perform(run) {
+    await this.cancelUnconfirmedWrite();
     if (this.key.readOnly) return;
     if (/^\.{0,2}$/.test(this.name)) {
       this.report(this.name ? 'A browser removes this key from a URL. Use the command line.' : 'Enter a key.', 'bad');
@@ -63,7 +64,14 @@ export class KeyEditor {
     }
     this.report('Waiting for the response…');
     this.key.readOnly = true;
-    await run(this.name).finally(() => (this.key.readOnly = false));
+    this.running = run(this.name).finally(() => (this.key.readOnly = false));
+    await this.running;
+  }
+
+  async cancelUnconfirmedWrite() {
+    if (!this.isAsking) return;
+    guard.settle(false);
+    await this.running;
   }
 
   report(text, kind = '', ...choices) {
@@ -81,7 +89,8 @@ export class KeyEditor {
     this.report('');
   }
 
-  open(key) {
+  async open(key) {
+    await this.cancelUnconfirmedWrite();
     if (this.key.readOnly) return;
     this.name = this.key.value = key;
     this.key.scrollIntoView({ block: 'nearest' });
@@ -111,7 +120,10 @@ export class KeyEditor {
   /** @param replaced the entry whose expiry and lease the value keeps; null to create the key */
   async write(key, replaced) {
     this.report('');
-    if (!(await guard.confirm(this.choices, replaced ? `The value of “${key}” will be replaced.` : `The key “${key}” will be created.`))) return;
+    this.isAsking = true;
+    const confirmed = await guard.confirm(this.choices, replaced ? `The value of “${key}” will be replaced.` : `The key “${key}” will be created.`);
+    this.isAsking = false;
+    if (!confirmed) return;
     this.report('Waiting for the response…');
     const body = this.encoding.value === 'Base64' ? fromBase64(this.value.value) : this.value.value;
     if (body == null) {

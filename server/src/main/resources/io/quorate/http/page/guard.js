@@ -2,13 +2,13 @@
 
 import { button, byId, element } from './dom.js';
 
-/** Set once this tab has changed a guarded cluster, so that its own delay does not make a lab of it after a reload. */
+/** Holds the ID of a guarded cluster that this browser has changed, so that a confirmed delay does not make it a lab. */
 const CHANGED = `quorate-changed ${location.pathname}`;
 
 /** Null if the browser blocks storage. */
-function tabStorage() {
+function storage() {
   try {
-    return sessionStorage;
+    return localStorage;
   } catch {
     return null;
   }
@@ -38,10 +38,11 @@ class Guard {
   }
 
   /** The first config decides. Without a leader there is no config: the controls are locked until one arrives. */
-  start(config) {
+  start({ config, status } = {}) {
+    if (status) this.clusterId = String(status.cluster_id);
     if (this.hasConfig) return;
     this.hasConfig = config != null;
-    if (config && injectsDelay(config) && !tabStorage()?.getItem(CHANGED)) this.enter('lab');
+    if (config && injectsDelay(config) && storage()?.getItem(CHANGED) !== this.clusterId) this.enter('lab');
     else if (this.state === 'unknown') this.enter('locked');
   }
 
@@ -81,7 +82,7 @@ class Guard {
     if (this.question.contains(document.activeElement)) this.opener?.focus({ preventScroll: true });
     this.question.remove();
     this.resolve?.(confirmed);
-    if (confirmed) tabStorage()?.setItem(CHANGED, 'yes');
+    if (confirmed) storage()?.setItem(CHANGED, this.clusterId);
   }
 }
 

@@ -93,7 +93,7 @@ async function explain(silence) {
   statusPending = true;
   const { json } = await request('GET', 'v1/status');
   statusPending = false;
-  guard.start(null);
+  guard.start();
   if (!json) {
     setSummary(picture.faults ? 'No node responds' : 'This node does not respond');
   } else if (json.leader && !json.election) {
@@ -107,7 +107,7 @@ async function explain(silence) {
 
 follow(
   figures => {
-    guard.start(figures.config);
+    guard.start(figures);
     nameFollowers(figures.status);
     markBehind(figures.status);
     setSummary(headline(figures.status), writeShortfall(figures.status, remedy()), figures.status);

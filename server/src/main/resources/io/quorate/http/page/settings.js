@@ -42,11 +42,13 @@ function quorumEffect(w, followers) {
   return `Writes that name no w will wait for ${w} of ${counted(followers, 'follower')}.${risk}`;
 }
 
-function delayEffect(settings) {
+function delayEffect(settings, config) {
   const [follower, { min_delay_ms: min, max_delay_ms: max }] = Object.entries(settings.followers ?? { 'every follower': settings })[0];
-  return max === 0
+  const replacesOwn = !settings.followers && Object.keys(config.followers ?? {}).length > 0;
+  const effect = max === 0
     ? `Writes will reach ${follower} without an injected delay.`
     : `The writes of all clients will reach ${follower} ${min === max ? '' : `${inMs(min)} to `}${inMs(max)} later.`;
+  return replacesOwn ? `${effect} The delays of individual followers will be removed.` : effect;
 }
 
 export class Settings {
@@ -124,7 +126,7 @@ export class Settings {
     } else if (this.config) {
       const settings = (this.proposed = settingsFor(this.config));
       this.proposedRow = row;
-      const effect = 'write_quorum' in settings ? quorumEffect(settings.write_quorum, Number(this.quorum.input.max)) : delayEffect(settings);
+      const effect = 'write_quorum' in settings ? quorumEffect(settings.write_quorum, Number(this.quorum.input.max)) : delayEffect(settings, this.config);
       if (await guard.confirm(row, effect)) this.change(() => settings);
       if (this.proposed === settings) this.proposed = null;
     }
