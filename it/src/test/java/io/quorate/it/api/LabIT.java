@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.openqa.selenium.Keys;
 
 /**
  * Does the exercises of docs/learn/lab.md in a default playground. Each step quotes its
@@ -63,6 +64,7 @@ final class LabIT {
       assertThat(browser.text("#exercise"))
           .contains("Predict:", "Do:")
           .doesNotContain("See:", "Why:");
+      browser.type("#exercise input", "guess " + number, Keys.TAB);
       Browser.activate(
           () -> {
             browser.click("#exercise summary");
@@ -73,11 +75,16 @@ final class LabIT {
           .doesNotContain("`", "*", "](", ".md");
       exercises.get(number - 1).perform();
     }
+    browser.click("option[value='#exercise-1']");
+    says("Note the medians");
+    assertThat(browser.evaluate("document.querySelector('#exercise input').value"))
+        .as("the prediction, after other exercises and resets")
+        .isEqualTo("guess 1");
     assertThat(browser.consoleErrors()).isEmpty();
   }
 
   private void thirdFollower() {
-    says("move the write quorum between the two");
+    says("Move the write quorum between the two");
     for (int w : new int[] {2, 3}) {
       setQuorum(w);
       browser.awaitText("#journey-text", "It waits for " + w + " of 5 followers");
@@ -88,6 +95,16 @@ final class LabIT {
           assertThat(median(2, PREDICTED)).isBetween(61.0, 65.0);
           assertThat(median(3, PREDICTED)).isBetween(98.0, 102.0);
           assertThat(median(3, MEASURED)).isGreaterThan(median(2, MEASURED));
+        });
+
+    says("raise the lower bound of the delay to 100 ms");
+    browser.slide("Injected delay, from", "100 ms");
+    says("131 ms with w=2, 150 ms with w=3");
+    Eventually.asserted(
+        () -> {
+          assertThat(median(2, PREDICTED)).isBetween(129.0, 133.0);
+          assertThat(median(3, PREDICTED)).isBetween(148.0, 152.0);
+          assertThat(median(2, MEASURED)).isGreaterThanOrEqualTo(100);
         });
   }
 

@@ -32,11 +32,17 @@ function exercisesOf(sheet) {
 const isAnswer = step => /^\*\*(See|Why):/.test(step);
 const stepsOf = steps => element('div', { class: 'steps' }, ...steps.map(step => element('div', {}, ...blocks(step))));
 
+/** By the exercise's title. They are kept in the history's state, which survives the reload after a reset. */
+const predictions = { ...history.state };
+const savePredictions = () => history.replaceState(predictions, '');
+
 /** The task, a field for the student's prediction, and the answer once the student reveals it. */
 function exerciseView({ title, steps }) {
-  const prediction = element('input', { placeholder: 'Your prediction', 'aria-label': 'Your prediction', value: history.state?.[title] });
-  // The history's state survives the reload after a reset.
-  prediction.addEventListener('change', () => history.replaceState({ [title]: prediction.value }, ''));
+  const prediction = element('input', { placeholder: 'Your prediction', 'aria-label': 'Your prediction', value: predictions[title] });
+  prediction.addEventListener('change', () => {
+    predictions[title] = prediction.value;
+    savePredictions();
+  });
   const task = stepsOf(steps.filter(step => !isAnswer(step)));
   task.firstChild.append(element('p', {}, prediction));
   return [task, element('details', {}, element('summary', {}, 'Reveal the answer'), stepsOf(steps.filter(isAnswer)))];
@@ -61,6 +67,7 @@ class Exercises {
   }
 
   show() {
+    savePredictions();
     this.choice.selectedIndex = Math.max(0, [...this.choice.options].findIndex(option => option.value === location.hash));
     const exercise = this.exercises[this.choice.selectedIndex - 1];
     this.steps.replaceChildren(...(exercise ? exerciseView(exercise) : []));
