@@ -198,6 +198,7 @@ final class PageIT {
     browser.awaitText("#settings output", "1 of 2 followers");
     browser.slide("to", "5.00 ms");
     assertThat(config("max_delay_ms")).isEqualTo("0");
+    browser.awaitText(".question", "other browsers open this page unlocked");
     confirm("will reach every follower 0.00 ms to 5.00 ms later");
     Eventually.asserted(() -> assertThat(config("max_delay_ms")).isEqualTo("5"));
     assertThat(config("write_quorum")).isEqualTo("1");

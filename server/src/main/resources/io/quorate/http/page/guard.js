@@ -2,9 +2,6 @@
 
 import { button, byId, element } from './dom.js';
 
-/** Holds the ID of a guarded cluster that this browser has changed, so that a confirmed delay does not make it a lab. */
-const CHANGED = `quorate-changed ${location.pathname}`;
-
 /** Null if the browser blocks storage. */
 function storage() {
   try {
@@ -14,7 +11,7 @@ function storage() {
   }
 }
 
-function injectsDelay(config) {
+export function injectsDelay(config) {
   return [config, ...Object.values(config.followers ?? {})].some(link => link.max_delay_ms > 0);
 }
 
@@ -39,11 +36,17 @@ class Guard {
 
   /** The first config decides. Without a leader there is no config: the controls are locked until one arrives. */
   start({ config, status } = {}) {
-    if (status) this.clusterId = String(status.cluster_id);
+    if (status) this.mark = `quorate-changed ${status.cluster_id}`;
+    this.storeMark();
     if (this.hasConfig) return;
     this.hasConfig = config != null;
-    if (config && injectsDelay(config) && storage()?.getItem(CHANGED) !== this.clusterId) this.enter('lab');
+    if (config && injectsDelay(config) && !this.hasChanged && !storage()?.getItem(this.mark)) this.enter('lab');
     else if (this.state === 'unknown') this.enter('locked');
+  }
+
+  /** Marks a guarded cluster that this browser has changed, so that a confirmed delay does not make a lab of it. */
+  storeMark() {
+    if (this.hasChanged && this.mark) storage()?.setItem(this.mark, 'yes');
   }
 
   enter(state) {
@@ -82,7 +85,8 @@ class Guard {
     if (this.question.contains(document.activeElement)) this.opener?.focus({ preventScroll: true });
     this.question.remove();
     this.resolve?.(confirmed);
-    if (confirmed) storage()?.setItem(CHANGED, this.clusterId);
+    this.hasChanged ||= confirmed;
+    this.storeMark();
   }
 }
 

@@ -2,7 +2,7 @@
 
 import { request, keyPath } from './api.js';
 import { counted, element, inMs } from './dom.js';
-import { guard } from './guard.js';
+import { guard, injectsDelay } from './guard.js';
 
 /** The steps of the delay sliders, in milliseconds. */
 const STEPS = [0, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1000];
@@ -48,6 +48,7 @@ function delayEffect(settings, config) {
   const effect = max === 0
     ? `Writes will reach ${follower} without an injected delay.`
     : `The writes of all clients will reach ${follower} ${min === max ? '' : `${inMs(min)} to `}${inMs(max)} later.`;
+  if (max > 0 && !injectsDelay(config)) return `${effect} While a delay is injected, other browsers open this page unlocked.`;
   return replacesOwn ? `${effect} The delays of individual followers will be removed.` : effect;
 }
 
