@@ -97,7 +97,7 @@ final class LabIT {
           assertThat(median(3, MEASURED)).isGreaterThan(median(2, MEASURED));
         });
 
-    says("raise the lower bound of the delay to 100 ms");
+    says("set \"Injected delay, from\" to 100 ms");
     browser.slide("Injected delay, from", "100 ms");
     says("131 ms with w=2, 150 ms with w=3");
     Eventually.asserted(
