@@ -69,7 +69,7 @@ export class KeyEditor {
   }
 
   async cancelUnconfirmedWrite() {
-    if (!this.isAsking) return;
+    if (!this.awaitsConfirmation) return;
     guard.settle(false);
     await this.running;
   }
@@ -120,9 +120,9 @@ export class KeyEditor {
   /** @param replaced the entry whose expiry and lease the value keeps; null to create the key */
   async write(key, replaced) {
     this.report('');
-    this.isAsking = true;
+    this.awaitsConfirmation = true;
     const confirmed = await guard.confirm(this.choices, replaced ? `The value of “${key}” will be replaced.` : `The key “${key}” will be created.`);
-    this.isAsking = false;
+    this.awaitsConfirmation = false;
     if (!confirmed) return;
     this.report('Waiting for the response…');
     const body = this.encoding.value === 'Base64' ? fromBase64(this.value.value) : this.value.value;

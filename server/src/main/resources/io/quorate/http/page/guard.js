@@ -46,7 +46,9 @@ class Guard {
 
   /** Marks a guarded cluster that this browser has changed, so that a confirmed delay does not make a lab of it. */
   storeMark() {
-    if (this.hasChanged && this.mark) storage()?.setItem(this.mark, 'yes');
+    if (!this.hasChanged || this.mark === this.storedMark) return;
+    this.storedMark = this.mark;
+    storage()?.setItem(this.mark, 'yes');
   }
 
   enter(state) {

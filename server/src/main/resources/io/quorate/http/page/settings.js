@@ -44,12 +44,12 @@ function quorumEffect(w, followers) {
 
 function delayEffect(settings, config) {
   const [follower, { min_delay_ms: min, max_delay_ms: max }] = Object.entries(settings.followers ?? { 'every follower': settings })[0];
-  const replacesOwn = !settings.followers && Object.keys(config.followers ?? {}).length > 0;
-  const effect = max === 0
+  const effects = [max === 0
     ? `Writes will reach ${follower} without an injected delay.`
-    : `The writes of all clients will reach ${follower} ${min === max ? '' : `${inMs(min)} to `}${inMs(max)} later.`;
-  if (max > 0 && !injectsDelay(config)) return `${effect} While a delay is injected, other browsers open this page unlocked.`;
-  return replacesOwn ? `${effect} The delays of individual followers will be removed.` : effect;
+    : `The writes of all clients will reach ${follower} ${min === max ? '' : `${inMs(min)} to `}${inMs(max)} later.`];
+  if (!settings.followers && Object.keys(config.followers ?? {}).length > 0) effects.push('The delays of individual followers will be removed.');
+  if (max > 0 && !injectsDelay(config)) effects.push('While a delay is injected, other browsers open this page unlocked.');
+  return effects.join(' ');
 }
 
 export class Settings {
