@@ -61,7 +61,7 @@ public record Persistence(@Nullable Log log, @Nullable LogThreads threads, @Null
 
   /** Whether the disk is full, and the log has used up its space. Any thread may call. */
   boolean isOutOfSpace() {
-    return log != null && log.isFull() && log.freeBytes() < NEARLY_EXHAUSTED_BYTES;
+    return log != null && log.isFull() && log.capacityBytes() < NEARLY_EXHAUSTED_BYTES;
   }
 
   boolean hasDamagedFiles() {
@@ -84,7 +84,7 @@ public record Persistence(@Nullable Log log, @Nullable LogThreads threads, @Null
 
   /** Null where everything is in memory. Runs on the node's loop. */
   Measures.@Nullable OfLog measures() {
-    return log == null ? null : new Measures.OfLog(log.counts(), log.freeBytes());
+    return log == null ? null : new Measures.OfLog(log.counts(), log.capacityBytes());
   }
 
   /** Persists all that was appended to the log, and closes it. Blocks. */

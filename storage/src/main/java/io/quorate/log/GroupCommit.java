@@ -1,6 +1,7 @@
 package io.quorate.log;
 
 import io.quorate.log.directory.LogSeal;
+import io.quorate.log.record.RecordQueue;
 import io.quorate.log.recovery.TailRepair;
 import io.quorate.log.storage.NoSpaceException;
 import java.io.IOException;
@@ -8,7 +9,6 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +38,7 @@ final class GroupCommit {
   private final Fsync fsync;
   private final LongSupplier nanoTime;
   private final Log.Listener listener;
-  private final Supplier<ByteBuffer> records;
+  private final RecordQueue records;
   private final BooleanSupplier formatUpgraded;
   private final AtomicReference<@Nullable IOException> failure = new AtomicReference<>();
 
@@ -73,7 +73,7 @@ final class GroupCommit {
       Fsync fsync,
       LongSupplier nanoTime,
       Log.Listener listener,
-      Supplier<ByteBuffer> records,
+      RecordQueue records,
       BooleanSupplier formatAllows) {
     this.segments = segments;
     this.seal = seal;
@@ -129,12 +129,16 @@ final class GroupCommit {
       long before = segments.written();
       awaitsFormatUpgrade = !formatUpgraded.getAsBoolean();
       if (!awaitsFormatUpgrade && !unwritten.hasRemaining()) {
-        unwritten = records.get();
+        unwritten = records.take();
         awaitsFormatUpgrade =
             !formatUpgraded.getAsBoolean(); // for a record that was appended just now
       }
       if (!awaitsFormatUpgrade) {
         segments.write(unwritten);
+      }
+      if (!unwritten.hasRemaining()) {
+        unwritten = NO_RECORDS;
+        records.release();
       }
       long now = nanoTime.getAsLong();
       if (segments.written() > before) {

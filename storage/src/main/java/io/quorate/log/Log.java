@@ -89,12 +89,12 @@ public final class Log implements Disk {
     this.directory = directory;
     this.settings = settings;
     this.nanoTime = nanoTime;
-    this.queue = new RecordQueue(settings.segmentBytes());
+    this.queue = new RecordQueue((int) Math.min(settings.segmentBytes(), settings.queueBytes()));
     this.segments = new SegmentWriter(directory, settings, nanoTime);
     this.seal = new LogSeal(directory.storage(), directory.incarnation());
     this.commit =
         new GroupCommit(
-            segments, seal, settings.fsync(), nanoTime, listener, queue::take, this::upgradeFormat);
+            segments, seal, settings.fsync(), nanoTime, listener, queue, this::upgradeFormat);
     this.plan = new SnapshotScheduler(settings.snapshotBytes());
   }
 
@@ -280,12 +280,21 @@ public final class Log implements Disk {
     return queue.position();
   }
 
-  /**
-   * Capacity for mutations, in bytes as counted by {@link Mutation#sizeBytes}, which overestimates
-   * their size in the log.
-   */
+  /** The {@link #capacityBytes}, or 0 while the queue is full. One write may cross its limit. */
   @Override
   public long freeBytes() {
+    return isQueueFull() ? 0 : capacityBytes();
+  }
+
+  private boolean isQueueFull() {
+    return queue.position() - commit.persisted() >= settings.queueBytes();
+  }
+
+  /**
+   * Capacity of the segments for mutations, in bytes as counted by {@link Mutation#sizeBytes},
+   * which overestimates their size in the log.
+   */
+  public long capacityBytes() {
     if (commit.hasFailed() || deletedFile != null) {
       return 0;
     }
@@ -299,7 +308,12 @@ public final class Log implements Disk {
     return commit.hasFailed()
         || deletedFile != null
         || commit.awaitsFormatUpgrade()
-        || segments.capacity().full();
+        || (segments.capacity().full() && !waitsOnlyForQueue());
+  }
+
+  /** Whether the rest of the capacity becomes free bytes again once the queue is persisted. */
+  private boolean waitsOnlyForQueue() {
+    return isQueueFull() && capacityBytes() > 0;
   }
 
   /** Appends a mutation, which must fit in {@link #freeBytes}. */

@@ -8,8 +8,9 @@ package io.quorate.log;
  *     accepted only if it fits in seven eighths of a segment
  * @param snapshotBytes a new snapshot is due when the log after the last one is larger than both
  *     this size and that snapshot
+ * @param queueBytes the log is busy while this many bytes of records wait to be persisted
  */
-public record LogSettings(Fsync fsync, int segmentBytes, long snapshotBytes) {
+public record LogSettings(Fsync fsync, int segmentBytes, long snapshotBytes, long queueBytes) {
 
   public static final int MIN_SEGMENT_BYTES = 1024;
 
@@ -20,5 +21,10 @@ public record LogSettings(Fsync fsync, int segmentBytes, long snapshotBytes) {
     if (segmentBytes < MIN_SEGMENT_BYTES) {
       throw new IllegalArgumentException("segments of " + segmentBytes + " bytes are too small");
     }
+  }
+
+  /** Settings in which only the capacity of the segments limits the queue. */
+  public LogSettings(Fsync fsync, int segmentBytes, long snapshotBytes) {
+    this(fsync, segmentBytes, snapshotBytes, Long.MAX_VALUE);
   }
 }

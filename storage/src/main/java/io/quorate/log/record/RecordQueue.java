@@ -76,7 +76,7 @@ public final class RecordQueue {
     }
   }
 
-  /** All records appended since the last call. Valid until the next call. */
+  /** All records appended since the last call. Valid until the next call, or {@link #release}. */
   public ByteBuffer take() {
     synchronized (lock) {
       RecordWriter empty = draining;
@@ -86,6 +86,11 @@ public final class RecordQueue {
       fillingFrom = position;
       return draining.records();
     }
+  }
+
+  /** Frees the memory of the taken records, which are written. Consumer only. */
+  public void release() {
+    draining.clear();
   }
 
   /**
