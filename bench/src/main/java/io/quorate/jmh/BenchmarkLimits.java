@@ -23,6 +23,7 @@ public final class BenchmarkLimits {
         /* overdueWrites= */ 16,
         /* windowVersions= */ 1024,
         /* windowBytes= */ 1L << 24,
+        /* totalWindowBytes= */ Long.MAX_VALUE,
         /* chunkBytes= */ 1 << 16,
         /* tombstones= */ 16,
         /* receipts= */ 100,

@@ -141,6 +141,15 @@ public record Change(
     };
   }
 
+  /** Whether the change puts a value. A resolved renewal has one, but keeps it. */
+  boolean setsValue() {
+    return switch (kind()) {
+      case WRITE -> value != null;
+      case ADD -> true;
+      case UPDATE, CHECK, GET, DEPEND, REQUIRE_LEASE -> false;
+    };
+  }
+
   /** Whether the value or the time to live has to be taken from the key's entry. */
   boolean isRelative() {
     return switch (kind()) {

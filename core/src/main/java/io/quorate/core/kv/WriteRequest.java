@@ -44,6 +44,9 @@ public record WriteRequest(
   /** An {@link Idempotency} with the longest key. */
   private static final long IDEMPOTENCY_BYTES = 120 + Receipt.MAX_ID_LENGTH;
 
+  /** A request of this size has a few keys, and no large value. */
+  private static final long SMALL_BYTES = 4 << 10;
+
   /**
    * Identifies a request that its client may retry.
    *
@@ -144,6 +147,11 @@ public record WriteRequest(
       sums += changes.get(i).hasSum() ? 1 : 0;
     }
     return Receipt.itemBytes(sums, skippedItems().size(), idempotency.itemDigests());
+  }
+
+  /** Whether the request is small, and only renews or deletes keys, as a lock's holder does. */
+  public boolean isRenewalOrDelete() {
+    return sizeBytes() <= SMALL_BYTES && !anyChange(Change::setsValue);
   }
 
   public boolean anyChange(Predicate<Change> test) {

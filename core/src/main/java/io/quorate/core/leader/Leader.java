@@ -66,7 +66,7 @@ public final class Leader {
       LeadershipClaim claim,
       LeaderSettings settings,
       long nowNanos) {
-    LeaderLimits limits = node.limits();
+    LeaderLimits limits = node.limits().forFollowers(followers.sizeWithLearner());
     this.state = node.state();
     this.clock = node.clock();
     this.responses = node.responses();

@@ -110,7 +110,8 @@ final class QueuedWrites {
     boolean fits =
         write instanceof WaitingWrite
             ? !budget.isFull(Account.WAITING)
-            : responses.evictStuckFor(Account.HELD);
+            : responses.evictStuckFor(Account.HELD)
+                || (write.request.isRenewalOrDelete() && budget.hasReserve(Account.HELD));
     return fits ? null : new Refusal(Refusal.Kind.TOO_MANY_WAITING, budget.describeFull());
   }
 

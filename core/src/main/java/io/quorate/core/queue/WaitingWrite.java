@@ -7,6 +7,7 @@ import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.Waiter;
 import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.store.EntityTags;
+import io.quorate.core.store.Store;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -142,5 +143,10 @@ public final class WaitingWrite extends QueuedWrite {
         listener.onRevoking(writeQuorum),
         1,
         null);
+  }
+
+  /** The heap that the write retains before it is queued. */
+  public long requestBytes(Store store) {
+    return request.heapBytes(store);
   }
 }

@@ -52,6 +52,11 @@ public final class OutgoingSnapshot {
     reader.reread(keys);
   }
 
+  /** As {@link SnapshotReader#heapBytes}. The follower's window covers the chunks. */
+  long heapBytes() {
+    return reader.heapBytes();
+  }
+
   /** As {@link SnapshotReader#hasFallenBehind}. */
   boolean hasFallenBehind() {
     return reader.hasFallenBehind();

@@ -20,6 +20,7 @@ import io.quorate.core.state.NodeState;
 import io.quorate.core.state.ReadLease;
 import io.quorate.core.state.ReadLeasePromise;
 import io.quorate.core.state.RequestNumbers;
+import io.quorate.core.store.Store;
 import io.quorate.core.view.FollowerState;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -448,6 +449,33 @@ public final class Replicator {
       follower.problem = reply.verdict() == Reply.Verdict.FULL ? Reply.NO_CAPACITY : null;
     }
     return false;
+  }
+
+  /** The heap that the snapshots for followers retain, with the tombstones that they hold back. */
+  public long snapshotHeapBytes() {
+    long bytes = 0;
+    boolean any = false;
+    for (FollowerProgress follower : followers.all()) {
+      OutgoingSnapshot snapshot =
+          follower.snapshot == null ? follower.interrupted : follower.snapshot;
+      if (snapshot != null) {
+        any = true;
+        bytes += snapshot.heapBytes();
+      }
+    }
+    return any
+        ? bytes + Store.TOMBSTONE_OVERHEAD_BYTES * limits.excessTombstones(state.store())
+        : 0;
+  }
+
+  /** Frees the {@link #snapshotHeapBytes}. Each of these followers then gets a new snapshot. */
+  public void abandonSnapshots(long nowNanos) {
+    for (FollowerProgress follower : followers.all()) {
+      if (follower.snapshot != null) {
+        backOff(follower, nowNanos);
+      }
+      follower.interrupted = null;
+    }
   }
 
   public void onRequestFailed(int index, long session, long nowNanos) {

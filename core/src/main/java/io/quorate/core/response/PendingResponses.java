@@ -73,6 +73,11 @@ public final class PendingResponses {
     return (account == Account.RESPONSES && writes >= limit) || budget.isFull(account);
   }
 
+  /** Whether a renewal or a delete may wait for its response, although the table is full. */
+  public boolean hasReserve() {
+    return writes < limit && budget.hasReserve(Account.RESPONSES);
+  }
+
   public boolean isFullOfReads() {
     return reads >= limit || budget.isFull(Account.READS);
   }

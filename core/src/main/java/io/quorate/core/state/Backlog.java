@@ -44,6 +44,9 @@ public final class Backlog {
   /** A flag in {@link #required}, above every quorum. */
   private static final int DEPENDENT = 0x40;
 
+  /** What one slot takes in all rings. */
+  private static final int SLOT_BYTES = 17;
+
   private static final class Chunk {
     final byte[] array;
 
@@ -105,6 +108,9 @@ public final class Backlog {
   /** Bytes of all mutations through {@link #last}. */
   private long appendedBytes;
 
+  /** The size of the chunks to which a slot points. */
+  private long chunkHeapBytes;
+
   /**
    * @param base the version before the first one to append
    */
@@ -127,6 +133,11 @@ public final class Backlog {
 
   public long sizeBytes() {
     return appendedBytes - droppedBytes;
+  }
+
+  /** The heap of the chunks and the rings. A chunk may be up to half empty. */
+  long heapBytes() {
+    return chunkHeapBytes + (long) SLOT_BYTES * chunks.length;
   }
 
   /**
@@ -167,6 +178,9 @@ public final class Backlog {
     chunks[slot(version)] = null;
     if (released != null) {
       released.versions--;
+      if (released.versions == 0) {
+        chunkHeapBytes -= released.array.length;
+      }
       if (released.versions == 0 && released != chunk && released.array.length == chunkBytes) {
         spare = released;
       }
@@ -179,6 +193,9 @@ public final class Backlog {
       beginChunk(bytes);
     }
     MutationCodec.write(chunk.bytes, chunkEnd, mutation);
+    if (chunk.versions == 0) {
+      chunkHeapBytes += chunk.array.length;
+    }
     chunk.versions++;
     chunks[slot] = chunk;
     offsets[slot] = chunkEnd;
@@ -227,6 +244,7 @@ public final class Backlog {
   void restart(long version) {
     chunk = new Chunk(0);
     chunkEnd = 0;
+    chunkHeapBytes = 0;
     chunks = new Chunk[FIRST_SLOTS];
     offsets = new int[FIRST_SLOTS];
     required = new byte[FIRST_SLOTS];

@@ -28,6 +28,12 @@ public final class History {
   /** A longer run of skipped versions restarts the history instead. */
   private static final int MAX_SKIPPED = 1 << 17;
 
+  /** However short memory is, the history keeps its limit divided by this. */
+  private static final int MIN_SIZE_DIVISOR = 8;
+
+  /** The objects of a write that is ahead, beyond its {@link Mutation#sizeBytes}. */
+  private static final int AHEAD_OVERHEAD_BYTES = 120;
+
   /** Versions above {@code base} are of this epoch, until the next span begins. */
   private record Span(long epoch, long base) {}
 
@@ -39,6 +45,9 @@ public final class History {
 
   private final TreeMap<Long, Mutation> ahead = new TreeMap<>();
   private long aheadBytes;
+
+  /** The argument of the latest {@link #shrinkTo}. */
+  private long heapLimitBytes = Long.MAX_VALUE;
 
   /** Some writes through this version were missed, so the history begins there or later. */
   private long gapThrough;
@@ -60,8 +69,29 @@ public final class History {
     return backlog;
   }
 
+  /** About how many bytes of writes the history holds at most now. */
   public long limitBytes() {
-    return limitBytes;
+    return Math.max(Math.min(limitBytes, heapLimitBytes), limitBytes / MIN_SIZE_DIVISOR);
+  }
+
+  /** The heap that the retained writes take. */
+  public long heapBytes() {
+    return backlog.heapBytes() + aheadBytes + (long) AHEAD_OVERHEAD_BYTES * ahead.size();
+  }
+
+  /** Drops the oldest writes until the rest fits into this much heap. The newest write stays. */
+  public void shrinkTo(long maxHeapBytes) {
+    heapLimitBytes = maxHeapBytes;
+    while (heapBytes() > maxHeapBytes && sizeBytes() > limitBytes / MIN_SIZE_DIVISOR) {
+      long before = backlog.sizeBytes();
+      backlog.trimTo(before - 1);
+      if (backlog.sizeBytes() == before) {
+        if (ahead.isEmpty() || endOfOldestAhead() >= ahead.lastKey()) {
+          return;
+        }
+        loseOldestAhead();
+      }
+    }
   }
 
   /**

@@ -15,6 +15,9 @@ public final class IncomingSnapshot {
   /** The maximum bytes of a snapshot to stage. A larger snapshot is installed in place. */
   private final long stagedBytesLimit;
 
+  /** The same for the heap that the staged mutations take. */
+  private long heapLimitBytes = Long.MAX_VALUE;
+
   /** The snapshot that is arriving. */
   private @Nullable SnapshotInstall install;
 
@@ -93,9 +96,22 @@ public final class IncomingSnapshot {
     addMutation(mutation);
     state.disk().snapshotMutation(mutation);
     SnapshotInstall arriving = arriving();
-    if (!arriving.isInPlace() && arriving.stagedBytes() > stagedBytesLimit) {
+    if (!arriving.isInPlace()
+        && (arriving.stagedBytes() > stagedBytesLimit
+            || arriving.stagedHeapBytes() > heapLimitBytes)) {
       switchToInPlace();
     }
+  }
+
+  /** From now on, a snapshot is also installed in place if staging it takes more heap than this. */
+  public void setHeapLimit(long bytes) {
+    heapLimitBytes = bytes;
+  }
+
+  /** The heap of the staged mutations. */
+  public long stagedHeapBytes() {
+    SnapshotInstall arriving = install;
+    return arriving == null || arriving.isInPlace() ? 0 : arriving.stagedHeapBytes();
   }
 
   /** Stages or stores one mutation, without journaling it or checking the staging limit. */

@@ -16,6 +16,7 @@ import io.quorate.core.store.Store;
  *     writes that the streaming followers cannot confirm are refused
  * @param windowVersions the maximum number of unacknowledged mutations per follower
  * @param windowBytes the maximum bytes of such mutations
+ * @param totalWindowBytes the same for all followers together
  * @param chunkBytes approximate bytes of mutations in one snapshot chunk
  * @param tombstones tombstones kept for lagging followers; fewer if the store is nearly full
  * @param receipts the maximum number of receipts; above it, writes with an idempotency key are
@@ -35,6 +36,7 @@ public record LeaderLimits(
     int overdueWrites,
     int windowVersions,
     long windowBytes,
+    long totalWindowBytes,
     int chunkBytes,
     int tombstones,
     int receipts,
@@ -47,9 +49,32 @@ public record LeaderLimits(
   /** The store is nearly full above this fraction of its limit. */
   private static final double NEARLY_FULL = 0.9;
 
+  /** The limits of a leader that divides {@link #totalWindowBytes} among this many followers. */
+  public LeaderLimits forFollowers(int followers) {
+    return new LeaderLimits(
+        storeBytes,
+        backlogBytes,
+        waitingWrites,
+        queuedWrites,
+        pendingBytes,
+        overdueWrites,
+        windowVersions,
+        Math.min(windowBytes, totalWindowBytes / Math.max(1, followers)),
+        totalWindowBytes,
+        chunkBytes,
+        tombstones,
+        receipts,
+        receiptReserveBytes,
+        receiptMillis,
+        linkTimeoutNanos,
+        heartbeatNanos,
+        heartbeatMaxNanos);
+  }
+
   /** How many tombstones exceed the limit; all of them if the store is nearly full. */
   public long excessTombstones(Store store) {
-    return store.sizeBytes() > NEARLY_FULL * storeBytes
+    long bytes = store.sizeBytes() + Store.TOMBSTONE_OVERHEAD_BYTES * store.tombstones();
+    return bytes > NEARLY_FULL * storeBytes
         ? store.tombstones()
         : Math.max(0, store.tombstones() - tombstones);
   }

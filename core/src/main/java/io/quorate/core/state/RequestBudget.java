@@ -22,7 +22,13 @@ public final class RequestBudget {
     READS
   }
 
-  private final long limitBytes;
+  /** The reserve for renewals and deletes is the limit divided by this. */
+  private static final int RESERVE_DIVISOR = 32;
+
+  private long limitBytes;
+
+  /** The largest single charge so far. The last write may cross the limit by that much. */
+  private long largestChargeBytes;
 
   /** By {@link Account#ordinal}. */
   private final long[] usedBytes = new long[Account.values().length];
@@ -34,6 +40,29 @@ public final class RequestBudget {
   /** Charges the account, or credits it if the amount is negative. */
   public void add(Account account, long bytes) {
     usedBytes[account.ordinal()] += bytes;
+    largestChargeBytes = Math.max(largestChargeBytes, bytes);
+  }
+
+  /** Changes the limit for new requests. Those that are above it stay. */
+  public void setLimit(long bytes) {
+    limitBytes = bytes;
+  }
+
+  /** The sum of all accounts. */
+  public long usedBytes() {
+    long total = 0;
+    for (long bytes : usedBytes) {
+      total += bytes;
+    }
+    return total;
+  }
+
+  /**
+   * Whether a renewal or a delete still fits into the account. These have a reserve beyond the
+   * limit, so that other clients' writes cannot make a holder lose or keep its lock.
+   */
+  public boolean hasReserve(Account account) {
+    return excessBytes(account) < largestChargeBytes + limitBytes / RESERVE_DIVISOR;
   }
 
   public long used(Account account) {

@@ -36,6 +36,9 @@ public final class SnapshotInstall {
    */
   record PriorState(boolean intact, boolean uninitialised, boolean empty) {}
 
+  /** The objects of a staged mutation, beyond its {@link Mutation#sizeBytes}. */
+  private static final int STAGED_OVERHEAD_BYTES = 100;
+
   private final SnapshotHead head;
   private final boolean entering;
   private final PriorState priorState;
@@ -75,7 +78,7 @@ public final class SnapshotInstall {
     this.entering = entering;
     this.priorState = priorState;
     this.inPlace = head.isFull() && (entering || !priorState.intact() || priorState.empty());
-    this.unseen = head.isFull() ? store.keysThrough(newestCovered()) : new KeySet();
+    this.unseen = head.isFull() ? store.keysThrough(newestCovered()) : new KeySet(0);
   }
 
   /**
@@ -165,6 +168,10 @@ public final class SnapshotInstall {
 
   long stagedBytes() {
     return stagedBytes;
+  }
+
+  long stagedHeapBytes() {
+    return stagedBytes + (long) STAGED_OVERHEAD_BYTES * (staged.size() + stagedReceipts.size());
   }
 
   /** Puts all staged mutations into the store at once. */

@@ -8,6 +8,7 @@ import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.store.Entry;
 import io.quorate.core.store.Store;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -37,6 +38,9 @@ public final class SnapshotReader {
   /** The maximum number of rounds of rereading. */
   private static final int MAX_ROUNDS = 32;
 
+  /** The objects of a key in a set. */
+  private static final int KEY_OVERHEAD_BYTES = 90;
+
   private final Store store;
 
   /** The keys of this round. */
@@ -50,7 +54,12 @@ public final class SnapshotReader {
   private Set<Key> keysToReread = new LinkedHashSet<>();
 
   /** The final mutations of those keys, and the receipts, all read at once; null until then. */
-  private @Nullable Iterator<Mutation> finalRound;
+  private @Nullable FinalRound finalRound;
+
+  /** The heap of {@link #keysToReread}, and that of the set behind {@link #keys}. */
+  private long rereadBytes;
+
+  private long roundBytes;
 
   private final SnapshotHead head;
 
@@ -91,7 +100,11 @@ public final class SnapshotReader {
   public int onAppended(List<Mutation> write) {
     boolean single = write.size() == 1 && !hasOpaqueKey(write.get(0));
     if (!single && !head.everyWrite() && finalRound == null) {
-      write.forEach(mutation -> keysToReread.add(mutation.key()));
+      write.forEach(mutation -> reread(mutation.key()));
+    }
+    FinalRound round = finalRound;
+    if (round != null) {
+      write.forEach(mutation -> round.onReplaced(mutation.key()));
     }
     return keysToReread.size();
   }
@@ -99,8 +112,20 @@ public final class SnapshotReader {
   /** Records the keys that an appended write has read, so that the snapshot is no older there. */
   public void reread(List<Key> read) {
     if (finalRound == null && !head.everyWrite()) {
-      keysToReread.addAll(read);
+      read.forEach(this::reread);
     }
+  }
+
+  private void reread(Key key) {
+    if (keysToReread.add(key)) {
+      rereadBytes += KEY_OVERHEAD_BYTES + key.bytes().length;
+    }
+  }
+
+  /** The heap that the reader retains because of the writes since it began. */
+  public long heapBytes() {
+    FinalRound round = finalRound;
+    return round == null ? rereadBytes + roundBytes : round.heapBytes();
   }
 
   private static boolean hasOpaqueKey(Mutation mutation) {
@@ -164,6 +189,8 @@ public final class SnapshotReader {
     if (!keys.hasNext() && keysToReread.size() > MAX_FINAL_KEYS && rounds < MAX_ROUNDS) {
       keys = keysToReread.iterator();
       keysToReread = new LinkedHashSet<>();
+      roundBytes = rereadBytes;
+      rereadBytes = 0;
       rounds++;
     }
     return keys.hasNext() || finalRound().hasNext();
@@ -182,7 +209,7 @@ public final class SnapshotReader {
   }
 
   private Iterator<Mutation> finalRound() {
-    Iterator<Mutation> round = finalRound;
+    FinalRound round = finalRound;
     if (round == null) {
       store.clientSlots().copy(initialVersion).forEach(receipt -> keysToReread.add(receipt.key()));
       List<Mutation> read = new ArrayList<>(keysToReread.size());
@@ -198,9 +225,10 @@ public final class SnapshotReader {
         }
       }
       read.addAll(store.clientSlots().copy(head.since()));
-      round = read.iterator();
+      round = new FinalRound(read);
       finalRound = round;
       keysToReread = Set.of();
+      keys = Collections.emptyIterator();
     }
     return round;
   }

@@ -247,6 +247,15 @@ public final class ClientSlots {
     return size;
   }
 
+  /** The heap of the slots, and of two {@linkplain #copy copies} for snapshots. */
+  long heapBytes() {
+    return heapBytes(size + extraSlots);
+  }
+
+  static long heapBytes(long slots) {
+    return 2 * slots * SLOT_BYTES;
+  }
+
   /** How many slots were dropped because of the limit. Any thread may read it. */
   public long evictions() {
     return evictions;

@@ -13,7 +13,7 @@ import java.util.function.LongSupplier;
 final class SpareArrays {
 
   /** The arrays take at most the store's size divided by this. */
-  private static final int STORE_DIVISOR = 64;
+  static final int STORE_DIVISOR = 64;
 
   private static final int OVERHEAD_BYTES = 24;
 
@@ -23,6 +23,10 @@ final class SpareArrays {
 
   SpareArrays(LongSupplier storeBytes) {
     this.storeBytes = storeBytes;
+  }
+
+  long sizeBytes() {
+    return sizeBytes;
   }
 
   /** An array with arbitrary content. */

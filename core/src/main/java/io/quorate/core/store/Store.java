@@ -48,6 +48,9 @@ public final class Store {
   /** The additional memory of an entry with a grace period, which is not packed. */
   private static final long GRACE_OVERHEAD_BYTES = 100;
 
+  /** What a tombstone takes beyond {@link #ENTRY_OVERHEAD_BYTES}. */
+  public static final int TOMBSTONE_OVERHEAD_BYTES = 50;
+
   private final SlotMap slots = new SlotMap();
 
   /**
@@ -191,6 +194,32 @@ public final class Store {
   }
 
   /**
+   * The heap of the store, including what {@link #sizeBytes()} does not count, and what a snapshot
+   * needs for each key and client slot. Only the owner may call this method.
+   */
+  public long heapBytes() {
+    return sizeBytes()
+        + spares.sizeBytes()
+        + TOMBSTONE_OVERHEAD_BYTES * tombstones
+        + KeySet.BYTES_PER_KEY * (keys + tombstones)
+        + clientSlots.heapBytes();
+  }
+
+  /** Whether a reader of a value of this length gets the store's own array, and not a copy. */
+  public static boolean sharesValueOf(int length) {
+    return length > Slot.MAX_PACKED_BYTES;
+  }
+
+  /** The largest {@link #heapBytes} of a leader's store with these limits, and few tombstones. */
+  public static long maxHeapBytes(long limitBytes, int clientSlots) {
+    return limitBytes
+        + ReceiptReserve.bytesFor(limitBytes)
+        + limitBytes / SpareArrays.STORE_DIVISOR
+        + KeySet.BYTES_PER_KEY * (limitBytes / ENTRY_OVERHEAD_BYTES)
+        + ClientSlots.heapBytes(clientSlots);
+  }
+
+  /**
    * An upper bound of the growth through this many entries with this many bytes of keys, values and
    * leases.
    */
@@ -317,6 +346,25 @@ public final class Store {
     all.add(begun);
     copies = List.copyOf(all);
     return begun;
+  }
+
+  /** The heap that the copies retain. Only the owner may call this method. */
+  public long copiedBytes() {
+    long bytes = 0;
+    for (int i = 0; i < copies.size(); i++) {
+      bytes += copies.get(i).heapBytes();
+    }
+    return bytes;
+  }
+
+  /**
+   * Lets the oldest copies overflow until the others fit into this much heap. Only the owner may
+   * call this method.
+   */
+  public void limitCopies(long maxBytes) {
+    for (int i = 0; i < copies.size() && copiedBytes() > maxBytes; i++) {
+      copies.get(i).overflow();
+    }
   }
 
   /** Releases a copy that is no longer read. Only the owner may call this method. */
@@ -518,7 +566,7 @@ public final class Store {
 
   /** The keys whose entry has at most this version. Only the owner may call this method. */
   public KeySet keysThrough(long version) {
-    KeySet found = new KeySet();
+    KeySet found = new KeySet(keys + tombstones);
     slots
         .iterator(slot -> slot)
         .forEachRemaining(

@@ -41,6 +41,9 @@ public final class StoreCopy implements Iterator<Mutation> {
   /** Approximate bytes saved here. Written by the store's owner. */
   private volatile long keptBytes;
 
+  /** Written by the store's owner, before it discards the saved entries. */
+  private volatile boolean overflowed;
+
   StoreCopy(Store store, long limitBytes) {
     this.limitBytes = limitBytes;
     this.clockOffsetMillis = store.clockOffsetMillis();
@@ -71,6 +74,21 @@ public final class StoreCopy implements Iterator<Mutation> {
       byte[] value = held == null ? null : held.value();
       keptBytes += ENTRY_BYTES + key.bytes().length + (value == null ? 0 : value.length);
     }
+    if (keptBytes > limitBytes) {
+      overflow();
+    }
+  }
+
+  /** Gives up, and frees the saved entries at once: a stalled reader may not notice for long. */
+  void overflow() {
+    overflowed = true;
+    changed.clear();
+    removed.clear();
+  }
+
+  /** The heap of the saved entries. */
+  long heapBytes() {
+    return overflowed ? 0 : keptBytes;
   }
 
   /**
@@ -78,7 +96,7 @@ public final class StoreCopy implements Iterator<Mutation> {
    * this method last returned false may be wrong.
    */
   public boolean hasOverflowed() {
-    return keptBytes > limitBytes;
+    return overflowed;
   }
 
   /** Approximate bytes saved for this copy. */

@@ -48,7 +48,7 @@ final class Admission {
 
   /** Why the write is refused, or {@link Refusal#LOG_BUSY}; null if it is admitted. */
   @Nullable Refusal refusal(WriteRequest request, long nowNanos) {
-    Refusal refusal = checkQuorumAndLoad(request.writeQuorum(), nowNanos);
+    Refusal refusal = checkQuorumAndLoad(request, request.writeQuorum(), nowNanos);
     if (refusal == null && request.zones() > 1) {
       refusal = checkZones(request.zones(), nowNanos);
     }
@@ -60,15 +60,21 @@ final class Admission {
 
   /** Why the delete of this many expired values is refused; null if it is admitted. */
   @Nullable Refusal refusal(int keys, int required, long nowNanos) {
-    Refusal refusal = checkQuorumAndLoad(required, nowNanos);
+    Refusal refusal = checkQuorumAndLoad(null, required, nowNanos);
     return refusal == null && disk.freeBytes() <= keys * LARGEST_DELETE_BYTES
         ? lacksSpace()
         : refusal;
   }
 
-  private @Nullable Refusal checkQuorumAndLoad(int required, long nowNanos) {
+  /**
+   * @param request null for the delete of expired values
+   */
+  private @Nullable Refusal checkQuorumAndLoad(
+      @Nullable WriteRequest request, int required, long nowNanos) {
     Refusal refusal = checkQuorum(required, nowNanos);
-    return refusal == null ? checkPendingLimits(minimum.followersNeededFor(required)) : refusal;
+    return refusal == null
+        ? checkPendingLimits(request, minimum.followersNeededFor(required))
+        : refusal;
   }
 
   private @Nullable Refusal checkQuorum(int required, long nowNanos) {
@@ -210,13 +216,19 @@ final class Admission {
             + " one, or use sequenced writes");
   }
 
-  private @Nullable Refusal checkPendingLimits(int required) {
-    if (responses.isFull()
-        && (required > followers.streaming() || !responses.evictStuckFor(Account.RESPONSES))) {
+  private @Nullable Refusal checkPendingLimits(@Nullable WriteRequest request, int required) {
+    if (responses.isFull() && (required > followers.streaming() || !fitsAlthoughFull(request))) {
       return responses.fullRefusal();
     }
     Refusal overdue = checkOverdue();
     return overdue != null && required > followers.streaming() ? overdue : null;
+  }
+
+  private boolean fitsAlthoughFull(@Nullable WriteRequest request) {
+    if (responses.evictStuckFor(Account.RESPONSES)) {
+      return true;
+    }
+    return (request == null || request.isRenewalOrDelete()) && responses.hasReserve();
   }
 
   /** The limit for writes that the streaming followers cannot confirm. */

@@ -199,4 +199,36 @@ final class HistoryTest {
     assertThat(history.beginning()).isEqualTo(new Revision(1, 41));
     assertThat(revisionsAfter(history.beginning())).hasSize(40);
   }
+
+  @Test
+  void shrinkingDropsTheOldestWritesButKeepsAnEighthOfTheLimit() {
+    history.advance(1, 0);
+    for (long version = 1; version <= 200; version++) {
+      applied(1, version, version);
+    }
+    long first = history.backlog().first();
+    long half = history.heapBytes() - LIMIT_BYTES / 4;
+
+    history.shrinkTo(half);
+    assertThat(history.heapBytes()).isBetween(half - LIMIT_BYTES / 16, half);
+    assertThat(history.backlog().first()).isGreaterThan(first);
+
+    history.shrinkTo(0);
+    assertThat(history.sizeBytes()).isBetween(LIMIT_BYTES / 8L - 100, LIMIT_BYTES / 8L);
+    assertThat(history.backlog().last()).isEqualTo(200);
+  }
+
+  @Test
+  void writesThatShrinkingDropsAheadOfAGapAreNotClaimedLater() {
+    history.advance(1, 0);
+    for (long version = 2; version <= 100; version++) {
+      applied(1, version, 0);
+    }
+
+    history.shrinkTo(0);
+    applied(1, 1, 100);
+
+    assertThat(history.holdsAllAfter(1)).isFalse();
+    assertThat(history.holdsAllAfter(95)).isTrue();
+  }
 }

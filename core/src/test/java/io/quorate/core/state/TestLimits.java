@@ -29,6 +29,7 @@ public final class TestLimits {
         overdueWrites,
         windowVersions,
         windowBytes,
+        /* totalWindowBytes= */ Long.MAX_VALUE,
         chunkBytes,
         tombstones,
         receipts,

@@ -207,4 +207,20 @@ final class StoreCopyTest {
     byte[] value = mutation.value();
     return mutation.revision() + (value == null ? " deleted" : " " + new String(value, UTF_8));
   }
+
+  @Test
+  void oldestCopyOverflowsFirstAndFreesItsEntries() {
+    StoreCopy older = store.copy(NO_LIMIT);
+    put(1);
+    StoreCopy newer = store.copy(NO_LIMIT);
+    put(2);
+
+    store.limitCopies(store.copiedBytes());
+    assertThat(older.hasOverflowed()).isFalse();
+    store.limitCopies(store.copiedBytes() - 1);
+
+    assertThat(older.hasOverflowed()).isTrue();
+    assertThat(newer.hasOverflowed()).isFalse();
+    assertThat(store.copiedBytes()).isEqualTo(newer.keptBytes());
+  }
 }
