@@ -67,6 +67,7 @@ final class ArchitectureTest {
           "io.quorate.peer.connect",
           "io.quorate.peer.format",
           "io.quorate.cluster",
+          "io.quorate.memory",
           "io.quorate.process",
           "io.quorate.access",
           "io.quorate.core",

@@ -8,6 +8,7 @@ import io.quorate.access.Credentials;
 import io.quorate.http.exchange.HttpOptions;
 import io.quorate.http.exchange.Routes;
 import io.quorate.http.request.CurrentRoutes;
+import io.quorate.memory.NodeMemory;
 import io.quorate.replication.api.Replica;
 import java.nio.charset.StandardCharsets;
 
@@ -24,6 +25,7 @@ final class ClientConnection {
             new HttpChannelInitializer(
                 new CurrentRoutes(CurrentRoutes.RoleRoutes.of(routes, options)),
                 options,
+                NodeMemory.unlimited(),
                 Credentials.UNSECURED,
                 new DefaultChannelGroup(GlobalEventExecutor.INSTANCE),
                 () -> false,

@@ -1,11 +1,13 @@
 package io.quorate.http;
 
 import io.quorate.http.admin.SnapshotAction;
-import io.quorate.http.exchange.BodyBudget;
 import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.exchange.HttpOptions;
 import io.quorate.http.watch.EventEncoder;
 import io.quorate.http.watch.WatchLimiter;
+import io.quorate.memory.MemoryAccount;
+import io.quorate.memory.MemoryUse;
+import io.quorate.memory.NodeMemory;
 import io.quorate.replication.api.EventTexts;
 import java.util.concurrent.Semaphore;
 
@@ -22,8 +24,8 @@ import java.util.concurrent.Semaphore;
  * @param counts response counters
  */
 record Budgets(
-    BodyBudget clientBodies,
-    BodyBudget replicationBodies,
+    MemoryAccount clientBodies,
+    MemoryAccount replicationBodies,
     Semaphore snapshots,
     WatchLimiter watches,
     EventTexts events,
@@ -35,23 +37,26 @@ record Budgets(
   /** The same for the keys that watches list. */
   private static final int WATCHED_KEYS_HEAP_SHARE = 12;
 
-  static Budgets of(HttpOptions options) {
-    // Fit two requests of maximum size, because a leader sends on several connections.
+  static Budgets of(HttpOptions options, NodeMemory memory) {
+    // Fit two requests of maximum size, because a leader sends on several connections. What it
+    // really sends is limited by its window, for which the memory's plan sets heap aside.
     long replication = Math.max(options.maxReceivedBytes(), 2L * options.maxReplicationBytes());
+    long heapBytes = Runtime.getRuntime().maxMemory();
     return new Budgets(
-        bodies(options),
-        new BodyBudget(replication),
+        bodies(MemoryUse.BODIES, options, memory),
+        MemoryAccount.withLimit(replication),
         new Semaphore(SnapshotAction.MAX_CONCURRENT),
         new WatchLimiter(
             options.watching().maxWatches(),
-            Runtime.getRuntime().maxMemory() / WATCHED_KEYS_HEAP_SHARE),
-        new EventTexts(EventEncoder.FORMAT, Runtime.getRuntime().maxMemory() / EVENTS_HEAP_SHARE),
+            memory.open(MemoryUse.WATCHED_KEYS, heapBytes / WATCHED_KEYS_HEAP_SHARE)),
+        new EventTexts(
+            EventEncoder.FORMAT, memory.open(MemoryUse.EVENTS, heapBytes / EVENTS_HEAP_SHARE)),
         new HttpCounts());
   }
 
-  /** Creates a budget for client request bodies that fits at least one body of maximum size. */
-  static BodyBudget bodies(HttpOptions options) {
+  /** Opens an account for client request bodies that fits at least one body of maximum size. */
+  static MemoryAccount bodies(MemoryUse use, HttpOptions options, NodeMemory memory) {
     int largest = Math.max(options.maxValueBytes(), RouteTable.MAX_PATCH_BYTES);
-    return new BodyBudget(Math.max(options.maxReceivedBytes(), largest));
+    return memory.open(use, Math.max(options.maxReceivedBytes(), largest));
   }
 }

@@ -28,7 +28,9 @@ import io.quorate.http.wire.LoadLimitHandler;
 import io.quorate.http.wire.NodeLoad;
 import io.quorate.http.wire.ResponseHeadEncoder;
 import io.quorate.http.wire.RoutingHandler;
+import io.quorate.http.wire.SocketBuffers;
 import io.quorate.http.wire.TlsDetectionHandler;
+import io.quorate.memory.NodeMemory;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -63,6 +65,7 @@ public final class HttpChannelInitializer extends ChannelInitializer<Channel> {
   HttpChannelInitializer(
       CurrentRoutes currentRoutes,
       HttpOptions options,
+      NodeMemory memory,
       Credentials credentials,
       ChannelGroup connections,
       BooleanSupplier stopping,
@@ -76,9 +79,10 @@ public final class HttpChannelInitializer extends ChannelInitializer<Channel> {
     this.credentials = credentials;
     this.guard = new AccessControl(credentials, options.origins());
     this.accessCheck = new AccessCheckHandler(guard);
-    this.connectionLimit = new ConnectionLimit(options.maxConnections(), counts);
+    this.connectionLimit =
+        new ConnectionLimit(options.maxConnections(), memory, this::isTlsEnabled, counts);
     this.routing = new RoutingHandler(currentRoutes, options);
-    this.load = new NodeLoad(options);
+    this.load = new NodeLoad(options, memory);
     this.loadLimit = new LoadLimitHandler(load);
   }
 
@@ -93,6 +97,7 @@ public final class HttpChannelInitializer extends ChannelInitializer<Channel> {
     ConnectionActivity traffic = new ConnectionActivity();
     HttpPipeliningHandler pipelining =
         new HttpPipeliningHandler(decoder, traffic, caller, guard, load, framing, options, counts);
+    SocketBuffers.limitUnsent(channel);
     ChannelPipeline pipeline = channel.pipeline();
     pipeline.addLast(new LingeringCloseHandler());
     if (isTlsEnabled()) {

@@ -19,7 +19,10 @@ import io.quorate.http.forward.ForwardQueues;
 import io.quorate.http.forward.Forwarding;
 import io.quorate.http.forward.LeaderConnections;
 import io.quorate.http.request.CurrentRoutes;
+import io.quorate.http.wire.ConnectionEvictor;
 import io.quorate.log.recovery.ReadProgress;
+import io.quorate.memory.MemoryUse;
+import io.quorate.memory.NodeMemory;
 import io.quorate.replication.api.FollowerReplica;
 import io.quorate.replication.api.LeaderReplica;
 import io.quorate.replication.api.Replica;
@@ -44,6 +47,7 @@ public final class HttpServer {
   private static final int MAX_READ_BYTES = 64 << 10;
 
   private final HttpOptions options;
+  private final NodeMemory memory;
   private final Credentials credentials;
   private final ChannelGroup connections =
       new DefaultChannelGroup("http", GlobalEventExecutor.INSTANCE);
@@ -58,16 +62,19 @@ public final class HttpServer {
   private final @Nullable Forwarding forwarding;
 
   /**
+   * @param memory what the clients' requests, responses and connections may take
    * @param credentials used to authenticate clients and peers
    * @param toLeader connections for forwarding client requests to the leader
    * @param alwaysForward whether to forward even if the client has not opted in
    */
   public HttpServer(
       HttpOptions options,
+      NodeMemory memory,
       Credentials credentials,
       @Nullable LeaderConnections toLeader,
       boolean alwaysForward) {
     this.options = options;
+    this.memory = memory;
     this.credentials = credentials;
     this.forwarding =
         toLeader == null
@@ -75,17 +82,29 @@ public final class HttpServer {
             : new Forwarding(
                 alwaysForward,
                 new ForwardQueues(toLeader),
-                Budgets.bodies(options),
+                Budgets.bodies(MemoryUse.FORWARDED_BODIES, options, memory),
                 this::dispatchToCurrentRole);
-    this.budgets = Budgets.of(options);
+    this.budgets = Budgets.of(options, memory);
     this.pipeline =
         new HttpChannelInitializer(
-            currentRoutes, options, credentials, connections, () -> stopping, budgets.counts());
+            currentRoutes,
+            options,
+            memory,
+            credentials,
+            connections,
+            () -> stopping,
+            budgets.counts());
+    memory.onOverdraft(new ConnectionEvictor(memory, connections)::evict);
+  }
+
+  public NodeMemory memory() {
+    return memory;
   }
 
   /** Returns the routes of an unauthenticated node that redirects clients to the leader. */
   public static Routes routes(Replica replica, HttpOptions options) {
-    return routes(replica, options, Credentials.UNSECURED, Budgets.of(options), null);
+    return routes(
+        replica, options, Credentials.UNSECURED, Budgets.of(options, NodeMemory.unlimited()), null);
   }
 
   private static Routes routes(

@@ -8,7 +8,6 @@ import io.quorate.http.admin.PromoteAction;
 import io.quorate.http.admin.SnapshotAction;
 import io.quorate.http.admin.SwitchoverAction;
 import io.quorate.http.exchange.Action;
-import io.quorate.http.exchange.BodyBudget;
 import io.quorate.http.exchange.HttpOptions;
 import io.quorate.http.exchange.Paths;
 import io.quorate.http.exchange.Permission;
@@ -39,6 +38,7 @@ import io.quorate.http.status.ArrivalsAction;
 import io.quorate.http.status.ConvergenceAction;
 import io.quorate.http.status.NodeActions;
 import io.quorate.http.watch.WatchAction;
+import io.quorate.memory.MemoryAccount;
 import io.quorate.replication.api.FollowerReplica;
 import io.quorate.replication.api.LeaderReplica;
 import io.quorate.replication.api.Replica;
@@ -74,7 +74,7 @@ final class RouteTable {
     Action list =
         inOrder.apply(
             new ListWrite(leader, budgets.counts(), options.maxValueBytes(), currentRole));
-    BodyBudget bodies = budgets.clientBodies();
+    MemoryAccount bodies = budgets.clientBodies();
     return commonRoutes(leader, options, credentials, budgets, null)
         .get(Paths.KEYS, Permission.READ_KEY, new LeaderRead(leader))
         .get(Paths.KEY_LIST, Permission.READ_KEYS, new LeaderKeyList(leader))
@@ -162,7 +162,7 @@ final class RouteTable {
       alwaysForward = forward;
     }
     int maxBodyBytes = options.maxValueBytes();
-    BodyBudget bodies = forwarding == null ? null : budgets.clientBodies();
+    MemoryAccount bodies = forwarding == null ? null : budgets.clientBodies();
     Action forward = alwaysForward;
     UnaryOperator<Action> unlessRemoved =
         read ->

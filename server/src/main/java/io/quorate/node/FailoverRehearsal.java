@@ -14,6 +14,7 @@ import io.quorate.http.HttpServer;
 import io.quorate.http.forward.InternalRequest;
 import io.quorate.http.forward.LeaderConnections;
 import io.quorate.logging.MutedThreads;
+import io.quorate.memory.NodeMemory;
 import io.quorate.node.config.Environment;
 import io.quorate.node.config.InvalidVariableException;
 import io.quorate.node.config.NodeConfig;
@@ -137,7 +138,9 @@ final class FailoverRehearsal {
     NodeConfig config = NodeConfig.read(new Environment(variables));
     Identity identity =
         new Identity(url, url, url, config.clusterUrls(), "local", port, System.nanoTime());
-    HttpServer http = new HttpServer(config.http(), Credentials.UNSECURED, connections, forwards);
+    HttpServer http =
+        new HttpServer(
+            config.http(), NodeMemory.unlimited(), Credentials.UNSECURED, connections, forwards);
     http.bind(loop, InProcessChannels.Server.class, HOST, port).syncUninterruptibly();
     NodeDriver driver =
         new NodeDriver(

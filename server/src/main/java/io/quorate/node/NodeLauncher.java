@@ -4,10 +4,9 @@ import io.quorate.client.http.Threads;
 import io.quorate.command.ExitStatus;
 import io.quorate.logging.StandardError;
 import io.quorate.node.config.DescriptorBudget;
-import io.quorate.node.config.DiskVariables;
 import io.quorate.node.config.Environment;
-import io.quorate.node.config.HeapBudget;
 import io.quorate.node.config.InvalidVariableException;
+import io.quorate.node.config.MemoryVariables;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.peer.connect.NameResolver;
 import io.quorate.replication.api.Role;
@@ -37,9 +36,7 @@ final class NodeLauncher {
       Environment environment = new Environment(System.getenv());
       NodeConfig config = NodeConfig.read(environment);
       NameResolver.PLATFORM.fallBackOn(config.fallbackSuffix());
-      HeapBudget.ofThisNode()
-          .warning(DiskVariables.valueBytes(environment), config.limits())
-          .ifPresent(LOG::warn);
+      MemoryVariables.warning(environment, config).ifPresent(LOG::warn);
       DescriptorBudget.ofThisNode().warning(environment).ifPresent(LOG::warn);
       stop.install(config.exitOnStdinClose());
       NodeRuntime node = NodeRuntime.start(config);

@@ -21,6 +21,7 @@ import io.quorate.log.Log;
 import io.quorate.log.recovery.ReadProgress;
 import io.quorate.log.storage.FileFailure;
 import io.quorate.logging.NodeLogContext;
+import io.quorate.memory.NodeMemory;
 import io.quorate.node.config.DescriptorBudget;
 import io.quorate.node.config.HeapBudget;
 import io.quorate.node.config.InvalidVariableException;
@@ -144,7 +145,13 @@ final class NodeRuntime {
             config.limits().linkTimeoutNanos(),
             DescriptorBudget.ofThisNode().forwardingConnections(config.eventLoops()));
     HttpOptions options = config.http().with(config.http().origins().withOwn(configured.urls()));
-    HttpServer http = new HttpServer(options, credentials, toLeader, config.forwardsToLeader());
+    HttpServer http =
+        new HttpServer(
+            options,
+            new NodeMemory(config.memory()),
+            credentials,
+            toLeader,
+            config.forwardsToLeader());
     Channel listening = listen(config, transport, loops, http);
     try {
       NodeRuntime node =
@@ -295,6 +302,7 @@ final class NodeRuntime {
       applyChangedVariables(config, addresses.forNodes(), state, disk, driver, toLeader, owner);
     }
     monitorFollower(config, addresses.forNodes(), driver, http, toLeader, owner);
+    driver.share(http.memory());
     driver.start().toCompletableFuture().join();
     startingResponses.cancel(false);
 

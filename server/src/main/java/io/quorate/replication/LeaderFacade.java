@@ -16,6 +16,7 @@ import io.quorate.core.state.ReadLease;
 import io.quorate.core.state.ServingState;
 import io.quorate.core.store.Store;
 import io.quorate.core.view.WriteReadiness;
+import io.quorate.memory.MemoryAccount;
 import io.quorate.peer.convergence.ComparedNodes;
 import io.quorate.peer.convergence.Convergence;
 import io.quorate.peer.convergence.ConvergenceCheck;
@@ -52,6 +53,7 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
   private final NodeDriver driver;
   private final EventLoop loop;
   private final Leader leader;
+  private final MemoryAccount handoffs;
 
   /** Links to this leader's followers. Closed once the leadership has ended. */
   private final List<FollowerLink> links;
@@ -86,6 +88,7 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
     this.driver = driver;
     this.loop = driver.loop();
     this.leader = leader;
+    this.handoffs = driver.handoffs();
 
     this.links = driver.links().current().subList(0, leader.followers().sizeWithLearner());
     this.followerIds = links.stream().map(FollowerLink::nodeId).toList();
@@ -164,13 +167,25 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
     if (loop.inEventLoop() && !driver.core().failStop().isInStep()) {
       put(request, System.nanoTime());
     } else {
-      loop.execute(() -> put(request, System.nanoTime()));
+      long bytes = request.heapBytes(store());
+      handoffs.add(bytes);
+      loop.execute(
+          () -> {
+            handoffs.release(bytes);
+            put(request, System.nanoTime());
+          });
     }
   }
 
   @Override
   public void enqueue(WaitingWrite write) {
-    step(() -> driver.core().clients().enqueue(write, System.nanoTime()));
+    long bytes = write.requestBytes(store());
+    handoffs.add(bytes);
+    step(
+        () -> {
+          handoffs.release(bytes);
+          driver.core().clients().enqueue(write, System.nanoTime());
+        });
   }
 
   @Override

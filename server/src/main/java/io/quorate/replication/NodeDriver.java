@@ -24,6 +24,8 @@ import io.quorate.core.state.NodeState;
 import io.quorate.core.state.ServingState;
 import io.quorate.core.store.Store;
 import io.quorate.core.view.FaultTolerance;
+import io.quorate.memory.MemoryAccount;
+import io.quorate.memory.NodeMemory;
 import io.quorate.peer.convergence.Digests;
 import io.quorate.peer.format.LeaderInfo;
 import io.quorate.peer.link.FollowerLink;
@@ -78,6 +80,8 @@ public final class NodeDriver {
   private final HealthLog healthLog = new HealthLog();
   private final RolePublisher publisher;
   private final NodeServices services;
+
+  private CoreMemory memory;
 
   private final Ticker ticker;
   private final PersistedReports persistedReports;
@@ -138,6 +142,8 @@ public final class NodeDriver {
 
     this.core =
         new Node(nodeSettings, state, links, new CoreListener(failureHandler), System.nanoTime());
+    this.memory =
+        new CoreMemory(core, NodeMemory.unlimited(), nodeSettings.limits().pendingBytes());
     this.digests = new Digests(loop, core);
     this.export = new StateExport(loop, core, nodeSettings.initialMinimum());
     this.watches = new Watches(loop, core);
@@ -171,6 +177,16 @@ public final class NodeDriver {
         () ->
             Optional.ofNullable(catchUp.problem())
                 .or(() -> Optional.ofNullable(forwardingProblem.get()));
+  }
+
+  /** Makes the core share this memory with the node's clients. Call this before {@link #start}. */
+  public void share(NodeMemory shared) {
+    memory = new CoreMemory(core, shared, nodeSettings.limits().pendingBytes());
+  }
+
+  /** The account of writes on their way to the loop. Any thread may call. */
+  MemoryAccount handoffs() {
+    return memory.memory().handoffs();
   }
 
   /** Why this node is not ready although it knows its leader. Any thread may call. */
@@ -290,6 +306,7 @@ public final class NodeDriver {
         links.onPaused(pausedNanos, now);
       }
       core.tick(now);
+      memory.rebalance(now);
       links.tick(now);
       persistence.tick(core.state());
       watches.tick(now);

@@ -11,6 +11,7 @@ import io.netty.channel.socket.nio.NioSocketChannel;
 import io.quorate.access.Credentials;
 import io.quorate.http.exchange.HttpOptions;
 import io.quorate.http.forward.LeaderConnections;
+import io.quorate.memory.NodeMemory;
 import io.quorate.replication.api.Replica;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -38,7 +39,7 @@ public final class Loopback implements AutoCloseable {
             List.of(),
             timeoutNanos,
             LeaderConnections.MAX_POOL_SIZE);
-    return new HttpServer(options, credentials, connections, byDefault);
+    return new HttpServer(options, NodeMemory.unlimited(), credentials, connections, byDefault);
   }
 
   /** Serves the replica; returns the port. */
@@ -80,6 +81,6 @@ public final class Loopback implements AutoCloseable {
 
   /** An unauthenticated server that redirects and never forwards. */
   public static HttpServer server(HttpOptions options) {
-    return new HttpServer(options, Credentials.UNSECURED, null, false);
+    return new HttpServer(options, NodeMemory.unlimited(), Credentials.UNSECURED, null, false);
   }
 }

@@ -13,6 +13,7 @@ import io.quorate.access.Credentials;
 import io.quorate.http.exchange.HttpOptions;
 import io.quorate.http.exchange.Routes;
 import io.quorate.http.request.CurrentRoutes;
+import io.quorate.memory.NodeMemory;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -176,6 +177,7 @@ final class UnreadResponsesTest {
     return new HttpChannelInitializer(
         new CurrentRoutes(CurrentRoutes.RoleRoutes.of(routes, options)),
         options,
+        NodeMemory.unlimited(),
         Credentials.UNSECURED,
         new DefaultChannelGroup(GlobalEventExecutor.INSTANCE),
         () -> false,

@@ -11,6 +11,7 @@ import io.quorate.http.exchange.HttpOptions;
 import io.quorate.http.exchange.Routes;
 import io.quorate.http.request.CurrentRoutes;
 import io.quorate.http.request.FastPathDecoder;
+import io.quorate.memory.NodeMemory;
 import io.quorate.replication.api.Replica;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -43,6 +44,7 @@ public final class Wire {
         new HttpChannelInitializer(
             new CurrentRoutes(CurrentRoutes.RoleRoutes.of(routes, options)),
             options,
+            NodeMemory.unlimited(),
             credentials,
             new DefaultChannelGroup(GlobalEventExecutor.INSTANCE),
             () -> false,
@@ -57,6 +59,7 @@ public final class Wire {
                 new CurrentRoutes.RoleRoutes(
                     HttpServer.routes(replica, options), FastPathDecoder.none())),
             options,
+            NodeMemory.unlimited(),
             Credentials.UNSECURED,
             new DefaultChannelGroup(GlobalEventExecutor.INSTANCE),
             () -> false,

@@ -104,7 +104,7 @@ class NodeConfigTest {
 
   @Test
   void variablesOverrideTheLogDefaults() throws InvalidVariableException {
-    assertThat(leader().log()).isEqualTo(LogSettings.DEFAULT);
+    assertDefaultLog(leader());
     NodeConfig config =
         leader(
             "FSYNC",
@@ -116,7 +116,20 @@ class NodeConfigTest {
             "MAX_VALUE_BYTES",
             "2048");
     assertThat(config.log())
-        .isEqualTo(new LogSettings(Fsync.interval(2_000_000_000L), 2_101_248, 8192));
+        .isEqualTo(
+            new LogSettings(
+                Fsync.interval(2_000_000_000L), 2_101_248, 8192, config.memory().logQueueBytes()));
+  }
+
+  private static void assertDefaultLog(NodeConfig config) {
+    LogSettings defaults = LogSettings.DEFAULT;
+    assertThat(config.log())
+        .isEqualTo(
+            new LogSettings(
+                defaults.fsync(),
+                defaults.segmentBytes(),
+                defaults.snapshotBytes(),
+                config.memory().logQueueBytes()));
   }
 
   @ParameterizedTest
@@ -126,7 +139,7 @@ class NodeConfigTest {
     assertThat(leader("MAX_VALUE_BYTES", valueBytes, "SEGMENT_BYTES", "" + min).log())
         .extracting(LogSettings::segmentBytes)
         .isEqualTo(min);
-    assertThat(leader("MAX_VALUE_BYTES", valueBytes).log()).isEqualTo(LogSettings.DEFAULT);
+    assertDefaultLog(leader("MAX_VALUE_BYTES", valueBytes));
     String tooSmall = "" + (min - 1);
     assertThatThrownBy(() -> leader("MAX_VALUE_BYTES", valueBytes, "SEGMENT_BYTES", tooSmall))
         .isInstanceOf(InvalidVariableException.class)

@@ -21,6 +21,7 @@ import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.Waiter;
 import io.quorate.core.kv.Waiter.Outcome;
 import io.quorate.core.kv.WriteResult;
+import io.quorate.memory.MemoryAccount;
 import io.quorate.replication.api.EventTexts;
 import io.quorate.replication.api.StreamAbortedException;
 import io.quorate.replication.api.WatchPart;
@@ -85,7 +86,7 @@ final class WatchesTest {
   }
 
   private EventTexts texts(long limitBytes) {
-    return new EventTexts(this::text, limitBytes);
+    return new EventTexts(this::text, MemoryAccount.withLimit(limitBytes));
   }
 
   private byte[] text(Mutation event) {
@@ -187,7 +188,7 @@ final class WatchesTest {
               }
               return text(event);
             },
-            1 << 20);
+            MemoryAccount.withLimit(1 << 20));
     write("a", "one");
     write("b", "two");
     WatchStream watch = watch(ALL, texts);
@@ -278,7 +279,7 @@ final class WatchesTest {
             event ->
                 (event.key() + (event.attributes().mutationsAfter() > 0 ? "+" : ";"))
                     .getBytes(StandardCharsets.US_ASCII),
-            1 << 20);
+            MemoryAccount.withLimit(1 << 20));
     List<Change> batch =
         Stream.of("a", "b", "ab", "c")
             .map(key -> new Change(Key.of(key), new byte[0], Condition.NONE, 0))

@@ -53,12 +53,12 @@ public final class AsyncResponse {
    */
   public static <T> void afterWait(
       Exchange exchange, long parsedBytes, Supplier<CompletionStage<T>> wait, Consumer<T> next) {
-    if (exchange.waits().isFull()) {
+    if (!exchange.waits().admits(exchange)) {
       exchange.refuse(WaitBudget.full());
       return;
     }
     CompletionStage<T> stage = wait.get();
-    Runnable release = exchange.waits().charge(exchange.heapBytes() + parsedBytes);
+    Runnable release = exchange.waits().charge(exchange, parsedBytes);
     then(exchange, stage.whenComplete((result, failure) -> release.run()), next);
   }
 

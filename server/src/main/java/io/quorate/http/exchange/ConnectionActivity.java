@@ -1,11 +1,12 @@
 package io.quorate.http.exchange;
 
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The activity of one connection, for idle detection, for backpressure on a leader, and to detect a
- * leader's failure. Owned by its event loop.
+ * leader's failure, and the memory that it retains. Owned by its event loop.
  */
 public final class ConnectionActivity {
 
@@ -15,8 +16,14 @@ public final class ConnectionActivity {
   /** Bytes of a peer's requests whose replies wait for the disk. Any thread may write. */
   private final AtomicInteger unpersistedBytes = new AtomicInteger();
 
+  /** What the node's accounts are charged for this connection's requests. Any thread may write. */
+  private final AtomicLong retainedBytes = new AtomicLong();
+
   private long parts;
-  private boolean usedByLeader;
+
+  /** Any thread may read. */
+  private volatile boolean usedByLeader;
+
   private boolean draining;
 
   /** Any thread may write. */
@@ -33,7 +40,9 @@ public final class ConnectionActivity {
 
   /** Marks the connection as a leader's. Leaders use some of their connections rarely. */
   public void markUsedByLeader() {
-    usedByLeader = true;
+    if (!usedByLeader) {
+      usedByLeader = true;
+    }
   }
 
   public boolean isUsedByLeader() {
@@ -63,6 +72,18 @@ public final class ConnectionActivity {
    */
   public boolean awaitsDisk() {
     return unpersistedBytes.get() >= MAX_UNPERSISTED_BYTES;
+  }
+
+  /**
+   * Records memory that closing the connection would free; negative once it is free. Any thread.
+   */
+  public void addRetained(long bytes) {
+    retainedBytes.addAndGet(bytes);
+  }
+
+  /** Any thread may call. */
+  public long retainedBytes() {
+    return retainedBytes.get();
   }
 
   /** Sets what runs when the connection closes. Any thread may call. */

@@ -217,6 +217,12 @@ public final class Exchange {
     return !isHead() && !method.equals(HttpMethod.GET);
   }
 
+  /** Whether this renews or deletes one key, which a lock's holder does however short memory is. */
+  public boolean isRenewalOrDelete() {
+    return (method.equals(HttpMethod.PATCH) || method.equals(HttpMethod.DELETE))
+        && target().path().startsWith(Paths.KEYS);
+  }
+
   public boolean isHead() {
     return method.equals(HttpMethod.HEAD);
   }

@@ -4,6 +4,7 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.quorate.memory.MemoryAccount;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -30,7 +31,7 @@ public final class Routes {
       Permission permission,
       Action action,
       int maxBodyBytes,
-      @Nullable BodyBudget budget,
+      @Nullable MemoryAccount budget,
       RequestKind kind) {
 
     /** Returns this route, without a budget if the action needs no body given these headers. */
@@ -84,7 +85,7 @@ public final class Routes {
       Permission needs,
       Action action,
       int bodyBytes,
-      @Nullable BodyBudget budget) {
+      @Nullable MemoryAccount budget) {
     Match match = new Match(needs, action, bodyBytes, budget, RequestKind.of(method, path));
     Map<String, Map<HttpMethod, Match>> paths = path.endsWith("/") ? prefixes : exact;
     paths.computeIfAbsent(path, p -> new LinkedHashMap<>()).put(method, match);

@@ -1,6 +1,6 @@
 package io.quorate.http.exchange;
 
-import java.util.concurrent.atomic.AtomicLong;
+import io.quorate.memory.MemoryAccount;
 
 /**
  * A memory budget for the requests that wait outside the core: for a leader, for an expiry, or
@@ -12,11 +12,14 @@ public final class WaitBudget {
   /** The futures and callbacks of one wait. */
   private static final long WAIT_BYTES = 400;
 
-  private final long limitBytes;
-  private final AtomicLong usedBytes = new AtomicLong();
+  /** For the renewals and deletes that find the budget full: some hundreds of them. */
+  private static final long RESERVE_BYTES = 256 << 10;
 
-  public WaitBudget(long limitBytes) {
-    this.limitBytes = limitBytes;
+  private final MemoryAccount account;
+  private final MemoryAccount reserve = MemoryAccount.withLimit(RESERVE_BYTES);
+
+  public WaitBudget(MemoryAccount account) {
+    this.account = account;
   }
 
   /** The problem for a request that may not wait. */
@@ -24,14 +27,25 @@ public final class WaitBudget {
     return Problem.unavailable("too many requests of this kind are waiting already");
   }
 
-  public boolean isFull() {
-    return usedBytes.get() >= limitBytes;
+  /** Whether this request may wait. */
+  public boolean admits(Exchange exchange) {
+    return !account.isFull() || (exchange.isRenewalOrDelete() && !reserve.isFull());
   }
 
-  /** Charges a request that retains this much heap. Run the result once, when the wait ends. */
-  public Runnable charge(long requestBytes) {
-    long bytes = WAIT_BYTES + requestBytes;
-    usedBytes.addAndGet(bytes);
-    return () -> usedBytes.addAndGet(-bytes);
+  /**
+   * Charges a request. Run the result once, when the wait ends.
+   *
+   * @param parsedBytes the heap that the wait retains beyond the exchange
+   */
+  public Runnable charge(Exchange exchange, long parsedBytes) {
+    long bytes = WAIT_BYTES + exchange.heapBytes() + parsedBytes;
+    MemoryAccount charged = account.isFull() && exchange.isRenewalOrDelete() ? reserve : account;
+    ConnectionActivity connection = exchange.traffic();
+    charged.add(bytes);
+    connection.addRetained(bytes);
+    return () -> {
+      charged.release(bytes);
+      connection.addRetained(-bytes);
+    };
   }
 }

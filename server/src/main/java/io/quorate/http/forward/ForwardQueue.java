@@ -5,10 +5,10 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.access.TlsFailure;
 import io.quorate.core.follower.LeaderAddress;
 import io.quorate.http.exchange.Action;
-import io.quorate.http.exchange.BodyBudget;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.Response;
+import io.quorate.memory.MemoryAccount;
 import io.quorate.replication.api.FollowerReplica;
 import io.quorate.replication.api.LeaderSearch;
 import java.util.ArrayDeque;
@@ -105,7 +105,7 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
    *
    * @param local executes the request in its turn; null to forward it
    */
-  void add(Exchange exchange, BodyBudget bodies, @Nullable Action local) {
+  void add(Exchange exchange, MemoryAccount bodies, @Nullable Action local) {
     if (lane == LeaderConnections.Lane.WAIT) {
       exchange.whenDropped(this::drop, this::endWait);
     } else {

@@ -1,9 +1,9 @@
 package io.quorate.http.forward;
 
 import io.quorate.http.exchange.Action;
-import io.quorate.http.exchange.BodyBudget;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Response;
+import io.quorate.memory.MemoryAccount;
 import io.quorate.replication.api.FollowerReplica;
 import org.jspecify.annotations.Nullable;
 
@@ -16,12 +16,12 @@ public final class ForwardToLeader implements Action {
   private final FollowerReplica follower;
   private final RedirectToLeader redirect;
   private final ForwardQueues queues;
-  private final BodyBudget bodies;
+  private final MemoryAccount bodies;
 
   /**
    * @param bodies memory budget for the bodies of forwarded requests
    */
-  public ForwardToLeader(FollowerReplica follower, ForwardQueues queues, BodyBudget bodies) {
+  public ForwardToLeader(FollowerReplica follower, ForwardQueues queues, MemoryAccount bodies) {
     this.follower = follower;
     this.redirect = new RedirectToLeader(follower);
     this.queues = queues;

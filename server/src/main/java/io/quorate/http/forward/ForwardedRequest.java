@@ -5,7 +5,6 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpStatusClass;
 import io.quorate.http.exchange.Action;
-import io.quorate.http.exchange.BodyBudget;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Permission;
 import io.quorate.http.exchange.Problem;
@@ -17,6 +16,7 @@ import io.quorate.http.text.Parameters;
 import io.quorate.http.text.Query;
 import io.quorate.http.text.ValidationErrors;
 import io.quorate.http.text.WaitParameters;
+import io.quorate.memory.MemoryAccount;
 import io.quorate.peer.format.Formats;
 import java.util.Objects;
 import java.util.Set;
@@ -52,7 +52,7 @@ final class ForwardedRequest {
       Pattern.compile("(?m)^location: .*&ticket=([0-9]{1,18})$");
 
   private final Exchange exchange;
-  private final BodyBudget bodies;
+  private final MemoryAccount bodies;
   private final long startNanos;
   private final long deadlineNanos;
 
@@ -81,12 +81,13 @@ final class ForwardedRequest {
    * @param bodies the budget in which the caller has reserved the body
    */
   ForwardedRequest(
-      Exchange exchange, long defaultTimeoutNanos, BodyBudget bodies, @Nullable Action local) {
+      Exchange exchange, long defaultTimeoutNanos, MemoryAccount bodies, @Nullable Action local) {
     this.exchange = exchange;
     this.body = exchange.body();
     this.bodies = bodies;
     this.local = local;
-    this.releaseHead = exchange.waits().charge(exchange.heapBytes());
+    this.releaseHead = exchange.waits().charge(exchange, 0);
+    exchange.traffic().addRetained(body.length);
     long now = System.nanoTime();
     this.startNanos = exchange.startNanos(now);
     this.waited = startNanos != now;
@@ -101,8 +102,8 @@ final class ForwardedRequest {
    * Reserves the body of a request that is about to be queued, or refuses the request. Waiting
    * clients do not keep administrators out.
    */
-  static boolean admit(Exchange exchange, BodyBudget bodies) {
-    if (exchange.waits().isFull() && exchange.match().permission() != Permission.ADMIN) {
+  static boolean admit(Exchange exchange, MemoryAccount bodies) {
+    if (!exchange.waits().admits(exchange) && exchange.match().permission() != Permission.ADMIN) {
       exchange.refuse(WaitBudget.full());
       return false;
     }
@@ -270,6 +271,7 @@ final class ForwardedRequest {
 
   void release() {
     bodies.release(body.length);
+    exchange.traffic().addRetained(-body.length);
     body = NO_BODY;
     if (releaseHead != null) {
       releaseHead.run();

@@ -1,7 +1,7 @@
 package io.quorate.http.forward;
 
 import io.quorate.http.exchange.Action;
-import io.quorate.http.exchange.BodyBudget;
+import io.quorate.memory.MemoryAccount;
 
 /**
  * What a node needs to forward requests to the leader.
@@ -13,4 +13,4 @@ import io.quorate.http.exchange.BodyBudget;
  * @param currentRole dispatches a request again if this node has lost leadership since it arrived
  */
 public record Forwarding(
-    boolean always, ForwardQueues queues, BodyBudget bodies, Action currentRole) {}
+    boolean always, ForwardQueues queues, MemoryAccount bodies, Action currentRole) {}

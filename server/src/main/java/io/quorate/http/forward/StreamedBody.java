@@ -129,6 +129,11 @@ final class StreamedBody implements BodyParts {
   }
 
   @Override
+  public long retainedBytes() {
+    return length == UNKNOWN_LENGTH ? MAX_QUEUED_BYTES : Math.min(length, MAX_QUEUED_BYTES);
+  }
+
+  @Override
   public boolean isEndless() {
     return endless;
   }

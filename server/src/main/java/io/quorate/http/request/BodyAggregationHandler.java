@@ -8,9 +8,10 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.LastHttpContent;
-import io.quorate.http.exchange.BodyBudget;
+import io.quorate.http.exchange.ConnectionActivity;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Response;
+import io.quorate.memory.MemoryAccount;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +40,10 @@ public final class BodyAggregationHandler extends ChannelInboundHandlerAdapter {
   private int length;
 
   /** The budget that {@link #reservedBytes} is charged to. */
-  private @Nullable BodyBudget budget;
+  private @Nullable MemoryAccount budget;
+
+  /** The connection that retains the {@link #reservedBytes}. */
+  private @Nullable ConnectionActivity connection;
 
   /** Invariant: at least the capacity of {@link #body}; 0 while there is no {@link #current}. */
   private int reservedBytes;
@@ -68,6 +72,7 @@ public final class BodyAggregationHandler extends ChannelInboundHandlerAdapter {
     drop();
     length = 0;
     budget = exchange.match().budget();
+    connection = exchange.traffic();
     long declared = exchange.declaredLength();
     if (budget != null && declared != 0) {
       boolean pooled = exchange.isPeerRequest() && declared > 0 && declared <= MAX_POOLED_BYTES;
@@ -147,14 +152,14 @@ public final class BodyAggregationHandler extends ChannelInboundHandlerAdapter {
    * buffer.
    */
   private boolean grow(int bytes) {
-    BodyBudget from = budget;
+    MemoryAccount from = budget;
     if (from == null) {
       return true;
     }
     if (!from.reserve(bytes - reservedBytes)) {
       return false;
     }
-    reservedBytes = bytes;
+    setReserved(bytes);
     body.capacity(bytes);
     return true;
   }
@@ -163,11 +168,18 @@ public final class BodyAggregationHandler extends ChannelInboundHandlerAdapter {
     current = null;
     body.release();
     body = Unpooled.EMPTY_BUFFER;
-    BodyBudget from = budget;
+    MemoryAccount from = budget;
     if (from != null) {
       from.release(reservedBytes);
     }
-    reservedBytes = 0;
+    setReserved(0);
+  }
+
+  private void setReserved(int bytes) {
+    if (connection != null && bytes != reservedBytes) {
+      connection.addRetained(bytes - reservedBytes);
+    }
+    reservedBytes = bytes;
   }
 
   @Override

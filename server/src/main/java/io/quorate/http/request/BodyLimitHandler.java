@@ -4,11 +4,11 @@ import io.netty.channel.ChannelHandler.Sharable;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.quorate.http.exchange.BodyBudget;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.RequestOutcome;
 import io.quorate.http.exchange.Response;
+import io.quorate.memory.MemoryAccount;
 
 /**
  * Rejects a body before any of it is read, if its declared length exceeds the route's limit or the
@@ -20,7 +20,7 @@ public final class BodyLimitHandler extends ChannelInboundHandlerAdapter {
   @Override
   public void channelRead(ChannelHandlerContext ctx, Object message) {
     if (message instanceof Exchange exchange) {
-      BodyBudget budget = exchange.match().budget();
+      MemoryAccount budget = exchange.match().budget();
       if (exchange.declaredLength() > exchange.match().maxBodyBytes()) {
         exchange.respond(refusal(exchange).closing());
         return;

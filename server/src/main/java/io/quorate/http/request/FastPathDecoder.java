@@ -3,13 +3,13 @@ package io.quorate.http.request;
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.http.HttpMethod;
 import io.quorate.access.Login;
-import io.quorate.http.exchange.BodyBudget;
 import io.quorate.http.exchange.Caller;
 import io.quorate.http.exchange.FastPathRequest;
 import io.quorate.http.exchange.FastPathRequest.Form;
 import io.quorate.http.exchange.HttpOptions;
 import io.quorate.http.exchange.Paths;
 import io.quorate.http.exchange.Routes;
+import io.quorate.memory.MemoryAccount;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,7 +81,7 @@ public final class FastPathDecoder {
   }
 
   private static boolean acceptsBody(Routes.Match match, int bodyBytes) {
-    BodyBudget budget = match.budget();
+    MemoryAccount budget = match.budget();
     return budget == null
         ? bodyBytes == 0
         : bodyBytes <= match.maxBodyBytes() && budget.fits(bodyBytes);

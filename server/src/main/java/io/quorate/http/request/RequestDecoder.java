@@ -43,6 +43,12 @@ public final class RequestDecoder extends HttpRequestDecoder {
     DISCARDING
   }
 
+  /** The heap of a header field, beyond its name and value. */
+  private static final long FIELD_BYTES = 120;
+
+  /** The heap of an idle connection includes a buffer for lines of this length. */
+  private static final long SHORT_LINE_BYTES = 512;
+
   private final CurrentRoutes currentRoutes;
   private final Caller caller;
   private final LineValidator validator = new LineValidator();
@@ -56,6 +62,12 @@ public final class RequestDecoder extends HttpRequestDecoder {
 
   /** Whether the current body comes from a peer. */
   private boolean fromPeer;
+
+  /** The heap of the current request's head and trailers; 0 between requests. */
+  private long headBytes;
+
+  /** An upper bound of the longest line so far. Netty's buffer for lines never shrinks. */
+  private long longestLineBytes;
 
   /** The input shutdown event, deferred while paused. */
   private @Nullable Object deferredShutdown;
@@ -83,6 +95,16 @@ public final class RequestDecoder extends HttpRequestDecoder {
 
   public boolean isPaused() {
     return paused;
+  }
+
+  /** About how much heap the decoder and the request that it is receiving retain. */
+  public long headBytes() {
+    return headBytes + (longestLineBytes > SHORT_LINE_BYTES ? longestLineBytes : 0);
+  }
+
+  /** The size of the buffer with input that is not decoded yet. */
+  public int bufferedBytes() {
+    return internalBuffer().capacity();
   }
 
   public void pause() {
@@ -137,6 +159,9 @@ public final class RequestDecoder extends HttpRequestDecoder {
     int before = out.size();
     int start = buffer.readerIndex();
     super.decode(ctx, buffer, out);
+    if (state == State.HEAD || out.size() == before) {
+      countLines(buffer.readerIndex() - start);
+    }
     ChunkLineValidator lines = chunkLines;
     if (lines != null) {
       lines.decoded(buffer.readerIndex() - start);
@@ -144,6 +169,12 @@ public final class RequestDecoder extends HttpRequestDecoder {
     for (Object decoded : out.subList(before, out.size())) {
       onDecoded((HttpObject) decoded);
     }
+  }
+
+  /** Counts decoded lines of a head or of trailers. A target is also kept in its parsed form. */
+  private void countLines(int bytes) {
+    headBytes += 2L * bytes;
+    longestLineBytes = Math.max(longestLineBytes, bytes);
   }
 
   private boolean decodeFastPath(ByteBuf buffer, List<Object> out) {
@@ -188,6 +219,7 @@ public final class RequestDecoder extends HttpRequestDecoder {
       state = State.DISCARDING;
     } else if (decoded instanceof LastHttpContent) {
       state = State.NEXT_REQUEST;
+      headBytes = 0;
       chunkLines = null;
       timeout.cancel();
     } else if (decoded instanceof HttpRequest head) {
@@ -230,6 +262,7 @@ public final class RequestDecoder extends HttpRequestDecoder {
   @Override
   protected String splitSecondWordInitialLine(byte[] line, int start, int length) {
     validator.word(line, start, length);
+
     return super.splitSecondWordInitialLine(line, start, length);
   }
 
@@ -249,6 +282,7 @@ public final class RequestDecoder extends HttpRequestDecoder {
   protected AsciiString splitHeaderName(byte[] line, int start, int length) {
     AsciiString name = super.splitHeaderName(line, start, length);
     validator.field(name);
+    headBytes += FIELD_BYTES;
     return name;
   }
 

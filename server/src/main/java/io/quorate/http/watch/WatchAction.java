@@ -81,8 +81,8 @@ public final class WatchAction implements Action {
   }
 
   private void begin(Exchange exchange, WatchRequest request, WatchLimiter.Permit permit) {
-    if (exchange.method().equals(HttpMethod.POST)
-        && !permit.reserve(request.keys().footprintBytes())) {
+    long keyBytes = exchange.method().equals(HttpMethod.POST) ? request.keys().footprintBytes() : 0;
+    if (!permit.reserve(keyBytes, exchange.traffic())) {
       permit.release();
       exchange.refuse(
           Problem.unavailable(

@@ -1,11 +1,14 @@
 package io.quorate.http.watch;
 
+import io.quorate.http.exchange.ConnectionActivity;
+import io.quorate.memory.MemoryAccount;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Limits the number of open watches, and the memory for their lists of keys. A half-closed client
@@ -26,18 +29,20 @@ public final class WatchLimiter {
 
     private boolean released;
     private long reservedBytes;
+    private @Nullable ConnectionActivity connection;
 
     /** Ends the watch that holds this permit. A no-op until the permit is evictable. */
     private Runnable onEvict = () -> {};
 
     /** Reserves memory until the release; false if it does not fit. */
-    boolean reserve(long bytes) {
+    boolean reserve(long bytes, ConnectionActivity retainedBy) {
       synchronized (WatchLimiter.this) {
-        if (bytes > freeBytes) {
+        if (!keys.reserve(bytes)) {
           return false;
         }
-        freeBytes -= bytes;
         reservedBytes += bytes;
+        connection = retainedBy;
+        retainedBy.addRetained(bytes);
         return true;
       }
     }
@@ -45,7 +50,10 @@ public final class WatchLimiter {
     /** Releases the permit. Idempotent. */
     public void release() {
       synchronized (WatchLimiter.this) {
-        freeBytes += reservedBytes;
+        keys.release(reservedBytes);
+        if (connection != null) {
+          connection.addRetained(-reservedBytes);
+        }
         reservedBytes = 0;
         if (released) {
           return;
@@ -76,19 +84,18 @@ public final class WatchLimiter {
   }
 
   private final int maxWatches;
+  private final MemoryAccount keys;
 
   /**
-   * Invariant: at most {@link #maxWatches}. This field and the next three are guarded by this
-   * object.
+   * Invariant: at most {@link #maxWatches}. This field and the next two are guarded by this object.
    */
   private int inUse;
 
-  private long freeBytes;
   private final Set<Permit> evictable = new LinkedHashSet<>();
   private final Set<Waiter> waiters = new LinkedHashSet<>();
 
-  public WatchLimiter(int maxWatches, long maxKeyBytes) {
-    this.freeBytes = maxKeyBytes;
+  public WatchLimiter(int maxWatches, MemoryAccount keys) {
+    this.keys = keys;
     this.maxWatches = maxWatches;
   }
 

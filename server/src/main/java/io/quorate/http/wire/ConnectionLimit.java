@@ -3,9 +3,13 @@ package io.quorate.http.wire;
 import io.netty.channel.Channel;
 import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.exchange.Problem;
+import io.quorate.memory.MemoryAccount;
+import io.quorate.memory.MemoryUse;
+import io.quorate.memory.NodeMemory;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.Semaphore;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +17,12 @@ import org.jspecify.annotations.Nullable;
  * a request tells a client from a peer: each gets an {@link ExcessConnectionHandler}. Thread-safe.
  */
 public final class ConnectionLimit {
+  /** The heap of an idle connection. */
+  public static final long HEAP_BYTES = 4 << 10;
+
+  /** What TLS takes outside the heap for each connection. */
+  private static final long TLS_BYTES = 32 << 10;
+
   private static final int MIN_WAITING = 32;
   private static final int MAX_WAITING = 256;
   private static final int MAX_OPERATORS = 16;
@@ -20,13 +30,20 @@ public final class ConnectionLimit {
   private final int maxConnections;
   private final int maxWaiting;
   private final Semaphore clients;
+  private final MemoryAccount heap;
+  private final MemoryAccount offHeap;
+  private final BooleanSupplier usesTls;
   private final Semaphore operators = new Semaphore(MAX_OPERATORS);
   private final HttpCounts counts;
 
   /** The excess connections that may be closed to make room for others, in that order. */
   private final Deque<Channel> waiting = new ArrayDeque<>();
 
-  public ConnectionLimit(int maxConnections, HttpCounts counts) {
+  public ConnectionLimit(
+      int maxConnections, NodeMemory memory, BooleanSupplier usesTls, HttpCounts counts) {
+    this.heap = memory.open(MemoryUse.CONNECTIONS, Long.MAX_VALUE);
+    this.offHeap = memory.openOffHeap(MemoryUse.CONNECTIONS);
+    this.usesTls = usesTls;
     this.maxConnections = maxConnections;
     this.maxWaiting = Math.min(Math.max(maxConnections / 4, MIN_WAITING), MAX_WAITING);
     this.clients = new Semaphore(maxConnections);
@@ -37,7 +54,7 @@ public final class ConnectionLimit {
   public boolean accept(Channel channel) {
     counts.connections.incrementAndGet();
     channel.closeFuture().addListener(closed -> counts.connections.decrementAndGet());
-    if (acquire(clients, channel)) {
+    if (fitsInMemory() && acquireForClient(channel)) {
       return true;
     }
     Channel oldest = enqueue(channel);
@@ -46,6 +63,27 @@ public final class ConnectionLimit {
       oldest.eventLoop().execute(() -> ExcessConnectionHandler.evict(oldest));
     }
     return false;
+  }
+
+  private boolean fitsInMemory() {
+    return heap.fits(HEAP_BYTES) && (!usesTls.getAsBoolean() || offHeap.fits(TLS_BYTES));
+  }
+
+  private boolean acquireForClient(Channel channel) {
+    if (!acquire(clients, channel)) {
+      return false;
+    }
+    long tlsBytes = usesTls.getAsBoolean() ? TLS_BYTES : 0;
+    heap.add(HEAP_BYTES);
+    offHeap.add(tlsBytes);
+    channel
+        .closeFuture()
+        .addListener(
+            closed -> {
+              heap.release(HEAP_BYTES);
+              offHeap.release(tlsBytes);
+            });
+    return true;
   }
 
   private static boolean acquire(Semaphore permits, Channel channel) {
@@ -76,7 +114,12 @@ public final class ConnectionLimit {
 
   /** Admits an excess connection if a client has left meanwhile. */
   boolean admitClient(Channel channel) {
-    return acquire(clients, channel) && keep(channel);
+    return fitsInMemory() && admitWithoutMemory(channel);
+  }
+
+  /** Admits an excess connection if only memory is short. It may carry one small request. */
+  boolean admitWithoutMemory(Channel channel) {
+    return acquireForClient(channel) && keep(channel);
   }
 
   /** Admits an excess connection for an administrative request, unless too many are in progress. */
@@ -87,6 +130,9 @@ public final class ConnectionLimit {
   /** Counts a refused connection, and returns the reason. */
   Problem refuse() {
     counts.refusedConnections.increment();
-    return Problem.unavailable(maxConnections + " connections are open, which is the limit");
+    return Problem.unavailable(
+        clients.availablePermits() > 0 && !fitsInMemory()
+            ? "this node has no memory for another connection; retry later"
+            : maxConnections + " connections are open, which is the limit");
   }
 }

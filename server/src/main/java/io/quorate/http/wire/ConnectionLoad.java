@@ -3,14 +3,19 @@ package io.quorate.http.wire;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundBuffer;
+import io.quorate.http.exchange.ConnectionActivity;
 
 /**
- * Accounts one connection's requests and response bytes to the node's totals. Owned by the
+ * Accounts one connection's requests, input and response bytes to the node's totals. Owned by the
  * connection's event loop.
  */
 final class ConnectionLoad {
 
+  /** An ordinary head or response. */
+  private static final long MAX_HARMLESS_BYTES = 4 << 10;
+
   private final NodeLoad load;
+  private final ConnectionActivity traffic;
   private final StalledClientDetector stallDetector;
 
   /** This connection's contribution to the node's totals. */
@@ -18,6 +23,11 @@ final class ConnectionLoad {
 
   private long heldBytes;
   private long unsentBytes;
+  private long headBytes;
+  private long inputBytes;
+
+  /** Whether the connection has retained more since {@link #exceedsMemory} was last called. */
+  private boolean hasGrown;
 
   /** Unsent bytes that are exempt from the node's totals, because another limit covers them. */
   private long exemptBytes;
@@ -33,7 +43,8 @@ final class ConnectionLoad {
   /**
    * @param stallTimeoutNanos how long a client may go without reading any of its responses
    */
-  ConnectionLoad(NodeLoad load, long stallTimeoutNanos) {
+  ConnectionLoad(NodeLoad load, ConnectionActivity traffic, long stallTimeoutNanos) {
+    this.traffic = traffic;
     this.load = load;
     this.stallDetector = new StalledClientDetector(stallTimeoutNanos, this::countUnsent);
   }
@@ -45,8 +56,9 @@ final class ConnectionLoad {
 
   /** Sets how many bytes of the current response are not yet written to the channel. */
   void setUnwritten(long bytes) {
-    if (!ended) {
+    if (bytes != unwrittenBytes && !ended) {
       load.addResponseBytes(bytes - unwrittenBytes);
+      addResponseBuffers(bytes - unwrittenBytes);
       unwrittenBytes = bytes;
     }
   }
@@ -62,8 +74,46 @@ final class ConnectionLoad {
     }
     if (held != heldBytes && !ended) {
       load.addResponseBytes(held - heldBytes);
+      addResponseBuffers(held - heldBytes);
       heldBytes = held;
     }
+  }
+
+  /**
+   * @param head the heap of the request head that is being received, or whose body is
+   * @param input the buffer of input that is not decoded yet
+   */
+  void setInput(long head, long input) {
+    if ((head != headBytes || input != inputBytes) && !ended) {
+      load.addInput(head - headBytes, input - inputBytes);
+      addRetained(head - headBytes + input - inputBytes);
+      headBytes = head;
+      inputBytes = input;
+    }
+  }
+
+  private void addResponseBuffers(long delta) {
+    load.addResponseBuffers(delta);
+    addRetained(delta);
+  }
+
+  private void addRetained(long delta) {
+    traffic.addRetained(delta);
+    hasGrown |= delta > 0;
+  }
+
+  /**
+   * Whether the connection has to be closed, because it takes more although the node is overdrawn.
+   * The {@link ConnectionEvictor} would come too late for thousands of connections that do so at
+   * once.
+   */
+  boolean exceedsMemory() {
+    boolean grown = hasGrown;
+    hasGrown = false;
+    return grown
+        && traffic.retainedBytes() > MAX_HARMLESS_BYTES
+        && !traffic.isUsedByLeader()
+        && load.isOverdrawn();
   }
 
   /** Counts the bytes that the socket did not accept. Call after each flush. */
@@ -100,6 +150,7 @@ final class ConnectionLoad {
   private void count(long unsent) {
     if (unsent != unsentBytes && !ended) {
       load.addResponseBytes(shared(unsent) - shared(unsentBytes));
+      addResponseBuffers(unsent - unsentBytes);
       unsentBytes = unsent;
     }
   }
@@ -124,6 +175,7 @@ final class ConnectionLoad {
   void end() {
     setPending(0, 0);
     setUnwritten(0);
+    setInput(0, 0);
     count(0);
     ended = true;
     stallDetector.end();

@@ -2,9 +2,9 @@ package io.quorate.http.wire;
 
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.quorate.http.exchange.BodyBudget;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.request.BodyLimitHandler;
+import io.quorate.memory.MemoryAccount;
 import io.quorate.process.Fatal;
 import java.io.IOException;
 import org.slf4j.Logger;
@@ -44,7 +44,7 @@ public final class DispatchHandler extends ChannelInboundHandlerAdapter {
    * Dispatches a request whose body arrived in one read, charging the body to the budget meanwhile.
    */
   static void dispatchReceived(Exchange exchange) {
-    BodyBudget budget = exchange.match().budget();
+    MemoryAccount budget = exchange.match().budget();
     int length = exchange.body().length;
     if (budget == null || length == 0) {
       dispatch(exchange);

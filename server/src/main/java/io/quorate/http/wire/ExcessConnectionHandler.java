@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides on a connection beyond the limit by its first authorized request. A peer keeps the
- * connection. A health check or an administrative request gets its response, any other gets 503,
- * and then the connection is closed.
+ * connection. A health check or an administrative request gets its response, as does a renewal or a
+ * delete if only memory is short. Any other gets 503, and then the connection is closed.
  */
 public final class ExcessConnectionHandler extends ChannelInboundHandlerAdapter {
   /** How long a connection without TLS may stay silent. */
@@ -102,7 +102,7 @@ public final class ExcessConnectionHandler extends ChannelInboundHandlerAdapter 
           case NOTHING -> true;
           case METRICS, ADMIN ->
               !exchange.target().path().equals(Paths.FIGURES) && limit.admitOperator(channel);
-          default -> false;
+          default -> exchange.isRenewalOrDelete() && limit.admitWithoutMemory(channel);
         };
     if (admitted) {
       pipelining.closeAfterLast();

@@ -83,7 +83,7 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
     this.caller = caller;
     this.guard = guard;
     this.nodeLoad = nodeLoad;
-    this.load = new ConnectionLoad(nodeLoad, options.timeouts().responseNanos());
+    this.load = new ConnectionLoad(nodeLoad, traffic, options.timeouts().responseNanos());
     this.pending = new PendingRequests(options.maxPipelinedRequests());
     this.counts = counts;
     this.writer = new ResponseWriter(framing, traffic, load, this::onStreamEnd);
@@ -302,11 +302,12 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
     return ctx;
   }
 
-  private void completeInLoop(ChannelHandlerContext ctx, Exchange exchange, Response response) {
+  private void completeInLoop(ChannelHandlerContext ctx, Exchange exchange, Response result) {
     if (exchange.response() != null) {
-      response.release();
+      result.release();
       return;
     }
+    Response response = nodeLoad.limit(exchange, result);
     counts.countResponse(exchange.kind(), response.outcome(), exchange.operations());
     if (exchange.isAudited()) {
       AuditLog.completed(exchange, response.status());
@@ -371,6 +372,11 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
   private void flushResponses(ChannelHandlerContext ctx) {
     writer.flush(ctx);
     load.setPending(pending.size(), pending.heldBytes());
+    load.setInput(decoder.headBytes(), decoder.bufferedBytes());
+    if (load.exceedsMemory()) {
+      ignoresInput = true;
+      LingeringCloseHandler.abort(ctx.channel());
+    }
   }
 
   private void writeReadyResponses(ChannelHandlerContext ctx) {

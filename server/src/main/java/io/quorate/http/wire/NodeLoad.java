@@ -5,28 +5,47 @@ import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpOptions;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.RequestOutcome;
+import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.WaitBudget;
+import io.quorate.memory.MemoryAccount;
+import io.quorate.memory.MemoryUse;
+import io.quorate.memory.NodeMemory;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pending requests and unread response bytes of all connections. Above the limits, key-value
- * requests are rejected, but peer and administrative requests are not. A connection updates the
- * totals after each read batch, so each event loop overshoots by at most one batch. Thread-safe.
+ * The pending requests, buffered input and unread responses of all connections. Above the limits,
+ * key-value requests are rejected, but peer and administrative requests are not. A connection
+ * updates the totals after each read batch, so each event loop overshoots by at most one batch.
+ * Thread-safe.
  */
 public final class NodeLoad {
+
+  /** A socket takes a response of this size at once, so it is sent however short memory is. */
+  private static final int SMALL_RESPONSE_BYTES = 16 << 10;
 
   private final int maxRequests;
   private final long maxResponseBytes;
   private final AtomicInteger requests = new AtomicInteger();
-  private final AtomicLong responseBytes = new AtomicLong();
+  private final NodeMemory memory;
   private final WaitBudget waits;
 
-  public NodeLoad(HttpOptions options) {
+  /** A response is on the heap first and in direct buffers later, so it is charged to both. */
+  private final MemoryAccount responses;
+
+  private final MemoryAccount responseBuffers;
+  private final MemoryAccount heads;
+  private final MemoryAccount inputBuffers;
+
+  public NodeLoad(HttpOptions options, NodeMemory memory) {
     this.maxRequests = options.maxRequests();
     this.maxResponseBytes = options.maxResponseBytes();
-    this.waits = new WaitBudget(options.maxReceivedBytes());
+    this.memory = memory;
+    this.waits = new WaitBudget(memory.open(MemoryUse.WAITS, options.maxReceivedBytes()));
+    this.responses = memory.open(MemoryUse.RESPONSES, maxResponseBytes);
+    this.responseBuffers = memory.openOffHeap(MemoryUse.RESPONSES);
+    this.heads = memory.open(MemoryUse.HEADS, Long.MAX_VALUE);
+    this.inputBuffers = memory.openOffHeap(MemoryUse.HEADS);
   }
 
   WaitBudget waits() {
@@ -37,25 +56,65 @@ public final class NodeLoad {
     requests.addAndGet(delta);
   }
 
+  /** Counts response bytes towards the limit on unread responses. */
   void addResponseBytes(long delta) {
-    responseBytes.addAndGet(delta);
+    responses.add(delta);
+  }
+
+  /** Counts response bytes that are in direct buffers, or may be later. */
+  void addResponseBuffers(long delta) {
+    responseBuffers.add(delta);
+  }
+
+  void addInput(long headDelta, long bufferDelta) {
+    heads.add(headDelta);
+    inputBuffers.add(bufferDelta);
+  }
+
+  /** Whether a client's connection that retains more and more has to be closed. */
+  boolean isOverdrawn() {
+    return memory.isOverdrawn();
   }
 
   /** Returns the problem if this request must be rejected, otherwise null. */
   @Nullable Problem refusal(Exchange exchange) {
-    boolean tooManyRequests = requests.get() >= maxRequests;
-    boolean tooManyBytes = responseBytes.get() >= maxResponseBytes;
-    if (!(tooManyRequests || tooManyBytes) || !exchange.isKeyValueRequest()) {
-      return null;
+    if (requests.get() >= maxRequests && exchange.isKeyValueRequest()) {
+      return Problem.of(
+          HttpResponseStatus.TOO_MANY_REQUESTS,
+          maxRequests + " requests are waiting for their responses, which is the limit");
     }
-    return tooManyRequests
-        ? Problem.of(
-            HttpResponseStatus.TOO_MANY_REQUESTS,
-            maxRequests + " requests are waiting for their responses, which is the limit")
-        : Problem.unavailable(
-                "responses of "
-                    + maxResponseBytes
-                    + " bytes are waiting for clients to read them, which is the limit")
-            .countedAs(RequestOutcome.ANSWERS_FULL);
+    if (responses.isAtLimit() && yieldsMemory(exchange)) {
+      return Problem.unavailable(
+              "responses of "
+                  + maxResponseBytes
+                  + " bytes are waiting for clients to read them, which is the limit")
+          .countedAs(RequestOutcome.ANSWERS_FULL);
+    }
+    if (memory.handoffs().isFull() && exchange.isWrite() && yieldsMemory(exchange)) {
+      return Problem.of(
+          HttpResponseStatus.TOO_MANY_REQUESTS,
+          "writes arrive faster than the leader takes them, and fill their share of memory");
+    }
+    return null;
+  }
+
+  private static boolean yieldsMemory(Exchange exchange) {
+    return exchange.isKeyValueRequest() && !exchange.isRenewalOrDelete();
+  }
+
+  /** Replaces the large response to a read of keys with a refusal if it does not fit. */
+  Response limit(Exchange exchange, Response response) {
+    long bytes = response.retainedBytes();
+    if (bytes <= SMALL_RESPONSE_BYTES
+        || exchange.isWrite()
+        || exchange.isHead()
+        || !exchange.isKeyValueRequest()
+        || !(responses.isShort() || responseBuffers.isShort())) {
+      return response;
+    }
+    response.release();
+    return exchange.refusal(
+        Problem.unavailable("this node's memory for large responses is exhausted; retry later")
+            .countedAs(RequestOutcome.ANSWERS_FULL));
   }
 }

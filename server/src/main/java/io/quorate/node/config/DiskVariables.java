@@ -18,12 +18,13 @@ public final class DiskVariables {
 
   private DiskVariables() {}
 
-  static LogSettings log(Environment environment) throws InvalidVariableException {
+  static LogSettings log(Environment environment, long queueBytes) throws InvalidVariableException {
     String fsync = environment.text(Variable.FSYNC);
     return new LogSettings(
         parseFsync(fsync).orElseThrow(() -> new InvalidVariableException(Variable.FSYNC, fsync)),
         segmentBytes(environment),
-        environment.number(Variable.SNAPSHOT_BYTES, MIN_SNAPSHOT_BYTES, MAX_SNAPSHOT_BYTES));
+        environment.number(Variable.SNAPSHOT_BYTES, MIN_SNAPSHOT_BYTES, MAX_SNAPSHOT_BYTES),
+        queueBytes);
   }
 
   /**

@@ -9,8 +9,7 @@ import java.lang.management.ManagementFactory;
 import java.util.Optional;
 
 /**
- * Divides up the node's heap. Default limits are derived from the heap size, and configured limits
- * are checked against it.
+ * Derives the default limits of the data from the size of the node's heap.
  *
  * @param maxHeapBytes the maximum size of the heap
  */
@@ -96,8 +95,8 @@ public record HeapBudget(long maxHeapBytes, HeapRegions regions) {
     return Math.max(usableBytes() / 8 * 5, limits.storeBytes());
   }
 
-  /** A one-line warning if the heap is too small for the limits. */
-  public Optional<String> warning(long configuredValueBytes, LeaderLimits limits) {
+  /** A one-line warning if the heap is too small for the largest value. */
+  Optional<String> valueWarning(long configuredValueBytes) {
     int valueBytes = valueBytes(configuredValueBytes);
     if (valueBytes < configuredValueBytes) {
       return Optional.of(
@@ -109,14 +108,6 @@ public record HeapBudget(long maxHeapBytes, HeapRegions regions) {
               + valueBytes
               + " bytes; larger ones are refused until the heap is increased");
     }
-    long totalBytes = limits.storeBytes() + limits.backlogBytes() + limits.pendingBytes();
-    return totalBytes <= usableBytes()
-        ? Optional.empty()
-        : Optional.of(
-            "MAX_STORE_BYTES, BACKLOG_BYTES and MAX_PENDING_BYTES are "
-                + totalBytes
-                + " bytes together, but the heap can hold "
-                + usableBytes()
-                + " bytes: this node may run out of memory before it refuses writes; lower the limits or increase the heap");
+    return Optional.empty();
   }
 }

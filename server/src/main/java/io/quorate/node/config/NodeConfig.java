@@ -13,6 +13,7 @@ import io.quorate.http.exchange.HttpOptions;
 import io.quorate.log.LogSettings;
 import io.quorate.log.directory.SecuredFile;
 import io.quorate.logging.LogFormat;
+import io.quorate.memory.MemoryPlan;
 import io.quorate.replication.api.Role;
 import java.math.BigDecimal;
 import java.net.InetAddress;
@@ -65,6 +66,7 @@ public record NodeConfig(
     boolean transfersLeadershipOnStop,
     int minWriteQuorum,
     Settings settings,
+    MemoryPlan memory,
     LeaderLimits limits,
     int clientSlots,
     long readLeaseNanos,
@@ -89,10 +91,7 @@ public record NodeConfig(
   private static final int MAX_AUTO_EVENT_LOOPS = 8;
   private static final int WINDOW_VERSIONS = 16_384;
 
-  /**
-   * Catch-up sends copies of entries. The windows of all followers together use at most an eighth
-   * of the heap.
-   */
+  /** Catch-up sends copies of entries, so the windows of all followers have a limit together. */
   private static final long MAX_WINDOW_BYTES = 32L << 20;
 
   private static final long MAX_IDEMPOTENCY_MILLIS = TimeUnit.DAYS.toMillis(7);
@@ -139,6 +138,7 @@ public record NodeConfig(
     if (LogFormat.parse(logFormat).isEmpty()) {
       throw new InvalidVariableException(Variable.LOG_FORMAT, logFormat);
     }
+    MemoryPlan memory = MemoryVariables.plan(environment);
     return new NodeConfig(
         role,
         bindAddress(environment),
@@ -155,14 +155,15 @@ public record NodeConfig(
         isFirst || role == Role.FOLLOWER,
         minWriteQuorum(environment, role, followerUrls.size()),
         settings(environment, role, followerUrls.size()),
-        limits(environment, followerUrls.size()),
+        memory,
+        limits(environment, memory),
         clientSlots(environment),
         readLeaseNanos(environment),
         availability(environment),
         automaticFailover(environment),
         environment.flag(Variable.FOLLOWER_WRITES, "forward", "redirect"),
         environment.path(Variable.DATA_DIR),
-        DiskVariables.log(environment),
+        DiskVariables.log(environment, memory.logQueueBytes()),
         (int) environment.number(Variable.LINK_CONNECTIONS, 1, 256),
         HttpVariables.http(environment),
         AccessVariables.read(environment),
@@ -375,7 +376,7 @@ public record NodeConfig(
     return Optional.of(automatic);
   }
 
-  private static LeaderLimits limits(Environment environment, int followers)
+  private static LeaderLimits limits(Environment environment, MemoryPlan memory)
       throws InvalidVariableException {
     HeapBudget budget = HeapBudget.ofThisNode();
     long heapBytes = budget.usableBytes();
@@ -392,7 +393,8 @@ public record NodeConfig(
         environment.bytes(Variable.MAX_PENDING_BYTES, Math.min(256L << 20, heapBytes / 8)),
         (int) environment.number(Variable.MAX_UNCONFIRMED_WRITES, 1, 1 << 24),
         WINDOW_VERSIONS,
-        Math.min(MAX_WINDOW_BYTES, heapBytes / 8 / Math.max(1, followers)),
+        Math.min(MAX_WINDOW_BYTES, memory.windowsBytes()),
+        memory.windowsBytes(),
         CHUNK_BYTES,
         environment.get(Variable.MAX_TOMBSTONES).isEmpty()
             ? budget.tombstones()

@@ -111,7 +111,7 @@ public enum Variable {
       "1024 to 1099511627776",
       "approximate limit of the leader's store; puts that need more are refused"),
   BACKLOG_BYTES(
-      "64 MiB, at most an eighth of the heap",
+      "64 MiB, at most an eighth of the heap; less if memory is short",
       "1024 to 1099511627776",
       "size of the most recent writes, kept for followers that are behind and for watches"),
   MAX_VALUE_BYTES(
@@ -121,9 +121,9 @@ public enum Variable {
       "1 to 16777216",
       "writes that may wait for their quorum; beyond it, all writes are refused"),
   MAX_PENDING_BYTES(
-      "256 MiB, at most an eighth of the heap",
+      "256 MiB, at most an eighth of the heap; less if memory is short",
       "1024 to 1099511627776",
-      "memory that waiting and unconfirmed writes may use; beyond it, all writes are refused"),
+      "memory that waiting and unconfirmed writes may use; beyond it, writes are refused, except small renewals and deletes"),
   MAX_UNCONFIRMED_WRITES(
       "10000",
       "1 to 16777216",
@@ -143,15 +143,17 @@ public enum Variable {
       "0 to 16777216",
       "how many slots of sequenced writes are remembered; beyond it, the oldest are dropped; 0 refuses such writes"),
   MAX_CONNECTIONS(
-      "10000", "1 to 1000000", "client connections; fewer if the limit of open files requires it"),
+      "10000",
+      "1 to 1000000",
+      "client connections; fewer if the limit of open files requires it, and by default if memory is short"),
   MAX_REQUESTS(
       "100000",
       "1 to 16777216",
       "pending requests on all connections; beyond it, requests for keys are refused"),
   MAX_ANSWER_BYTES(
-      "a quarter of the heap",
+      "a quarter of the heap; less if memory is short",
       "1024 to 1099511627776",
-      "size of responses that clients have not read yet; beyond it, requests for keys are refused"),
+      "size of responses that clients have not read yet; beyond it, requests for keys are refused, except renewals and deletes"),
   MAX_WATCHES("1000", "0 to 1000000", "open watches"),
   WATCH_HEARTBEAT_MS("5000", "20 to 3600000", "silence after which a watch gets a heartbeat"),
   ALLOWED_ORIGINS(

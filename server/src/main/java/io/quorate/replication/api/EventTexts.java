@@ -3,6 +3,7 @@ package io.quorate.replication.api;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Revision;
 import io.quorate.core.feed.Feed;
+import io.quorate.memory.MemoryAccount;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -93,27 +94,25 @@ public final class EventTexts {
   private static final long OVERHEAD_BYTES = 200;
 
   private final Format format;
-  private final long limitBytes;
+
   private final Map<Id, Text> idle = new LinkedHashMap<>();
   private final Map<Id, Text> inUse = new LinkedHashMap<>();
 
-  /**
-   * Cost of all texts in both maps. Invariant: at most the limit, unless there is only one text.
-   */
-  private long heldBytes;
+  /** Charged with the cost of all texts in both maps. */
+  private final MemoryAccount memory;
 
   /**
    * Starts empty.
    *
-   * @param limitBytes for all texts together; the newest is kept however large it is
+   * @param memory for all texts together; the newest is kept however large it is
    */
-  public EventTexts(Format format, long limitBytes) {
+  public EventTexts(Format format, MemoryAccount memory) {
     this.format = format;
-    this.limitBytes = limitBytes;
+    this.memory = memory;
   }
 
   public long heldBytes() {
-    return heldBytes;
+    return memory.usedBytes();
   }
 
   /**
@@ -148,10 +147,10 @@ public final class EventTexts {
   }
 
   private Text add(Text text) {
-    heldBytes += text.cost;
-    while (heldBytes > limitBytes && !(idle.isEmpty() && inUse.isEmpty())) {
+    while (!memory.fits(text.cost) && !(idle.isEmpty() && inUse.isEmpty())) {
       evictOldest(idle.isEmpty() ? inUse : idle);
     }
+    memory.add(text.cost);
     idle.put(text.id, text);
     return text;
   }
@@ -159,7 +158,7 @@ public final class EventTexts {
   private void evictOldest(Map<Id, Text> from) {
     Text oldest = from.values().iterator().next();
     from.remove(oldest.id);
-    heldBytes -= oldest.cost;
+    memory.release(oldest.cost);
     oldest.bytes = null;
     oldest.large = null;
   }

@@ -12,9 +12,9 @@ import io.quorate.http.TestFollower;
 import io.quorate.http.TestLeader;
 import io.quorate.http.TestOptions;
 import io.quorate.http.Wire;
-import io.quorate.http.exchange.BodyBudget;
 import io.quorate.http.exchange.HttpOptions;
 import io.quorate.http.exchange.Routes;
+import io.quorate.memory.MemoryAccount;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -39,8 +39,8 @@ final class ReceivedBodiesTest {
   }
 
   private long reserved() {
-    BodyBudget budget = routes.find(HttpMethod.PUT, "/v1/kv/k").budget();
-    return budget == null ? -1 : budget.reserved();
+    MemoryAccount budget = routes.find(HttpMethod.PUT, "/v1/kv/k").budget();
+    return budget == null ? -1 : budget.usedBytes();
   }
 
   @AfterEach

@@ -15,7 +15,9 @@ import io.quorate.http.TestFollower;
 import io.quorate.http.TestLeader;
 import io.quorate.http.TestOptions;
 import io.quorate.http.Wire;
+import io.quorate.http.exchange.ConnectionActivity;
 import io.quorate.http.exchange.HttpOptions;
+import io.quorate.memory.MemoryAccount;
 import io.quorate.replication.api.StreamAbortedException;
 import io.quorate.replication.api.WatchPart;
 import org.junit.jupiter.api.Test;
@@ -212,12 +214,13 @@ final class WatchActionTest {
     String body = "{\"keys\":[" + "\"a\",".repeat(WatchedKeysParser.MAX_ITEMS) + "\"a\"]}";
     assertThat(wire.callWithBody("POST", "/v1/watch", body).text()).contains("up to 16384 keys");
 
-    WatchLimiter limiter = new WatchLimiter(2, 100);
+    WatchLimiter limiter = new WatchLimiter(2, MemoryAccount.withLimit(100));
+    ConnectionActivity connection = new ConnectionActivity();
     WatchLimiter.Permit first = limiter.acquire().toCompletableFuture().join().orElseThrow();
     WatchLimiter.Permit second = limiter.acquire().toCompletableFuture().join().orElseThrow();
-    assertThat(first.reserve(60)).isTrue();
-    assertThat(second.reserve(60)).isFalse();
+    assertThat(first.reserve(60, connection)).isTrue();
+    assertThat(second.reserve(60, connection)).isFalse();
     first.release();
-    assertThat(second.reserve(60)).isTrue();
+    assertThat(second.reserve(60, connection)).isTrue();
   }
 }

@@ -2,8 +2,6 @@ package io.quorate.node.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.state.LeaderLimits;
-import io.quorate.core.state.TestLimits;
 import io.quorate.core.store.HeapRegions;
 import org.junit.jupiter.api.Test;
 
@@ -15,22 +13,12 @@ final class HeapBudgetTest {
   private final HeapBudget small = new HeapBudget(64L * MIB, HeapRegions.NONE);
   private final HeapBudget usual = new HeapBudget(200L * MIB, HeapRegions.NONE);
 
-  private static LeaderLimits limits(long storeBytes) {
-    return new TestLimits()
-        .storeBytes(storeBytes)
-        .backlogBytes(MIB)
-        .pendingBytes(MIB)
-        .linkTimeoutNanos(1)
-        .heartbeatNanos(1, 1)
-        .make();
-  }
-
   @Test
   void valueLimitIsLoweredOnlyForASmallHeap() {
     assertThat(usual.valueBytes(LARGEST)).isEqualTo(LARGEST);
-    assertThat(usual.warning(LARGEST, limits(MIB))).isEmpty();
+    assertThat(usual.valueWarning(LARGEST)).isEmpty();
     assertThat(small.valueBytes(LARGEST)).isEqualTo(64 * MIB / 10);
-    assertThat(small.warning(LARGEST, limits(MIB)).orElse(""))
+    assertThat(small.valueWarning(LARGEST).orElse(""))
         .contains("MAX_VALUE_BYTES is 16777216", "values to 6710886");
     assertThat(new HeapBudget(4L * MIB, HeapRegions.NONE).valueBytes(MIB))
         .as("the default always fits")
@@ -65,12 +53,6 @@ final class HeapBudgetTest {
     assertThat(new HeapBudget(256L * MIB, regions).replicationBytes(32 * MIB)).isEqualTo(32 * MIB);
     assertThat(new HeapBudget(64L * MIB, regions).replicationBytes(32 * MIB))
         .isEqualTo(small.replicationBytes(32 * MIB));
-  }
-
-  @Test
-  void limitsBeyondTheHeapCauseAWarning() {
-    assertThat(small.warning(MIB, limits(62L * MIB))).isEmpty();
-    assertThat(small.warning(MIB, limits(63L * MIB)).orElse("")).contains("MAX_STORE_BYTES");
   }
 
   @Test

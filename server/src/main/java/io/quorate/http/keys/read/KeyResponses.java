@@ -74,7 +74,7 @@ public final class KeyResponses {
             exchange.headers().getAll(HttpHeaderNames.ACCEPT), entry.isEphemeral());
     if (json && value.length > MAX_UNSTREAMED_BYTES) {
       return Response.ofParts(
-              Response.JSON, new IteratorBody(largeJson(key, entry, value, store), 0))
+              Response.JSON, new IteratorBody(largeJson(key, entry, value, store), value.length))
           .of(entry.revision())
           .with(VALUE_HEADERS);
     }

@@ -1,0 +1,98 @@
+package io.quorate.memory;
+
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * The memory of one kind of load. An account always gets its reserve, borrows more while its pool
+ * has free memory, and never exceeds its limit. Thread-safe.
+ */
+public final class MemoryAccount {
+
+  private final MemoryPool pool;
+  private final long limitBytes;
+  private final long reserveBytes;
+  private final long smallBytes;
+  private final boolean guaranteed;
+  private final AtomicLong usedBytes = new AtomicLong();
+
+  /**
+   * @param smallBytes a charge of up to this size may overdraw the pool
+   * @param guaranteed whether the account gets all of its limit, whatever the pool has
+   */
+  MemoryAccount(
+      MemoryPool pool, long limitBytes, long reserveBytes, long smallBytes, boolean guaranteed) {
+    this.pool = pool;
+    this.limitBytes = limitBytes;
+    this.reserveBytes = Math.min(reserveBytes, limitBytes);
+    this.smallBytes = smallBytes;
+    this.guaranteed = guaranteed;
+  }
+
+  /** An account that shares its memory with no other. */
+  public static MemoryAccount withLimit(long limitBytes) {
+    return new MemoryAccount(new MemoryPool(0), limitBytes, 0, 0, /* guaranteed= */ true);
+  }
+
+  /** Whether this many more bytes would fit now. */
+  public boolean fits(long bytes) {
+    long used = usedBytes.get();
+    if (bytes > limitBytes - used) {
+      return false;
+    }
+    return needsNoLoan(bytes, used + bytes)
+        || used + bytes - Math.max(used, reserveBytes) <= pool.freeBytes();
+  }
+
+  private boolean needsNoLoan(long bytes, long usedAfter) {
+    return usedAfter <= reserveBytes || bytes <= smallBytes || guaranteed;
+  }
+
+  /** Whether nothing more fits. */
+  public boolean isFull() {
+    return !fits(1);
+  }
+
+  /** Whether the account has reached its own limit, whatever the pool has. */
+  public boolean isAtLimit() {
+    return usedBytes.get() >= limitBytes;
+  }
+
+  /** Whether nothing more fits because the pool has no more, although the limit would allow it. */
+  public boolean isShort() {
+    return isFull() && !isAtLimit();
+  }
+
+  /** Charges this many bytes, all or none; false if they do not fit. */
+  public boolean reserve(long bytes) {
+    // Charged before it is checked, so that two threads cannot both take the last bytes.
+    long used = usedBytes.addAndGet(bytes);
+    if (bytes == 0 || (used <= limitBytes && (needsNoLoan(bytes, used) || pool.freeBytes() >= 0))) {
+      return true;
+    }
+    release(bytes);
+    return false;
+  }
+
+  /** Charges memory that is in use already, even if it does not fit; credits a negative amount. */
+  public void add(long bytes) {
+    usedBytes.addAndGet(bytes);
+  }
+
+  public void release(long bytes) {
+    usedBytes.addAndGet(-bytes);
+  }
+
+  public long usedBytes() {
+    return usedBytes.get();
+  }
+
+  /** What the pool cannot give to other accounts. */
+  long heldBytes() {
+    return Math.max(usedBytes.get(), reserveBytes);
+  }
+
+  /** What the pool may take back. */
+  long borrowedBytes() {
+    return guaranteed ? 0 : Math.max(0, usedBytes.get() - reserveBytes);
+  }
+}

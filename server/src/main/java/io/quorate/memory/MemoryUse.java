@@ -1,0 +1,46 @@
+package io.quorate.memory;
+
+/** The kinds of load that have a {@link MemoryAccount}. */
+public enum MemoryUse {
+  /** The objects of each client's connection. */
+  CONNECTIONS(256),
+  /** Request heads that are being received. */
+  HEADS(1024),
+  /** Request bodies that are being received. */
+  BODIES(256),
+  /** The bodies of requests that are forwarded to the leader. */
+  FORWARDED_BODIES(256),
+  /** Requests that wait outside the core: for a leader, for an expiry, or while forwarded. */
+  WAITS(1024),
+  /** Writes on their way from another event loop to the core's. */
+  HANDOFFS(1024),
+  /** Responses that clients have not read. */
+  RESPONSES(128),
+  /** The keys and prefixes that watches name. */
+  WATCHED_KEYS(1024),
+  /** Encoded events, which all watches share. */
+  EVENTS(1024);
+
+  private static final long SMALL_BODY_BYTES = 4 << 10;
+
+  private final int reserveDivisor;
+
+  MemoryUse(int reserveDivisor) {
+    this.reserveDivisor = reserveDivisor;
+  }
+
+  /** What other kinds of load cannot take from this one. Bodies always get one of the largest. */
+  long reserveBytes(long heapBytes, long valueBytes) {
+    long share = heapBytes / reserveDivisor;
+    return isBody() ? Math.max(share, valueBytes) : share;
+  }
+
+  /** A charge of up to this size fits even if large ones have taken all memory. */
+  long smallBytes() {
+    return isBody() ? SMALL_BODY_BYTES : 0;
+  }
+
+  private boolean isBody() {
+    return this == BODIES || this == FORWARDED_BODIES;
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.memory;
+
+import org.jspecify.annotations.NullMarked;
