@@ -28,6 +28,7 @@ final class Releases {
     V1_0("5defef1"),
     V1_1("18e2f06"),
     V1_2("91f872a"),
+    V1_3("5095f10"),
     THIS("");
 
     final String commit;

@@ -46,7 +46,7 @@ final class ReleasesIT {
 
   @ParameterizedTest
   @Tag("soak")
-  @CsvSource({"V1_0", "V1_1"})
+  @CsvSource({"V1_0", "V1_1", "V1_2"})
   void olderClusterWithDefaultSettingsIsUpgradedAndDowngradedUnderLoad(Release earlier) {
     clusterWithDefaultSettingsIsUpgradedAndDowngradedUnderLoad(earlier);
   }
@@ -92,7 +92,7 @@ final class ReleasesIT {
 
   /** Default settings give the cluster a quorum policy and an ID, which both releases must keep. */
   @ParameterizedTest
-  @CsvSource({"V1_2"})
+  @CsvSource({"V1_3"})
   void clusterWithDefaultSettingsIsUpgradedAndDowngradedUnderLoad(Release earlier) {
     Cluster current = Releases.start(nodes, earlier, earlier, ClusterPlan.of(2));
     WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 100, 4).withDeletes(20);
@@ -173,14 +173,16 @@ final class ReleasesIT {
     "V1_0, THIS",
     "THIS, V1_0",
     "V1_1, THIS",
-    "THIS, V1_1"
+    "THIS, V1_1",
+    "V1_2, THIS",
+    "THIS, V1_2"
   })
   void mixedClusterWithAnOlderReleaseSupportsAllOperations(Release leading, Release following) {
     mixedClusterSupportsAllOperationsWhicheverReleaseLeads(leading, following);
   }
 
   @ParameterizedTest
-  @CsvSource({"V1_2, THIS", "THIS, V1_2"})
+  @CsvSource({"V1_3, THIS", "THIS, V1_3"})
   void mixedClusterSupportsAllOperationsWhicheverReleaseLeads(Release leading, Release following) {
     Cluster cluster = Releases.start(nodes, leading, following);
     NodeClient leader = cluster.leader().client();
