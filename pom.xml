@@ -667,6 +667,7 @@
               <configuration>
                 <systemPropertyVariables>
                   <quorate.rounds>200</quorate.rounds>
+                  <quorate.strainMinutes>30</quorate.strainMinutes>
                 </systemPropertyVariables>
               </configuration>
             </plugin>

@@ -40,7 +40,8 @@ public record ClientCredentials(String trustedCas, String token) {
     return token.isEmpty() ? request : request.header("Authorization", "Bearer " + token);
   }
 
-  private SSLContext sslContext() {
+  /** A context that trusts only these CAs. */
+  public SSLContext sslContext() {
     try {
       KeyStore trusted = KeyStore.getInstance("PKCS12");
       trusted.load(null, null);

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.command.WaitContainerResultCallback;
+import com.github.dockerjava.api.model.Bind;
+import com.github.dockerjava.api.model.Volume;
 import io.quorate.client.http.Transport;
 import io.quorate.it.support.client.Access;
 import io.quorate.it.support.client.NodeClient;
@@ -17,6 +19,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
@@ -52,6 +56,8 @@ public final class ContainerNode implements NodeHandle {
 
   private final AtomicInteger dataLosses = new AtomicInteger();
 
+  private final List<Bind> shared = new ArrayList<>();
+
   /** The current or latest container. */
   private @Nullable GenericContainer<?> container;
 
@@ -79,6 +85,11 @@ public final class ContainerNode implements NodeHandle {
     this.volume = volume;
   }
 
+  /** Mounts a directory of this machine into the node's future containers. */
+  public void share(Path directory, String mountPath) {
+    shared.add(new Bind(directory.toAbsolutePath().toString(), new Volume(mountPath)));
+  }
+
   @Override
   public void start() {
     destroy();
@@ -94,7 +105,7 @@ public final class ContainerNode implements NodeHandle {
         .withCreateContainerCmdModifier(
             create -> {
               Hardening.apply(create, endpoint.port(), endpoint.hostPort(), memoryBytes);
-              Hardening.mount(create, volume == null ? null : volume.name());
+              Hardening.mount(create, volume == null ? null : volume.name(), shared);
             });
     if (volume != null) {
       next.withEnv("DATA_DIR", EngineVolume.MOUNT_PATH);

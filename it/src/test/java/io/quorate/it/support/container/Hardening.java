@@ -46,11 +46,11 @@ public final class Hardening {
   }
 
   /**
-   * Mounts the volume at the image's only writable directory and, in a secured run, the credential
-   * files.
+   * Mounts the volume at the image's only writable directory, the test's own directories and, in a
+   * secured run, the credential files.
    */
-  static void mount(CreateContainerCmd create, @Nullable String volume) {
-    List<Bind> binds = new ArrayList<>();
+  static void mount(CreateContainerCmd create, @Nullable String volume, List<Bind> shared) {
+    List<Bind> binds = new ArrayList<>(shared);
     if (volume != null) {
       binds.add(new Bind(volume, new Volume(EngineVolume.MOUNT_PATH)));
     }

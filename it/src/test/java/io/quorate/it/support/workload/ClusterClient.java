@@ -6,6 +6,7 @@ import io.quorate.it.support.client.WriteTarget;
 import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.NodeHandle;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
@@ -48,6 +49,12 @@ public final class ClusterClient implements WriteTarget {
   @Override
   public WriteResult delete(String key, String query) {
     return write(node -> node.delete(key, query));
+  }
+
+  /** Sends a batch, which is given as JSON. */
+  public WriteResult batch(String items) {
+    byte[] body = items.getBytes(StandardCharsets.UTF_8);
+    return write(node -> WriteResult.of(node.post("/v1/batch", body)));
   }
 
   private WriteResult write(Function<NodeClient, WriteResult> attempt) {

@@ -11,12 +11,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** The clients of a load, each on its own thread. A client polls {@link #isStopping}. */
-final class LoadThreads implements AutoCloseable {
+public final class LoadThreads implements AutoCloseable {
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final List<Future<?>> clients = new ArrayList<>();
   private volatile boolean stopping;
 
-  void start(Runnable client) {
+  public void start(Runnable client) {
     clients.add(threads.submit(client));
   }
 
@@ -24,16 +24,16 @@ final class LoadThreads implements AutoCloseable {
     return clients.size();
   }
 
-  boolean isStopping() {
+  public boolean isStopping() {
     return stopping;
   }
 
-  void requestStop() {
+  public void requestStop() {
     stopping = true;
   }
 
   /** Waits for each client to finish, and fails if one has failed. */
-  void await(Duration limit) {
+  public void await(Duration limit) {
     for (Future<?> client : clients) {
       try {
         client.get(limit.toMillis(), TimeUnit.MILLISECONDS);

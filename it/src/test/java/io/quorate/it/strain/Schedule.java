@@ -1,0 +1,74 @@
+package io.quorate.it.strain;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.SplittableRandom;
+
+/** Draws the strains of each round. The first few rounds together have every strain. */
+final class Schedule {
+
+  private static final int COVERING_ROUNDS = 3;
+  private static final int MIN_STRAINS = 3;
+  private static final int MAX_STRAINS = 7;
+
+  private final SplittableRandom random;
+
+  /** The strains of every round; empty if they are drawn. */
+  private final Set<StrainKind> selected = EnumSet.noneOf(StrainKind.class);
+
+  /** The first rounds, as far as they have not been returned yet. */
+  private final List<Set<StrainKind>> covering = new ArrayList<>();
+
+  /**
+   * @param selection names of strains, separated by commas; empty for all
+   */
+  Schedule(String selection, SplittableRandom random) {
+    this.random = random;
+    if (selection.isEmpty()) {
+      dealAllStrains();
+    } else {
+      Arrays.stream(selection.split(",", -1)).map(StrainKind::parse).forEach(selected::add);
+      covering.add(selected);
+    }
+  }
+
+  private void dealAllStrains() {
+    for (int round = 0; round < COVERING_ROUNDS; round++) {
+      covering.add(EnumSet.noneOf(StrainKind.class));
+    }
+    List<StrainKind> kinds = shuffled();
+    // This pair needs the most memory, so no run goes without it.
+    List<StrainKind> pair = List.of(StrainKind.FULL_STORE, StrainKind.LARGE_VALUES);
+    kinds.removeAll(pair);
+    covering.get(0).addAll(pair);
+    for (int index = 0; index < kinds.size(); index++) {
+      covering.get((index + 1) % COVERING_ROUNDS).add(kinds.get(index));
+    }
+  }
+
+  /** Whether each strain has been in a round. */
+  boolean isCovered() {
+    return covering.isEmpty();
+  }
+
+  Set<StrainKind> next() {
+    if (!covering.isEmpty()) {
+      return covering.remove(0);
+    }
+    if (!selected.isEmpty()) {
+      return selected;
+    }
+    return EnumSet.copyOf(shuffled().subList(0, random.nextInt(MIN_STRAINS, MAX_STRAINS + 1)));
+  }
+
+  private List<StrainKind> shuffled() {
+    List<StrainKind> kinds = new ArrayList<>(List.of(StrainKind.values()));
+    Collections.shuffle(kinds, new Random(random.nextLong()));
+    return kinds;
+  }
+}

@@ -1,0 +1,120 @@
+/*
+ * Preloaded into a node, slows down its disk and its links without any privilege. Files in /throttle control it, and
+ * are named after the port of the node that they affect:
+ *
+ *   disk-PORT       the milliseconds that each fsync of that node waits
+ *   link-PORT       the bytes per second of each connection between that node and another
+ *   NAME.reached    created here once the limit in NAME has delayed something
+ *
+ * The kernel paces the connections, so no thread of the node waits for a link.
+ */
+#include <fcntl.h>
+#include <linux/sockios.h>
+#include <netinet/in.h>
+#include <pthread.h>
+#include <stdatomic.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/ioctl.h>
+#include <sys/socket.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+#define MAX_DESCRIPTORS 65536
+#define POLL_MICROS 100000
+#define BACKED_UP_BYTES 32768
+
+/* Whether the descriptor has ever been an outgoing connection. */
+static atomic_bool outgoing[MAX_DESCRIPTORS];
+
+static int own_port(void) {
+  const char *port = getenv("PORT");
+  return port ? atoi(port) : 0;
+}
+
+/* Returns 0 if there is no such limit. */
+static int read_limit(const char *kind, int port) {
+  char path[64], text[16] = {0};
+  snprintf(path, sizeof path, "/throttle/%s-%d", kind, port);
+  int file = open(path, O_RDONLY | O_CLOEXEC);
+  if (file < 0) return 0;
+  ssize_t length = read(file, text, sizeof text - 1);
+  close(file);
+  return length > 0 ? atoi(text) : 0;
+}
+
+static void report_reached(const char *kind, int port) {
+  char path[64];
+  snprintf(path, sizeof path, "/throttle/%s-%d.reached", kind, port);
+  int file = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0644);
+  if (file >= 0) close(file);
+}
+
+static int sync_slowly(long call, int descriptor) {
+  int millis = read_limit("disk", own_port());
+  if (millis > 0) {
+    usleep(1000 * millis);
+    report_reached("disk", own_port());
+  }
+  return syscall(call, descriptor);
+}
+
+int fsync(int descriptor) { return sync_slowly(SYS_fsync, descriptor); }
+
+int fdatasync(int descriptor) { return sync_slowly(SYS_fdatasync, descriptor); }
+
+/* Returns 0 unless the address is one of IPv4 or IPv6, which have the port at the same offset. */
+static int port_of(const struct sockaddr *address) {
+  if (address->sa_family != AF_INET && address->sa_family != AF_INET6) return 0;
+  return ntohs(((const struct sockaddr_in *)address)->sin_port);
+}
+
+/* Applies the lower of the limits of the connection's two nodes, or lifts an earlier limit. */
+static void pace(int descriptor, int remote_port) {
+  int ports[] = {own_port(), remote_port};
+  unsigned rate = ~0U;
+  int unsent = 0;
+  ioctl(descriptor, SIOCOUTQNSD, &unsent);
+  for (int end = 0; end < 2; end++) {
+    unsigned limit = read_limit("link", ports[end]);
+    if (limit == 0) continue;
+    if (limit < rate) rate = limit;
+    if (unsent >= BACKED_UP_BYTES) report_reached("link", ports[end]);
+  }
+  setsockopt(descriptor, SOL_SOCKET, SO_MAX_PACING_RATE, &rate, sizeof rate);
+}
+
+/* A descriptor may have been reused for a client's connection, which the node has accepted at its own port. */
+static void pace_if_outgoing(int descriptor) {
+  struct sockaddr_storage local, remote;
+  socklen_t local_size = sizeof local, remote_size = sizeof remote;
+  if (getsockname(descriptor, (struct sockaddr *)&local, &local_size) != 0) return;
+  if (getpeername(descriptor, (struct sockaddr *)&remote, &remote_size) != 0) return;
+  int remote_port = port_of((struct sockaddr *)&remote);
+  if (remote_port != 0 && port_of((struct sockaddr *)&local) != own_port()) pace(descriptor, remote_port);
+}
+
+static void *follow_link_limits(void *unused) {
+  for (;;) {
+    usleep(POLL_MICROS);
+    for (int descriptor = 0; descriptor < MAX_DESCRIPTORS; descriptor++) {
+      if (outgoing[descriptor]) pace_if_outgoing(descriptor);
+    }
+  }
+  return unused;
+}
+
+static void start_thread(void) {
+  pthread_t thread;
+  if (pthread_create(&thread, NULL, follow_link_limits, NULL) != 0) abort();
+}
+
+int connect(int descriptor, const struct sockaddr *address, socklen_t size) {
+  static pthread_once_t once = PTHREAD_ONCE_INIT;
+  if (descriptor >= 0 && descriptor < MAX_DESCRIPTORS && port_of(address) != 0) {
+    pthread_once(&once, start_thread);
+    outgoing[descriptor] = 1;
+    pace(descriptor, port_of(address));
+  }
+  return syscall(SYS_connect, descriptor, address, size);
+}
