@@ -9,10 +9,17 @@ import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
 
-/** Draws the strains of each round. The first few rounds together have every strain. */
+/** Draws the strains of each round. The first three rounds together have every strain. */
 final class Schedule {
 
-  private static final int COVERING_ROUNDS = 3;
+  /** The first round of every run: strains that all retain large values in a full heap. */
+  private static final Set<StrainKind> MOST_MEMORY =
+      Set.of(
+          StrainKind.FULL_STORE,
+          StrainKind.STALLED_WATCHES,
+          StrainKind.BACKUPS,
+          StrainKind.LARGE_VALUES);
+
   private static final int MIN_STRAINS = 3;
   private static final int MAX_STRAINS = 7;
 
@@ -38,17 +45,12 @@ final class Schedule {
   }
 
   private void dealAllStrains() {
-    for (int round = 0; round < COVERING_ROUNDS; round++) {
-      covering.add(EnumSet.noneOf(StrainKind.class));
-    }
-    List<StrainKind> kinds = shuffled();
-    // This pair needs the most memory, so no run goes without it.
-    List<StrainKind> pair = List.of(StrainKind.FULL_STORE, StrainKind.LARGE_VALUES);
-    kinds.removeAll(pair);
-    covering.get(0).addAll(pair);
-    for (int index = 0; index < kinds.size(); index++) {
-      covering.get((index + 1) % COVERING_ROUNDS).add(kinds.get(index));
-    }
+    List<StrainKind> others = shuffled();
+    others.removeAll(MOST_MEMORY);
+    int half = others.size() / 2;
+    covering.add(EnumSet.copyOf(MOST_MEMORY));
+    covering.add(EnumSet.copyOf(others.subList(0, half)));
+    covering.add(EnumSet.copyOf(others.subList(half, others.size())));
   }
 
   /** Whether each strain has been in a round. */
