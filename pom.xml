@@ -4,7 +4,7 @@
 
   <groupId>io.quorate</groupId>
   <artifactId>quorate</artifactId>
-  <version>1.3.0</version>
+  <version>1.4.0</version>
   <packaging>pom</packaging>
   <name>Quorate</name>
   <description>A replicated key-value store over plain HTTP with a write quorum per write.</description>
@@ -667,6 +667,7 @@
               <configuration>
                 <systemPropertyVariables>
                   <quorate.rounds>200</quorate.rounds>
+                  <quorate.strainMinutes>30</quorate.strainMinutes>
                 </systemPropertyVariables>
               </configuration>
             </plugin>
