@@ -8,29 +8,38 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class MemoryAccount {
 
+  /** What happens to an account's memory when its pool is short. */
+  enum Kind {
+    /** Closing connections frees it. */
+    PER_CONNECTION,
+    /** It is freed by itself, when its next charge does not fit or sooner. */
+    TRANSIENT,
+    /** The operator has set the limit, so the account gets all of it. */
+    CONFIGURED
+  }
+
   private final MemoryPool pool;
   private final long limitBytes;
   private final long reserveBytes;
   private final long smallBytes;
-  private final boolean guaranteed;
+  private final Kind kind;
   private final AtomicLong usedBytes = new AtomicLong();
 
   /**
    * @param smallBytes a charge of up to this size may overdraw the pool
-   * @param guaranteed whether the account gets all of its limit, whatever the pool has
    */
   MemoryAccount(
-      MemoryPool pool, long limitBytes, long reserveBytes, long smallBytes, boolean guaranteed) {
+      MemoryPool pool, long limitBytes, long reserveBytes, long smallBytes, Kind kind) {
     this.pool = pool;
     this.limitBytes = limitBytes;
     this.reserveBytes = Math.min(reserveBytes, limitBytes);
     this.smallBytes = smallBytes;
-    this.guaranteed = guaranteed;
+    this.kind = kind;
   }
 
   /** An account that shares its memory with no other. */
   public static MemoryAccount withLimit(long limitBytes) {
-    return new MemoryAccount(new MemoryPool(0), limitBytes, 0, 0, /* guaranteed= */ true);
+    return new MemoryAccount(new MemoryPool(0), limitBytes, 0, 0, Kind.CONFIGURED);
   }
 
   /** Whether this many more bytes would fit now. */
@@ -39,12 +48,12 @@ public final class MemoryAccount {
     if (bytes > limitBytes - used) {
       return false;
     }
-    return needsNoLoan(bytes, used + bytes)
+    return fitsWithoutPool(bytes, used + bytes)
         || used + bytes - Math.max(used, reserveBytes) <= pool.freeBytes();
   }
 
-  private boolean needsNoLoan(long bytes, long usedAfter) {
-    return usedAfter <= reserveBytes || bytes <= smallBytes || guaranteed;
+  private boolean fitsWithoutPool(long bytes, long usedAfter) {
+    return usedAfter <= reserveBytes || bytes <= smallBytes || kind == Kind.CONFIGURED;
   }
 
   /** Whether nothing more fits. */
@@ -66,7 +75,7 @@ public final class MemoryAccount {
   public boolean reserve(long bytes) {
     // Charged before it is checked, so that two threads cannot both take the last bytes.
     long used = usedBytes.addAndGet(bytes);
-    if (bytes == 0 || (used <= limitBytes && (needsNoLoan(bytes, used) || pool.freeBytes() >= 0))) {
+    if (bytes == 0 || (used <= limitBytes && (fitsWithoutPool(bytes, used) || pool.freeBytes() >= 0))) {
       return true;
     }
     release(bytes);
@@ -91,8 +100,8 @@ public final class MemoryAccount {
     return Math.max(usedBytes.get(), reserveBytes);
   }
 
-  /** What the pool may take back. */
-  long borrowedBytes() {
-    return guaranteed ? 0 : Math.max(0, usedBytes.get() - reserveBytes);
+  /** What an account of this kind uses beyond its reserve; 0 for another kind. */
+  long borrowedBytes(Kind wanted) {
+    return kind == wanted ? Math.max(0, usedBytes.get() - reserveBytes) : 0;
   }
 }

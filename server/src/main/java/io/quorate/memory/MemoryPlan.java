@@ -81,7 +81,7 @@ public record MemoryPlan(
   public long historyBytes(long dataBytes) {
     return configured.contains(Limit.HISTORY)
         ? Long.MAX_VALUE
-        : Math.max(0, sharedBytes() - dataBytes) / 2;
+        : Math.max(0, spareBytes(dataBytes)) / 2;
   }
 
   /**
@@ -91,20 +91,21 @@ public record MemoryPlan(
   public long requestBytes(long retainedBytes) {
     return configured.contains(Limit.REQUESTS)
         ? Long.MAX_VALUE
-        : Math.max(heapBytes / 256, lendableBytes(retainedBytes) / 3);
+        : Math.max(heapBytes / 256, spareBytes(retainedBytes) / 3);
   }
 
   /** What backups may retain, if data, history and the core's requests take this much. */
   public long backupBytes(long retainedBytes) {
-    return Math.max(heapBytes / 256, lendableBytes(retainedBytes) / 2);
+    return Math.max(heapBytes / 256, spareBytes(retainedBytes) / 2);
   }
 
   /** What the snapshots for followers may retain beside a store of this size. They come first. */
   public long transferBytes(long storeBytes) {
-    return Math.max(heapBytes / 16, lendableBytes(storeBytes) / 4 * 3);
+    return Math.max(heapBytes / 16, spareBytes(storeBytes) / 4 * 3);
   }
 
-  private long lendableBytes(long retainedBytes) {
+  /** What is left beside this much, once each account has its reserve. */
+ public long spareBytes(long retainedBytes) {
     return sharedBytes() - retainedBytes - reservesBytes();
   }
 

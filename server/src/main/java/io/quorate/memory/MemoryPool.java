@@ -1,5 +1,6 @@
 package io.quorate.memory;
 
+import io.quorate.memory.MemoryAccount.Kind;
 import java.util.Arrays;
 
 /**
@@ -16,9 +17,9 @@ final class MemoryPool {
   }
 
   synchronized MemoryAccount open(
-      long limitBytes, long reserveBytes, long smallBytes, boolean guaranteed) {
+      long limitBytes, long reserveBytes, long smallBytes, Kind kind) {
     MemoryAccount account =
-        new MemoryAccount(this, limitBytes, reserveBytes, smallBytes, guaranteed);
+        new MemoryAccount(this, limitBytes, reserveBytes, smallBytes, kind);
     MemoryAccount[] all = Arrays.copyOf(accounts, accounts.length + 1);
     all[all.length - 1] = account;
     accounts = all;
@@ -38,12 +39,18 @@ final class MemoryPool {
     return free;
   }
 
-  /** How much of what the accounts have borrowed the pool does not have. */
+  /** How much the pool lacks, as far as closing connections can and must free it. */
   long overdraftBytes() {
+    long lacking = -freeBytes() - borrowedBytes(Kind.TRANSIENT);
+    return Math.max(0, Math.min(lacking, borrowedBytes(Kind.PER_CONNECTION)));
+  }
+
+  /** What the accounts of this kind use beyond their reserves. */
+  long borrowedBytes(Kind kind) {
     long borrowed = 0;
     for (MemoryAccount account : accounts) {
-      borrowed += account.borrowedBytes();
+      borrowed += account.borrowedBytes(kind);
     }
-    return Math.max(0, Math.min(borrowed, -freeBytes()));
+    return borrowed;
   }
 }

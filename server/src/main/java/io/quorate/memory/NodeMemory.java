@@ -1,5 +1,6 @@
 package io.quorate.memory;
 
+import io.quorate.memory.MemoryAccount.Kind;
 import java.util.Set;
 
 /**
@@ -36,20 +37,30 @@ public final class NodeMemory {
 
   /** Opens the account of this kind of load on the heap. Call it once for each kind. */
   public MemoryAccount open(MemoryUse use, long limitBytes) {
-    return heap.open(limitBytes, plan.reserveBytes(use), use.smallBytes(), isConfigured(use));
+    return heap.open(limitBytes, plan.reserveBytes(use), use.smallBytes(), kindOf(use));
   }
 
   /** The same outside the heap, for a kind of load that takes memory there too. */
   public MemoryAccount openOffHeap(MemoryUse use) {
-    return offHeap.open(Long.MAX_VALUE, plan.reserveBytes(use), 0, isConfigured(use));
+    return offHeap.open(Long.MAX_VALUE, plan.reserveBytes(use), 0, kindOf(use));
   }
 
-  private boolean isConfigured(MemoryUse use) {
+  private Kind kindOf(MemoryUse use) {
     return switch (use) {
-      case CONNECTIONS -> plan.configured().contains(MemoryPlan.Limit.CONNECTIONS);
-      case RESPONSES -> plan.configured().contains(MemoryPlan.Limit.RESPONSES);
-      case HEADS, BODIES, FORWARDED_BODIES, WAITS, HANDOFFS, WATCHED_KEYS, EVENTS -> false;
+      case CONNECTIONS -> kindOf(MemoryPlan.Limit.CONNECTIONS);
+      case RESPONSES -> kindOf(MemoryPlan.Limit.RESPONSES);
+      case HEADS, BODIES, FORWARDED_BODIES, WAITS, WATCHED_KEYS -> Kind.PER_CONNECTION;
+      case HANDOFFS, EVENTS -> Kind.TRANSIENT;
     };
+  }
+
+  private Kind kindOf(MemoryPlan.Limit limit) {
+    return plan.configured().contains(limit) ? Kind.CONFIGURED : Kind.PER_CONNECTION;
+  }
+
+  /** The heap that accounts with a configured limit use. The core's parts have to leave it. */
+  public long configuredBytes() {
+    return heap.borrowedBytes(Kind.CONFIGURED);
   }
 
   /** The account of {@link MemoryUse#HANDOFFS}, which the replica charges and the server checks. */

@@ -1,5 +1,7 @@
 package io.quorate.replication;
 
+import io.quorate.memory.MemoryPlan.Limit;
+import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.Node;
 import io.quorate.core.replicate.Replicator;
 import io.quorate.core.role.RoleState.LeaderRole;
@@ -21,16 +23,16 @@ final class CoreMemory {
   private final Node core;
   private final NodeMemory memory;
   private final MemoryPlan plan;
-  private final long maxRequestBytes;
+  private final LeaderLimits limits;
 
   /**
-   * @param maxRequestBytes the limit of unfinished requests where memory is not short
+   * @param limits what holds where memory is not short
    */
-  CoreMemory(Node core, NodeMemory memory, long maxRequestBytes) {
+  CoreMemory(Node core, NodeMemory memory, LeaderLimits limits) {
     this.core = core;
     this.memory = memory;
     this.plan = memory.plan();
-    this.maxRequestBytes = maxRequestBytes;
+    this.limits = limits;
   }
 
   NodeMemory memory() {
@@ -40,20 +42,28 @@ final class CoreMemory {
   /** Call this at each tick, between two steps of the core. */
   void rebalance(long nowNanos) {
     NodeState state = core.state();
-    long retained = state.store().heapBytes();
-    retained += limitTransfers(plan.transferBytes(retained), nowNanos);
+    long storeBytes = state.store().heapBytes();
+    long requestBytes = core.budget().usedBytes();
+    long configuredAccountBytes = memory.configuredBytes();
+    long configuredRequestBytes = plan.configured().contains(Limit.REQUESTS) ? requestBytes : 0;
+    long taken = storeBytes + configuredAccountBytes + configuredRequestBytes;
 
-    long historyBytes = plan.historyBytes(retained);
+    // During an install in place, a follower holds old entries beside a full set of new ones.
+    long growthBytes = plan.spareBytes(taken) / 2;
+    state.capacity().evictAbove(Math.max(limits.storeBytes(), state.store().sizeBytes() + growthBytes));
+    taken += limitTransfers(plan.transferBytes(taken), nowNanos);
+
+    long historyBytes = plan.historyBytes(taken);
     long stagedBytes = state.incoming().stagedHeapBytes();
     state.incoming().setHeapLimit(historyBytes);
     state.history().shrinkTo(historyBytes - stagedBytes);
-    retained += stagedBytes + state.history().heapBytes();
+    taken += stagedBytes + state.history().heapBytes();
 
-    core.budget().setLimit(Math.min(maxRequestBytes, plan.requestBytes(retained)));
-    retained += core.budget().usedBytes();
+    core.budget().setLimit(Math.min(limits.pendingBytes(), plan.requestBytes(taken)));
+    taken += requestBytes - configuredRequestBytes;
 
-    state.store().limitCopies(plan.backupBytes(retained));
-    memory.setCoreBytes(retained + state.store().copiedBytes());
+    state.store().limitCopies(plan.backupBytes(taken));
+    memory.setCoreBytes(taken + state.store().copiedBytes() - configuredAccountBytes);
   }
 
   /** Returns the heap that the snapshots for followers retain afterwards. */
@@ -62,15 +72,15 @@ final class CoreMemory {
       return 0;
     }
     Replicator replicator = leading.leader().replicator();
-    long bytes = replicator.snapshotHeapBytes();
+    long bytes = replicator.limitSnapshots(maxBytes);
     if (bytes <= maxBytes) {
       return bytes;
     }
     LOG.warn(
-        "the snapshots for followers start over, because the writes since they began take {} bytes"
+        "a snapshot for a follower starts over, because the writes since it began take {} bytes"
             + " of memory; if this recurs, write less or increase the heap",
         bytes);
-    core.failStop().run(() -> replicator.abandonSnapshots(nowNanos));
-    return 0;
+    core.failStop().run(() -> replicator.abandonLargestSnapshot(nowNanos));
+    return replicator.limitSnapshots(maxBytes);
   }
 }

@@ -143,7 +143,7 @@ public final class NodeDriver {
     this.core =
         new Node(nodeSettings, state, links, new CoreListener(failureHandler), System.nanoTime());
     this.memory =
-        new CoreMemory(core, NodeMemory.unlimited(), nodeSettings.limits().pendingBytes());
+        new CoreMemory(core, NodeMemory.unlimited(), nodeSettings.limits());
     this.digests = new Digests(loop, core);
     this.export = new StateExport(loop, core, nodeSettings.initialMinimum());
     this.watches = new Watches(loop, core);
@@ -181,7 +181,7 @@ public final class NodeDriver {
 
   /** Makes the core share this memory with the node's clients. Call this before {@link #start}. */
   public void share(NodeMemory shared) {
-    memory = new CoreMemory(core, shared, nodeSettings.limits().pendingBytes());
+    memory = new CoreMemory(core, shared, nodeSettings.limits());
   }
 
   /** The account of writes on their way to the loop. Any thread may call. */

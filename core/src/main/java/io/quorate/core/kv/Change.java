@@ -141,10 +141,13 @@ public record Change(
     };
   }
 
-  /** Whether the change puts a value. A resolved renewal has one, but keeps it. */
+  /**
+   * Whether the change writes a value for another reason than to renew it. Clients also renew a lock
+   * with a put that has a time to live and requires the lock's revision.
+   */
   boolean setsValue() {
     return switch (kind()) {
-      case WRITE -> value != null;
+      case WRITE -> value != null && (ttlMillis <= 0 || condition.match() == null);
       case ADD -> true;
       case UPDATE, CHECK, GET, DEPEND, REQUIRE_LEASE -> false;
     };

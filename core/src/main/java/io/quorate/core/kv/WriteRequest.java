@@ -45,7 +45,7 @@ public record WriteRequest(
   private static final long IDEMPOTENCY_BYTES = 120 + Receipt.MAX_ID_LENGTH;
 
   /** A request of this size has a few keys, and no large value. */
-  private static final long SMALL_BYTES = 4 << 10;
+  public static final long SMALL_BYTES = 4 << 10;
 
   /**
    * Identifies a request that its client may retry.

@@ -57,6 +57,11 @@ public final class OutgoingSnapshot {
     return reader.heapBytes();
   }
 
+  /** As {@link SnapshotReader#setHeapLimit}. */
+  void setHeapLimit(long bytes) {
+    reader.setHeapLimit(bytes);
+  }
+
   /** As {@link SnapshotReader#hasFallenBehind}. */
   boolean hasFallenBehind() {
     return reader.hasFallenBehind();

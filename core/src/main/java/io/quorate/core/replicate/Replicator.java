@@ -451,30 +451,51 @@ public final class Replicator {
     return false;
   }
 
-  /** The heap that the snapshots for followers retain, with the tombstones that they hold back. */
-  public long snapshotHeapBytes() {
-    long bytes = 0;
-    boolean any = false;
+  /**
+   * Divides this much heap among the snapshots for followers.
+   *
+   * @return the heap that they retain. Values that were replaced before they were sent, and
+   *     tombstones that the snapshots hold back, may take it beyond the limit
+   */
+  public long limitSnapshots(long maxBytes) {
+    int count = 0;
     for (FollowerProgress follower : followers.all()) {
-      OutgoingSnapshot snapshot =
-          follower.snapshot == null ? follower.interrupted : follower.snapshot;
+      count += snapshotOf(follower) == null ? 0 : 1;
+    }
+    if (count == 0) {
+      return 0;
+    }
+    long bytes = Store.TOMBSTONE_OVERHEAD_BYTES * limits.excessTombstones(state.store());
+    for (FollowerProgress follower : followers.all()) {
+      OutgoingSnapshot snapshot = snapshotOf(follower);
       if (snapshot != null) {
-        any = true;
+        snapshot.setHeapLimit(maxBytes / 2 / count);
         bytes += snapshot.heapBytes();
       }
     }
-    return any
-        ? bytes + Store.TOMBSTONE_OVERHEAD_BYTES * limits.excessTombstones(state.store())
-        : 0;
+    return bytes;
   }
 
-  /** Frees the {@link #snapshotHeapBytes}. Each of these followers then gets a new snapshot. */
-  public void abandonSnapshots(long nowNanos) {
+  private static @Nullable OutgoingSnapshot snapshotOf(FollowerProgress follower) {
+    return follower.snapshot == null ? follower.interrupted : follower.snapshot;
+  }
+
+  /** Drops the snapshot that retains the most heap. Its follower then gets a new one. */
+  public void abandonLargestSnapshot(long nowNanos) {
+    FollowerProgress largest = null;
+    long largestBytes = -1;
     for (FollowerProgress follower : followers.all()) {
-      if (follower.snapshot != null) {
-        backOff(follower, nowNanos);
+      OutgoingSnapshot snapshot = snapshotOf(follower);
+      if (snapshot != null && snapshot.heapBytes() > largestBytes) {
+        largest = follower;
+        largestBytes = snapshot.heapBytes();
       }
-      follower.interrupted = null;
+    }
+    if (largest != null) {
+      if (largest.snapshot != null) {
+        backOff(largest, nowNanos);
+      }
+      largest.interrupted = null;
     }
   }
 

@@ -358,23 +358,40 @@ public final class Backlog {
     return (int) version & (chunks.length - 1);
   }
 
+  /** Halves the rings while three quarters of them are unused. */
+  void shrinkRings() {
+    while (chunks.length > FIRST_SLOTS && last - first < chunks.length / 4) {
+      int half = chunks.length / 2;
+      for (long version = first; version <= last; version++) {
+        move(slot(version), (int) version & (half - 1));
+      }
+      resizeRings(half);
+    }
+  }
+
+  private void resizeRings(int slots) {
+    chunks = Arrays.copyOf(chunks, slots);
+    offsets = Arrays.copyOf(offsets, slots);
+    required = Arrays.copyOf(required, slots);
+    endBytes = Arrays.copyOf(endBytes, slots);
+  }
+
+  private void move(int from, int to) {
+    if (to != from) {
+      chunks[to] = chunks[from];
+      offsets[to] = offsets[from];
+      required[to] = required[from];
+      endBytes[to] = endBytes[from];
+      chunks[from] = null;
+    }
+  }
+
   /** Doubles the rings, and moves each version to its new slot. */
   private void grow() {
     int half = chunks.length;
-    chunks = Arrays.copyOf(chunks, 2 * half);
-    offsets = Arrays.copyOf(offsets, 2 * half);
-    required = Arrays.copyOf(required, 2 * half);
-    endBytes = Arrays.copyOf(endBytes, 2 * half);
+    resizeRings(2 * half);
     for (long version = first; version < last; version++) {
-      int from = (int) version & (half - 1);
-      int to = slot(version);
-      if (to != from) {
-        chunks[to] = chunks[from];
-        offsets[to] = offsets[from];
-        required[to] = required[from];
-        endBytes[to] = endBytes[from];
-        chunks[from] = null;
-      }
+      move((int) version & (half - 1), slot(version));
     }
   }
 }

@@ -26,9 +26,18 @@ public final class Capacity {
   /** The store's size limit while another node leads. */
   private final long storeBytes;
 
+  /** An install in place evicts old entries above this size. At most {@link #storeBytes}. */
+  private long evictAboveBytes;
+
   Capacity(NodeState state, long storeBytes) {
     this.state = state;
     this.storeBytes = storeBytes;
+    this.evictAboveBytes = storeBytes;
+  }
+
+  /** Lets an install in place evict old entries from this size on, if the store's limit is higher. */
+  public void evictAbove(long bytes) {
+    evictAboveBytes = Math.min(bytes, storeBytes);
   }
 
   /**
@@ -41,7 +50,7 @@ public final class Capacity {
       return onDisk;
     }
     evictFor(mutations);
-    return fitsInStore(mutations) ? Fit.FITS : Fit.FULL;
+    return fitsInStore(mutations, storeBytes) ? Fit.FITS : Fit.FULL;
   }
 
   /**
@@ -72,8 +81,8 @@ public final class Capacity {
   }
 
   /** Only growth is charged, so mutations that do not enlarge the store fit however full it is. */
-  private boolean fitsInStore(List<Mutation> mutations) {
-    long free = Math.max(0, storeBytes - state.store().sizeBytes());
+  private boolean fitsInStore(List<Mutation> mutations, long limitBytes) {
+ long free = Math.max(0, limitBytes - state.store().sizeBytes());
     return Store.maxGrowthBytes(mutations.size(), Mutation.sizeBytes(mutations)) <= free
         || state.store().growthBytes(mutations) <= free;
   }
@@ -106,8 +115,8 @@ public final class Capacity {
     if (arriving != null
         && arriving.mayEvict()
         && isRestartedInFull(arriving)
-        && !fitsInStore(mutations)) {
-      arriving.evict(state.store(), storeBytes - state.store().sizeBytes(mutations));
+        && !fitsInStore(mutations, evictAboveBytes)) {
+      arriving.evict(state.store(), evictAboveBytes - state.store().sizeBytes(mutations));
     }
   }
 

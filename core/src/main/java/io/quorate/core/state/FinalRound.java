@@ -18,23 +18,27 @@ final class FinalRound implements Iterator<Mutation> {
   /** The objects of a mutation. */
   private static final int MUTATION_BYTES = 100;
 
-  private final ArrayDeque<Mutation> unsent;
+  private final ArrayDeque<Mutation> unsent = new ArrayDeque<>();
 
   /** The lengths of the unsent values that the store still has. */
   private final Map<Key, Integer> shared = new HashMap<>();
 
   private long heapBytes;
 
-  FinalRound(List<Mutation> mutations) {
-    this.unsent = new ArrayDeque<>(mutations);
-    for (Mutation mutation : mutations) {
-      heapBytes += MUTATION_BYTES + mutation.sizeBytes();
-      byte[] value = mutation.value();
-      if (value != null && Store.sharesValueOf(value.length)) {
-        shared.put(mutation.key(), value.length);
-        heapBytes -= value.length;
-      }
+  /** Adds a mutation that was read from the store's entries. */
+  void addEntry(Mutation mutation) {
+    unsent.add(mutation);
+    heapBytes += MUTATION_BYTES + mutation.sizeBytes();
+    byte[] value = mutation.value();
+    if (value != null && Store.sharesValueOf(value.length)) {
+      shared.put(mutation.key(), value.length);
+      heapBytes -= value.length;
     }
+  }
+
+  /** Adds a receipt, which {@link Store#heapBytes} counts. Receipts follow all entries. */
+  void addReceipt(Mutation receipt) {
+    unsent.add(receipt);
   }
 
   /** The store has replaced this key's value. */
@@ -59,8 +63,10 @@ final class FinalRound implements Iterator<Mutation> {
   @Override
   public Mutation next() {
     Mutation next = unsent.remove();
-    heapBytes += stopSharing(next.key());
-    heapBytes -= MUTATION_BYTES + next.sizeBytes();
+    if (!next.attributes().receiptOnly()) {
+      heapBytes += stopSharing(next.key());
+      heapBytes -= MUTATION_BYTES + next.sizeBytes();
+    }
     return next;
   }
 }

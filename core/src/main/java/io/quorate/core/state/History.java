@@ -83,7 +83,8 @@ public final class History {
   public void shrinkTo(long maxHeapBytes) {
     heapLimitBytes = maxHeapBytes;
     while (heapBytes() > maxHeapBytes && sizeBytes() > limitBytes / MIN_SIZE_DIVISOR) {
-      long before = backlog.sizeBytes();
+      backlog.shrinkRings();
+ long before = backlog.sizeBytes();
       backlog.trimTo(before - 1);
       if (backlog.sizeBytes() == before) {
         if (ahead.isEmpty() || endOfOldestAhead() >= ahead.lastKey()) {

@@ -30,6 +30,9 @@ public final class RequestBudget {
   /** The largest single charge so far. The last write may cross the limit by that much. */
   private long largestChargeBytes;
 
+  /** By how much the requests that a higher limit has admitted exceed the current one. */
+  private long aboveLoweredLimitBytes;
+
   /** By {@link Account#ordinal}. */
   private final long[] usedBytes = new long[Account.values().length];
 
@@ -45,6 +48,8 @@ public final class RequestBudget {
 
   /** Changes the limit for new requests. Those that are above it stay. */
   public void setLimit(long bytes) {
+    long admittedBefore = Math.min(excessBytes(Account.HELD), aboveLoweredLimitBytes) + limitBytes;
+    aboveLoweredLimitBytes = Math.max(0, admittedBefore - bytes);
     limitBytes = bytes;
   }
 
@@ -62,7 +67,7 @@ public final class RequestBudget {
    * limit, so that other clients' writes cannot make a holder lose or keep its lock.
    */
   public boolean hasReserve(Account account) {
-    return excessBytes(account) < largestChargeBytes + limitBytes / RESERVE_DIVISOR;
+    return excessBytes(account) < aboveLoweredLimitBytes + largestChargeBytes + limitBytes / RESERVE_DIVISOR;
   }
 
   public long used(Account account) {

@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * receipt are reread, too, and all receipts are read at the end, so the snapshot never has a write
  * without its receipt or a receipt without its write. Of the sequenced writes, only each slot's
  * last one has a receipt by then, so they need no rounds.
+ *
+ * <p>If those keys or their values take too much memory, the reader forgets them. The next round
+ * then scans the store again, for all entries that have changed since the previous scan began.
  */
 public final class SnapshotReader {
 
@@ -41,7 +44,8 @@ public final class SnapshotReader {
   /** The objects of a key in a set. */
   private static final int KEY_OVERHEAD_BYTES = 90;
 
-  private final Store store;
+  private final NodeState state;
+ private final Store store;
 
   /** The keys of this round. */
   private Iterator<Key> keys;
@@ -63,8 +67,16 @@ public final class SnapshotReader {
 
   private final SnapshotHead head;
 
-  /** The newest version when the reading began. */
-  private final long initialVersion;
+  /** The newest version when the latest scan of the store began. */
+  private long scanVersion;
+
+  /** This round leaves out the entries through this version. */
+  private long sentThrough;
+
+  /** Whether keys to reread were forgotten, so that the next round has to be a scan. */
+  private boolean needsScan;
+
+  private long heapLimitBytes = Long.MAX_VALUE;
 
   /** The next version to read, in a snapshot of every write. */
   private long nextVersion;
@@ -82,7 +94,9 @@ public final class SnapshotReader {
     this.keys = store.keyIterator();
     this.writes = state.history().backlog();
     this.head = head;
-    this.initialVersion = state.lastVersion();
+    this.state = state;
+ this.scanVersion = state.lastVersion();
+ this.sentThrough = head.since();
     this.nextVersion = head.since() + 1;
     this.beyondGap = state.history().aheadAfter(head.since()).iterator();
     this.chunkBytes = chunkBytes;
@@ -117,9 +131,23 @@ public final class SnapshotReader {
   }
 
   private void reread(Key key) {
-    if (keysToReread.add(key)) {
+    if (!needsScan && keysToReread.add(key)) {
       rereadBytes += KEY_OVERHEAD_BYTES + key.bytes().length;
+      if (rereadBytes + roundBytes > heapLimitBytes) {
+        needsScan = true;
+        forgetKeysToReread();
+      }
     }
+  }
+
+  private void forgetKeysToReread() {
+    keysToReread = new LinkedHashSet<>();
+    rereadBytes = 0;
+  }
+
+  /** Limits the keys to reread, and the final round at the time when it is read. */
+  public void setHeapLimit(long bytes) {
+    heapLimitBytes = bytes;
   }
 
   /** The heap that the reader retains because of the writes since it began. */
@@ -186,50 +214,68 @@ public final class SnapshotReader {
     if (head.everyWrite()) {
       return nextVersion <= head.version() || beyondGap.hasNext();
     }
-    if (!keys.hasNext() && keysToReread.size() > MAX_FINAL_KEYS && rounds < MAX_ROUNDS) {
-      keys = keysToReread.iterator();
-      keysToReread = new LinkedHashSet<>();
-      roundBytes = rereadBytes;
-      rereadBytes = 0;
-      rounds++;
+    while (finalRound == null && !keys.hasNext()) {
+      beginRound();
     }
-    return keys.hasNext() || finalRound().hasNext();
+    return finalRound == null || finalRound.hasNext();
+  }
+
+  private void beginRound() {
+    if (!needsScan && keysToReread.size() > MAX_FINAL_KEYS && rounds < MAX_ROUNDS) {
+      keys = keysToReread.iterator();
+      sentThrough = head.since();
+      roundBytes = rereadBytes;
+      rounds++;
+    } else {
+      finalRound = needsScan ? null : readFinalRound();
+      roundBytes = 0;
+      if (finalRound == null) {
+        beginScan();
+      } else {
+        keys = Collections.emptyIterator();
+      }
+    }
+    forgetKeysToReread();
+  }
+
+  private void beginScan() {
+    keys = store.keyIterator();
+    sentThrough = Math.max(head.since(), scanVersion);
+    scanVersion = state.lastVersion();
+    needsScan = false;
   }
 
   private @Nullable Mutation next() {
     if (head.everyWrite()) {
       return nextVersion <= head.version() ? writes.get(nextVersion++) : beyondGap.next();
     }
-    return keys.hasNext() ? newest(keys.next()) : finalRound().next();
+    return finalRound == null ? newest(keys.next(), sentThrough) : finalRound.next();
   }
 
-  private @Nullable Mutation newest(Key key) {
+  private @Nullable Mutation newest(Key key, long afterVersion) {
     Entry newest = store.newest(key);
-    return newest != null && newest.version() > head.since() ? newest.toMutation(key) : null;
+    return newest != null && newest.version() > afterVersion ? newest.toMutation(key) : null;
   }
 
-  private Iterator<Mutation> finalRound() {
-    FinalRound round = finalRound;
-    if (round == null) {
-      store.clientSlots().copy(initialVersion).forEach(receipt -> keysToReread.add(receipt.key()));
-      List<Mutation> read = new ArrayList<>(keysToReread.size());
-      for (Key key : keysToReread) {
-        Mutation newest = newest(key);
-        if (newest != null) {
-          read.add(newest);
-        }
+  /** Null if the round would exceed the heap limit. */
+  private @Nullable FinalRound readFinalRound() {
+    store.clientSlots().copy(scanVersion).forEach(receipt -> keysToReread.add(receipt.key()));
+    FinalRound round = new FinalRound();
+    for (Key key : keysToReread) {
+      Mutation newest = newest(key, head.since());
+      if (newest != null) {
+        round.addEntry(newest);
       }
-      for (Mutation receipt : store.receipts().all()) {
-        if (receipt.version() > head.since()) {
-          read.add(receipt);
-        }
+      if (round.heapBytes() > heapLimitBytes) {
+        return null;
       }
-      read.addAll(store.clientSlots().copy(head.since()));
-      round = new FinalRound(read);
-      finalRound = round;
-      keysToReread = Set.of();
-      keys = Collections.emptyIterator();
     }
+    for (Mutation receipt : store.receipts().all()) {
+      if (receipt.version() > head.since()) {
+        round.addReceipt(receipt);
+      }
+    }
+    store.clientSlots().copy(head.since()).forEach(round::addReceipt);
     return round;
   }
 }

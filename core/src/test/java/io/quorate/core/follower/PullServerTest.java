@@ -1,5 +1,6 @@
 package io.quorate.core.follower;
 
+import java.util.stream.LongStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.Writes;
@@ -66,5 +67,15 @@ final class PullServerTest {
     assertThat(versionsAfterTheFirst(true)).containsExactly(2L);
     SnapshotChunk chunk = server.serve(new Pull(CANDIDATE, PROCESS, 2, 0, 1, false));
     assertThat(Objects.requireNonNull(chunk).head().isFull()).isTrue();
+  }
+
+  @Test
+  void pullFailsIfTheHistoryHasDroppedWritesThatItStillNeeds() {
+    voteWith(LongStream.rangeClosed(1, 5_000).toArray());
+    assertThat(server.serve(new Pull(CANDIDATE, PROCESS, 1, 0, 1, true))).isNotNull();
+
+    state.history().shrinkTo(0);
+
+    assertThat(server.serve(new Pull(CANDIDATE, PROCESS, 1, 1, 1, true))).isNull();
   }
 }

@@ -210,12 +210,15 @@ final class HistoryTest {
     long half = history.heapBytes() - LIMIT_BYTES / 4;
 
     history.shrinkTo(half);
-    assertThat(history.heapBytes()).isBetween(half - LIMIT_BYTES / 16, half);
+    assertThat(history.heapBytes()).isBetween(half / 2, half);
     assertThat(history.backlog().first()).isGreaterThan(first);
 
     history.shrinkTo(0);
     assertThat(history.sizeBytes()).isBetween(LIMIT_BYTES / 8L - 100, LIMIT_BYTES / 8L);
-    assertThat(history.backlog().last()).isEqualTo(200);
+    assertThat(history.heapBytes()).isLessThan(LIMIT_BYTES / 4);
+    for (long version = history.backlog().first(); version <= 200; version++) {
+      assertThat(history.backlog().key(version)).isEqualTo(Key.of("key" + version));
+    }
   }
 
   @Test

@@ -1,5 +1,11 @@
 package io.quorate.core.state;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.quorate.core.message.SnapshotChunk;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Random;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.data.EpochState;
@@ -15,6 +21,7 @@ import org.junit.jupiter.api.Test;
 final class SnapshotMemoryTest {
 
   private static final int VALUE_BYTES = 100_000;
+ private static final int PAIRS = 100;
 
   private final NodeState state = new NodeState(1 << 30);
   private long version;
@@ -24,7 +31,7 @@ final class SnapshotMemoryTest {
   }
 
   private void write(SnapshotReader reader, Mutation... mutations) {
-    List.of(mutations).forEach(state.store()::apply);
+    List.of(mutations).forEach(state::apply);
     reader.onAppended(List.of(mutations));
   }
 
@@ -50,7 +57,9 @@ final class SnapshotMemoryTest {
 
   @Test
   void finalRoundCountsReplacedValuesUntilTheyAreSent() {
-    FinalRound round = new FinalRound(List.of(put("a"), put("b")));
+    FinalRound round = new FinalRound();
+ round.addEntry(put("a"));
+ round.addEntry(put("b"));
     assertThat(round.heapBytes()).isLessThan(1_000);
 
     round.onReplaced(Key.of("b"));
@@ -75,5 +84,41 @@ final class SnapshotMemoryTest {
 
     assertThat(incoming.stagedHeapBytes()).isZero();
     assertThat(state.store().keys()).isEqualTo(2);
+  }
+
+  /** The smaller limit is exceeded by the keys, and the larger one only by their values. */
+  @ParameterizedTest
+  @ValueSource(ints = {2_000, 20_000})
+  void snapshotUnderBatchesStaysWithinItsLimitAndEndsWithEveryBatchWhole(int limitBytes) {
+    Random random = new Random(limitBytes);
+    for (int pair = 0; pair < PAIRS; pair++) {
+      writePair(pair).forEach(state::apply);
+    }
+    SnapshotReader reader = new SnapshotReader(state, head(0), 5_000);
+    reader.setHeapLimit(limitBytes);
+    Map<Key, Long> received = new HashMap<>();
+
+    SnapshotChunk chunk;
+    do {
+      chunk = reader.nextChunk(ProcessIdentity.NONE);
+      chunk.mutations().forEach(sent -> received.merge(sent.key(), sent.version(), Math::max));
+      if (chunk.number() < 100) {
+        write(reader, writePair(random.nextInt(PAIRS)).toArray(Mutation[]::new));
+      }
+      assertThat(reader.heapBytes()).isLessThanOrEqualTo(limitBytes);
+      assertThat(chunk.number()).isLessThan(1_000);
+    } while (!chunk.last());
+
+    for (int pair = 0; pair < PAIRS; pair++) {
+      assertThat(received.get(Key.of("b" + pair)))
+          .isEqualTo(received.getOrDefault(Key.of("a" + pair), 0L) + 1);
+    }
+  }
+
+  /** A batch of two values that are small enough to be copied when they are read. */
+  private List<Mutation> writePair(int pair) {
+    return List.of(
+        new Mutation(Key.of("a" + pair), new byte[1_000], 1, ++version),
+        new Mutation(Key.of("b" + pair), new byte[1_000], 1, ++version));
   }
 }

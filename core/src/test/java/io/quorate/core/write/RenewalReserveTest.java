@@ -57,9 +57,21 @@ final class RenewalReserveTest {
 
   @Test
   void reserveIsBounded() {
-    for (int key = 0; write(delete("key" + key)).refusals.isEmpty(); key++) {
+    int deletes = 0;
+    while (write(delete("key" + deletes)).refusals.isEmpty()) {
+      deletes++;
       assertThat(cluster.leader.budget().usedBytes()).isLessThan(BUDGET_BYTES + 2 * VALUE_BYTES);
     }
+    assertThat(deletes).isPositive();
+  }
+
+  @Test
+  void lockIsRenewedByAPutEvenAfterTheLimitWasLowered() {
+    cluster.leader.budget().setLimit(BUDGET_BYTES / 10);
+
+    Condition held = new Condition(EntityTags.ANY, null);
+    assertThat(write(new Change(LOCK, new byte[8], held, TTL_MILLIS)).refusals).isEmpty();
+    assertThat(write(new Change(LOCK, new byte[8], held, 0)).refusals).isNotEmpty();
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.quorate.http.exchange;
 
+import io.quorate.core.kv.WriteRequest;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.EventLoop;
@@ -219,8 +220,16 @@ public final class Exchange {
 
   /** Whether this renews or deletes one key, which a lock's holder does however short memory is. */
   public boolean isRenewalOrDelete() {
-    return (method.equals(HttpMethod.PATCH) || method.equals(HttpMethod.DELETE))
+    return (method.equals(HttpMethod.PATCH) || method.equals(HttpMethod.DELETE) || isRenewingPut())
         && target().path().startsWith(Paths.KEYS);
+  }
+
+  private boolean isRenewingPut() {
+    return method.equals(HttpMethod.PUT)
+        && declaredLength >= 0
+        && declaredLength <= WriteRequest.SMALL_BYTES
+        && query().has("ttl")
+        && (headers.contains(HttpHeaderNames.IF_MATCH) || query().has("if_match"));
   }
 
   public boolean isHead() {

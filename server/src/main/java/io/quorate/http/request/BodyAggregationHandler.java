@@ -1,5 +1,6 @@
 package io.quorate.http.request;
 
+import io.quorate.http.exchange.Permission;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -73,6 +74,9 @@ public final class BodyAggregationHandler extends ChannelInboundHandlerAdapter {
     length = 0;
     budget = exchange.match().budget();
     connection = exchange.traffic();
+    if (exchange.match().permission() == Permission.NODE) {
+      connection.markUsedByLeader(); // before its body, so that it is not closed for lack of memory
+    }
     long declared = exchange.declaredLength();
     if (budget != null && declared != 0) {
       boolean pooled = exchange.isPeerRequest() && declared > 0 && declared <= MAX_POOLED_BYTES;

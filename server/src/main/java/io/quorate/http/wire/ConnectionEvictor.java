@@ -1,5 +1,6 @@
 package io.quorate.http.wire;
 
+import io.netty.handler.ssl.SslHandler;
 import io.netty.channel.Channel;
 import io.quorate.memory.NodeMemory;
 import java.util.ArrayList;
@@ -65,7 +66,10 @@ public final class ConnectionEvictor {
       HttpPipeliningHandler handler = channel.pipeline().get(HttpPipeliningHandler.class);
       if (handler != null && !handler.traffic().isUsedByLeader()) {
         long bytes = ConnectionLimit.HEAP_BYTES + handler.traffic().retainedBytes();
-        candidates.add(new Candidate(channel, bytes));
+        if (channel.pipeline().get(SslHandler.class) != null) {
+ bytes += ConnectionLimit.TLS_BYTES;
+ }
+ candidates.add(new Candidate(channel, bytes));
       }
     }
     candidates.sort(Comparator.comparingLong(Candidate::retainedBytes).reversed());

@@ -21,7 +21,7 @@ public final class ConnectionLimit {
   public static final long HEAP_BYTES = 4 << 10;
 
   /** What TLS takes outside the heap for each connection. */
-  private static final long TLS_BYTES = 32 << 10;
+  static final long TLS_BYTES = 32 << 10;
 
   private static final int MIN_WAITING = 32;
   private static final int MAX_WAITING = 256;

@@ -1,5 +1,9 @@
 package io.quorate.http.wire;
 
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpOptions;
@@ -24,6 +28,10 @@ public final class NodeLoad {
   /** A socket takes a response of this size at once, so it is sent however short memory is. */
   private static final int SMALL_RESPONSE_BYTES = 16 << 10;
 
+  private static final Logger LOG = LoggerFactory.getLogger(NodeLoad.class);
+  private static final long LOG_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+  private final AtomicLong loggedNanos = new AtomicLong(System.nanoTime() - 2 * LOG_INTERVAL_NANOS);
   private final int maxRequests;
   private final long maxResponseBytes;
   private final AtomicInteger requests = new AtomicInteger();
@@ -74,6 +82,17 @@ public final class NodeLoad {
   /** Whether a client's connection that retains more and more has to be closed. */
   boolean isOverdrawn() {
     return memory.isOverdrawn();
+  }
+
+  /** A connection was closed for that reason. Logs at most once a minute. */
+  void onEvicted() {
+    long now = System.nanoTime();
+    long last = loggedNanos.get();
+    if (now - last > LOG_INTERVAL_NANOS && loggedNanos.compareAndSet(last, now)) {
+      LOG.warn(
+          "memory is short: closing client connections that need more buffers; if this recurs,"
+              + " give the node more memory");
+    }
   }
 
   /** Returns the problem if this request must be rejected, otherwise null. */

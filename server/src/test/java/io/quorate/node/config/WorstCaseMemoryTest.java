@@ -72,7 +72,10 @@ final class WorstCaseMemoryTest {
     }
   }
 
-  /** The parts of the heap beside a store of this size. A follower or candidate has fewer. */
+  /**
+   * The parts of the heap beside a store of this size. Where a leader has snapshots for followers, a
+   * follower or a candidate has the old entries that an install has not evicted yet.
+   */
   private static Map<String, Long> heapParts(Sized node, long storeBytes, boolean transfers) {
     MemoryPlan plan = node.plan();
     long eighth = plan.heapBytes() / 8;
@@ -124,7 +127,8 @@ final class WorstCaseMemoryTest {
     for (int quarters = 0; quarters <= 4; quarters++) {
       for (boolean transfers : List.of(false, true)) {
         Map<String, Long> parts = heapParts(node, node.fullStoreBytes() * quarters / 4, transfers);
-        assertThat(sum(parts)).as("%s", parts).isLessThan(node.plan().heapBytes());
+        // The last requests that cross a limit may use a part of the collector's tenth.
+        assertThat(sum(parts)).as("%s", parts).isLessThan(node.plan().heapBytes() / 100 * 98);
       }
     }
     assertThat(node.plan().fits(node.fullStoreBytes(), 0)).isTrue();
@@ -147,7 +151,7 @@ final class WorstCaseMemoryTest {
     Map<String, Long> parts = new LinkedHashMap<>();
     parts.put("heap", maxHeap);
     parts.put("collector's tables", maxHeap / 32);
-    parts.put("JVM", 90 * MIB);
+    parts.put("JVM", 100 * MIB);
     parts.put("clients' buffers, rounded up", clients + clients / 4);
     parts.put("overdraft", plan.toleratedOverdraftBytes());
     parts.put("batches and chunks", plan.windowsBytes() + FOLLOWERS * APPEND_BYTES);
