@@ -2,7 +2,7 @@ package io.quorate.it.strain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.it.support.Eventually;
+import io.quorate.it.support.util.Eventually;
 import io.quorate.it.support.client.NodeClient;
 import io.quorate.it.support.client.Response;
 import java.time.Duration;
