@@ -3,9 +3,13 @@ package io.quorate.log.directory;
 import io.quorate.log.storage.Storage;
 import io.quorate.log.storage.StoredFiles;
 import java.io.IOException;
+import java.math.BigInteger;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Sets a node's files aside in a subdirectory {@code damaged-N}; the data directory itself may be a
@@ -13,6 +17,8 @@ import java.util.regex.Pattern;
  * next start completes an interrupted move. Callers that change the directory hold its lock.
  */
 public final class Quarantine {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Quarantine.class);
 
   private static final String PREFIX = "damaged-";
   private static final String MOVING = ".moving";
@@ -33,16 +39,33 @@ public final class Quarantine {
 
   private Quarantine() {}
 
-  /** Moves the node's files, and returns the name of their subdirectory. Other files stay. */
+  /**
+   * Moves the node's files, and returns the name of their subdirectory. Other files stay.
+   *
+   * <p>A disk that damages files again and again must not fill up with them, so only the oldest of
+   * the earlier subdirectories is kept. The later ones hold what a leader has sent since.
+   */
   public static String setAside(Storage storage) throws IOException {
-    List<String> files = storage.list();
-    int number = 1;
-    while (files.contains(PREFIX + number)) {
-      number++;
+    List<String> earlier =
+        storage.list().stream()
+            .filter(COMPLETE.asMatchPredicate())
+            .sorted(Comparator.comparing(Quarantine::number))
+            .toList();
+    BigInteger number = BigInteger.ONE;
+    for (int i = 0; i < earlier.size(); i++) {
+      number = number(earlier.get(i)).add(BigInteger.ONE);
+      if (i > 0) {
+        LOG.warn("DATA_DIR: deleting {} to make space for newer damaged files", earlier.get(i));
+        storage.deleteSubdirectory(earlier.get(i), Quarantine::isNodeFile);
+      }
     }
     storage.createSubdirectory(PREFIX + number + MOVING);
     complete(storage);
     return PREFIX + number;
+  }
+
+  private static BigInteger number(String subdirectory) {
+    return new BigInteger(subdirectory.substring(PREFIX.length()));
   }
 
   /** Completes a move, if one has begun. */

@@ -96,6 +96,11 @@ public final class ReadProgress {
     }
 
     @Override
+    public void truncate(long sizeBytes) throws IOException {
+      file.truncate(sizeBytes);
+    }
+
+    @Override
     public void fsync() throws IOException {
       file.fsync();
     }

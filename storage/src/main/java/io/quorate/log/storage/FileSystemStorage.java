@@ -7,6 +7,7 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileStore;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -18,6 +19,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -264,6 +266,24 @@ public final class FileSystemStorage implements Storage {
   }
 
   @Override
+  public void deleteSubdirectory(String name, Predicate<String> files) throws IOException {
+    if (!Files.isDirectory(path(name), LinkOption.NOFOLLOW_LINKS)) {
+      return;
+    }
+    FileSystemStorage subdirectory = of(path(name));
+    for (String file : subdirectory.list()) {
+      if (files.test(file)) {
+        subdirectory.delete(file);
+      }
+    }
+    try {
+      Files.delete(path(name));
+    } catch (DirectoryNotEmptyException hasOtherFiles) {
+      // The subdirectory stays for whoever put them there.
+    }
+  }
+
+  @Override
   public void delete(String file) throws IOException {
     try {
       Path path = path(file);
@@ -286,8 +306,22 @@ public final class FileSystemStorage implements Storage {
   }
 
   @Override
-  public long usableBytes() throws IOException {
-    return fileStore().getUsableSpace();
+  public long usableBytes() {
+    try {
+      return usableBytes(fileStore());
+    } catch (IOException unknownFileSystem) {
+      return Long.MAX_VALUE;
+    }
+  }
+
+  /** A ramfs, an unlimited tmpfs and some FUSE file systems report 0 for all sizes, or an error. */
+  static long usableBytes(FileStore store) {
+    try {
+      long usable = store.getUsableSpace();
+      return usable <= 0 && store.getTotalSpace() <= 0 ? Long.MAX_VALUE : usable;
+    } catch (IOException unreported) {
+      return Long.MAX_VALUE;
+    }
   }
 
   private FileStore fileStore() throws IOException {
@@ -313,7 +347,7 @@ public final class FileSystemStorage implements Storage {
    */
   private IOException translate(IOException error, long wantedBytes) {
     String text = String.valueOf(error.getMessage());
-    return NoSpaceDetector.matches(text) || lacksSpace(wantedBytes)
+    return NoSpaceDetector.matches(text) || usableBytes() < wantedBytes
         ? new NoSpaceException(text, error)
         : error;
   }
@@ -329,14 +363,6 @@ public final class FileSystemStorage implements Storage {
     return NoSpaceDetector.lacksDescriptors(error)
         ? new NoSpaceException(String.valueOf(error.getMessage()), error)
         : translate(error, wantedBytes);
-  }
-
-  private boolean lacksSpace(long wantedBytes) {
-    try {
-      return usableBytes() < wantedBytes;
-    } catch (IOException unknown) {
-      return false;
-    }
   }
 
   private record Opened(
@@ -363,6 +389,15 @@ public final class FileSystemStorage implements Storage {
         }
       } catch (IOException error) {
         throw storage.translate(error, bytes.remaining());
+      }
+    }
+
+    @Override
+    public void truncate(long sizeBytes) throws IOException {
+      try {
+        channel.truncate(sizeBytes);
+      } catch (IOException error) {
+        throw storage.translate(error, 0);
       }
     }
 

@@ -3,6 +3,7 @@ package io.quorate.log.storage;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +54,11 @@ public interface Storage extends StoredFiles, AutoCloseable {
   void moveInto(String subdirectory, List<String> files) throws IOException;
 
   /**
+   * Deletes the matching files of a subdirectory, and then the subdirectory unless it has others.
+   */
+  void deleteSubdirectory(String name, Predicate<String> files) throws IOException;
+
+  /**
    * Deletes a file if it exists.
    *
    * @throws NoSpaceException if the file system is too full even for that
@@ -62,7 +68,10 @@ public interface Storage extends StoredFiles, AutoCloseable {
   /** Makes creations, renames and deletions durable. */
   void fsyncDirectory() throws IOException;
 
-  /** The approximate free space of the file system. */
+  /**
+   * The approximate free space of the file system; {@link Long#MAX_VALUE} if it reports none. Then
+   * only a refused write shows that it is full.
+   */
   long usableBytes() throws IOException;
 
   /**

@@ -21,6 +21,9 @@ public interface StorageFile extends Closeable {
    */
   void write(ByteBuffer bytes, long offset) throws IOException;
 
+  /** Cuts off the bytes beyond this size. */
+  void truncate(long sizeBytes) throws IOException;
+
   /** Makes all writes durable. After a failure it is unknown which of them reached the disk. */
   void fsync() throws IOException;
 

@@ -54,6 +54,19 @@ final class QuarantineTest {
   }
 
   @Test
+  void repeatedDamageKeepsOnlyTheFirstFilesAndTheLatest() throws Exception {
+    MemoryStorage storage = written();
+    byte[] first = storage.bytes(DataDirectory.IDENTITY);
+    for (int incarnation = 2; incarnation <= 12; incarnation++) {
+      Quarantine.setAside(storage);
+      start(storage, incarnation).close();
+      assertThat(Quarantine.count(storage)).isLessThanOrEqualTo(2);
+    }
+    assertThat(storage.list()).contains("damaged-1", "damaged-11");
+    assertThat(storage.bytes("damaged-1/identity")).isEqualTo(first);
+  }
+
+  @Test
   void earlierQuarantinesAndForeignFilesStayAndAreCountedUntilDeleted() throws Exception {
     MemoryStorage storage = written();
     storage.replace("cert.pem", new byte[1]);

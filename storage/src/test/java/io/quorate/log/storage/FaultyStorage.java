@@ -3,6 +3,7 @@ package io.quorate.log.storage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** A storage that throws a given exception, even one that only a bug would cause. Any thread. */
@@ -57,6 +58,11 @@ public final class FaultyStorage implements Storage {
       @Override
       public void write(ByteBuffer bytes, long offset) throws IOException {
         file.write(bytes, offset);
+      }
+
+      @Override
+      public void truncate(long sizeBytes) throws IOException {
+        file.truncate(sizeBytes);
       }
 
       @Override
@@ -128,6 +134,11 @@ public final class FaultyStorage implements Storage {
   @Override
   public void moveInto(String subdirectory, List<String> files) throws IOException {
     storage.moveInto(subdirectory, files);
+  }
+
+  @Override
+  public void deleteSubdirectory(String name, Predicate<String> files) throws IOException {
+    storage.deleteSubdirectory(name, files);
   }
 
   @Override

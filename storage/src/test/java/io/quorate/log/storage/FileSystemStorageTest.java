@@ -79,6 +79,20 @@ final class FileSystemStorageTest {
   }
 
   @Test
+  void subdirectoryIsDeletedUnlessItHasOtherFiles() throws Exception {
+    Files.createFile(Files.createDirectory(parent.resolve("own")).resolve("data"));
+    Files.createFile(Files.createDirectory(parent.resolve("shared")).resolve("data"));
+    Path notes = Files.createFile(parent.resolve("shared").resolve("notes"));
+    try (FileSystemStorage storage = FileSystemStorage.of(parent)) {
+      storage.deleteSubdirectory("own", "data"::equals);
+      storage.deleteSubdirectory("shared", "data"::equals);
+      assertThat(storage.list()).containsExactly("shared");
+    }
+    assertThat(notes).exists();
+    assertThat(notes.resolveSibling("data")).doesNotExist();
+  }
+
+  @Test
   void exceededQuotaIsRecognisedInAnyLanguageButNotInAFileName() {
     assertThat(NoSpaceDetector.matches("1.log: Se ha excedido la cuota de disco")).isTrue();
     assertThat(NoSpaceDetector.matches("Квота диска је премашена")).isTrue();

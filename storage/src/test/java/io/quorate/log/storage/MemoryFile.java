@@ -20,6 +20,9 @@ final class MemoryFile {
   private boolean sizeIsDurable = true;
   private long changed;
 
+  /** Bytes that writes beyond the end have skipped. */
+  private int holeBytes;
+
   MemoryFile(byte[] bytes) {
     this.bytes = bytes.clone();
     this.size = bytes.length;
@@ -42,6 +45,18 @@ final class MemoryFile {
     return size;
   }
 
+  int allocatedBytes() {
+    return Math.max(0, size - holeBytes);
+  }
+
+  void truncate(int newSize) {
+    if (newSize < size) {
+      Arrays.fill(bytes, newSize, size, (byte) 0);
+      size = newSize;
+      holeBytes = 0;
+    }
+  }
+
   byte[] copy() {
     return Arrays.copyOf(bytes, size);
   }
@@ -60,6 +75,7 @@ final class MemoryFile {
     }
     from.get(bytes, (int) offset, length);
     if (end > size) {
+      holeBytes += Math.max(0, (int) offset - size);
       size = end;
       sizeIsDurable = false;
     }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -264,6 +265,19 @@ public final class MemoryStorage implements Storage {
     fsyncDirectory();
   }
 
+  @Override
+  public void deleteSubdirectory(String name, Predicate<String> files) throws IOException {
+    String prefix = storedName(name + "/");
+    for (String file : List.copyOf(names.keySet())) {
+      if (file.startsWith(prefix) && files.test(file.substring(prefix.length()))) {
+        delete(file);
+      }
+    }
+    if (names.keySet().stream().noneMatch(file -> file.startsWith(prefix))) {
+      delete(name);
+    }
+  }
+
   private String storedName(String path) {
     int slash = path.indexOf('/');
     return slash < 0
@@ -304,8 +318,9 @@ public final class MemoryStorage implements Storage {
     return Math.max(0, capacityBytes - usedBytes());
   }
 
-  private long usedBytes() {
-    return names.values().stream().mapToLong(MemoryFile::size).sum();
+  /** The space that all files take, which excludes their holes. */
+  public long usedBytes() {
+    return names.values().stream().mapToLong(MemoryFile::allocatedBytes).sum();
   }
 
   @Override
@@ -378,6 +393,13 @@ public final class MemoryStorage implements Storage {
       }
       file.write(bytes, offset);
       file.changed(++writes);
+    }
+
+    @Override
+    public void truncate(long sizeBytes) {
+      checkBoot();
+      countOperation();
+      file.truncate((int) sizeBytes);
     }
 
     @Override
