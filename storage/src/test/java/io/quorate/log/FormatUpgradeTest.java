@@ -14,6 +14,7 @@ import io.quorate.core.data.Receipt;
 import io.quorate.core.data.Sequence;
 import io.quorate.core.state.NodeState;
 import io.quorate.log.directory.DataDirectory;
+import io.quorate.log.directory.LogSeal;
 import io.quorate.log.recovery.ReadProgress;
 import io.quorate.log.storage.CorruptionException;
 import io.quorate.log.storage.FaultyStorage;
@@ -24,7 +25,8 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Consumer;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Raises the format of a directory whose disk has no space for a new file. */
 final class FormatUpgradeTest {
@@ -50,9 +52,24 @@ final class FormatUpgradeTest {
     return log;
   }
 
-  private static Log openAndFill(MemoryStorage disk) throws Exception {
+  /** The state of the file {@code seal} when the disk fills. */
+  enum Seal {
+    PRESENT,
+    DELETED,
+    /** Created by a start on a full disk. */
+    EMPTY
+  }
+
+  private static Log openAndFill(MemoryStorage disk, Seal seal) throws Exception {
     var storage = new FaultyStorage(disk);
     Log log = open(storage);
+    if (seal != Seal.PRESENT) {
+      disk.delete(LogSeal.FILE);
+      disk.fsyncDirectory();
+    }
+    if (seal == Seal.EMPTY) {
+      disk.replace(LogSeal.FILE, new byte[0]);
+    }
     storage.breakAt("create", new NoSpaceException("planted: no space"));
     return log;
   }
@@ -69,8 +86,9 @@ final class FormatUpgradeTest {
     return put(version, new Attributes(1, 0, false, 0, receipt, false));
   }
 
-  @Test
-  void everyUpgradeSucceedsAndBlocksNoRecord() throws Exception {
+  @ParameterizedTest
+  @EnumSource
+  void everyUpgradeSucceedsAndBlocksNoRecord(Seal seal) throws Exception {
     var members = new Membership(List.of("http://a:1", "http://b:1"), 0, 1, 5, 9).atEpoch(8);
     var policy = new QuorumPolicy(3, 4, 1, QuorumPolicy.Mode.LOWERED, true);
     var fingerprint = new Receipt.Fingerprint(1, 2);
@@ -84,7 +102,7 @@ final class FormatUpgradeTest {
             log -> log.stored(put(2, Attributes.expiring(1, 7, 10_000))),
             log -> log.stored(withReceipt(3, ofList)));
     var disk = new MemoryStorage(1);
-    Log log = openAndFill(disk);
+    Log log = openAndFill(disk, seal);
 
     int format = 5;
     for (Consumer<Log> record : records) {
@@ -92,15 +110,35 @@ final class FormatUpgradeTest {
       log.drain();
       assertThat(log.persisted()).as("needs format %d", format).isEqualTo(log.position());
       assertThat(formatOf(disk)).isEqualTo(format++);
+      assertThat(disk.bytes(DataDirectory.IDENTITY)).as("as release 1.3 expects").hasSize(44);
+    }
+    if (seal == Seal.EMPTY) {
+      assertThat(disk.bytes(LogSeal.FILE)).as("has no block to write to").isEmpty();
     }
   }
 
-  @Test
-  void crashAtAnyStepLeavesTheOldIdentityOrTheNewOne() throws Exception {
+  @ParameterizedTest
+  @EnumSource
+  void longerReadLeaseIsStored(Seal seal) throws Exception {
+    var disk = new MemoryStorage(1);
+    openAndFill(disk, seal);
+    disk.kill();
+    var full = new FaultyStorage(disk);
+    full.breakAt("create", new NoSpaceException("planted: no space"));
+
+    DataDirectory.open(full, 1, 6).storeReadLease(7);
+
+    disk.crash();
+    assertThat(DataDirectory.open(disk, 1, 6).readLeaseNanos()).isEqualTo(7);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void crashAtAnyStepLeavesTheOldIdentityOrTheNewOne(Seal seal) throws Exception {
     int torn = 0;
     for (int seed = 0; seed < 2_000; seed++) {
       var disk = new MemoryStorage(seed);
-      Log log = openAndFill(disk);
+      Log log = openAndFill(disk, seal);
       log.stored(put(1, Attributes.expiring(1, 7, 10_000)));
       disk.crashAfter(seed % 10);
       assertThatThrownBy(() -> drainAndClose(log)).isInstanceOf(MemoryStorage.SimulatedCrash.class);
@@ -126,10 +164,11 @@ final class FormatUpgradeTest {
     log.close();
   }
 
-  @Test
-  void copyHidesNoLaterDamage() throws Exception {
+  @ParameterizedTest
+  @EnumSource
+  void copyHidesNoLaterDamage(Seal seal) throws Exception {
     var disk = new MemoryStorage(1);
-    Log log = openAndFill(disk);
+    Log log = openAndFill(disk, seal);
     log.stored(put(1, Attributes.expiring(1, 7, 10_000)));
     drainAndClose(log);
 

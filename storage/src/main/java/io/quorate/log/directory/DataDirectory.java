@@ -212,12 +212,17 @@ public final class DataDirectory implements AutoCloseable {
             identity.readLeaseNanos(),
             identity.clockOffsetMillis(),
             format);
+    storeIdentity(raised);
+  }
+
+  /** Needs no free space, unless the file system copies on write. */
+  private void storeIdentity(DirectoryIdentity next) throws IOException {
     try {
-      writeIdentity(storage, raised);
+      writeIdentity(storage, next);
     } catch (NoSpaceException full) {
-      IdentityJournal.overwrite(storage, encode(raised));
+      IdentityJournal.overwrite(storage, encode(next, /* hasClockOffset= */ true));
     }
-    identity = raised;
+    identity = next;
   }
 
   private void updateIdentity(long readLeaseNanos, long clockOffsetMillis) throws IOException {
@@ -229,8 +234,7 @@ public final class DataDirectory implements AutoCloseable {
             clockOffsetMillis,
             identity.logFormat());
     if (!closed && !updated.equals(identity)) {
-      writeIdentity(storage, updated);
-      identity = updated;
+      storeIdentity(updated);
     }
   }
 
@@ -344,7 +348,7 @@ public final class DataDirectory implements AutoCloseable {
     }
     ByteBuffer bytes = storage.read(IDENTITY, MAX_IDENTITY_BYTES + 1);
     if (!isIntactIdentity(bytes)) {
-      bytes = Objects.requireNonNullElse(IdentityJournal.pendingCopy(storage), bytes);
+      bytes = Objects.requireNonNullElse(IdentityJournal.pending(storage), bytes);
     }
     int format = hasMagic(bytes) ? bytes.getInt(FORMAT_OFFSET) : FORMAT;
     if ((format < FORMAT || format > NEWEST_FORMAT) && !isOfKnownFormat(bytes)) {
@@ -404,11 +408,11 @@ public final class DataDirectory implements AutoCloseable {
 
   /** Writes the identity file, which makes the directory a data directory. */
   public static void writeIdentity(Storage storage, DirectoryIdentity identity) throws IOException {
-    replace(storage, IDENTITY, encode(identity));
+    boolean hasClockOffset = identity.clockOffsetMillis() != 0 || identity.logFormat() > 0;
+    replace(storage, IDENTITY, encode(identity, hasClockOffset));
   }
 
-  private static ByteBuffer encode(DirectoryIdentity identity) {
-    boolean hasClockOffset = identity.clockOffsetMillis() != 0 || identity.logFormat() > 0;
+  private static ByteBuffer encode(DirectoryIdentity identity, boolean hasClockOffset) {
     ByteBuffer bytes = ByteBuffer.allocate(MAX_IDENTITY_BYTES);
     bytes
         .putLong(MAGIC)

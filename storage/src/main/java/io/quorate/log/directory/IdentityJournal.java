@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A crash can tear an overwrite. So the new content is first fsynced as a copy, which stands in
  * for a damaged {@code identity}, and is zeroed afterwards. The copy is in the unused rest of the
  * {@link LogSeal}'s block, which a directory has from the first start that finds free space.
+ * Without that block, the {@link IdentityTail} holds the copy.
  */
 final class IdentityJournal {
 
@@ -25,8 +26,13 @@ final class IdentityJournal {
 
   private IdentityJournal() {}
 
-  /** The content of an overwrite that has not finished; null if there is none. */
-  static @Nullable ByteBuffer pendingCopy(StoredFiles files) throws IOException {
+  /** The identity that an unfinished overwrite has left; null if there is none. */
+  static @Nullable ByteBuffer pending(StoredFiles files) throws IOException {
+    ByteBuffer inTail = IdentityTail.pending(files);
+    return inTail == null ? pendingCopy(files) : inTail;
+  }
+
+  private static @Nullable ByteBuffer pendingCopy(StoredFiles files) throws IOException {
     if (!files.list().contains(LogSeal.FILE)) {
       return null;
     }
@@ -43,6 +49,7 @@ final class IdentityJournal {
    * not be overwritten with other content.
    */
   static void finish(Storage storage) throws IOException {
+    IdentityTail.finish(storage);
     ByteBuffer copy = pendingCopy(storage);
     if (copy == null) {
       return;
@@ -63,12 +70,14 @@ final class IdentityJournal {
    * @throws NoSpaceException if the file system needs space even to overwrite
    */
   static void overwrite(Storage storage, ByteBuffer identity) throws IOException {
-    if (!storage.list().contains(LogSeal.FILE)) {
-      throw new NoSpaceException("no space for a new " + DataDirectory.IDENTITY);
-    }
     storage.fsyncDirectory(); // the failed attempt may have renamed a file already
     finish(storage);
-    write(storage, identity);
+    // A seal that was created on a full disk is empty, and has no block.
+    if (storage.list().contains(LogSeal.FILE) && storage.read(LogSeal.FILE, 1).hasRemaining()) {
+      write(storage, identity);
+    } else {
+      IdentityTail.overwrite(storage, identity);
+    }
   }
 
   private static void write(Storage storage, ByteBuffer identity) throws IOException {
