@@ -9,10 +9,13 @@ import io.quorate.core.state.NodeState;
 import io.quorate.log.ClusterStore;
 import io.quorate.log.Log;
 import io.quorate.log.LogThreads;
+import io.quorate.log.SnapshotTrigger;
 import io.quorate.log.directory.DataDirectory;
+import io.quorate.log.directory.LogSeal;
 import io.quorate.log.directory.ReleasesFile;
 import io.quorate.log.directory.SecuredFile;
 import io.quorate.log.directory.VariablesFile;
+import io.quorate.log.recovery.LogCompaction;
 import io.quorate.log.recovery.ReadProgress;
 import io.quorate.log.recovery.RecoverySummary;
 import io.quorate.log.storage.CorruptionException;
@@ -154,6 +157,7 @@ record NodeStorage(
           directory, config.credentials().accounts() != null, config.unsecuredStart());
       ClusterIdentity cluster = directory.cluster();
       long earlierReadLeaseNanos = storeReadLease(directory, config.readLeaseNanos());
+      compact(directory, config.log().segmentBytes());
       Events events = new Events();
       Log log = new Log(directory, config.log(), System::nanoTime, events);
       RecoverySummary recovered = log.replay(state.replay(config.limits()), progress);
@@ -172,8 +176,9 @@ record NodeStorage(
           ReleasesFile.read(directory),
           support -> writer.call(Executors.callable(() -> storeReleases(directory, support))));
       state.clusterIdentity().attach(cluster, new ClusterStore(directory));
-      Persistence persistence =
-          new Persistence(log, new LogThreads(log, loop), config.log().fsync());
+      LogThreads threads = new LogThreads(log, loop);
+      SnapshotTrigger snapshots = SnapshotTrigger.attach(log, state, threads::beginSnapshot);
+      Persistence persistence = new Persistence(log, threads, snapshots, config.log().fsync());
       return new NodeStorage(
           state,
           directory.incarnation(),
@@ -189,6 +194,19 @@ record NodeStorage(
     }
   }
 
+  private static void compact(DataDirectory directory, int segmentBytes)
+      throws CorruptionException, IOException {
+    long sealed = LogSeal.read(directory.storage(), directory.incarnation());
+    long removedBytes =
+        LogCompaction.run(directory.storage(), directory.incarnation(), sealed, segmentBytes);
+    if (removedBytes > 0) {
+      LOG.info(
+          "{}: disk space is short; removed {} bytes of interrupted catch-ups from the log",
+          directory.name(),
+          removedBytes);
+    }
+  }
+
   /**
    * The configured failover mode, or else the cluster's. The mode is persisted for later starts.
    */
@@ -196,7 +214,7 @@ record NodeStorage(
     Optional<Boolean> configured = config.automaticFailover();
     if (configured.isPresent()) {
       if (!configured.get().equals(directory.automaticFailover())) {
-        directory.storeFailover(configured.get());
+        storeFailover(directory, configured.get());
       }
       return Failover.configured(configured.get());
     }

@@ -291,7 +291,7 @@ public final class NodeDriver {
       }
       core.tick(now);
       links.tick(now);
-      persistence.tick(core.state());
+      persistence.tick();
       watches.tick(now);
       if (core.state().isUninitialised()) {
         problems.checkOwnList(now);

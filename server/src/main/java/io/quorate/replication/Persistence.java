@@ -1,10 +1,10 @@
 package io.quorate.replication;
 
-import io.quorate.core.state.NodeState;
 import io.quorate.log.Fsync;
 import io.quorate.log.Log;
 import io.quorate.log.LogCounts;
 import io.quorate.log.LogThreads;
+import io.quorate.log.SnapshotTrigger;
 import io.quorate.replication.api.HealthProblem;
 import io.quorate.replication.api.Measures;
 import io.quorate.replication.api.NodeStatus;
@@ -18,12 +18,17 @@ import org.jspecify.annotations.Nullable;
  *
  * @param log null where everything is in memory
  * @param threads the log's threads
+ * @param snapshots begins the log's snapshots
  * @param fsync when the log is fsynced; null where there is no log
  */
-public record Persistence(@Nullable Log log, @Nullable LogThreads threads, @Nullable Fsync fsync) {
+public record Persistence(
+    @Nullable Log log,
+    @Nullable LogThreads threads,
+    @Nullable SnapshotTrigger snapshots,
+    @Nullable Fsync fsync) {
 
   /** Everything is in memory. */
-  public static final Persistence NOTHING = new Persistence(null, null, null);
+  public static final Persistence NOTHING = new Persistence(null, null, null, null);
 
   static final HealthProblem DISK_FULL =
       HealthProblem.Kind.DISK_FULL.because("the disk of DATA_DIR is full");
@@ -31,11 +36,11 @@ public record Persistence(@Nullable Log log, @Nullable LogThreads threads, @Null
   /** With less capacity than this, ordinary writes begin to be refused. */
   private static final long NEARLY_EXHAUSTED_BYTES = 1 << 20;
 
-  /** Begins a snapshot if the log has grown long, unless another node's snapshot is arriving. */
-  void tick(NodeState state) {
+  /** Begins a snapshot if the log has grown long. */
+  void tick() {
     submit();
-    if (log != null && threads != null && log.snapshotDue() && !state.incoming().isInProgress()) {
-      threads.beginSnapshot(state.head(), state.store());
+    if (snapshots != null) {
+      snapshots.tick();
     }
   }
 

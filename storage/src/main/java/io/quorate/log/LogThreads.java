@@ -112,6 +112,7 @@ public final class LogThreads implements AutoCloseable {
       return false;
     }
     SnapshotTask task = log.beginSnapshot(head, store);
+    task.limitLog(store.sizeBytes());
     Thread thread = new Thread(() -> write(task), "snapshot");
     snapshot = thread;
     thread.start();

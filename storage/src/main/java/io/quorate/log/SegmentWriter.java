@@ -61,6 +61,9 @@ final class SegmentWriter {
   /** Full until {@link #resume}, which only a full disk delays. */
   private volatile Capacity capacity = new Capacity(0, 0, true);
 
+  /** Once records are written beyond this position, the log is busy. Any thread may set it. */
+  private volatile long pausePosition = Long.MAX_VALUE;
+
   /** Offset in the current segment after the last fsynced byte. */
   private long fsyncedOffset;
 
@@ -275,8 +278,25 @@ final class SegmentWriter {
     }
   }
 
+  /** A full log never pauses: its writes would be refused instead of delayed. */
   Capacity capacity() {
-    return capacity;
+    Capacity published = capacity;
+    return published.written() > pausePosition && !published.full()
+        ? new Capacity(published.written(), 0, false)
+        : published;
+  }
+
+  /** Offers no capacity once the log has passed this position, until {@link #endPause}. */
+  void pauseAfter(long position) {
+    pausePosition = position;
+  }
+
+  void endPause() {
+    pausePosition = Long.MAX_VALUE;
+  }
+
+  int segmentBytes() {
+    return segmentBytes;
   }
 
   long written() {

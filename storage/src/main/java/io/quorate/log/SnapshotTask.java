@@ -69,6 +69,9 @@ public final class SnapshotTask {
   private long offset;
   private long fsyncedOffset;
 
+  /** An estimate of the file's size; 0 without {@link #limitLog}. */
+  private long expectedBytes;
+
   /** End of the log after all entries were read; {@link #UNKNOWN} before that is known. */
   private volatile long through = UNKNOWN;
 
@@ -79,6 +82,25 @@ public final class SnapshotTask {
     this.entries = entries;
     this.writer = new SnapshotFile.Writer(head);
     this.unfinished = Snapshots.name(head.position()) + Storage.UNFINISHED;
+  }
+
+  /**
+   * Makes the log wait for this snapshot once it reaches its limit, or would take the disk space
+   * that the snapshot needs. Otherwise the log would grow for as long as the snapshot is slow or is
+   * cut short by restarts, and on a full disk no snapshot can replace it. Call it before any step.
+   */
+  void limitLog(long storeBytes) {
+    expectedBytes = storeBytes;
+    long dataBytes = Math.max(storeBytes, log.segments().segmentBytes());
+    log.segments().pauseAfter(log.scheduler().limitPosition(dataBytes));
+  }
+
+  private void pauseLogIfSpaceIsShort() throws IOException {
+    // A log that pauses now may still complete its spare segment, and begin another.
+    long neededBytes = expectedBytes - offset + 2L * log.segments().segmentBytes();
+    if (expectedBytes > offset && storage.usableBytes() < neededBytes) {
+      log.segments().pauseAfter(0);
+    }
   }
 
   /**
@@ -124,6 +146,7 @@ public final class SnapshotTask {
   }
 
   private Phase write() throws IOException {
+    pauseLogIfSpaceIsShort();
     StorageFile out = file;
     if (out == null) {
       out = storage.create(unfinished);
@@ -176,6 +199,7 @@ public final class SnapshotTask {
       }
     }
     log.segments().segments().dropBefore(head.position());
+    log.segments().endPause();
     return Phase.DONE;
   }
 
@@ -190,6 +214,7 @@ public final class SnapshotTask {
     }
     cause = error;
     phase = Phase.ABORTED;
+    log.segments().endPause();
     log.scheduler().aborted(log.nanoTime());
     try {
       if (file != null) {

@@ -37,6 +37,14 @@ final class LogInvariantViolation extends AssertionError {
     BUSY_LOG_GAINS_CAPACITY,
     /** A log is full only while the file system lacks space, or after a failure. */
     FULL_ONLY_WITHOUT_SPACE,
+    /** However often a catch-up or a snapshot is interrupted, the files stay within their bound. */
+    DISK_USE_IS_BOUNDED,
+    /** A start finds each vote, and each acknowledged write or a newer one of its key. */
+    ACKNOWLEDGED_IS_KEPT,
+    /** A node that has completed a transfer holds everything through its version. */
+    TRANSFER_IS_COMPLETE,
+    /** A node that is left alone catches up, even if earlier attempts have filled its disk. */
+    CATCHES_UP,
     /** A start leaves the log with a clean end. */
     TAIL_IS_CUT,
     /** {@code verify} changes nothing and finds what a start finds. */

@@ -30,15 +30,29 @@ public final class IncomingSnapshot {
   /** The same, without the latest snapshot. */
   private long receivedEarlier;
 
+  /** Whether a snapshot was abandoned, and none has been completed since. */
+  private boolean interrupted;
+
+  private Runnable beginListener = () -> {};
+
   IncomingSnapshot(NodeState state, long stagedBytesLimit) {
     this.state = state;
     this.stagedBytesLimit = stagedBytesLimit;
+  }
+
+  /**
+   * The listener runs just before each snapshot begins, when no other is in progress. If one
+   * attempt follows another, that is the only moment at which a checkpoint can begin.
+   */
+  public void setBeginListener(Runnable listener) {
+    beginListener = listener;
   }
 
   /** Begins a new snapshot, and abandons one that is still arriving. */
   public void begin(SnapshotHead head) {
     boolean entering = !head.leadership().equals(state.epochState().leadership());
     abandon();
+    beginListener.run();
     var prior =
         new SnapshotInstall.PriorState(state.isIntact(), state.isUninitialised(), state.isEmpty());
     var arriving = new SnapshotInstall(head, state.store(), entering, prior);
@@ -60,6 +74,7 @@ public final class IncomingSnapshot {
    */
   void abandon() {
     SnapshotInstall abandoned = install;
+    interrupted |= abandoned != null;
     if (abandoned != null && abandoned.hasEvicted()) {
       state.markEvicted();
     }
@@ -179,6 +194,7 @@ public final class IncomingSnapshot {
     if (head.isFull()) {
       state.markTombstonesMissing(fromLeader ? head.version() : head.tombstoneFloor(), entering);
     }
+    interrupted = false;
     state.disk().installed();
   }
 
@@ -252,6 +268,42 @@ public final class IncomingSnapshot {
     long through = state.applied().through();
     begin(new SnapshotHead(own.leadership(), 1, through, Math.max(1, through), 0, own));
     switchToInPlace();
+  }
+
+  /**
+   * Gives up a snapshot that a leader is sending, so that a checkpoint can begin. The leader finds
+   * its next chunk refused, and starts again. A snapshot that this node pulls as a candidate
+   * continues, because the election would not notice that the earlier chunks are gone.
+   *
+   * <p>The log records this as the start of attempt 0, which no leader sends. Its version covers
+   * the entries received so far. Otherwise appends could make the node count as complete while it
+   * holds part of a newer batch.
+   */
+  public void startOver() {
+    SnapshotInstall current = install;
+    if (current != null && current.head().leadership().equals(state.votedFor())) {
+      SnapshotHead head = current.head();
+      long version = Math.max(head.version(), current.newestReceived());
+      begin(
+          new SnapshotHead(
+              head.leadership(),
+              0,
+              version,
+              head.since(),
+              head.tombstoneFloor(),
+              head.epochState()));
+    }
+  }
+
+  /** Whether a snapshot was abandoned, and none has been completed since. */
+  public boolean wasInterrupted() {
+    return interrupted;
+  }
+
+  /** The bytes that the arriving snapshot holds outside the store. */
+  public long stagedBytes() {
+    SnapshotInstall arriving = install;
+    return arriving == null || arriving.isInPlace() ? 0 : arriving.stagedBytes();
   }
 
   /** Whether a snapshot is arriving. */

@@ -139,14 +139,22 @@ public final class NodeState {
     membership = head.membership();
   }
 
-  /** The whole state except the entries of the store. */
+  /**
+   * The whole state except the entries of the store. A head cannot say that entries were evicted,
+   * so it then claims no more than {@link #leaveEpoch} would.
+   */
   public StateHead head() {
+    VersionSet held = applied;
+    if (evicted) {
+      held = new VersionSet();
+      held.add(applied.last());
+    }
     return new StateHead(
         epochState,
         votedFor,
         lastVersion,
-        applied.through(),
-        applied.above(),
+        held.through(),
+        held.above(),
         tombstoneFloor,
         intact,
         membership);

@@ -6,6 +6,7 @@ import io.quorate.core.data.MutationCodec;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The encoding of one {@link Journal} call. Big-endian.
@@ -41,6 +42,9 @@ import java.util.List;
 public final class RecordFormat {
 
   static final int HEADER_BYTES = 5;
+
+  /** The size of the smallest record that {@link #writePadding} can write. */
+  public static final int MIN_PADDING_BYTES = HEADER_BYTES + Long.BYTES;
 
   private static final int TYPE = 4;
 
@@ -86,6 +90,26 @@ public final class RecordFormat {
   /** Size of the record at this offset of the buffer. */
   public static int sizeBytes(ByteBuffer records, int offset) {
     return HEADER_BYTES + records.getInt(offset);
+  }
+
+  /** Whether the record at this offset begins a snapshot from another node. */
+  public static boolean beginsInstall(ByteBuffer records, int offset) {
+    return records.get(offset + TYPE) == Type.INSTALL_BEGUN.code();
+  }
+
+  /** The entry of another node's snapshot at this offset; null for any other record. */
+  public static @Nullable Mutation snapshotMutation(ByteBuffer records, int offset) {
+    return records.get(offset + TYPE) == Type.SHOWN.code()
+        ? MutationCodec.read(records.duplicate(), offset + HEADER_BYTES)
+        : null;
+  }
+
+  /**
+   * Turns these zeros into a record without effect: a tombstone floor of 0. Every release ignores
+   * the rest of its body.
+   */
+  public static void writePadding(ByteBuffer zeros, int offset, int sizeBytes) {
+    zeros.putInt(offset, sizeBytes - HEADER_BYTES).put(offset + TYPE, (byte) Type.COLLECTED.code());
   }
 
   /**

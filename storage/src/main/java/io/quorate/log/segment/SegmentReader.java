@@ -23,6 +23,13 @@ public final class SegmentReader {
    */
   public record Tail(long laterGroup, long laterFsynced, long end) {}
 
+  /** Receives records without decoding them. */
+  public interface RecordVisitor {
+
+    /** The record at this position of the log is at this index of a buffer that will be reused. */
+    void visit(ByteBuffer records, int index, long position) throws IOException;
+  }
+
   private record GroupStart(long position, long offset) {}
 
   private final long number;
@@ -105,6 +112,21 @@ public final class SegmentReader {
     } catch (RuntimeException error) {
       throw new CorruptionException(
           SegmentFormat.name(number), offset, "a record that this release cannot decode: " + error);
+    }
+  }
+
+  /** Visits all records up to the last valid group, in a segment that was replayed before. */
+  public void visit(RecordVisitor visitor) throws IOException {
+    for (int size = validGroupSize(offset); size > 0; size = validGroupSize(offset)) {
+      int end = window.at(offset) + size;
+      int record = window.at(offset) + GroupFormat.HEADER_BYTES;
+      while (record < end) {
+        visitor.visit(window.bytes(), record, position);
+        int recordBytes = RecordFormat.sizeBytes(window.bytes(), record);
+        record += recordBytes;
+        position += recordBytes;
+      }
+      offset += size;
     }
   }
 

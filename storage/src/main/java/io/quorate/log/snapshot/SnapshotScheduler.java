@@ -27,9 +27,28 @@ public final class SnapshotScheduler {
   }
 
   public synchronized boolean isDue(long logPosition, long nowNanos) {
-    return !inProgress
-        && logPosition - position > Math.max(snapshotBytes, bytes)
-        && !(aborted && nowNanos - retryAtNanos < 0);
+    return mayBegin(nowNanos) && logPosition - position > Math.max(snapshotBytes, bytes);
+  }
+
+  /**
+   * Whether a snapshot is due early, because the log has an interrupted transfer and is larger than
+   * the data. Further attempts could fill a small disk before the usual size is reached.
+   */
+  public synchronized boolean isDueAfterInterruption(
+      long logPosition, long dataBytes, long nowNanos) {
+    return mayBegin(nowNanos) && logPosition - position > Math.min(snapshotBytes, dataBytes);
+  }
+
+  private boolean mayBegin(long nowNanos) {
+    return !inProgress && !(aborted && nowNanos - retryAtNanos < 0);
+  }
+
+  /**
+   * The position that the log should not pass before the next snapshot is complete. It leaves space
+   * for a transfer of all data, and for as many writes meanwhile.
+   */
+  public synchronized long limitPosition(long dataBytes) {
+    return position + snapshotBytes + 2 * Math.max(Math.max(snapshotBytes, bytes), dataBytes);
   }
 
   public synchronized void begun() {

@@ -1,0 +1,66 @@
+package io.quorate.log;
+
+import io.quorate.core.state.NodeState;
+import io.quorate.core.state.StateHead;
+import io.quorate.core.store.Store;
+import java.util.function.BiConsumer;
+
+/**
+ * Begins the snapshots that keep a node's log short. Runs on the thread that owns the state.
+ *
+ * <p>A snapshot on disk cannot describe a transfer from another node that is under way. So it
+ * begins between two transfers, or between two attempts of one. An attempt that lets the log
+ * outgrow its limit is given up for that purpose.
+ */
+public final class SnapshotTrigger {
+
+  private final Log log;
+  private final NodeState state;
+  private final BiConsumer<StateHead, Store> begin;
+
+  private SnapshotTrigger(Log log, NodeState state, BiConsumer<StateHead, Store> begin) {
+    this.log = log;
+    this.state = state;
+    this.begin = begin;
+  }
+
+  /**
+   * Watches a state that was replayed from this log.
+   *
+   * @param begin begins a snapshot, as {@link LogThreads#beginSnapshot} does
+   */
+  public static SnapshotTrigger attach(
+      Log log, NodeState state, BiConsumer<StateHead, Store> begin) {
+    var trigger = new SnapshotTrigger(log, state, begin);
+    state.incoming().setBeginListener(trigger::beforeTransfer);
+    return trigger;
+  }
+
+  /** Begins a snapshot if one is due. Call it periodically. */
+  public void tick() {
+    if (!log.snapshotDue()) {
+      return;
+    }
+    if (!state.incoming().isInProgress()) {
+      begin.accept(state.head(), state.store());
+    } else if (log.position() > log.scheduler().limitPosition(dataBytes())) {
+      state.incoming().startOver();
+    }
+  }
+
+  private void beforeTransfer() {
+    boolean dueEarly =
+        state.incoming().wasInterrupted()
+            && !log.isLost()
+            && log.scheduler().isDueAfterInterruption(log.position(), dataBytes(), log.nanoTime());
+    if (dueEarly || log.snapshotDue()) {
+      begin.accept(state.head(), state.store());
+    }
+  }
+
+  /** At least a segment, because a snapshot frees only whole segments. */
+  private long dataBytes() {
+    long bytes = state.store().sizeBytes() + state.incoming().stagedBytes();
+    return Math.max(bytes, log.segments().segmentBytes());
+  }
+}

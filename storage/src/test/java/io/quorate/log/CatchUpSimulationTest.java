@@ -1,0 +1,123 @@
+package io.quorate.log;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.log.LogInvariantViolation.Invariant;
+import io.quorate.mutant.Mutant;
+import io.quorate.mutant.MutantSuite;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Runs the {@link CatchUpSimulation}, with the properties of {@link LogSimulationTest}. */
+final class CatchUpSimulationTest {
+
+  private static final long SEEDS = 150;
+
+  @Test
+  void promisesHoldInEverySeed() {
+    Long only = Long.getLong("quorate.logSeed");
+    long last = only == null ? Long.getLong("quorate.logSeeds", SEEDS) : only;
+    LogTally tally = new LogTally();
+    List<String> failures = new ArrayList<>();
+    for (long seed = only == null ? 1 : only; seed <= last; seed++) {
+      try {
+        new CatchUpSimulation(seed, tally).run();
+      } catch (IOException | RuntimeException | AssertionError failure) {
+        if (only != null) {
+          failure.printStackTrace();
+        }
+        failures.add("seed " + seed + ": " + failure);
+      }
+    }
+    System.out.println(tally);
+    assertThat(failures).isEmpty();
+    if (only == null) {
+      for (String event :
+          List.of("compacted", "died while compacting", "snapshots of an incomplete state")) {
+        assertThat(tally.of(event)).as(event).isPositive();
+      }
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void mutantsAreCaughtByTheExpectedPromises() throws IOException {
+    suite().assertSelectedAreCaught();
+  }
+
+  @Test
+  void allMutantsApplyToTheSources() throws IOException {
+    suite().assertAllApply();
+  }
+
+  private static MutantSuite suite() throws IOException {
+    return new MutantSuite("log", "catch-up-mutants.txt", new CatchUpSeedRun(), mutants());
+  }
+
+  private static List<Mutant> mutants() {
+    return List.of(
+        Mutant.of(
+            "catch-up: no snapshot begins between two attempts",
+            Invariant.DISK_USE_IS_BOUNDED,
+            "SnapshotTrigger.java",
+            "state.incoming().setBeginListener(trigger::beforeTransfer);",
+            ""),
+        Mutant.of(
+            "catch-up: an attempt continues beyond the log's limit",
+            Invariant.DISK_USE_IS_BOUNDED,
+            "SnapshotTrigger.java",
+            "state.incoming().startOver();",
+            ""),
+        Mutant.of(
+            "catch-up: the log never waits for a slow snapshot",
+            Invariant.DISK_USE_IS_BOUNDED,
+            "SnapshotTask.java",
+            "log.segments().pauseAfter(log.scheduler().limitPosition(dataBytes));",
+            ""),
+        Mutant.of(
+            "catch-up: the log still waits after the snapshot",
+            Invariant.CATCHES_UP,
+            "SegmentWriter.java",
+            "void endPause() { pausePosition = Long.MAX_VALUE;",
+            "void endPause() {"),
+        Mutant.of(
+            "catch-up: a start leaves unfinished snapshots",
+            Invariant.DISK_USE_IS_BOUNDED,
+            "Recovery.java",
+            "if (file.endsWith(Storage.UNFINISHED)) {",
+            "if (file.isEmpty()) {"),
+        Mutant.of(
+            "catch-up: a full disk is not compacted",
+            Invariant.CATCHES_UP,
+            "LogCompaction.java",
+            "candidates.isEmpty() || !deleteUnused(found)",
+            "candidates.size() >= 0"),
+        Mutant.of(
+            "catch-up: compaction removes the entry that a write was skipped for",
+            Invariant.ACKNOWLEDGED_IS_KEPT,
+            "InstallAttempts.java",
+            "&& entry.version() < attempts.get(number).lowestSkipped",
+            ""),
+        Mutant.of(
+            "catch-up: compaction removes a completed transfer",
+            Invariant.ACKNOWLEDGED_IS_KEPT,
+            "InstallAttempts.java",
+            "latest().completed = true;",
+            ""),
+        Mutant.of(
+            "catch-up: compaction removes what a forced promotion began with",
+            Invariant.ACKNOWLEDGED_IS_KEPT,
+            "InstallAttempts.java",
+            "lastBeforeEntering = attempts.size() - 1;",
+            ""),
+        Mutant.of(
+            "catch-up: a compacted segment is renamed without an fsync",
+            Invariant.STARTS,
+            "SparseSegmentWriter.java",
+            "file.fsync();",
+            ""));
+  }
+}
