@@ -308,7 +308,7 @@ public final class NodeDriver {
       core.tick(now);
       memory.rebalance(now);
       links.tick(now);
-      persistence.tick(core.state());
+      persistence.tick();
       watches.tick(now);
       if (core.state().isUninitialised()) {
         problems.checkOwnList(now);
