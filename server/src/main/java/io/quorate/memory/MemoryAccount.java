@@ -28,8 +28,7 @@ public final class MemoryAccount {
   /**
    * @param smallBytes a charge of up to this size may overdraw the pool
    */
-  MemoryAccount(
-      MemoryPool pool, long limitBytes, long reserveBytes, long smallBytes, Kind kind) {
+  MemoryAccount(MemoryPool pool, long limitBytes, long reserveBytes, long smallBytes, Kind kind) {
     this.pool = pool;
     this.limitBytes = limitBytes;
     this.reserveBytes = Math.min(reserveBytes, limitBytes);
@@ -75,7 +74,8 @@ public final class MemoryAccount {
   public boolean reserve(long bytes) {
     // Charged before it is checked, so that two threads cannot both take the last bytes.
     long used = usedBytes.addAndGet(bytes);
-    if (bytes == 0 || (used <= limitBytes && (fitsWithoutPool(bytes, used) || pool.freeBytes() >= 0))) {
+    if (bytes == 0
+        || (used <= limitBytes && (fitsWithoutPool(bytes, used) || pool.freeBytes() >= 0))) {
       return true;
     }
     release(bytes);

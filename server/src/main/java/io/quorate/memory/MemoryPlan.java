@@ -101,11 +101,11 @@ public record MemoryPlan(
 
   /** What the snapshots for followers may retain beside a store of this size. They come first. */
   public long transferBytes(long storeBytes) {
-    return Math.max(heapBytes / 16, spareBytes(storeBytes) / 4 * 3);
+    return Math.max(heapBytes / 32, spareBytes(storeBytes) / 4 * 3);
   }
 
   /** What is left beside this much, once each account has its reserve. */
- public long spareBytes(long retainedBytes) {
+  public long spareBytes(long retainedBytes) {
     return sharedBytes() - retainedBytes - reservesBytes();
   }
 
@@ -125,7 +125,8 @@ public record MemoryPlan(
   public long offHeapBytes() {
     // The collector's tables take up to a 25th of the heap.
     long left = totalBytes - heapBytes - heapBytes / 25 - JVM_BYTES;
-    long replication = windowsBytes() + FOLLOWERS * (BATCH_BYTES + valueBytes);
+    // One append for each follower, and one for the log's writer.
+ long replication = windowsBytes() + (FOLLOWERS + 1) * (BATCH_BYTES + valueBytes);
     // Netty's pools round sizes up, and keep what they have once allocated.
     long clients =
         (Math.min(left, maxDirectBytes) - replication - toleratedOverdraftBytes()) / 4 * 3;

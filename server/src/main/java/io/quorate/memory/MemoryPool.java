@@ -16,10 +16,8 @@ final class MemoryPool {
     this.capacityBytes = capacityBytes;
   }
 
-  synchronized MemoryAccount open(
-      long limitBytes, long reserveBytes, long smallBytes, Kind kind) {
-    MemoryAccount account =
-        new MemoryAccount(this, limitBytes, reserveBytes, smallBytes, kind);
+  synchronized MemoryAccount open(long limitBytes, long reserveBytes, long smallBytes, Kind kind) {
+    MemoryAccount account = new MemoryAccount(this, limitBytes, reserveBytes, smallBytes, kind);
     MemoryAccount[] all = Arrays.copyOf(accounts, accounts.length + 1);
     all[all.length - 1] = account;
     accounts = all;

@@ -1,12 +1,12 @@
 package io.quorate.replication;
 
-import io.quorate.memory.MemoryPlan.Limit;
-import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.Node;
 import io.quorate.core.replicate.Replicator;
 import io.quorate.core.role.RoleState.LeaderRole;
+import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeState;
 import io.quorate.memory.MemoryPlan;
+import io.quorate.memory.MemoryPlan.Limit;
 import io.quorate.memory.NodeMemory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,7 +50,9 @@ final class CoreMemory {
 
     // During an install in place, a follower holds old entries beside a full set of new ones.
     long growthBytes = plan.spareBytes(taken) / 2;
-    state.capacity().evictAbove(Math.max(limits.storeBytes(), state.store().sizeBytes() + growthBytes));
+    state
+        .capacity()
+        .evictAbove(Math.max(limits.storeBytes(), state.store().sizeBytes() + growthBytes));
     taken += limitTransfers(plan.transferBytes(taken), nowNanos);
 
     long historyBytes = plan.historyBytes(taken);

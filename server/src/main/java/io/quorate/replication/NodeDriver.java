@@ -142,8 +142,7 @@ public final class NodeDriver {
 
     this.core =
         new Node(nodeSettings, state, links, new CoreListener(failureHandler), System.nanoTime());
-    this.memory =
-        new CoreMemory(core, NodeMemory.unlimited(), nodeSettings.limits());
+    this.memory = new CoreMemory(core, NodeMemory.unlimited(), nodeSettings.limits());
     this.digests = new Digests(loop, core);
     this.export = new StateExport(loop, core, nodeSettings.initialMinimum());
     this.watches = new Watches(loop, core);

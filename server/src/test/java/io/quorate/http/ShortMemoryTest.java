@@ -64,9 +64,10 @@ final class ShortMemoryTest {
   }
 
   /** Returns the status, and reads nothing after it. */
-  private static int status(Socket socket, String method, String target, String body, String... fields)
- throws IOException {
- Loopback.send(socket, Wire.request(method, target, body, fields));
+  private static int status(
+      Socket socket, String method, String target, String body, String... fields)
+      throws IOException {
+    Loopback.send(socket, Wire.request(method, target, body, fields));
     byte[] start = socket.getInputStream().readNBytes("HTTP/1.1 200".length());
     return Integer.parseInt(new String(start, StandardCharsets.US_ASCII).substring(9));
   }
@@ -109,7 +110,7 @@ final class ShortMemoryTest {
     assertThat(status("GET", "/livez", "")).isEqualTo(200);
     assertThat(status("PATCH", "/v1/kv/lock?ttl=1h", "")).isEqualTo(200);
     assertThat(status(connect(), "PUT", "/v1/kv/lock?ttl=1h", "me", "If-Match: *")).isEqualTo(200);
- assertThat(status("DELETE", "/v1/kv/lock", "")).isEqualTo(200);
+    assertThat(status("DELETE", "/v1/kv/lock", "")).isEqualTo(200);
   }
 
   @Test

@@ -50,7 +50,8 @@ public final class PullServer {
     if (pull.number() == current.number()) {
       return current.rebuildLatest(process);
     }
-    // If memory is short, the history may drop writes meanwhile. The candidate must not lead without
+    // If memory is short, the history may drop writes meanwhile. The candidate must not lead
+    // without
     // them.
     boolean available = pull.number() == current.number() + 1 && !current.hasFallenBehind();
     return available ? current.nextChunk(process) : null;

@@ -142,8 +142,8 @@ public record Change(
   }
 
   /**
-   * Whether the change writes a value for another reason than to renew it. Clients also renew a lock
-   * with a put that has a time to live and requires the lock's revision.
+   * Whether the change writes a value for another reason than to renew it. Clients also renew a
+   * lock with a put that has a time to live and requires the lock's revision.
    */
   boolean setsValue() {
     return switch (kind()) {

@@ -35,7 +35,9 @@ public final class Capacity {
     this.evictAboveBytes = storeBytes;
   }
 
-  /** Lets an install in place evict old entries from this size on, if the store's limit is higher. */
+  /**
+   * Lets an install in place evict old entries from this size on, if the store's limit is higher.
+   */
   public void evictAbove(long bytes) {
     evictAboveBytes = Math.min(bytes, storeBytes);
   }
@@ -82,7 +84,7 @@ public final class Capacity {
 
   /** Only growth is charged, so mutations that do not enlarge the store fit however full it is. */
   private boolean fitsInStore(List<Mutation> mutations, long limitBytes) {
- long free = Math.max(0, limitBytes - state.store().sizeBytes());
+    long free = Math.max(0, limitBytes - state.store().sizeBytes());
     return Store.maxGrowthBytes(mutations.size(), Mutation.sizeBytes(mutations)) <= free
         || state.store().growthBytes(mutations) <= free;
   }

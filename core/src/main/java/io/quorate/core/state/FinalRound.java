@@ -6,7 +6,6 @@ import io.quorate.core.store.Store;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Iterator;
-import java.util.List;
 import java.util.Map;
 
 /**

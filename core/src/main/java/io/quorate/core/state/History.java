@@ -84,7 +84,7 @@ public final class History {
     heapLimitBytes = maxHeapBytes;
     while (heapBytes() > maxHeapBytes && sizeBytes() > limitBytes / MIN_SIZE_DIVISOR) {
       backlog.shrinkRings();
- long before = backlog.sizeBytes();
+      long before = backlog.sizeBytes();
       backlog.trimTo(before - 1);
       if (backlog.sizeBytes() == before) {
         if (ahead.isEmpty() || endOfOldestAhead() >= ahead.lastKey()) {

@@ -67,7 +67,8 @@ public final class RequestBudget {
    * limit, so that other clients' writes cannot make a holder lose or keep its lock.
    */
   public boolean hasReserve(Account account) {
-    return excessBytes(account) < aboveLoweredLimitBytes + largestChargeBytes + limitBytes / RESERVE_DIVISOR;
+    return excessBytes(account)
+        < aboveLoweredLimitBytes + largestChargeBytes + limitBytes / RESERVE_DIVISOR;
   }
 
   public long used(Account account) {

@@ -45,7 +45,7 @@ public final class SnapshotReader {
   private static final int KEY_OVERHEAD_BYTES = 90;
 
   private final NodeState state;
- private final Store store;
+  private final Store store;
 
   /** The keys of this round. */
   private Iterator<Key> keys;
@@ -95,8 +95,8 @@ public final class SnapshotReader {
     this.writes = state.history().backlog();
     this.head = head;
     this.state = state;
- this.scanVersion = state.lastVersion();
- this.sentThrough = head.since();
+    this.scanVersion = state.lastVersion();
+    this.sentThrough = head.since();
     this.nextVersion = head.since() + 1;
     this.beyondGap = state.history().aheadAfter(head.since()).iterator();
     this.chunkBytes = chunkBytes;

@@ -1,6 +1,5 @@
 package io.quorate.core.follower;
 
-import java.util.stream.LongStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.Writes;
@@ -13,6 +12,7 @@ import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.state.NodeState;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** What a voter sends to its candidate. */

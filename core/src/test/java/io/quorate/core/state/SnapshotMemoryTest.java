@@ -1,11 +1,5 @@
 package io.quorate.core.state;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.quorate.core.message.SnapshotChunk;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Random;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.data.EpochState;
@@ -14,14 +8,20 @@ import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.SnapshotHead;
+import io.quorate.core.message.SnapshotChunk;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The heap that a snapshot retains on its sender and on its receiver. */
 final class SnapshotMemoryTest {
 
   private static final int VALUE_BYTES = 100_000;
- private static final int PAIRS = 100;
+  private static final int PAIRS = 100;
 
   private final NodeState state = new NodeState(1 << 30);
   private long version;
@@ -58,8 +58,8 @@ final class SnapshotMemoryTest {
   @Test
   void finalRoundCountsReplacedValuesUntilTheyAreSent() {
     FinalRound round = new FinalRound();
- round.addEntry(put("a"));
- round.addEntry(put("b"));
+    round.addEntry(put("a"));
+    round.addEntry(put("b"));
     assertThat(round.heapBytes()).isLessThan(1_000);
 
     round.onReplaced(Key.of("b"));

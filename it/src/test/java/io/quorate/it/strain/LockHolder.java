@@ -2,15 +2,15 @@ package io.quorate.it.strain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.it.support.util.Eventually;
 import io.quorate.it.support.client.NodeClient;
 import io.quorate.it.support.client.Response;
+import io.quorate.it.support.util.Eventually;
 import java.time.Duration;
 import java.util.List;
 
 /**
- * Renews a lock throughout a round, as the clients do. A renewal may fail while there is no leader or
- * no quorum, but never because other clients have taken the memory.
+ * Renews a lock throughout a round, as the clients do. A renewal may fail while there is no leader
+ * or no quorum, but never because other clients have taken the memory.
  */
 final class LockHolder {
 

@@ -57,7 +57,7 @@ final class Round implements AutoCloseable {
     try (WriteLoad writer = WriteLoad.start(cluster.client(), shape, history);
         ReadLoad readers = ReadLoad.ofAnyLeader(cluster.nodes(), shape, history)) {
       writer.awaitConfirmed(HISTORY_KEYS);
- LockHolder.start(this);
+      LockHolder.start(this);
       kinds.forEach(kind -> strains.add(add(kind)));
       log("holding for " + hold.toSeconds() + " s");
       long end = System.nanoTime() + hold.toNanos();

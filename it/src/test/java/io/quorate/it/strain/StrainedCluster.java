@@ -66,7 +66,7 @@ final class StrainedCluster implements AutoCloseable {
     cluster.settle();
     cluster.largeValues.create();
     cluster.mediumValues.create();
- LockHolder.acquire(cluster);
+    LockHolder.acquire(cluster);
     cluster.awaitServing(LIMIT);
     cluster.monitors.forEach(monitor -> cluster.samplers.start(() -> cluster.sample(monitor)));
     return cluster;

@@ -1,6 +1,5 @@
 package io.quorate.http.exchange;
 
-import io.quorate.core.kv.WriteRequest;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.EventLoop;
@@ -11,6 +10,7 @@ import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpUtil;
 import io.quorate.access.Login;
 import io.quorate.core.data.Key;
+import io.quorate.core.kv.WriteRequest;
 import io.quorate.http.text.PercentEncoding;
 import io.quorate.http.text.Query;
 import io.quorate.http.text.RequestTarget;

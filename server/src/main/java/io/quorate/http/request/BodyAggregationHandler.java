@@ -1,6 +1,5 @@
 package io.quorate.http.request;
 
-import io.quorate.http.exchange.Permission;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -11,6 +10,7 @@ import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.quorate.http.exchange.ConnectionActivity;
 import io.quorate.http.exchange.Exchange;
+import io.quorate.http.exchange.Permission;
 import io.quorate.http.exchange.Response;
 import io.quorate.memory.MemoryAccount;
 import org.jspecify.annotations.Nullable;

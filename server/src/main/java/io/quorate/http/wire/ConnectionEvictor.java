@@ -1,7 +1,7 @@
 package io.quorate.http.wire;
 
-import io.netty.handler.ssl.SslHandler;
 import io.netty.channel.Channel;
+import io.netty.handler.ssl.SslHandler;
 import io.quorate.memory.NodeMemory;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -67,9 +67,9 @@ public final class ConnectionEvictor {
       if (handler != null && !handler.traffic().isUsedByLeader()) {
         long bytes = ConnectionLimit.HEAP_BYTES + handler.traffic().retainedBytes();
         if (channel.pipeline().get(SslHandler.class) != null) {
- bytes += ConnectionLimit.TLS_BYTES;
- }
- candidates.add(new Candidate(channel, bytes));
+          bytes += ConnectionLimit.TLS_BYTES;
+        }
+        candidates.add(new Candidate(channel, bytes));
       }
     }
     candidates.sort(Comparator.comparingLong(Candidate::retainedBytes).reversed());

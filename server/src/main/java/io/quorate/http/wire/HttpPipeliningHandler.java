@@ -374,8 +374,8 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
     load.setPending(pending.size(), pending.heldBytes());
     load.setInput(decoder.headBytes(), decoder.bufferedBytes());
     if (load.exceedsMemory()) {
- ignoresInput = true;
- nodeLoad.onEvicted();
+      ignoresInput = true;
+      nodeLoad.onEvicted();
       LingeringCloseHandler.abort(ctx.channel());
     }
   }

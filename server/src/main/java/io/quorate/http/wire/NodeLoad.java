@@ -1,9 +1,5 @@
 package io.quorate.http.wire;
 
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.TimeUnit;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpOptions;
@@ -14,8 +10,12 @@ import io.quorate.http.exchange.WaitBudget;
 import io.quorate.memory.MemoryAccount;
 import io.quorate.memory.MemoryUse;
 import io.quorate.memory.NodeMemory;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The pending requests, buffered input and unread responses of all connections. Above the limits,

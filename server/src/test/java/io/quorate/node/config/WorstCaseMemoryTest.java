@@ -73,8 +73,8 @@ final class WorstCaseMemoryTest {
   }
 
   /**
-   * The parts of the heap beside a store of this size. Where a leader has snapshots for followers, a
-   * follower or a candidate has the old entries that an install has not evicted yet.
+   * The parts of the heap beside a store of this size. Where a leader has snapshots for followers,
+   * a follower or a candidate has the old entries that an install has not evicted yet.
    */
   private static Map<String, Long> heapParts(Sized node, long storeBytes, boolean transfers) {
     MemoryPlan plan = node.plan();
