@@ -341,8 +341,20 @@ final class RareMutantsTest {
               "every leader after a forced one admits a wiped follower at once",
               "forgotten-vote-after-force.txt",
               "Replicator.java",
-              "|| settings.forced()",
+              "|| lacksQuorumSinceForced",
               "|| settings.unclean()"),
+          Mutant.of(
+              "a forced leader admits a wiped follower at once for as long as it leads",
+              "forced-promotion-ends.txt",
+              "Replicator.java",
+              "|| lacksQuorumSinceForced",
+              "|| settings.forced()"),
+          Mutant.of(
+              "a forced leader admits no wiped follower",
+              "forced-leader-refills-later-nodes.txt",
+              "Replicator.java",
+              "|| lacksQuorumSinceForced",
+              ""),
           Mutant.of(
               "empty nodes found a cluster before an existing one can contact them",
               "first-nodes-wiped.txt",

@@ -15,6 +15,7 @@ import io.quorate.core.message.LeaderHealth;
 import io.quorate.core.message.Outbox;
 import io.quorate.core.message.Reply;
 import io.quorate.core.message.SnapshotChunk;
+import io.quorate.core.state.ElectionQuorum;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.ReadLease;
@@ -54,6 +55,12 @@ public final class Replicator {
   private final RequestNumbers numbers;
   private @Nullable Leadership newerLeadership;
 
+  /**
+   * Whether this leader was forced, and too few followers have entered its epoch to block an
+   * election. Invariant: once false, it stays so, even if those followers lose their data.
+   */
+  private boolean lacksQuorumSinceForced;
+
   public Replicator(
       LeadershipClaim claim,
       LeaderSettings settings,
@@ -74,6 +81,7 @@ public final class Replicator {
     this.outbox = outbox;
     this.limits = limits;
     this.numbers = numbers;
+    this.lacksQuorumSinceForced = settings.forced();
   }
 
   /**
@@ -317,6 +325,7 @@ public final class Replicator {
       }
       return;
     }
+    onEntered();
     catchUp.acknowledgeThrough(follower, reply.appliedVersion());
     if (follower.state == FollowerState.PROBING) {
       follower.next = follower.acknowledged.through() + 1;
@@ -353,19 +362,29 @@ public final class Replicator {
    * later epoch for a candidate that is still collecting votes, but that vote expires after a read
    * lease. If enough other followers still follow this leader by then, the candidate has failed.
    *
-   * <p>A leader that was forced without a quorum has too few followers to find that out, and one
-   * without a disk has no read leases. The exception does not pass to later leaders: they could
-   * confirm a write that the candidate never sees.
+   * <p>A leader without a disk has no read leases. One that was forced without a quorum has too few
+   * followers to find that out, but only until enough have entered its epoch. From then on the
+   * cluster can replace it in an ordinary election, and it could confirm a write that its successor
+   * never sees.
    */
   private boolean mayEnter(FollowerProgress follower, ProcessIdentity process) {
     long sinceNanos =
         follower.processSinceNanos + ReadLeasePromise.withMargin(settings.readLeaseNanos());
     return !settings.elected()
-        || settings.forced()
+        || lacksQuorumSinceForced
         || state.disk() == Disk.NONE
         || settings.containsDataOf(process)
         || (followers.isMembershipCommitted()
             && standing.wasUnchallengedAt(sinceNanos, follower.index));
+  }
+
+  /** Ends the exception of a forced leader once {@link #mayEnter} has enough followers to poll. */
+  private void onEntered() {
+    if (lacksQuorumSinceForced) {
+      int minimum = state.policy().minimumOr(settings.initialMinimum());
+      lacksQuorumSinceForced =
+          followers.entered() < ElectionQuorum.blocking(followers.size(), minimum);
+    }
   }
 
   /** Records a follower's vote in a later epoch, which means that this leader must step down. */
@@ -421,6 +440,7 @@ public final class Replicator {
     if (chunk.last()) {
       follower.snapshot = null;
       follower.entered = true;
+      onEntered();
       catchUp.acknowledgeThrough(follower, reply.appliedVersion());
       catchUp.pump(follower);
     } else {

@@ -41,7 +41,7 @@ final class CompletenessCheck {
     ClientWrite floor = null;
     for (Ledger other : oracle.ledgers()) {
       ClientWrite write = other.floor[key];
-      boolean unnoticed = reader.readLeaseIgnored && LeadershipCheck.isEarlier(reader, other);
+      boolean unnoticed = reader.isReadLeaseIgnored() && LeadershipCheck.isEarlier(reader, other);
       if (write != null && other.sharesBranchWith(reader) && !unnoticed) {
         floor = ClientWrite.newer(floor, write);
       }

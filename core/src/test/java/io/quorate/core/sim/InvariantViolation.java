@@ -141,6 +141,8 @@ final class InvariantViolation extends AssertionError {
     ENTERED_EXACTLY,
     /** A leader serves nothing before enough followers have entered its epoch. */
     ENTERED_BEFORE_SERVICE,
+    /** A node that has lost its disk enters no epoch before its earlier votes have expired. */
+    FORGOTTEN_VOTE,
     /** The core follows the contract of its outbox. */
     OUTBOX
   }

@@ -36,7 +36,7 @@ final class LeadershipCheck {
       }
     }
     if (begun.ballot.isForced()) {
-      before.forEach(other -> other.readLeaseIgnored |= isEarlier(other, begun));
+      before.stream().filter(other -> isEarlier(other, begun)).forEach(Ledger::onReadLeaseIgnored);
     }
     if (!begun.ballot.isElection()) {
       requireEmpty(world, begun);
@@ -154,7 +154,7 @@ final class LeadershipCheck {
           && other != null
           && isEarlier(other, leading)
           && other.sharesBranchWith(leading)
-          && !other.readLeaseIgnored) {
+          && !other.isReadLeaseIgnored()) {
         other.replacedNanos = Math.min(other.replacedNanos, world.timeline.nowNanos());
         if (node.holdsReadLease()) {
           throw new InvariantViolation(

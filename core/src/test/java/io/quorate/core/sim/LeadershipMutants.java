@@ -164,6 +164,12 @@ final class LeadershipMutants {
             "new EpochState(newCluster || !settings.durable() ? leadership : "
                 + "new Leadership(state.epochState().leadership().epoch(), leadership.id()),"),
         Mutant.of(
+            "a forced promotion never ends",
+            Invariant.FORGOTTEN_VOTE,
+            "Replicator.java",
+            "|| lacksQuorumSinceForced",
+            "|| settings.forced()"),
+        Mutant.of(
             "an ordinary election is flagged as unclean",
             Invariant.UNCLEAN_FLAG,
             "NewEpoch.java",

@@ -40,10 +40,10 @@ final class Ledger {
   long replacedNanos = Long.MAX_VALUE;
 
   /**
-   * Whether the operator has forced the promotion of a later leadership. Not promised: "A forced
-   * promotion ignores read leases".
+   * When the read leases end that the forced promotion of a later leadership has ignored, in
+   * simulated time. Not promised: "It waits for no read lease".
    */
-  boolean readLeaseIgnored;
+  private long readLeaseIgnoredUntilNanos = Long.MIN_VALUE;
 
   /** The leader's first cluster time; null until it is sampled. */
   private @Nullable ClockSample clock;
@@ -91,6 +91,9 @@ final class Ledger {
 
   boolean served;
 
+  /** When this leadership began to serve, in simulated time. */
+  long servingSinceNanos = Long.MAX_VALUE;
+
   /** Whether a later leadership of the same branch began before this one. */
   boolean late;
 
@@ -123,6 +126,17 @@ final class Ledger {
     for (int key = 0; key < inherited.size(); key++) {
       byKey.add(new ArrayList<>());
     }
+  }
+
+  /** The operator has forced the promotion of a later leadership. */
+  void onReadLeaseIgnored() {
+    SimWorld world = leader.world();
+    // A tenth covers the drift of the clocks.
+    readLeaseIgnoredUntilNanos = world.timeline.nowNanos() + world.plan.readLeaseNanos() * 11 / 10;
+  }
+
+  boolean isReadLeaseIgnored() {
+    return leader.world().timeline.nowNanos() <= readLeaseIgnoredUntilNanos;
   }
 
   /** Newest version appended. */

@@ -25,21 +25,24 @@ final class MinimumCheck {
 
   /**
    * The highest minimum, of this leadership or an earlier one, with which some set of intact voters
-   * could elect a leader. A forced promotion without a quorum cannot commit its policy. Not
-   * promised: "The missing nodes may have a leader of their own".
+   * could elect a leader. A forced promotion without a quorum cannot replace the policies of
+   * earlier epochs, so only its own count. Not promised: "The missing nodes may have a leader of
+   * their own".
    */
   int usableMinimum(Ledger ledger) {
-    if (!world.plan.durable() || ledger.ballot.isWithoutQuorum()) {
+    if (!world.plan.durable()) {
       return 1;
     }
     List<QuorumPolicy> stored = storedPolicies(ledger);
+    long oldestEpoch = ledger.ballot.isWithoutQuorum() ? ledger.leadership.epoch() : 0;
     int usable = 1;
     for (QuorumPolicy policy : stored) {
       int adopters = 0;
       for (QuorumPolicy other : stored) {
         adopters += other.isNewerThan(policy) ? 0 : 1;
       }
-      if (policy.epoch() <= ledger.leadership.epoch()
+      if (policy.epoch() >= oldestEpoch
+          && policy.epoch() <= ledger.leadership.epoch()
           && adopters >= world.plan.votesNeeded(ledger.members.config().size(), policy)) {
         usable = Math.max(usable, policy.minimumOr(world.plan.initialMinimum()));
       }
@@ -122,9 +125,14 @@ final class MinimumCheck {
 
   /** Whether no candidate can take its policy from another branch than this leadership's. */
   private static boolean hasNewestPolicy(Ledger served) {
-    return !served.ballot.isWithoutQuorum()
+    return !hasForcedPolicy(served)
         && !served.hasRival()
         && (served.policy.isSet() || !served.mayHaveLostWrites());
+  }
+
+  /** Whether the policy is still the one that a forced promotion set without a quorum. */
+  private static boolean hasForcedPolicy(Ledger ledger) {
+    return ledger.ballot.isWithoutQuorum() && ledger.policy.equals(ledger.members.policy());
   }
 
   /** Checks a leadership that starts serving: no majority may be unaware of its policy. */
@@ -190,7 +198,7 @@ final class MinimumCheck {
     Ledger ledger = world.oracle.ledgerOf(leader);
     if (outcome.kind() != ClusterChangeOutcome.Kind.DONE
         || ledger == null
-        || ledger.ballot.isWithoutQuorum()) {
+        || hasForcedPolicy(ledger)) {
       return;
     }
     Integer minimum = change.minimum();

@@ -31,6 +31,9 @@ final class NodeMonitor {
   /** Grows with each incarnation of this node. */
   final int ordinal;
 
+  /** When this incarnation began, in simulated time. */
+  final long createdNanos;
+
   private final SimWorld world;
   private final @Nullable SimDisk disk;
 
@@ -78,6 +81,7 @@ final class NodeMonitor {
     this.world = world;
     this.node = node;
     this.ordinal = ordinal;
+    this.createdNanos = world.timeline.nowNanos();
     this.disk = disk;
     int keys = world.plan.keys();
     this.readLocally = new Revision[keys];

@@ -62,6 +62,7 @@ final class Oracle {
   final WaitCheck waits;
   final ListCheck lists;
   private final AppendedCheck appended;
+  private final AdmissionCheck admissions;
   final ReadYourWritesCheck readYourWrites;
 
   private @Nullable SimNode replyReceiver;
@@ -83,6 +84,7 @@ final class Oracle {
     this.grace = new GraceCheck(world);
     this.idempotency = new IdempotencyCheck(world, this);
     this.serial = new SerializabilityCheck(world, this);
+    this.admissions = new AdmissionCheck(world);
     this.sequences = new SequenceCheck(world);
     this.appended = new AppendedCheck(world, this, conditions, expiries);
     for (int key = 0; key < world.plan.keys(); key++) {
@@ -215,6 +217,7 @@ final class Oracle {
   private void observeServing(SimNode node, Ledger ledger) {
     if (!ledger.served && node.leader().servingState().isServing()) {
       ledger.served = true;
+      ledger.servingSinceNanos = world.timeline.nowNanos();
       world.events.record(SimEvent.LEADERSHIP_SERVED);
       world.trace(() -> node + " serves " + ledger.leadership);
       long others =
@@ -246,6 +249,7 @@ final class Oracle {
           Math.max(
               entered.persistedThrough[node.index], node.monitor().durableState().appliedVersion());
       entered.processes.add(node.monitor());
+      admissions.onEntered(node.monitor(), entered);
     }
   }
 
