@@ -17,7 +17,10 @@ import io.quorate.core.state.TestLimits;
 import io.quorate.core.view.FollowerState;
 import org.junit.jupiter.api.Test;
 
-/** Three nodes with a default quorum of 1. One follower gets its heartbeats, but not its writes. */
+/**
+ * Three nodes with a default quorum of 1, unless a test sets another. One follower gets its
+ * heartbeats, but not its writes.
+ */
 final class LaggingFollowerTest {
 
   private static final int NEAR = 0;
@@ -134,7 +137,8 @@ final class LaggingFollowerTest {
   }
 
   @Test
-  void writeForAllHoldsUpWatchesForALinkTimeoutUntilTheLagIsNoticed() {
+  void defaultWriteHoldsUpWatchesForALinkTimeoutUntilTheLagIsNoticed() {
+    cluster.setDefaultQuorum(2);
     beginLag();
     var all = cluster.write(2, LATE, put("report"));
     cluster.write(1, LATE, put("config"));
@@ -148,7 +152,8 @@ final class LaggingFollowerTest {
   }
 
   @Test
-  void writeForAllHoldsUpNoWatchOnceTheLagIsNoticed() {
+  void defaultWriteHoldsUpNoWatchOnceTheLagIsNoticed() {
+    cluster.setDefaultQuorum(2);
     beginLag();
     cluster.run(NOTICED_NANOS);
     cluster.write(2, LATE, put("report"));

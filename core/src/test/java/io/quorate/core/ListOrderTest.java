@@ -29,6 +29,7 @@ final class ListOrderTest {
   private final ScriptedCluster cluster = new ScriptedCluster(2, new TestLimits());
 
   private void sendListThatLacksItsQuorum() {
+    cluster.setDefaultQuorum(2);
     cluster.delayAppendsTo(1);
     cluster.list(2, null, List.of(put("data"), put("flag")));
   }

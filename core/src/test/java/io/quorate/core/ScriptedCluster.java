@@ -1,9 +1,11 @@
 package io.quorate.core;
 
+import io.quorate.core.data.ClusterSettings;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
+import io.quorate.core.data.ZoneSettings;
 import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.WriteRequest;
@@ -81,6 +83,13 @@ public final class ScriptedCluster extends NoOpOutbox {
       leader.tick(nowNanos);
       deliver();
     }
+  }
+
+  /** Changes the default quorum, which is 1 at first. */
+  public void setDefaultQuorum(int quorum) {
+    var settings = new ClusterSettings(quorum, 0, 0, ZoneSettings.NONE);
+    leader.operator().changeSettings(settings, LATE, done -> {}, nowNanos);
+    run(50 * MILLI);
   }
 
   /** Sends a write and delivers its messages. The result records its outcome. */

@@ -12,6 +12,7 @@ import io.quorate.core.kv.WriteResult;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.queue.QueuedWrite.State;
 import io.quorate.core.state.ClusterClock;
+import io.quorate.core.write.BackPressure;
 import io.quorate.core.write.Proposal;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -20,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Passes queued writes to the leader in the order of their turns: first the lines, then the held
- * writes, then a new request. The leader checks each like any other, so mutual exclusion does not
- * depend on the queue.
+ * writes, then the throttled ones, then a new request. The leader checks each like any other, so
+ * mutual exclusion does not depend on the queue.
  */
 final class Dispatcher {
 
@@ -84,22 +85,68 @@ final class Dispatcher {
     } else if (!lines.isEmpty() && !availability.expectsLeader(nowNanos)) {
       lines.writes().forEach(this::dismiss);
     }
+    drainHeld(leader, nowNanos);
+    drainThrottled(leader, nowNanos);
+  }
+
+  private void drainHeld(@Nullable Leader leader, long nowNanos) {
     while (queued.anyHeld() && !logBusy) {
       QueuedWrite next = queued.oldestHeld(request -> !availability.mustWait(request, nowNanos));
       if (next == null) {
         return;
       }
-      if (leader == null) {
-        dismiss(next);
-      } else if (isBehindClaim(next.request, leader, nowNanos)) {
-        enterLine(next, nowNanos);
-      } else if (!logBusy) {
-        propose(next, leader, nowNanos);
-      }
-      if (leader != null) {
-        serveLines(leader, nowNanos);
+      if (leader != null && mustThrottle(next.request, leader)) {
+        queued.moveTo(next, State.THROTTLED);
+      } else {
+        dispatch(next, leader, nowNanos);
       }
     }
+  }
+
+  private void drainThrottled(@Nullable Leader leader, long nowNanos) {
+    while (!logBusy) {
+      QueuedWrite next = queued.throttled().oldest();
+      if (next == null
+          || availability.mustWait(next.request, nowNanos)
+          || (leader != null && isHeldBack(next.request, leader))) {
+        return;
+      }
+      dispatch(next, leader, nowNanos);
+    }
+  }
+
+  private void dispatch(QueuedWrite write, @Nullable Leader leader, long nowNanos) {
+    if (leader == null) {
+      dismiss(write);
+      return;
+    }
+    if (isBehindClaim(write.request, leader, nowNanos)) {
+      enterLine(write, nowNanos);
+    } else if (!logBusy) {
+      propose(write, leader, nowNanos);
+    }
+    serveLines(leader, nowNanos);
+  }
+
+  /**
+   * Whether a request joins the throttled writes. It passes none of its own connection, and none at
+   * all if back pressure applies to it, or small writes could starve a large one.
+   */
+  private boolean mustThrottle(WriteRequest request, Leader leader) {
+    ThrottledWrites throttled = queued.throttled();
+    if (throttled.isEmpty()) {
+      return isHeldBack(request, leader);
+    }
+    return throttled.includesConnection(request.waiter().connection())
+        || (leader.writes().backPressure().appliesTo(request) && !leader.writes().isRetry(request));
+  }
+
+  /** Whether back pressure keeps the request from the leader. A retry writes nothing. */
+  boolean isHeldBack(WriteRequest request, Leader leader) {
+    BackPressure pressure = leader.writes().backPressure();
+    return pressure.appliesTo(request)
+        && pressure.holds(request)
+        && !leader.writes().isRetry(request);
   }
 
   /** Another node leads, or none will. */
@@ -114,9 +161,10 @@ final class Dispatcher {
   /**
    * Proposes, redirects or refuses a new request, unless it has to wait. Call {@link #drain} first.
    *
+   * @param mayThrottle whether the request is subject to back pressure
    * @return the state in which the request has to wait, or {@link State#ENDED}
    */
-  State offer(WriteRequest request, long nowNanos) {
+  State offer(WriteRequest request, boolean mayThrottle, long nowNanos) {
     if (availability.mustWait(request, nowNanos)) {
       return State.HELD;
     }
@@ -124,6 +172,9 @@ final class Dispatcher {
     if (leader == null) {
       request.waiter().refused(availability.redirect());
       return State.ENDED;
+    }
+    if (mayThrottle && !logBusy && mustThrottle(request, leader)) {
+      return State.THROTTLED;
     }
     if (isBehindClaim(request, leader, nowNanos)) {
       return State.IN_LINE;

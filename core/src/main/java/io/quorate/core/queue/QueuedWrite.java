@@ -41,6 +41,8 @@ public sealed class QueuedWrite permits WaitingWrite {
     NEW,
     /** Waits for a leader or for the log, behind the earlier writes with the same quorum. */
     HELD,
+    /** Waits for followers to catch up, or behind such a write of its connection. */
+    THROTTLED,
     /** Waits in the lines of its keys. */
     IN_LINE,
     /** The request has ended, and its place in the lines is kept for the next one. */

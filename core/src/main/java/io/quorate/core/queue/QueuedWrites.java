@@ -50,6 +50,8 @@ final class QueuedWrites {
   /** The held writes of each quorum, oldest first. Invariant: no set is empty. */
   private final Map<Quorum, Set<QueuedWrite>> held = new LinkedHashMap<>();
 
+  private final ThrottledWrites throttled = new ThrottledWrites();
+
   private final Map<Reservation, WaitingWrite> reserved = new HashMap<>();
 
   /** The writes in line that have an idempotency key. Invariant: no set is empty. */
@@ -75,6 +77,10 @@ final class QueuedWrites {
 
   WaitLines lines() {
     return lines;
+  }
+
+  ThrottledWrites throttled() {
+    return throttled;
   }
 
   int places() {
@@ -112,6 +118,19 @@ final class QueuedWrites {
             ? !budget.isFull(Account.WAITING)
             : responses.evictStuckFor(Account.HELD);
     return fits ? null : new Refusal(Refusal.Kind.TOO_MANY_WAITING, budget.describeFull());
+  }
+
+  /**
+   * As {@link #refusal}, for a write that is to be throttled. Those get only a part of the queue,
+   * or they could keep out the default writes that wait for the log or a leader.
+   */
+  @Nullable Refusal refusalToThrottle(QueuedWrite write) {
+    boolean full =
+        2L * throttled.size() >= limits.waitingWrites()
+            || throttled.heapBytes() >= limits.pendingBytes() / 4 * 3;
+    return full
+        ? tooMany(throttled.size() + " writes wait for followers that are behind")
+        : refusal(write);
   }
 
   private static Refusal tooMany(String cause) {
@@ -190,6 +209,8 @@ final class QueuedWrites {
     WriteRequest.Idempotency idempotency = write.request.idempotency();
     if (write.state == State.HELD) {
       held.computeIfAbsent(quorumOf(write), first -> new LinkedHashSet<>()).add(write);
+    } else if (write.state == State.THROTTLED) {
+      throttled.add(write);
     } else if (write.state == State.RESERVED && write instanceof WaitingWrite waiting) {
       reserved.put(reservationOf(waiting), waiting);
     } else if (idempotency != null) {
@@ -204,6 +225,8 @@ final class QueuedWrites {
     WriteRequest.Idempotency idempotency = write.request.idempotency();
     if (write.state == State.HELD) {
       removeFrom(held, quorumOf(write), write);
+    } else if (write.state == State.THROTTLED) {
+      throttled.remove(write);
     } else if (write.state == State.RESERVED && write instanceof WaitingWrite waiting) {
       reserved.remove(reservationOf(waiting), waiting);
     } else if (idempotency != null) {

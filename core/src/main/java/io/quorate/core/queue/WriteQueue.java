@@ -9,13 +9,14 @@ import io.quorate.core.response.PendingResponses;
 import io.quorate.core.state.ClusterClock;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeState;
+import io.quorate.core.write.BackPressure;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The only way from a client's request to the leader; see
  * docs/internals/writes.md#waiting-for-a-condition. A request waits here for a leader, for space in
- * the log, or in the lines of its keys. Owned by {@code Node}, so the queue outlasts a change of
- * epoch on the same node.
+ * the log, for followers that are behind, or in the lines of its keys. Owned by {@code Node}, so
+ * the queue outlasts a change of epoch on the same node.
  */
 public final class WriteQueue {
 
@@ -26,6 +27,11 @@ public final class WriteQueue {
       new Refusal(
           Refusal.Kind.QUEUE_TIMEOUT,
           "a key is reserved for a write that has waited longer; send the write again");
+
+  private static final Refusal STILL_BEHIND =
+      new Refusal(
+          Refusal.Kind.QUEUE_TIMEOUT,
+          "the followers have not caught up with earlier writes in time; send the write again");
 
   private final LeaderAvailability availability;
   private final NodeState state;
@@ -58,21 +64,26 @@ public final class WriteQueue {
 
   /** As {@code ClientRequests.propose}. */
   public void submit(WriteRequest request, long nowNanos) {
+    submit(request, /* mayThrottle= */ true, nowNanos);
+  }
+
+  private void submit(WriteRequest request, boolean mayThrottle, long nowNanos) {
     if (!queued.isEmpty() || dispatcher.isLogBusy()) {
       dispatcher.drain(nowNanos);
     }
-    State waitsAs = dispatcher.offer(request, nowNanos);
+    State waitsAs = dispatcher.offer(request, mayThrottle, nowNanos);
     if (waitsAs == State.ENDED) {
       return;
     }
     var write = new QueuedWrite(request);
-    Refusal full = queued.refusal(write);
+    Refusal full =
+        waitsAs == State.THROTTLED ? queued.refusalToThrottle(write) : queued.refusal(write);
     if (full != null) {
       request.waiter().refused(full);
     } else if (waitsAs == State.IN_LINE) {
       dispatcher.enterLine(write, nowNanos);
     } else {
-      queued.moveTo(write, State.HELD);
+      queued.moveTo(write, waitsAs);
     }
   }
 
@@ -94,6 +105,11 @@ public final class WriteQueue {
     Leader leader = availability.openLeader();
     if (leader != null && !state.allowsWaitingWrites()) {
       queued.refuse(write, Refusal.unsupported("waiting writes"));
+    } else if (leader != null
+        && write.options.ticket() == 0
+        && dispatcher.isHeldBack(write.request, leader)) {
+      // Throttled in its line, the write would claim its keys and so block default writes.
+      queued.refuse(write, BackPressure.BEHIND);
     } else if (leader != null) {
       dispatcher.onJoined(write, leader, nowNanos);
     }
@@ -118,7 +134,10 @@ public final class WriteQueue {
       write.abandoned = true;
       withdraw(write);
       if (write.mustBeRevoked()) {
-        submit(write.revocation(revocationQuorum(write), nowNanos), nowNanos);
+        submit(
+            write.revocation(revocationQuorum(write), nowNanos),
+            /* mayThrottle= */ false,
+            nowNanos);
       }
     }
   }
@@ -195,6 +214,9 @@ public final class WriteQueue {
   private Refusal timedOut(QueuedWrite write, long nowNanos) {
     if (availability.openLeader() == null || availability.mustWait(write.request, nowNanos)) {
       return availability.notLeading();
+    }
+    if (write.state == State.THROTTLED) {
+      return STILL_BEHIND;
     }
     return write.state == State.HELD || dispatcher.isLogBusy() ? Refusal.LOG_BUSY : NO_TURN;
   }

@@ -22,9 +22,20 @@ public final class DefaultQuorum {
   }
 
   /** Whether these followers suffice: bit f is follower f. */
-  boolean isMetBy(long mask) {
+  public boolean isMetBy(long mask) {
     return Long.bitCount(mask) >= followersNeeded()
         && followers.zones().spannedBy(mask) >= state.zoneSettings().writeZones();
+  }
+
+  /** Whether a write with this quorum and these zones waits for more than a default write. */
+  public boolean isLessThan(int writeQuorum, int zones) {
+    return writeQuorum > followersNeeded() || zones > state.zoneSettings().writeZones();
+  }
+
+  /** Whether a write with this quorum and these zones can be confirmed before a default write. */
+  public boolean isMoreThan(int writeQuorum, int zones) {
+    return writeQuorum < followersNeeded()
+        || (zones < state.zoneSettings().writeZones() && writeQuorum < followers.size());
   }
 
   /** Whether a default write can be confirmed soon. Outages and readiness both follow from this. */

@@ -49,6 +49,7 @@ public final class Replicator {
   private final Followers followers;
   private final LeaderStanding standing;
   private final CatchUp catchUp;
+  private final ReplicationPace pace;
   private final Outbox outbox;
   private final LeaderLimits limits;
   private final LeaderSettings settings;
@@ -78,10 +79,16 @@ public final class Replicator {
     this.followers = followers;
     this.standing = standing;
     this.catchUp = new CatchUp(claim, state, writes, followers.lag(), outbox, limits, numbers);
+    this.pace =
+        new ReplicationPace(followers.all(), state.history().backlog(), limits.linkTimeoutNanos());
     this.outbox = outbox;
     this.limits = limits;
     this.numbers = numbers;
     this.lacksQuorumSinceForced = settings.forced();
+  }
+
+  public ReplicationPace pace() {
+    return pace;
   }
 
   /**
@@ -133,6 +140,7 @@ public final class Replicator {
 
   public void tick(long nowNanos) {
     followers.lag().tick(nowNanos);
+    pace.tick(nowNanos);
     for (FollowerProgress follower : followers.all()) {
       follower.checkInvariants(state.history().backlog().last());
       followers.lag().update(follower);
@@ -215,6 +223,7 @@ public final class Replicator {
         Math.max(
             nowNanos - follower.heartbeatSentNanos,
             follower.roundTripNanos - follower.roundTripNanos / ROUND_TRIP_DECAY);
+    pace.onHeartbeatReply(follower, nowNanos - follower.heartbeatSentNanos);
     String mismatch = describeMismatch(reply.verdict());
     if (mismatch != null) {
       backOff(follower, nowNanos);

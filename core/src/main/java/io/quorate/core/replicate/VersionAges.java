@@ -24,7 +24,30 @@ final class VersionAges {
     }
   }
 
-  /** All versions through this one are old. Never decreases. */
+  /** Forgets all samples, and takes exactly the versions through this one as old. */
+  void restartAt(long version) {
+    recent.clear();
+    oldThrough = version;
+  }
+
+  /**
+   * The age of a version, up to that at which it is old; 0 if no tick has seen it.
+   *
+   * @param oldAgeNanos the age that every tick was given
+   */
+  long ageNanos(long version, long oldAgeNanos, long nowNanos) {
+    if (version <= oldThrough) {
+      return oldAgeNanos;
+    }
+    for (Sample sample : recent) {
+      if (version <= sample.lastVersion()) {
+        return oldAgeNanos - (sample.oldAfterNanos() - nowNanos);
+      }
+    }
+    return 0;
+  }
+
+  /** All versions through this one are old. Only a restart decreases it. */
   long oldThrough() {
     return oldThrough;
   }

@@ -73,6 +73,18 @@ final class Barriers {
   }
 
   /**
+   * Keeps the barrier of a write that becomes visible without its zones. Otherwise it could reach
+   * them, and be confirmed, without what it has read.
+   */
+  void onStuck(Write write) {
+    if (write.requiredZones() > 1
+        && write.reads().barrier() > 0
+        && backlog.contains(write.version())) {
+      backlog.markDependent(write.version());
+    }
+  }
+
+  /**
    * The current barrier of the write with these mutations; 0 for none. Once a write with a quorum
    * is confirmed, every election finds what the write has read.
    */

@@ -1,11 +1,14 @@
 package io.quorate.core.write;
 
 import io.quorate.core.data.Invariants;
+import io.quorate.core.quorum.DefaultQuorum;
 import io.quorate.core.quorum.LeaderProgress;
+import io.quorate.core.quorum.MinimumQuorum;
 import io.quorate.core.quorum.QuorumCompletionCounts;
 import io.quorate.core.replicate.Followers;
 import io.quorate.core.response.Evidence;
 import io.quorate.core.response.PendingResponses;
+import io.quorate.core.state.RequestBudget.Account;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  * Counts acknowledgements, and decides when a write becomes visible: once it is persisted, is next
  * in the {@link VisibilityOrder}, and either has its quorum, or is stuck and has the minimum write
  * quorum.
+ *
+ * <p>A write that needs more than the default quorum delays default writes no longer than another
+ * default write would: once it is in their way and has the default quorum, it is stuck.
  */
 final class Confirmer {
 
@@ -22,6 +28,8 @@ final class Confirmer {
   private final LeaderProgress progress;
   private final Followers followers;
   private final PendingResponses responses;
+  private final MinimumQuorum minimumQuorum;
+  private final DefaultQuorum defaultQuorum;
   private final QuorumCompletionCounts completions;
   private final StuckWrites stuck = new StuckWrites();
 
@@ -34,17 +42,27 @@ final class Confirmer {
   /** An upper bound of {@link Write#minimum} over the pending writes. */
   private int awaitedMinimum;
 
+  /** The writes that were just found in the way of a default write, and have yet to be checked. */
+  private final ArrayDeque<Write> inTheWay = new ArrayDeque<>();
+
+  /** The newest confirmed version that needed no more than the default quorum. */
+  private long newestDefaultVersion;
+
   Confirmer(
       AppendedWrites writes,
       LeaderProgress progress,
       Followers followers,
-      PendingResponses responses) {
+      PendingResponses responses,
+      MinimumQuorum minimumQuorum,
+      DefaultQuorum defaultQuorum) {
     this.writes = writes;
     this.pending = writes.pending();
     this.order = writes.order();
     this.progress = progress;
     this.followers = followers;
     this.responses = responses;
+    this.minimumQuorum = minimumQuorum;
+    this.defaultQuorum = defaultQuorum;
     this.completions = new QuorumCompletionCounts(followers.sizeWithLeaving());
     this.voterMask = followers.voterMask();
   }
@@ -72,9 +90,13 @@ final class Confirmer {
 
   /** Confirms the write if it is ready, and then the writes that waited for it. */
   private void confirmWhenReady(Write write) {
-    for (Write next = write; next != null; next = order.nextUnblocked()) {
+    for (Write next = write; next != null; next = nextToCheck()) {
       tryConfirm(next);
     }
+  }
+
+  private @Nullable Write nextToCheck() {
+    return inTheWay.isEmpty() ? order.nextUnblocked() : inTheWay.remove();
   }
 
   /**
@@ -86,12 +108,63 @@ final class Confirmer {
     if (ready && isNextInOrder(write)) {
       makeVisible(write);
       confirm(write);
+    } else if (!ready && write.delaysDefaultWrite && mayBeReleasedEarly(write)) {
+      tryRelease(write, minimumQuorum.enforced());
     }
+  }
+
+  private boolean mayBeReleasedEarly(Write write) {
+    return exceedsDefault(write) && defaultQuorum.isMetBy(write.acknowledgedBy());
+  }
+
+  private boolean exceedsDefault(Write write) {
+    return defaultQuorum.isLessThan(write.writeQuorum(), write.requiredZones());
   }
 
   /** Whether the write is still pending, and need not wait for another. */
   private boolean isNextInOrder(Write write) {
-    return write.state() == Write.State.PENDING && order.admit(write);
+    if (write.state() != Write.State.PENDING) {
+      return false;
+    }
+    Write blocker = order.awaitTurn(write);
+    if (blocker != null
+        && !blocker.delaysDefaultWrite
+        && (write.delaysDefaultWrite || !exceedsDefault(write))) {
+      blocker.delaysDefaultWrite = true;
+      inTheWay.add(blocker);
+    }
+    return blocker == null;
+  }
+
+  /** A request that needs no more than the default quorum waits for this pending write. */
+  void hurry(Write write) {
+    write.delaysDefaultWrite = true;
+    confirmWhenReady(write);
+  }
+
+  /** Frees a place for a default write's response, if writes with a larger quorum take them all. */
+  void makeCapacity() {
+    if (!defaultQuorum.isLessThan(pending.largestQuorum(), pending.mostZones())) {
+      return;
+    }
+    Write write = pending.oldest();
+    while (write != null
+        && defaultQuorum.isMetBy(write.acknowledgedBy())
+        && !responses.evictStuckFor(Account.RESPONSES)) {
+      Write newer = write.newer;
+      hurry(write);
+      write = newer == null || newer.state() == Write.State.PENDING ? newer : pending.oldest();
+    }
+  }
+
+  /** Watches deliver in order, so a pending write keeps every later one from them. */
+  private void hurryOvertaken() {
+    Write oldest = pending.oldest();
+    if (oldest != null
+        && oldest.version() < newestDefaultVersion
+        && defaultQuorum.isLessThan(pending.largestQuorum(), pending.mostZones())) {
+      pending.between(0, newestDefaultVersion).forEach(this::hurry);
+    }
   }
 
   private void makeVisible(Write write) {
@@ -105,6 +178,9 @@ final class Confirmer {
     if (write.writeQuorum() > 0) {
       completions.count(write.writeQuorum(), write.decidingFollower());
     }
+    if (write.version() > newestDefaultVersion && !exceedsDefault(write)) {
+      newestDefaultVersion = write.version();
+    }
     write.markConfirmed();
     responses.signal(new Evidence.Quorum(write.version()));
   }
@@ -116,6 +192,7 @@ final class Confirmer {
    * @param minimum the minimum write quorum
    */
   void releaseStuck(int minimum) {
+    hurryOvertaken();
     long streaming = followers.streamingMask();
     if (pending.largestQuorum() <= Long.bitCount(streaming)
         && pending.mostZones() <= followers.zones().spannedBy(streaming)
@@ -137,7 +214,7 @@ final class Confirmer {
       } else {
         tryConfirm(write);
       }
-      for (Write next = order.nextUnblocked(); next != null; next = order.nextUnblocked()) {
+      for (Write next = nextToCheck(); next != null; next = nextToCheck()) {
         candidates.add(next);
       }
     }
@@ -146,7 +223,8 @@ final class Confirmer {
   /**
    * Whether the write needs a follower that is lost, or cannot be confirmed soon and is in the way.
    * A follower that lags or catches up may take minutes, so the write waits for it only while that
-   * delays no other client. Until lag is noticed, a write delays others by a link timeout at most.
+   * delays no other client. Until lag is noticed, a write delays other large quorums and reads by a
+   * link timeout at most.
    *
    * @param urgent whether the write delays others in a way that {@link #holdsUp} does not see
    */
@@ -182,6 +260,7 @@ final class Confirmer {
   private void tryRelease(Write write, int minimum) {
     if (write.acknowledgements() >= minimum && isPersisted(write) && isNextInOrder(write)) {
       makeVisible(write);
+      writes.barriers().onStuck(write);
       stuck.add(write);
       // The responses keep waiting, but now count as stuck.
       responses.signal(new Evidence.Quorum(write.version()));
@@ -196,7 +275,20 @@ final class Confirmer {
         return false;
       }
     }
+    for (Write write : stuck.newestFirst()) {
+      if (isOld(write)) {
+        break;
+      }
+      if (write.hasQuorumWith(streaming) && isAwaited(write)) {
+        return false;
+      }
+    }
     return true;
+  }
+
+  /** Whether a recent write is visible, and still lacks acknowledgements. */
+  boolean hasRecentStuckWrite() {
+    return stuck.size() > 0 && !followers.isOld(stuck.newestVersion());
   }
 
   /** Lets the pending writes wait for no more than this minimum write quorum, or their own. */

@@ -11,6 +11,7 @@ import io.quorate.core.kv.Leases;
 import io.quorate.core.kv.Results;
 import io.quorate.core.kv.WriteLists;
 import io.quorate.core.kv.WriteRequest;
+import io.quorate.core.quorum.DefaultQuorum;
 import io.quorate.core.quorum.MinimumQuorum;
 import io.quorate.core.quorum.QuorumContact;
 import io.quorate.core.replicate.Replicator;
@@ -43,10 +44,17 @@ final class Proposer {
   private final MinimumQuorum minimum;
   private final QuorumContact contact;
   private final Replicator replicator;
+  private final DefaultQuorum defaultQuorum;
+  private final BackPressure backPressure;
   private final PendingResponses responses;
 
   Proposer(
-      AppendedWrites writes, Confirmer confirmer, Replicator replicator, LeaderContext context) {
+      AppendedWrites writes,
+      Confirmer confirmer,
+      Replicator replicator,
+      DefaultQuorum defaultQuorum,
+      BackPressure backPressure,
+      LeaderContext context) {
     this.state = context.state();
     this.store = state.store();
     this.clock = context.clock();
@@ -55,6 +63,8 @@ final class Proposer {
     this.minimum = context.minimum();
     this.contact = context.contact();
     this.replicator = replicator;
+    this.defaultQuorum = defaultQuorum;
+    this.backPressure = backPressure;
     this.responses = context.responses();
     this.admission = new Admission(confirmer, context);
     this.deduplicator = new Deduplicator(state);
@@ -106,12 +116,18 @@ final class Proposer {
       }
       clock.countSleep(nowNanos);
     }
+    if (responses.isFull() && !exceedsDefault(request)) {
+      confirmer.makeCapacity();
+    }
     long timeMillis = clock.millis(nowNanos);
     WriteRequest resolved = resolve(request, timeMillis);
     long resolvedAt = writes.lastVersion();
     Refusal refusal = deduplicator.refusal(resolved, timeMillis);
     if (refusal == null) {
       refusal = admission.refusal(resolved, nowNanos);
+    }
+    if (refusal == null && backPressure.refuses(request, nowNanos)) {
+      refusal = BackPressure.BEHIND;
     }
     if (refusal == null) {
       refusal = expirer.deleteBeforeConditions(resolved, nowNanos);
@@ -128,6 +144,10 @@ final class Proposer {
     return leases.concern(resolved)
         ? appendWithLeases(resolved, timeMillis, nowNanos)
         : append(resolved, timeMillis, nowNanos);
+  }
+
+  private boolean exceedsDefault(WriteRequest request) {
+    return defaultQuorum.isLessThan(request.writeQuorum(), request.zones());
   }
 
   private WriteRequest resolve(WriteRequest request, long timeMillis) {
@@ -169,6 +189,10 @@ final class Proposer {
     boolean needsReadLease = refusal.reportsState() && !contact.holdsReadLease(nowNanos);
     responses.add(
         new HeldRefusal(request, refusal, cause, needsReadLease, store, writes.pending()));
+    Write awaited = cause == null ? null : writes.pending().covering(cause.seenVersion());
+    if (awaited != null && !exceedsDefault(request)) {
+      confirmer.hurry(awaited);
+    }
   }
 
   private Proposal appendWithLeases(WriteRequest resolved, long timeMillis, long nowNanos) {
@@ -196,6 +220,7 @@ final class Proposer {
     minimum.lowerFor(resolved.writeQuorum(), nowNanos);
     Receipt receipt = deduplicator.receipt(resolved, results, timeMillis);
     Write write = writes.append(resolved, receipt, results, timeMillis);
+    backPressure.onAppended(resolved, write, nowNanos);
     replicate(write);
     responses.add(new FirstResponse(resolved, write, writes.pending()));
     return Proposal.APPENDED;

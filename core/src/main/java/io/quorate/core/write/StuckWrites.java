@@ -29,6 +29,16 @@ final class StuckWrites {
     writes.remove(write.version());
   }
 
+  /** All writes, newest first. */
+  Iterable<Write> newestFirst() {
+    return writes.descendingMap().values();
+  }
+
+  /** The last version of the newest write; 0 if there is none. */
+  long newestVersion() {
+    return writes.isEmpty() ? 0 : writes.lastKey();
+  }
+
   /** The write that contains this version; null if there is none. */
   @Nullable Write covering(long version) {
     Map.Entry<Long, Write> next = writes.ceilingEntry(version);

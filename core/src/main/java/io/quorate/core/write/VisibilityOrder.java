@@ -106,8 +106,11 @@ final class VisibilityOrder {
     }
   }
 
-  /** Whether the write may become visible. If not, {@link #nextUnblocked} returns it later. */
-  boolean admit(Write write) {
+  /**
+   * A write that must become visible before this one; null if there is none. Once it has, {@link
+   * #nextUnblocked} returns this one.
+   */
+  @Nullable Write awaitTurn(Write write) {
     Write blocker = transactions.isEmpty() ? null : blocker(write);
     if (blocker == null) {
       blocker = pendingList(write);
@@ -116,7 +119,7 @@ final class VisibilityOrder {
       Invariants.check(blocker.version() < write.version(), "a write waits only for older ones");
       blocked.computeIfAbsent(blocker, first -> new LinkedHashSet<>()).add(write);
     }
-    return blocker == null;
+    return blocker;
   }
 
   private @Nullable Write blocker(Write write) {

@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * PENDING ---- has its quorum ------------------------------------&gt; CONFIRMED
  *    |                                                                  ^
  *    +-- has the minimum quorum, and needs --&gt; STUCK -- has its quorum -+
- *        followers that are lost
+ *        followers that are lost, or is in
+ *        the way of a default write
  * </pre>
  */
 final class Write {
@@ -80,6 +81,9 @@ final class Write {
 
   /** Whether the response to the first attempt has timed out while the write was pending. */
   boolean overdue;
+
+  /** Whether a request that needs no more than the default quorum has waited for this write. */
+  boolean delaysDefaultWrite;
 
   /** Whether the write is held back until the end of the step, to travel with a waiting write. */
   boolean isHandover;
@@ -215,6 +219,11 @@ final class Write {
   /** How many followers have acknowledged the write, up to the time that it was confirmed. */
   int acknowledgements() {
     return Long.bitCount(acknowledgedBy);
+  }
+
+  /** The followers that have acknowledged the write: bit f is follower f. */
+  long acknowledgedBy() {
+    return acknowledgedBy;
   }
 
   /** Counts a follower's acknowledgement. Idempotent. */

@@ -5,6 +5,7 @@ import io.quorate.core.data.Mutation;
 import io.quorate.core.kv.Expirer;
 import io.quorate.core.kv.WaitingConditions;
 import io.quorate.core.kv.WriteRequest;
+import io.quorate.core.quorum.DefaultQuorum;
 import io.quorate.core.replicate.Followers;
 import io.quorate.core.replicate.ReplicatedWrites;
 import io.quorate.core.replicate.Replicator;
@@ -31,6 +32,7 @@ public final class WritePath {
   private final Retention retention;
 
   private final Replicator replicator;
+  private final BackPressure backPressure;
   private final Proposer proposer;
 
   /** All versions that this leader assigns are above this one. */
@@ -46,16 +48,29 @@ public final class WritePath {
     this.writes =
         new AppendedWrites(
             context.state(), context.followers().zones(), context.responses().budget());
+    var defaultQuorum = new DefaultQuorum(context.state(), context.followers(), context.minimum());
     this.confirmer =
-        new Confirmer(writes, context.progress(), context.followers(), context.responses());
+        new Confirmer(
+            writes,
+            context.progress(),
+            context.followers(),
+            context.responses(),
+            context.minimum(),
+            defaultQuorum);
     this.retention = new Retention(writes, context.limits(), context.clock().millis(nowNanos));
     var source = new ReplicationSource(writes, confirmer, retention, context.progress());
     this.replicator = replicatorOf.apply(source);
-    this.proposer = new Proposer(writes, confirmer, replicator, context);
+    this.backPressure = new BackPressure(defaultQuorum, replicator.pace(), context.limits());
+    this.proposer =
+        new Proposer(writes, confirmer, replicator, defaultQuorum, backPressure, context);
   }
 
   public Replicator replicator() {
     return replicator;
+  }
+
+  public BackPressure backPressure() {
+    return backPressure;
   }
 
   public Expirer expirer() {
@@ -133,10 +148,11 @@ public final class WritePath {
 
   /**
    * The most followers that any pending write waits for; 0 if there is none. A write that requires
-   * zones counts as waiting for all, because the fastest may share a zone.
+   * zones counts as waiting for all, because the fastest may share a zone. So does a recent stuck
+   * write.
    */
   public int largestQuorum() {
-    if (writes.pending().mostZones() > 1) {
+    if (writes.pending().mostZones() > 1 || confirmer.hasRecentStuckWrite()) {
       return context.followers().sizeWithLearner();
     }
     int largest = writes.pending().largestQuorum();

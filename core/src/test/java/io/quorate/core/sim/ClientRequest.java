@@ -148,6 +148,10 @@ final class ClientRequest implements Waiter {
   @Override
   public void onProposed(long nowNanos) {
     oracle.observePolicy(node);
+    Ledger ledger = oracle.ledgerOf(node);
+    if (ledger != null) {
+      Copies.onProposed(this, ledger);
+    }
     if (isList) {
       oracle.lists.proposed(node);
     }

@@ -54,6 +54,9 @@ final class ClientWrite {
   /** Whether the write was allowed to become visible without its quorum. */
   boolean released;
 
+  /** Whether a later request with a smaller quorum or fewer zones has reached the leader. */
+  boolean precedesSmallerRequest;
+
   /**
    * The requests that matched the write when it was appended. One of them is its first attempt.
    * Empty for an expiry.

@@ -4,6 +4,7 @@ import io.quorate.core.replicate.Followers;
 import io.quorate.core.view.FollowerView;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 
 /**
  * Decides whether a leader has reason to give up on the copies of a write. Only acknowledged copies
@@ -15,14 +16,37 @@ final class Copies {
 
   /**
    * Whether the followers that have acknowledged the write and the streaming ones cannot give it
-   * its quorum and zones, or have failed to for a link timeout. A leadership that has ended has no
-   * followers.
+   * its quorum and zones, or have failed to for a link timeout, or whether the write may be in the
+   * way of a smaller one. A leadership that has ended has no followers.
    */
   static boolean isStuck(ClientWrite write) {
     SimNode leader = write.ledger.leader;
     return leader.world().oracle.ledgerOf(leader) != write.ledger
         || leader.nowNanos() - write.appendedNanos > Plan.LINK_TIMEOUT_NANOS
+        || precedesSmaller(write)
         || !suffice(nodes(write, write.ledger, /* withStreaming= */ true), write, 1);
+  }
+
+  /** Records that a leader checks this request, which its earlier writes must not delay. */
+  static void onProposed(ClientRequest request, Ledger ledger) {
+    for (ClientWrite write : ledger.awaitingQuorum) {
+      write.precedesSmallerRequest |= exceeds(write, request.required, request.zones);
+    }
+  }
+
+  /** Also looks at the deletes of expired values, and at requests that wait for the log. */
+  private static boolean precedesSmaller(ClientWrite write) {
+    Ledger ledger = write.ledger;
+    return write.precedesSmallerRequest
+        || LongStream.rangeClosed(write.revision.version() + 1, ledger.appended())
+            .mapToObj(ledger::get)
+            .anyMatch(later -> exceeds(write, later.required, later.zones()))
+        || ledger.leader.pendingRequests.stream()
+            .anyMatch(request -> exceeds(write, request.required, request.zones));
+  }
+
+  private static boolean exceeds(ClientWrite write, int required, int zones) {
+    return write.required > required || write.zones() > zones;
   }
 
   /**

@@ -52,7 +52,7 @@ final class TransactionMutants {
             "transaction: a write with w=0 is resent without its barrier",
             Invariant.SOURCES_SURVIVE,
             "Barriers.java",
-            "backlog.markDependent(write.version());",
+            "if (write.reads().barrier() > 0) { backlog.markDependent(write.version()); }",
             ""),
         Mutant.of(
             "transaction: visible before what it read",

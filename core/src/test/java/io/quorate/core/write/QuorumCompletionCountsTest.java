@@ -9,7 +9,9 @@ import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.Results;
 import io.quorate.core.kv.Waiter.Outcome;
+import io.quorate.core.quorum.DefaultQuorum;
 import io.quorate.core.quorum.LeaderProgress;
+import io.quorate.core.quorum.MinimumQuorum;
 import io.quorate.core.replicate.FollowerProgress;
 import io.quorate.core.replicate.Followers;
 import io.quorate.core.replicate.LeaderSettings;
@@ -29,17 +31,21 @@ final class QuorumCompletionCountsTest {
   private final NodeState state = new NodeState(1 << 20);
   private final LeaderLimits limits = new TestLimits().make();
   private final PendingResponses responses = new PendingResponses(limits);
+  private final LeaderSettings settings = LeaderSettings.inMemory(new ProcessIdentity(1, 1), 1);
   private final Followers followers =
-      new Followers(
-          FollowerProgress.of(List.of("f0", "f1", "f2"), limits),
-          state,
-          "",
-          LeaderSettings.inMemory(new ProcessIdentity(1, 1), 1),
-          1);
+      new Followers(FollowerProgress.of(List.of("f0", "f1", "f2"), limits), state, "", settings, 1);
   private final AppendedWrites appended =
       new AppendedWrites(state, followers.zones(), responses.budget());
+  private final LeaderProgress progress = new LeaderProgress();
+  private final MinimumQuorum minimum = new MinimumQuorum(state, progress, followers, settings, 0);
   private final Confirmer writes =
-      new Confirmer(appended, new LeaderProgress(), followers, responses);
+      new Confirmer(
+          appended,
+          progress,
+          followers,
+          responses,
+          minimum,
+          new DefaultQuorum(state, followers, minimum));
   private final Writes.RecordingWaiter waiter = new Writes.RecordingWaiter();
 
   private long append(int required) {

@@ -19,7 +19,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** When a write for both followers stops waiting for the second, which is slow or lost. */
+/**
+ * When a write for both followers stops waiting for the second, which is slow or lost. That is the
+ * default quorum here; {@link LargeQuorumTest} has a smaller one.
+ */
 final class StuckWriteTest {
 
   private static final int SLOW = 1;
@@ -28,7 +31,13 @@ final class StuckWriteTest {
   private static final long TICK = 10 * MILLI;
 
   private final ScriptedCluster cluster =
-      new ScriptedCluster(2, new TestLimits().window(WINDOW, 1 << 20).waitingWrites(MAX_RESPONSES));
+      clusterOfThree(new TestLimits().window(WINDOW, 1 << 20).waitingWrites(MAX_RESPONSES));
+
+  private static ScriptedCluster clusterOfThree(TestLimits limits) {
+    var created = new ScriptedCluster(2, limits);
+    created.setDefaultQuorum(2);
+    return created;
+  }
 
   private void fallBehind() {
     cluster.delayAppendsTo(SLOW);
@@ -100,7 +109,7 @@ final class StuckWriteTest {
 
   @Test
   void transactionThatWaitsForASlowStreamingFollowerHoldsUpAWriteForOneLinkTimeout() {
-    var wide = new ScriptedCluster(2, new TestLimits());
+    var wide = clusterOfThree(new TestLimits());
     wide.delayAppendsTo(SLOW);
     RecordingWaiter all = wide.write(2, LATE, put("a"), put("b"));
     wide.run(LINK_TIMEOUT_NANOS / 2);
@@ -114,7 +123,7 @@ final class StuckWriteTest {
 
   @Test
   void writeThatHoldsUpNothingWaitsForALaggingFollower() {
-    var wide = new ScriptedCluster(2, new TestLimits());
+    var wide = clusterOfThree(new TestLimits());
     wide.delayAppendsTo(SLOW);
     RecordingWaiter all = wide.write(2, LATE, put("a"));
     wide.run(5 * LINK_TIMEOUT_NANOS);
@@ -125,7 +134,7 @@ final class StuckWriteTest {
 
   @Test
   void responsesThatWaitForASlowStreamingFollowerKeepWritesOutForOneLinkTimeout() {
-    var wide = new ScriptedCluster(2, new TestLimits().waitingWrites(1));
+    var wide = clusterOfThree(new TestLimits().waitingWrites(1));
     wide.delayAppendsTo(SLOW);
     wide.write(2, LATE, put("a"));
     assertThat(wide.write(1, LATE, put("b")).refusals).hasSize(1);

@@ -37,6 +37,10 @@ public final class InjectedDelay {
     return maxNanos > 0;
   }
 
+  long maxNanos() {
+    return maxNanos;
+  }
+
   long drawNanos() {
     return minNanos == maxNanos ? maxNanos : random.nextLong(minNanos, maxNanos + 1);
   }

@@ -257,6 +257,10 @@ public final class Links implements Outbox {
 
   @Override
   public void heartbeat(int follower, long heartbeatNumber, Heartbeat heartbeat) {
+    if (core().role() instanceof LeaderRole leading) {
+      long delayNanos = links.get(follower).delay().maxNanos();
+      leading.leader().replicator().pace().setInjectedDelay(follower, delayNanos);
+    }
     long sentMillis = core().clusterMillis(System.nanoTime());
     links
         .get(follower)
