@@ -271,7 +271,7 @@ final class Confirmer {
   boolean isDrained() {
     long streaming = followers.streamingMask();
     for (Write write = pending.oldest(); write != null; write = write.newer) {
-      if (write.hasQuorumWith(streaming) && isAwaited(write)) {
+      if (isResponseDue(write, streaming)) {
         return false;
       }
     }
@@ -279,11 +279,15 @@ final class Confirmer {
       if (isOld(write)) {
         break;
       }
-      if (write.hasQuorumWith(streaming) && isAwaited(write)) {
+      if (isResponseDue(write, streaming)) {
         return false;
       }
     }
     return true;
+  }
+
+  private boolean isResponseDue(Write write, long streaming) {
+    return write.hasQuorumWith(streaming) && isAwaited(write);
   }
 
   /** Whether a recent write is visible, and still lacks acknowledgements. */
