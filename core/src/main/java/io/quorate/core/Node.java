@@ -7,7 +7,7 @@ import io.quorate.core.feed.Feed;
 import io.quorate.core.follower.ArrivalOrder;
 import io.quorate.core.follower.Follower;
 import io.quorate.core.follower.PullServer;
-import io.quorate.core.membership.FullDiskHandover;
+import io.quorate.core.membership.DiskHandover;
 import io.quorate.core.membership.MembershipChange;
 import io.quorate.core.membership.MembershipRules;
 import io.quorate.core.membership.PreferredZone;
@@ -25,6 +25,7 @@ import io.quorate.core.role.RoleState;
 import io.quorate.core.role.RoleState.CandidateRole;
 import io.quorate.core.role.RoleState.LeaderRole;
 import io.quorate.core.state.ClusterClock;
+import io.quorate.core.state.DiskMonitor;
 import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.PersistenceWaits;
@@ -52,6 +53,8 @@ public final class Node {
   private final NodeState state;
   private final ClusterClock clock;
   private final PersistenceWaits persistence;
+  private final DiskMonitor diskMonitor;
+  private final ProgressReplies progressReplies;
   private final Follower follower;
   private final RoleManager roles;
   private final ClusterChangeSlot slot = new ClusterChangeSlot();
@@ -62,7 +65,7 @@ public final class Node {
   private final MembershipChange change;
   private final QuorumChanger quorums;
   private final PreferredZone preferredZone;
-  private final FullDiskHandover fullDisk;
+  private final DiskHandover diskHandover;
 
   private final CommitNotifier notifier;
   private final ClusterIdGuard guard;
@@ -85,6 +88,8 @@ public final class Node {
     this.failStop = new FailStop(listener);
     this.clock = new ClusterClock(settings.wall(), state.store(), nowNanos);
     this.persistence = new PersistenceWaits(state.disk());
+    this.diskMonitor =
+        new DiskMonitor(state, persistence, settings.limits().linkTimeoutNanos(), nowNanos);
     this.follower =
         new Follower(
             settings.process(),
@@ -93,10 +98,13 @@ public final class Node {
             settings.readLeaseNanos(),
             settings.priorReadLeaseNanos(),
             nowNanos);
+    this.progressReplies = new ProgressReplies(state, follower, persistence, diskMonitor);
     this.responses = new PendingResponses(settings.limits());
     RoleFactory factory =
-        new RoleFactory(settings, state, follower, persistence, outbox, clock, responses);
-    this.roles = new RoleManager(settings, state, factory, persistence, outbox, listener);
+        new RoleFactory(
+            settings, state, follower, persistence, diskMonitor, outbox, clock, responses);
+    this.roles =
+        new RoleManager(settings, state, factory, persistence, diskMonitor, outbox, listener);
     follower.setVoteListener(roles::reportVote);
     this.notifier = new CommitNotifier(state, follower, roles, responses);
     this.guard = new ClusterIdGuard(settings, state, roles, persistence);
@@ -104,21 +112,39 @@ public final class Node {
     this.queue = new WriteQueue(availability, state, clock, settings.limits(), responses);
     this.idleTime =
         new IdleTime(state, clock, roles, responses, queue, settings.limits().linkTimeoutNanos());
-    this.switchover = new Switchover(roles, state, slot, outbox, settings.limits());
+    this.switchover = new Switchover(roles, state, diskMonitor, slot, outbox, settings.limits());
     MembershipRules rules = new MembershipRules(settings.durable(), settings.initialMinimum());
     this.change = new MembershipChange(state, roles, slot, switchover, rules, settings.limits());
     this.quorums = new QuorumChanger(roles, state, settings.durable());
     this.preferredZone = new PreferredZone(roles, state, switchover, listener, settings.limits());
-    this.fullDisk = new FullDiskHandover(roles, state, switchover, listener, settings.limits());
+    this.diskHandover =
+        new DiskHandover(roles, state, diskMonitor, switchover, listener, settings.limits());
     PullServer pulls = new PullServer(state, settings.process(), settings.limits().chunkBytes());
     var peerRequests =
         new PeerRequestHandler(
-            state, follower, roles, switchover, change, persistence, pulls, settings.limits());
+            state,
+            follower,
+            roles,
+            switchover,
+            change,
+            persistence,
+            progressReplies,
+            pulls,
+            settings.limits());
     this.steps = new Steps(failStop, peerRequests, roles, guard, change, quorums, queue, notifier);
     this.clients = new ClientRequests(steps, queue, notifier);
     this.peers =
         new PeerMessages(
-            steps, settings, state.disk(), clock, follower, roles, switchover, guard, peerRequests);
+            steps,
+            settings,
+            state.disk(),
+            diskMonitor,
+            clock,
+            follower,
+            roles,
+            switchover,
+            guard,
+            peerRequests);
     this.operator =
         new OperatorRequests(steps, settings, state, roles, switchover, change, quorums);
   }
@@ -154,19 +180,32 @@ public final class Node {
           if (!roles.isStopped()) {
             clock.poll(nowNanos);
             responses.expire(nowNanos);
+            tickDisk(nowNanos);
             roles.tick(nowNanos);
             if (!roles.current().isLeader()) {
               state.collectTombstones();
             }
             switchover.tick(nowNanos);
             change.tick(nowNanos);
-            fullDisk.tick(slot.isOccupied(), nowNanos);
-            preferredZone.tick(
-                slot.isOccupied() || change.isInProgress() || quorums.isInProgress(), nowNanos);
+            diskHandover.tick(slot.isTaken(), nowNanos);
+            preferredZone.tick(isChanging(), nowNanos);
             queue.tick(nowNanos);
             steps.advance(nowNanos);
           }
         });
+  }
+
+  private void tickDisk(long nowNanos) {
+    diskMonitor.tick(nowNanos);
+    progressReplies.tick(nowNanos);
+    // In an election, a probe would delay this node's vote.
+    if (!slot.isOccupied() && (roles.current().isLeader() || hasLiveLeader(nowNanos))) {
+      diskMonitor.probeIfDue(nowNanos);
+    }
+  }
+
+  private boolean isChanging() {
+    return slot.isTaken() || change.isInProgress() || quorums.isInProgress();
   }
 
   /**
@@ -174,9 +213,7 @@ public final class Node {
    * the node is busy.
    */
   public long idleNanos(long nowNanos) {
-    return slot.isOccupied() || change.isInProgress() || quorums.isInProgress()
-        ? 0
-        : idleTime.nanos(nowNanos);
+    return isChanging() || diskMonitor.isWaiting() ? 0 : idleTime.nanos(nowNanos);
   }
 
   /**
@@ -285,6 +322,10 @@ public final class Node {
    */
   public FailStop failStop() {
     return failStop;
+  }
+
+  public DiskMonitor diskMonitor() {
+    return diskMonitor;
   }
 
   public NodeState state() {

@@ -15,6 +15,7 @@ import io.quorate.core.message.VoteRequest;
 import io.quorate.core.role.RoleManager;
 import io.quorate.core.role.RoleState;
 import io.quorate.core.state.ClusterClock;
+import io.quorate.core.state.DiskMonitor;
 import io.quorate.core.state.NodeSettings;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,7 @@ public final class PeerMessages {
   private final Steps steps;
   private final NodeSettings settings;
   private final Disk disk;
+  private final DiskMonitor diskMonitor;
   private final ClusterClock clock;
   private final Follower follower;
   private final RoleManager roles;
@@ -40,6 +42,7 @@ public final class PeerMessages {
       Steps steps,
       NodeSettings settings,
       Disk disk,
+      DiskMonitor diskMonitor,
       ClusterClock clock,
       Follower follower,
       RoleManager roles,
@@ -49,6 +52,7 @@ public final class PeerMessages {
     this.steps = steps;
     this.settings = settings;
     this.disk = disk;
+    this.diskMonitor = diskMonitor;
     this.clock = clock;
     this.follower = follower;
     this.roles = roles;
@@ -71,7 +75,8 @@ public final class PeerMessages {
       Consumer<Reply> callback,
       long nowNanos) {
     Consumer<Reply> labelled =
-        reply -> callback.accept(reply.withMachine(settings.zone(), disk.isFull()));
+        reply ->
+            callback.accept(reply.withMachine(settings.zone(), disk.isFull(), diskMonitor.speed()));
     steps.run(
         nowNanos, () -> peerRequests.onHeartbeat(heartbeat, address, members, labelled, nowNanos));
   }

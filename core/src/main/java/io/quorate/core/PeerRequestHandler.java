@@ -33,6 +33,7 @@ final class PeerRequestHandler {
   private final Switchover switchover;
   private final MembershipChange change;
   private final PersistenceWaits persistence;
+  private final ProgressReplies progressReplies;
   private final PullServer pulls;
   private final HeldRequests held;
 
@@ -43,6 +44,7 @@ final class PeerRequestHandler {
       Switchover switchover,
       MembershipChange change,
       PersistenceWaits persistence,
+      ProgressReplies progressReplies,
       PullServer pulls,
       LeaderLimits limits) {
     this.state = state;
@@ -51,6 +53,7 @@ final class PeerRequestHandler {
     this.switchover = switchover;
     this.change = change;
     this.persistence = persistence;
+    this.progressReplies = progressReplies;
     this.pulls = pulls;
     this.held = new HeldRequests(limits.windowBytes(), limits.linkTimeoutNanos());
   }
@@ -74,7 +77,7 @@ final class PeerRequestHandler {
       Reply progress = preVoteReply(heartbeat, nowNanos);
       Reply reply =
           withNewerMembers(roles.isRemoved() ? progress.asRemoved() : progress, address, members);
-      persistence.afterPersisted(() -> respond.accept(reply));
+      progressReplies.sendToCandidate(reply, respond);
       return;
     }
     if (roles.current().isLeader()) {
@@ -101,7 +104,7 @@ final class PeerRequestHandler {
       change.onFollowing(nowNanos);
     }
     Reply withPolicy = reply.withPolicyOf(state.membership());
-    persistence.afterPersisted(() -> respond.accept(withPolicy));
+    progressReplies.send(withPolicy, respond);
   }
 
   /**

@@ -17,6 +17,7 @@ import io.quorate.core.replicate.Followers;
 import io.quorate.core.replicate.LeaderSettings;
 import io.quorate.core.replicate.LeadershipClaim;
 import io.quorate.core.replicate.Replicator;
+import io.quorate.core.replicate.TransferTargets;
 import io.quorate.core.replicate.Zones;
 import io.quorate.core.response.Evidence;
 import io.quorate.core.response.PendingResponses;
@@ -49,6 +50,7 @@ public final class Leader {
   private final LeaderProgress progress = new LeaderProgress();
   private final LeadershipClaim claim;
   private final Followers followers;
+  private final TransferTargets targets;
   private final MinimumQuorum minimum;
   private final DefaultQuorum defaultQuorum;
   private final SettingsChanges settingsChanges;
@@ -73,6 +75,7 @@ public final class Leader {
     this.settings = settings;
     this.claim = claim;
     this.followers = followers;
+    this.targets = new TransferTargets(state, followers);
     this.quorums = new QuorumTracker(state, followers);
     this.minimum = new MinimumQuorum(state, progress, followers, settings, nowNanos);
     this.defaultQuorum = new DefaultQuorum(state, followers, minimum);
@@ -292,6 +295,10 @@ public final class Leader {
   /** What this leader knows about its followers. */
   public Followers followers() {
     return followers;
+  }
+
+  public TransferTargets targets() {
+    return targets;
   }
 
   public Zones zones() {

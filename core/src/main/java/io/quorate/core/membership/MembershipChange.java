@@ -115,7 +115,7 @@ public final class MembershipChange {
         || members == null) {
       return roles.servingState().describe();
     }
-    if (slot.isOccupied()) {
+    if (slot.isTaken()) {
       return slot.rejection();
     }
     return pending != null || stage != Stage.IDLE
@@ -179,7 +179,7 @@ public final class MembershipChange {
       return;
     }
     String shortfall =
-        slot.isOccupied() ? slot.rejection() : shortfall(members, next, leading.leader(), nowNanos);
+        slot.isTaken() ? slot.rejection() : shortfall(members, next, leading.leader(), nowNanos);
     if (shortfall == null) {
       stage = Stage.DRAINING;
       sinceNanos = nowNanos;
@@ -193,11 +193,11 @@ public final class MembershipChange {
   }
 
   private @Nullable String shortfall(Membership members, Step next, Leader serving, long nowNanos) {
-    String votes = rules.checkResponses(members, next.members(), serving.followers(), sinceNanos);
-    IntPredicate streaming = follower -> serving.followers().isStreaming(follower, nowNanos);
+    String votes = rules.checkResponses(members, next.members(), serving, sinceNanos);
+    IntPredicate close = follower -> serving.targets().isClose(follower, nowNanos);
     return votes != null
         ? votes
-        : MembershipRules.checkZoneCopies(members, next.members(), serving, streaming, nowNanos);
+        : MembershipRules.checkZoneCopies(members, next.members(), serving, close, nowNanos);
   }
 
   private void endStep(long nowNanos) {
@@ -273,7 +273,7 @@ public final class MembershipChange {
     }
     Membership members = state.membership();
     if (stage == Stage.IDLE
-        && !slot.isOccupied()
+        && !slot.isTaken()
         && roles.current() instanceof LeaderRole leading
         && leading.isServing()
         && members != null
@@ -295,7 +295,7 @@ public final class MembershipChange {
             : nextStep(members, serving, nowNanos);
     if (next != null && !next.members().isVoter()) {
       // The node to be removed has become the leader meanwhile, and must transfer leadership first.
-      int transferTarget = serving.followers().transferTarget(nowNanos);
+      int transferTarget = serving.targets().best(nowNanos);
       notBeforeNanos = nowNanos + limits.linkTimeoutNanos();
       if (transferTarget != JointConfig.NO_NODE) {
         switchover.begin(transferTarget, notBeforeNanos, outcome -> {}, nowNanos);
@@ -312,7 +312,7 @@ public final class MembershipChange {
     // While there is a learner, the only accepted removal is that of the learner.
     if (learner != JointConfig.NO_NODE && (waiting == null || waiting.request().add() != null)) {
       int follower = members.followerOf(learner);
-      return serving.followers().isStreaming(follower, nowNanos)
+      return serving.targets().isClose(follower, nowNanos)
           ? Step.of(members, Membership::withLearnerPromoted, follower)
           : null;
     }

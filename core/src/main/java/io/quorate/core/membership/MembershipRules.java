@@ -3,6 +3,7 @@ package io.quorate.core.membership;
 import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Membership;
 import io.quorate.core.leader.Leader;
+import io.quorate.core.message.DiskSpeed;
 import io.quorate.core.replicate.Followers;
 import io.quorate.core.state.ElectionQuorum;
 import java.util.function.IntPredicate;
@@ -85,7 +86,7 @@ public record MembershipRules(boolean durable, int initialMinimum) {
    * outgoing voters have replied to a heartbeat sent at this time or later.
    */
   @Nullable String checkResponses(
-      Membership current, Membership next, Followers followers, long sinceNanos) {
+      Membership current, Membership next, Leader leader, long sinceNanos) {
     int spare = Integer.MAX_VALUE;
     for (long voters : new long[] {next.config().incoming(), next.config().outgoing()}) {
       int responded = 0;
@@ -97,7 +98,7 @@ public record MembershipRules(boolean durable, int initialMinimum) {
         boolean responds =
             known != JointConfig.NO_NODE
                 && (known == current.self()
-                    || followers.hasRespondedSince(current.followerOf(known), sinceNanos));
+                    || canVoteInTime(leader, current.followerOf(known), sinceNanos));
         responded += responds ? 1 : 0;
       }
       spare =
@@ -108,6 +109,12 @@ public record MembershipRules(boolean durable, int initialMinimum) {
                       Long.bitCount(voters) - 1, current.policy().minimumOr(initialMinimum)));
     }
     return checkElectionQuorum(spare);
+  }
+
+  /** A follower whose disk stalls replies to heartbeats, but its vote waits for the disk. */
+  private static boolean canVoteInTime(Leader leader, int follower, long sinceNanos) {
+    return leader.followers().hasRespondedSince(follower, sinceNanos)
+        && leader.targets().diskSpeed(follower) != DiskSpeed.STALLING;
   }
 
   /**

@@ -39,14 +39,6 @@ public final class PreferredZone {
   /** For each follower: since when it has been eligible without interruption. */
   private final long[] eligibleSinceNanos = new long[Followers.MAX];
 
-  /** The leader's last version, sampled once in a link timeout. */
-  private long sampledVersion;
-
-  private long sampledNanos;
-
-  /** The sample before that. A follower that lacks this version does not keep up. */
-  private long dueVersion;
-
   public PreferredZone(
       RoleManager roles,
       NodeState state,
@@ -83,25 +75,15 @@ public final class PreferredZone {
       return;
     }
     Leader leader = leading.leader();
-    sample(leader, nowNanos);
+    if (!observed.equals(leader.leadership())) {
+      observed = leader.leadership();
+      Arrays.fill(eligibleSinceNanos, nowNanos);
+    }
     int target = steadyFollower(leader, nowNanos);
     if (target != JointConfig.NO_NODE && leader.followers().failuresTolerated(nowNanos) >= 0) {
       observed = Leadership.NONE;
       listener.onMoveToZone(zone);
       backoff.attempt(target, nowNanos);
-    }
-  }
-
-  private void sample(Leader leader, long nowNanos) {
-    boolean first = !observed.equals(leader.leadership());
-    if (first) {
-      observed = leader.leadership();
-      Arrays.fill(eligibleSinceNanos, nowNanos);
-    }
-    if (first || nowNanos - sampledNanos >= linkTimeoutNanos) {
-      dueVersion = first ? 0 : sampledVersion;
-      sampledVersion = leader.lastVersion();
-      sampledNanos = nowNanos;
     }
   }
 
@@ -113,9 +95,9 @@ public final class PreferredZone {
     for (int follower = followers.sizeWithLearner() - 1; follower >= 0; follower--) {
       boolean eligible =
           leader.zones().of(follower).equals(zone)
-              && followers.isStreaming(follower, nowNanos)
+              && leader.targets().isClose(follower, nowNanos)
               && !followers.isDiskFull(follower)
-              && followers.hasAcknowledged(follower, dueVersion);
+              && !leader.targets().diskSpeed(follower).isSlow();
       if (!eligible) {
         eligibleSinceNanos[follower] = nowNanos;
       } else if (nowNanos - eligibleSinceNanos[follower] >= waitNanos) {

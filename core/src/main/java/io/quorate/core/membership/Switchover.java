@@ -11,15 +11,18 @@ import io.quorate.core.role.ClusterChangeSlot;
 import io.quorate.core.role.ClusterChangeSlot.Kind;
 import io.quorate.core.role.RoleManager;
 import io.quorate.core.role.RoleState.LeaderRole;
+import io.quorate.core.state.DiskMonitor;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeState;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Transfers the leadership to a follower (Ongaro's dissertation, section 3.10). The leader holds
- * new writes, waits until the target has acknowledged all earlier ones, and invites it to start an
- * election. Once the target leads, the held writes are redirected to it. Owned by {@code Node}.
+ * Transfers the leadership to a follower (Ongaro's dissertation, section 3.10). Writes go on until
+ * the target is close, and has no slower disk than the leader. The leader then holds new writes,
+ * waits until the target has acknowledged all earlier ones, and invites it to start an election.
+ * Once the target leads, the held writes are redirected to it. If the target falls behind before it
+ * is invited, writes go on again. Owned by {@code Node}.
  */
 public final class Switchover {
 
@@ -29,22 +32,27 @@ public final class Switchover {
    * @param to follower index of the target
    * @param toUrl the target's peer URL; null if no membership is known
    * @param from the leadership that ends
-   * @param startedNanos since when writes are held
    */
   private record Transfer(
       int to,
       @Nullable String toUrl,
       Leadership from,
-      long startedNanos,
       long deadlineNanos,
       Consumer<ClusterChangeOutcome> callback) {}
 
   private final RoleManager roles;
   private final NodeState state;
+  private final DiskMonitor disk;
   private final ClusterChangeSlot slot;
   private final Outbox outbox;
   private final LeaderLimits limits;
   private @Nullable Transfer transfer;
+
+  /** Since when writes are held, if they are. */
+  private long heldSinceNanos;
+
+  /** Writes are not held before this time. */
+  private long notBeforeNanos;
 
   /** Whether the target has caught up and was invited. */
   private boolean invited;
@@ -61,11 +69,13 @@ public final class Switchover {
   public Switchover(
       RoleManager roles,
       NodeState state,
+      DiskMonitor disk,
       ClusterChangeSlot slot,
       Outbox outbox,
       LeaderLimits limits) {
     this.roles = roles;
     this.state = state;
+    this.disk = disk;
     this.slot = slot;
     this.outbox = outbox;
     this.limits = limits;
@@ -78,19 +88,19 @@ public final class Switchover {
       callback.accept(ClusterChangeOutcome.refused(rejection));
     } else {
       transfer =
-          new Transfer(
-              to, urlOf(to), state.epochState().leadership(), nowNanos, deadlineNanos, callback);
+          new Transfer(to, urlOf(to), state.epochState().leadership(), deadlineNanos, callback);
       invited = false;
       targetIsCandidate = false;
       nonCandidateReplies = 0;
       unreachableSinceNanos = null;
-      slot.occupy(Kind.SWITCHOVER);
+      notBeforeNanos = nowNanos;
+      slot.occupy(Kind.SWITCHOVER_CATCH_UP);
       tick(nowNanos);
     }
   }
 
   private @Nullable String rejection(int to, long nowNanos) {
-    if (slot.isOccupied()) {
+    if (slot.isTaken()) {
       return slot.rejection();
     }
     if (!(roles.current() instanceof LeaderRole leading) || !leading.isServing()) {
@@ -123,6 +133,10 @@ public final class Switchover {
       return;
     }
     if (!(roles.current() instanceof LeaderRole role)) {
+      if (!slot.isOccupied()) {
+        complete(current, ClusterChangeOutcome.refused("this node no longer leads"));
+        return;
+      }
       // Writes are held until this node or another one leads.
       roles.reclaimLeadership(nowNanos >= current.deadlineNanos(), nowNanos);
     } else if (role.leader().leadership().epoch() > current.from().epoch()) {
@@ -135,29 +149,60 @@ public final class Switchover {
               ? ClusterChangeOutcome.unknown("the follower is out of reach, and may yet take over")
               : ClusterChangeOutcome.refused("the follower is out of reach"));
       return;
-    } else if (!invited
-        && isDrained(role.leader(), current, nowNanos)
-        && role.leader().followers().isCaughtUp(current.to(), nowNanos)) {
-      invited = true;
-      outbox.timeoutNow(current.to(), current.from());
+    } else if (!invited) {
+      prepare(role.leader(), current, nowNanos);
     }
     if (nowNanos >= current.deadlineNanos()) {
       ClusterChangeOutcome outcome =
           invited
               ? ClusterChangeOutcome.unknown("the follower has not taken over in time, and may yet")
-              : ClusterChangeOutcome.refused("the follower could not catch up in time");
+              : ClusterChangeOutcome.refused(describeDelay(current));
       complete(current, outcome);
     }
   }
 
+  /** Holds writes while the target is about to catch up, and invites it once it has. */
+  private void prepare(Leader leader, Transfer current, long nowNanos) {
+    boolean ready =
+        leader.targets().isClose(current.to(), nowNanos) && !hasWorseDisk(leader, current.to());
+    if (ready && !slot.isOccupied() && nowNanos >= notBeforeNanos) {
+      heldSinceNanos = nowNanos;
+      slot.replace(Kind.SWITCHOVER_CATCH_UP, Kind.SWITCHOVER);
+    } else if (!ready && slot.isOccupied()) {
+      // Without the pause, a target that is just about close would hold writes most of the time.
+      notBeforeNanos = nowNanos + limits.linkTimeoutNanos();
+      slot.replace(Kind.SWITCHOVER, Kind.SWITCHOVER_CATCH_UP);
+    }
+    if (slot.isOccupied()
+        && isDrained(leader, current, nowNanos)
+        && leader.followers().isCaughtUp(current.to(), nowNanos)) {
+      invited = true;
+      outbox.timeoutNow(current.to(), current.from());
+    }
+  }
+
+  /** Writes would wait for the target's disk several times during its election, and ever after. */
+  private boolean hasWorseDisk(Leader leader, int follower) {
+    return leader.targets().diskSpeed(follower).isSlow()
+        && !disk.speed().isSlow()
+        && !state.disk().isFull();
+  }
+
+  private String describeDelay(Transfer current) {
+    return roles.current() instanceof LeaderRole leading
+            && hasWorseDisk(leading.leader(), current.to())
+        ? "the follower has a slow disk"
+        : "the follower could not catch up in time";
+  }
+
   /**
    * Pending writes get a link timeout to be confirmed, whichever followers they wait for, but no
-   * more than half of the transfer's time.
+   * more than half of the time that is left.
    */
   private boolean isDrained(Leader leader, Transfer current, long nowNanos) {
-    long halfNanos = (current.deadlineNanos() - current.startedNanos()) / 2;
+    long halfNanos = (current.deadlineNanos() - heldSinceNanos) / 2;
     return leader.writes().isDrained()
-        || nowNanos - current.startedNanos() > Math.min(limits.linkTimeoutNanos(), halfNanos);
+        || nowNanos - heldSinceNanos > Math.min(limits.linkTimeoutNanos(), halfNanos);
   }
 
   /** Whether the target has been unreachable for longer than a single failed request explains. */
@@ -218,18 +263,19 @@ public final class Switchover {
     if (current == null || leadership.epoch() <= current.from().epoch()) {
       return;
     }
+    long pausedNanos = slot.isOccupied() ? nowNanos - heldSinceNanos : 0;
     String url = current.toUrl();
     boolean isOther = url != null && leader.differsFrom(url);
     complete(
         current,
         isOther
             ? ClusterChangeOutcome.refused("another node was elected: " + leader.clientUrl())
-            : ClusterChangeOutcome.done(leadership.epoch(), nowNanos - current.startedNanos()));
+            : ClusterChangeOutcome.done(leadership.epoch(), pausedNanos));
   }
 
   private void complete(Transfer completed, ClusterChangeOutcome outcome) {
     transfer = null;
-    slot.release(Kind.SWITCHOVER);
+    slot.release(slot.isOccupied() ? Kind.SWITCHOVER : Kind.SWITCHOVER_CATCH_UP);
     completed.callback().accept(outcome);
   }
 }

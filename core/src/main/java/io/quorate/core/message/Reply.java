@@ -37,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  *     if the node's release has no zones
  * @param diskFull whether the node's disk has refused space, in the reply to a heartbeat. Its log
  *     may still take writes for a while
+ * @param diskSpeed the speed of the node's disk, in the reply to a heartbeat
  */
 public record Reply(
     Verdict verdict,
@@ -57,7 +58,8 @@ public record Reply(
     @Nullable ClusterSettings settings,
     QuorumMarks marks,
     @Nullable String zone,
-    boolean diskFull) {
+    boolean diskFull,
+    DiskSpeed diskSpeed) {
 
   /** Describes a node that replied {@link Verdict#FULL}, worded to follow its name. */
   public static final String NO_CAPACITY = "has a full disk or store";
@@ -128,7 +130,8 @@ public record Reply(
         null,
         QuorumMarks.NONE,
         null,
-        false);
+        false,
+        DiskSpeed.NORMAL);
   }
 
   /** A copy that marks the node as a leader. */
@@ -186,8 +189,8 @@ public record Reply(
         marks);
   }
 
-  /** A copy that includes the process's zone, and whether its disk is full. */
-  public Reply withMachine(String own, boolean isDiskFull) {
+  /** A copy that includes the process's zone, and the condition of its disk. */
+  public Reply withMachine(String own, boolean isDiskFull, DiskSpeed speed) {
     return new Reply(
         verdict,
         process,
@@ -207,7 +210,33 @@ public record Reply(
         settings,
         marks,
         own,
-        isDiskFull);
+        isDiskFull,
+        speed);
+  }
+
+  /** A copy that reports the versions and the incoming snapshot of an earlier reply. */
+  public Reply withProgressOf(Reply earlier) {
+    return new Reply(
+        verdict,
+        process,
+        leadership,
+        votedFor,
+        earlier.appliedVersion,
+        earlier.lastVersion,
+        intact,
+        leading,
+        candidate,
+        removed,
+        readLeaseLeftNanos,
+        earlier.install,
+        acknowledged,
+        members,
+        policy,
+        settings,
+        marks,
+        zone,
+        diskFull,
+        diskSpeed);
   }
 
   private Reply with(
@@ -238,7 +267,8 @@ public record Reply(
         storedSettings,
         reached,
         zone,
-        diskFull);
+        diskFull,
+        diskSpeed);
   }
 
   /** Whether the node holds nothing. */

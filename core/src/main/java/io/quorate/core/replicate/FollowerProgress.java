@@ -9,6 +9,7 @@ import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.data.Revision;
 import io.quorate.core.data.VersionSet;
 import io.quorate.core.kv.Reads;
+import io.quorate.core.message.DiskSpeed;
 import io.quorate.core.message.Reply;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.ReadLease;
@@ -65,6 +66,9 @@ public final class FollowerProgress {
 
   /** Whether the follower's latest reply to a heartbeat reported a full disk. */
   boolean diskFull;
+
+  /** As in the follower's latest reply to a heartbeat. */
+  DiskSpeed diskSpeed = DiskSpeed.NORMAL;
 
   /** Whether the follower is being removed. It then gets only heartbeats, which notify it. */
   boolean leaving;

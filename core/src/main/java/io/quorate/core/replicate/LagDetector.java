@@ -1,6 +1,7 @@
 package io.quorate.core.replicate;
 
 import io.quorate.core.data.Membership;
+import io.quorate.core.message.DiskSpeed;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.view.FollowerState;
 
@@ -10,7 +11,8 @@ import io.quorate.core.view.FollowerState;
  * verdict; see docs/internals/links.md.
  *
  * <p>Heartbeats cannot tell. They pass a queue of writes that takes minutes to drain. So lag is the
- * age of the oldest write that a follower has not acknowledged.
+ * age of the oldest write that a follower has not acknowledged. A follower whose disk stalls lags,
+ * too.
  */
 final class LagDetector {
 
@@ -26,6 +28,9 @@ final class LagDetector {
    */
   private static final double RECOVERY_TIMEOUTS = 2;
 
+  /** A follower is close below this many, which is for how long writes may be held for it. */
+  private static final double CLOSE_TIMEOUTS = 0.5;
+
   /**
    * The delay that is injected on all links is not lag. A write may incur it three times: its
    * sources travel first, and they may have to wait for the group before them.
@@ -34,6 +39,7 @@ final class LagDetector {
 
   private final NodeState state;
   private final long linkTimeoutNanos;
+  private final VersionAges dueIfClose = new VersionAges();
   private final VersionAges slow = new VersionAges();
   private final VersionAges dueForRecovery = new VersionAges();
   private final VersionAges due = new VersionAges();
@@ -54,6 +60,7 @@ final class LagDetector {
   void tick(long nowNanos) {
     long last = state.history().backlog().last();
     long runningNanos = nowNanos - pausedNanos;
+    dueIfClose.tick(last, allowanceNanos(CLOSE_TIMEOUTS), runningNanos);
     slow.tick(last, linkTimeoutNanos, runningNanos);
     dueForRecovery.tick(last, allowanceNanos(RECOVERY_TIMEOUTS), runningNanos);
     due.tick(last, allowanceNanos(LAG_TIMEOUTS), runningNanos);
@@ -68,10 +75,16 @@ final class LagDetector {
   /** Judges the follower again. One that lags is no longer streaming. */
   void update(FollowerProgress follower) {
     VersionAges expected = follower.lagging ? dueForRecovery : due;
-    follower.lagging = follower.reached() < expected.oldThrough();
+    follower.lagging =
+        follower.reached() < expected.oldThrough() || follower.diskSpeed == DiskSpeed.STALLING;
     if (follower.lagging && follower.state == FollowerState.STREAMING) {
       follower.state = FollowerState.CATCHING_UP;
     }
+  }
+
+  /** Whether the follower has acknowledged all but the most recent writes. */
+  boolean isClose(FollowerProgress follower) {
+    return follower.acknowledged.through() >= dueIfClose.oldThrough();
   }
 
   /** Whether this version was assigned more than a link timeout ago. */

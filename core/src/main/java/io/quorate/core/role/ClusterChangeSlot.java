@@ -10,6 +10,8 @@ public final class ClusterChangeSlot {
 
   public enum Kind {
     NONE,
+    /** A switchover whose target is not ready yet. Writes go on. */
+    SWITCHOVER_CATCH_UP,
     SWITCHOVER,
     MEMBERSHIP_CHANGE
   }
@@ -20,8 +22,14 @@ public final class ClusterChangeSlot {
     return pending;
   }
 
-  public boolean isOccupied() {
+  /** Whether a change is pending, so that no other can begin. */
+  public boolean isTaken() {
     return pending != Kind.NONE;
+  }
+
+  /** Whether the pending change holds writes. */
+  public boolean isOccupied() {
+    return isTaken() && pending != Kind.SWITCHOVER_CATCH_UP;
   }
 
   public void occupy(Kind change) {
@@ -32,7 +40,7 @@ public final class ClusterChangeSlot {
     replace(change, Kind.NONE);
   }
 
-  private void replace(Kind expected, Kind next) {
+  public void replace(Kind expected, Kind next) {
     if (pending != expected) {
       throw new IllegalStateException(pending + " is pending, not " + expected);
     }
@@ -43,7 +51,7 @@ public final class ClusterChangeSlot {
   public @Nullable String rejection() {
     return switch (pending) {
       case NONE -> null;
-      case SWITCHOVER -> "a switchover is under way";
+      case SWITCHOVER_CATCH_UP, SWITCHOVER -> "a switchover is under way";
       case MEMBERSHIP_CHANGE -> "another membership change is under way";
     };
   }

@@ -24,6 +24,9 @@ public interface NodeListener {
   /** This leader begins a switchover because its disk is full. */
   default void onMoveFromFullDisk() {}
 
+  /** This leader begins a switchover because its disk stays slow. */
+  default void onMoveFromSlowDisk() {}
+
   /** A step has ended, and may have set a timer. */
   default void onStepEnded() {}
 

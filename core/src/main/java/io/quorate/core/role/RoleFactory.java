@@ -10,6 +10,7 @@ import io.quorate.core.leader.LeaderFactory;
 import io.quorate.core.message.Outbox;
 import io.quorate.core.response.PendingResponses;
 import io.quorate.core.state.ClusterClock;
+import io.quorate.core.state.DiskMonitor;
 import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.PersistenceWaits;
@@ -22,6 +23,7 @@ public final class RoleFactory {
   private final NodeState state;
   private final Follower follower;
   private final PersistenceWaits persistence;
+  private final DiskMonitor disk;
   private final Outbox outbox;
   private final ClusterClock clock;
   private final LeaderFactory leaders;
@@ -32,6 +34,7 @@ public final class RoleFactory {
       NodeState state,
       Follower follower,
       PersistenceWaits persistence,
+      DiskMonitor disk,
       Outbox outbox,
       ClusterClock clock,
       PendingResponses responses) {
@@ -39,6 +42,7 @@ public final class RoleFactory {
     this.state = state;
     this.follower = follower;
     this.persistence = persistence;
+    this.disk = disk;
     this.outbox = outbox;
     this.clock = clock;
     this.leaders =
@@ -78,24 +82,27 @@ public final class RoleFactory {
       long nowNanos) {
     state.clusterIdentity().beginElection();
     outbox.open(members.others());
-    return new Election(
-        new ElectionSettings(
-            cause,
-            force,
-            resigned,
-            settings.ids().getAsLong(),
-            settings.durable(),
-            settings.initialMinimum(),
-            settings.readLeaseNanos(),
-            settings.availability()),
-        state,
-        follower,
-        persistence,
-        members,
-        settings.limits(),
-        outbox,
-        numbers,
-        nowNanos);
+    Election election =
+        new Election(
+            new ElectionSettings(
+                cause,
+                force,
+                resigned,
+                settings.ids().getAsLong(),
+                settings.durable(),
+                settings.initialMinimum(),
+                settings.readLeaseNanos(),
+                settings.availability()),
+            state,
+            follower,
+            persistence,
+            members,
+            settings.limits(),
+            outbox,
+            numbers,
+            nowNanos);
+    election.yieldWhile(disk::staysSlow);
+    return election;
   }
 
   /** The leader for an election that this node has won. */

@@ -17,6 +17,7 @@ import io.quorate.core.message.VoteRequest;
 import io.quorate.core.role.RoleState.CandidateRole;
 import io.quorate.core.role.RoleState.FollowerRole;
 import io.quorate.core.role.RoleState.LeaderRole;
+import io.quorate.core.state.DiskMonitor;
 import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.PersistenceWaits;
@@ -35,6 +36,7 @@ public final class RoleManager {
   private final NodeState state;
   private final RoleFactory factory;
   private final PersistenceWaits persistence;
+  private final DiskMonitor disk;
   private final Outbox outbox;
   private final NodeListener listener;
   private final ElectionTimer electionTimer;
@@ -62,12 +64,14 @@ public final class RoleManager {
       NodeState state,
       RoleFactory factory,
       PersistenceWaits persistence,
+      DiskMonitor disk,
       Outbox outbox,
       NodeListener listener) {
     this.settings = settings;
     this.state = state;
     this.factory = factory;
     this.persistence = persistence;
+    this.disk = disk;
     this.outbox = outbox;
     this.listener = listener;
     this.electionTimer = new ElectionTimer(settings.readLeaseNanos());
@@ -179,7 +183,8 @@ public final class RoleManager {
   /**
    * Whether another node should lead because this node's disk has stalled or lost its data.
    * Followers do not notice, because heartbeats do not need the disk. A full disk is no reason: the
-   * others may be full, too, and reads continue. {@code FullDiskHandover} decides that.
+   * others may be full, too, and reads continue. {@code DiskHandover} decides that. Followers whose
+   * own disks stall do not count as successors.
    */
   private boolean isDiskStalled(Leader leader, long nowNanos) {
     boolean stuck =
@@ -344,6 +349,9 @@ public final class RoleManager {
 
   /** This node stepped down for a switchover. It runs again if the target was not elected. */
   public void reclaimLeadership(boolean switchoverTimedOut, long nowNanos) {
+    if (isAutomaticFailover() && disk.speed().isSlow()) {
+      return; // after the election timeout, faster nodes go first
+    }
     boolean abandoned =
         settings.durable() ? electionTimer.hasExpired(nowNanos) : switchoverTimedOut;
     if (role instanceof FollowerRole && abandoned && !schedule.hasJustLost(nowNanos)) {
@@ -419,7 +427,7 @@ public final class RoleManager {
     if (!isAutomaticFailover()) {
       return forLeaderNanos;
     }
-    return role instanceof CandidateRole candidate && candidate.election().hasOwnVote()
+    return role instanceof CandidateRole candidate && candidate.election().isCollectingVotes()
         ? settings.readLeaseNanos()
         : Math.max(forLeaderNanos, electionTimer.candidateLeftNanos(nowNanos));
   }

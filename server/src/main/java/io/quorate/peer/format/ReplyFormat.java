@@ -9,6 +9,7 @@ import io.quorate.core.data.ClusterSettings;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.VersionRanges;
+import io.quorate.core.message.DiskSpeed;
 import io.quorate.core.message.LeaderHealth;
 import io.quorate.core.message.Reply;
 import org.jspecify.annotations.Nullable;
@@ -20,11 +21,13 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *  reply     u8 format | u8 verdict | process | leadership entered | leadership voted for
  *            | i64 applied version | i64 last version | u8 flags (1 complete, 2 leading,
- *            4 candidate, 8 removed, 16 full disk)
+ *            4 candidate, 8 removed, 16 full disk, 32 x disk speed)
  *            | i64 read lease left ns | i64 attempt of the incoming snapshot | i32 its next chunk
  *            | i32 count | acknowledged range ... | text node id | fields
  *
  *  range     i64 first version | i64 last version
+ *
+ *  disk speed  0 normal, 1 reduced, 2 slow, 3 stalling. Releases before 1.4 send 0 and ignore it
  *
  *  verdict   0 accepted, 1 other process, 2 other leadership, 3 other snapshot, 4 read lease,
  *            5 other min quorum, 6 full, 7 other read lease, since format 8: 8 other members
@@ -33,6 +36,7 @@ import org.jspecify.annotations.Nullable;
 public final class ReplyFormat {
 
   private static final int RANGE_BYTES = 2 * Long.BYTES;
+  private static final int DISK_SPEED_SHIFT = 5;
 
   /** The placeholder for the previous reply, before a node's first. */
   public static final SentReply NONE =
@@ -82,7 +86,8 @@ public final class ReplyFormat {
             | (reply.leading() ? 2 : 0)
             | (reply.candidate() ? 4 : 0)
             | (reply.removed() ? 8 : 0)
-            | (reply.diskFull() ? 16 : 0));
+            | (reply.diskFull() ? 16 : 0)
+            | code(reply.diskSpeed()) << DISK_SPEED_SHIFT);
     out.writeLong(reply.readLeaseLeftNanos());
     out.writeLong(reply.install().attempt()).writeInt(reply.install().nextNumber());
     VersionRanges acknowledged = reply.acknowledged();
@@ -150,7 +155,8 @@ public final class ReplyFormat {
             settings == null ? null : settings.with(fields.zones().settings()),
             fields.marks(),
             fields.zones().zone(),
-            (flags & 16) != 0),
+            (flags & 16) != 0,
+            diskSpeed(flags >> DISK_SPEED_SHIFT & 3)),
         nodeId,
         fields.sentMillis(),
         fields.automaticFailover(),
@@ -177,6 +183,24 @@ public final class ReplyFormat {
       ranges.add(first, last);
     }
     return ranges;
+  }
+
+  private static int code(DiskSpeed speed) {
+    return switch (speed) {
+      case NORMAL -> 0;
+      case REDUCED -> 1;
+      case SLOW -> 2;
+      case STALLING -> 3;
+    };
+  }
+
+  private static DiskSpeed diskSpeed(int code) {
+    return switch (code) {
+      case 0 -> DiskSpeed.NORMAL;
+      case 1 -> DiskSpeed.REDUCED;
+      case 2 -> DiskSpeed.SLOW;
+      default -> DiskSpeed.STALLING;
+    };
   }
 
   private static int code(Reply.Verdict verdict, int format) {

@@ -11,6 +11,7 @@ import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.VersionRanges;
+import io.quorate.core.message.DiskSpeed;
 import io.quorate.core.message.Reply;
 import io.quorate.peer.format.ReplyFormat.SentReply;
 import io.quorate.replication.AlteredBodies;
@@ -93,6 +94,16 @@ final class ReplyFormatTest {
   void replyIsReadAsItWasWritten(Reply.Verdict verdict) {
     SentReply reply = reply(verdict, true, false, ACKNOWLEDGED);
     assertThat(read(written(reply))).isEqualTo(reply);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void diskSpeedIsReadAsItWasWritten(DiskSpeed speed) {
+    Reply plain = reply(Reply.Verdict.ACCEPTED, true, false, ACKNOWLEDGED).reply();
+    for (boolean full : List.of(false, true)) {
+      SentReply sent = new SentReply(plain.withMachine("", full, speed), "f1", 0, null, null);
+      assertThat(read(written(sent))).isEqualTo(sent);
+    }
   }
 
   @Test

@@ -1,0 +1,72 @@
+package io.quorate.core.replicate;
+
+import io.quorate.core.data.JointConfig;
+import io.quorate.core.message.DiskSpeed;
+import io.quorate.core.state.NodeState;
+import java.util.Comparator;
+import java.util.function.IntPredicate;
+
+/** Judges a leader's followers as its successors, and as nodes for which writes may be held. */
+public final class TransferTargets {
+
+  private final NodeState state;
+  private final Followers followers;
+
+  public TransferTargets(NodeState state, Followers followers) {
+    this.state = state;
+    this.followers = followers;
+  }
+
+  /** What the follower has last reported. */
+  public DiskSpeed diskSpeed(int follower) {
+    return followers.get(follower).diskSpeed;
+  }
+
+  /**
+   * Whether the follower is streaming, and lacks only recent writes. If new writes are held, it
+   * soon has either all of them, or is no longer close.
+   */
+  public boolean isClose(int follower, long nowNanos) {
+    return followers.isStreaming(follower, nowNanos)
+        && followers.lag().isClose(followers.get(follower));
+  }
+
+  /** The best streaming voter; {@link JointConfig#NO_NODE} if there is none. */
+  public int best(long nowNanos) {
+    return best(follower -> true, nowNanos);
+  }
+
+  /**
+   * The most up-to-date of these streaming voters. If possible, and in this order, it has disk
+   * space, has no slow disk, is close, and is in the preferred zone.
+   */
+  public int best(IntPredicate among, long nowNanos) {
+    return followers.all().stream()
+        .filter(follower -> isStreamingVoter(follower, nowNanos) && among.test(follower.index))
+        .max(
+            Comparator.comparing((FollowerProgress follower) -> !follower.diskFull)
+                .thenComparing(follower -> !follower.diskSpeed.isSlow())
+                .thenComparing(follower -> isClose(follower.index, nowNanos))
+                .thenComparing(this::isInPreferredZone)
+                .thenComparingLong(follower -> follower.acknowledged.through()))
+        .map(follower -> follower.index)
+        .orElse(JointConfig.NO_NODE);
+  }
+
+  /** How many of these followers are streaming voters. */
+  public int count(IntPredicate among, long nowNanos) {
+    return (int)
+        followers.all().stream()
+            .filter(follower -> isStreamingVoter(follower, nowNanos) && among.test(follower.index))
+            .count();
+  }
+
+  private boolean isStreamingVoter(FollowerProgress follower, long nowNanos) {
+    return follower.voter && followers.isStreaming(follower.index, nowNanos);
+  }
+
+  private boolean isInPreferredZone(FollowerProgress follower) {
+    String preferred = state.zoneSettings().leaderZone();
+    return !preferred.isEmpty() && preferred.equals(followers.zones().of(follower.index));
+  }
+}

@@ -1,0 +1,163 @@
+package io.quorate.core.state;
+
+import io.quorate.core.data.Disk;
+import io.quorate.core.message.DiskSpeed;
+
+/**
+ * Judges the speed of this node's disk by its <em>waits</em>: the periods in which records are
+ * unpersisted and the log makes no progress. A wait is usually one fsync. Waits are measured in
+ * ticks, so they cost a write nothing. Not thread-safe.
+ */
+public final class DiskMonitor {
+
+  /** Slow waits that are at most this many link timeouts apart belong to one series. */
+  private static final int SERIES_GAP_TIMEOUTS = 15;
+
+  /** A disk has recovered once the next slow wait of its series is this many link timeouts late. */
+  private static final int RECOVERY_TIMEOUTS = 5;
+
+  /** A series lasts once it has two slow waits in a row, or this many in all. */
+  private static final int LASTING_WAITS = 3;
+
+  private final NodeState state;
+  private final PersistenceWaits persistence;
+  private final long linkTimeoutNanos;
+  private long slowNanos;
+
+  private long tickedNanos;
+
+  /** The persisted position at the last tick, and whether records were waiting then. */
+  private long persisted;
+
+  private boolean waiting;
+
+  private long currentWaitNanos;
+  private long lastWaitNanos;
+  private long lastWaitEndedNanos;
+
+  /** The number and the total length of the slow waits that have ended in the current series. */
+  private int seriesWaits;
+
+  private long seriesNanos;
+
+  private long lastSlowWaitNanos;
+  private long lastSlowWaitEndedNanos;
+
+  /** A length that two waits of the series have reached; 0 once the disk has recovered. */
+  private long repeatedWaitNanos;
+
+  private long recoveryNanos;
+
+  public DiskMonitor(
+      NodeState state, PersistenceWaits persistence, long linkTimeoutNanos, long nowNanos) {
+    this.state = state;
+    this.persistence = persistence;
+    this.linkTimeoutNanos = linkTimeoutNanos;
+    this.slowNanos = linkTimeoutNanos / 4;
+    this.tickedNanos = nowNanos;
+    this.persisted = persistence.persisted();
+  }
+
+  /** Above which length a wait is slow. Unless it is set, that is a quarter of the link timeout. */
+  public long slowNanos() {
+    return slowNanos;
+  }
+
+  public void setSlowNanos(long nanos) {
+    slowNanos = nanos;
+  }
+
+  /** Call this every few milliseconds while the disk {@link #isWaiting}. */
+  public void tick(long nowNanos) {
+    // A longer gap between two ticks is a pause of the process, and says nothing about the disk.
+    long elapsedNanos = Math.min(nowNanos - tickedNanos, slowNanos / 2);
+    tickedNanos = nowNanos;
+    if (state.disk().isFull()) {
+      // Records wait for space, which is a problem of its own.
+      currentWaitNanos = 0;
+      lastWaitNanos = 0;
+      repeatedWaitNanos = 0;
+    } else if (persistence.persisted() > persisted) {
+      endWait(nowNanos);
+    } else if (waiting) {
+      currentWaitNanos += elapsedNanos;
+    }
+    if (currentWaitNanos <= slowNanos
+        && nowNanos - lastSlowWaitEndedNanos > SERIES_GAP_TIMEOUTS * linkTimeoutNanos) {
+      seriesWaits = 0;
+      seriesNanos = 0;
+    }
+    persisted = persistence.persisted();
+    waiting = isWaiting();
+  }
+
+  private void endWait(long nowNanos) {
+    if (nowNanos > recoveryNanos) {
+      repeatedWaitNanos = 0;
+    }
+    if (currentWaitNanos > slowNanos) {
+      if (seriesWaits > 0) {
+        recordRepetition(nowNanos);
+      }
+      seriesWaits++;
+      seriesNanos += currentWaitNanos;
+      lastSlowWaitNanos = currentWaitNanos;
+      lastSlowWaitEndedNanos = nowNanos;
+    }
+    lastWaitNanos = currentWaitNanos;
+    lastWaitEndedNanos = nowNanos;
+    currentWaitNanos = 0;
+  }
+
+  /** A disk that is slow again and again also counts as slow in between. */
+  private void recordRepetition(long nowNanos) {
+    long gapNanos = Math.max(0, nowNanos - currentWaitNanos - lastSlowWaitEndedNanos);
+    repeatedWaitNanos = Math.min(currentWaitNanos, lastSlowWaitNanos);
+    recoveryNanos = nowNanos + gapNanos + RECOVERY_TIMEOUTS * linkTimeoutNanos;
+  }
+
+  /**
+   * Gives an idle disk that was not fast something to persist, once in a link timeout. Otherwise a
+   * node with few writes would learn neither that its disk stays slow, nor that it has recovered.
+   * The record repeats the latest vote: that changes nothing, and is fsynced under every policy.
+   */
+  public void probeIfDue(long nowNanos) {
+    if (speed() != DiskSpeed.NORMAL
+        && !isWaiting()
+        && nowNanos - lastWaitEndedNanos >= linkTimeoutNanos) {
+      state.disk().voted(state.votedFor());
+    }
+  }
+
+  /** Whether records are unpersisted for another reason than a lack of space. */
+  public boolean isWaiting() {
+    Disk disk = state.disk();
+    return persistence.persisted() < disk.position() && !disk.isFull();
+  }
+
+  /** How long a record must expect to wait. A single slow wait counts until the next has ended. */
+  public long waitNanos() {
+    return Math.max(Math.max(currentWaitNanos, lastWaitNanos), repeatedWaitNanos);
+  }
+
+  public DiskSpeed speed() {
+    long nanos = waitNanos();
+    if (nanos > Math.max(linkTimeoutNanos, 2 * slowNanos)) {
+      return DiskSpeed.STALLING;
+    }
+    if (nanos > slowNanos) {
+      return DiskSpeed.SLOW;
+    }
+    return nanos > slowNanos / 2 ? DiskSpeed.REDUCED : DiskSpeed.NORMAL;
+  }
+
+  /** Whether the disk is slow, and several waits have lost a link timeout between them. */
+  public boolean staysSlow() {
+    boolean slowNow = currentWaitNanos > slowNanos;
+    boolean inARow = slowNow && lastWaitNanos > slowNanos;
+    int waits = seriesWaits + (slowNow ? 1 : 0);
+    return speed().isSlow()
+        && (inARow || waits >= LASTING_WAITS)
+        && seriesNanos + currentWaitNanos >= linkTimeoutNanos;
+  }
+}
