@@ -382,9 +382,39 @@ final class RareMutantsTest {
           Mutant.of(
               "a leader hands over although too few followers have space",
               "full-disk-of-the-leader.txt",
-              "FullDiskHandover.java",
-              "&& followers.streaming() > needed",
+              "DiskHandover.java",
+              "&& followers.streaming() > followersNeeded(leader)",
               ""),
+          Mutant.of(
+              "a leader hands over although too few followers are faster",
+              "all-disks-are-slow.txt",
+              "DiskHandover.java",
+              "return helps ? targets.best(isFaster, nowNanos) : JointConfig.NO_NODE;",
+              "return targets.best(isFaster, nowNanos);"),
+          Mutant.of(
+              "a follower with a slow disk does not reply to heartbeats",
+              "all-disks-are-slow.txt",
+              "ProgressReplies.java",
+              "substitute == null",
+              "true"),
+          Mutant.of(
+              "an idle slow disk is not probed",
+              "slow-disk-of-the-leader.txt",
+              "Node.java",
+              "diskMonitor.probeIfDue(nowNanos);",
+              ""),
+          Mutant.of(
+              "a switchover goes to a slow disk",
+              "slow-disk-of-the-leader.txt",
+              "Switchover.java",
+              "&& !hasWorseDisk(leader, current.to())",
+              ""),
+          Mutant.of(
+              "a slow disk does not change a candidate's turn",
+              "slow-candidate.txt",
+              "Electorate.java",
+              "ownDiskStaysSlow.getAsBoolean()",
+              "false"),
           Mutant.of(
               "an old leader does not step down",
               "old-leader.txt",

@@ -9,12 +9,47 @@ final class DiskFaults {
   private final SimWorld world;
   private boolean repaired;
 
-  /** In half of the runs with disks, logs are busy now and then until {@link #repairAll}. */
+  /**
+   * Until {@link #repairAll}, logs are busy now and then in half of the runs with disks, and disks
+   * are slow for a while in one of six.
+   */
   DiskFaults(SimWorld world) {
     this.world = world;
     SplittableRandom random = world.randomFor("busy log");
     if (world.plan.durable() && random.nextBoolean()) {
       scheduleBusyLog(random);
+    }
+    SplittableRandom slowness = world.randomFor("slow disk");
+    if (world.plan.durable() && slowness.nextInt(6) == 0) {
+      scheduleSlowDisk(slowness);
+    }
+  }
+
+  private void scheduleSlowDisk(SplittableRandom random) {
+    world.timeline.after(
+        random.nextLong(1, 300 * Plan.MILLI),
+        () -> {
+          if (!repaired) {
+            SimNode leader = world.leader();
+            slowDown(
+                leader != null && random.nextBoolean() ? leader : world.anyNode(random), random);
+            scheduleSlowDisk(random);
+          }
+        });
+  }
+
+  private void slowDown(SimNode node, SplittableRandom random) {
+    SimDisk disk = node.disk();
+    if (disk != null) {
+      world.trace(() -> node + "'s disk is slow");
+      disk.slowDown(random.nextLong(10 * Plan.MILLI, 100 * Plan.MILLI), random.nextInt(1, 3));
+      world.timeline.after(
+          random.nextLong(400 * Plan.MILLI),
+          () -> {
+            if (!repaired) {
+              disk.slowDown(0, 1);
+            }
+          });
     }
   }
 

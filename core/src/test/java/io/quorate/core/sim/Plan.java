@@ -153,6 +153,11 @@ record Plan(
     return durable;
   }
 
+  /** From when an fsync is slow: as by default, but more than twice that of a healthy disk. */
+  long slowDiskNanos() {
+    return Math.max(LINK_TIMEOUT_NANOS / 4, persistNanos * 9 / 4);
+  }
+
   boolean hasSmallStore() {
     return limits.storeBytes() < AMPLE_STORE_BYTES;
   }

@@ -49,6 +49,13 @@ final class SimDisk implements Disk {
   private boolean fsyncRunning;
   private boolean nextFsyncFails;
 
+  /** How long a slow fsync takes; 0 if the disk is healthy. */
+  private long slowNanos;
+
+  private int slowEvery;
+  private int fsyncsUntilSlow;
+  private boolean wasSlow;
+
   /** What a full disk has left; unlimited otherwise. */
   private long freeBytes = Long.MAX_VALUE;
 
@@ -109,8 +116,21 @@ final class SimDisk implements Disk {
     }
   }
 
+  /** From the next fsync on, one in so many takes this long. With 0 ns, none does. */
+  void slowDown(long nanos, int every) {
+    slowNanos = nanos;
+    slowEvery = every;
+    fsyncsUntilSlow = 0;
+  }
+
+  /** Whether any fsync was ever made slow. */
+  boolean wasSlow() {
+    return wasSlow;
+  }
+
   /** Repairs all faults of the disk. */
   void repair() {
+    slowNanos = 0;
     nextFsyncFails = false;
     freeBytes = Long.MAX_VALUE;
     busyBytes = Long.MAX_VALUE;
@@ -242,7 +262,18 @@ final class SimDisk implements Disk {
 
   private void fsync() {
     long through = position();
-    later(1 + node.random.nextLong(world.plan.persistNanos()), () -> onFsyncDone(through));
+    later(drawFsyncNanos(), () -> onFsyncDone(through));
+  }
+
+  private long drawFsyncNanos() {
+    if (slowNanos > 0 && fsyncsUntilSlow == 0) {
+      world.events.record(SimEvent.FSYNC_SLOW);
+      wasSlow = true;
+      fsyncsUntilSlow = slowEvery - 1;
+      return slowNanos;
+    }
+    fsyncsUntilSlow = Math.max(0, fsyncsUntilSlow - 1);
+    return 1 + node.random.nextLong(world.plan.persistNanos());
   }
 
   private void onFsyncDone(long through) {

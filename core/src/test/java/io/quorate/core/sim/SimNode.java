@@ -274,6 +274,7 @@ final class SimNode implements Outbox {
             random::nextLong,
             zone());
     Node started = new Node(settings, state, this, new Listener(), nowNanos());
+    started.diskMonitor().setSlowNanos(world.plan.slowDiskNanos());
     node = started;
     world.trace(() -> this + " starts as process " + started.process());
     run(() -> started.start(nowNanos()));
@@ -301,6 +302,11 @@ final class SimNode implements Outbox {
 
     @Override
     public void onMoveFromFullDisk() {
+      onMove();
+    }
+
+    @Override
+    public void onMoveFromSlowDisk() {
       onMove();
     }
 

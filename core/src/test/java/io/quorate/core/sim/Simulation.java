@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs one seed: a storm of writes and faults, sometimes the loss of a zone, a calm phase until all
- * nodes have caught up, and mostly an {@link Outage}, a check of {@link Liveness} or a {@link
- * LaggingQuorum}. The invariants that an event affects are checked after that event, and all of
- * them at the end.
+ * nodes have caught up, and mostly an {@link Outage}, a check of {@link Liveness}, a {@link
+ * LaggingQuorum} or {@link SlowParts}. The invariants that an event affects are checked after that
+ * event, and all of them at the end.
  */
 final class Simulation {
 
@@ -28,6 +28,9 @@ final class Simulation {
    * Late messages, and the later steps of a fault scenario, come within this time after the storm.
    */
   private static final long AFTERMATH_NANOS = 400 * Plan.MILLI;
+
+  /** After this much more time, no node counts a repaired disk as slow. */
+  private static final long SLOW_DISK_AFTERMATH_NANOS = 16 * Plan.LINK_TIMEOUT_NANOS;
 
   /** Longer than the longest wait before a move to the preferred zone. */
   private static final long MOVE_NANOS = 400 * Plan.LINK_TIMEOUT_NANOS;
@@ -64,7 +67,10 @@ final class Simulation {
     long quietNanos = world.timeline.nowNanos() + AFTERMATH_NANOS;
     calm();
 
-    if (world.plan.durable() && world.randomFor("with outage").nextInt(3) == 0) {
+    if (SlowParts.suits(world.plan) && world.randomFor("with slow parts").nextInt(3) == 0) {
+      SimNode leader = awaitQuiet(quietNanos);
+      new SlowParts(world, clients, operator, leader, votersOf(leader)).run();
+    } else if (world.plan.durable() && world.randomFor("with outage").nextInt(3) == 0) {
       SimNode leader = awaitQuiet(quietNanos);
       new Outage(world, clients, operator, leader, votersOf(leader)).run();
     } else if (world.plan.followers() >= 2 && world.randomFor("with liveness").nextInt(4) > 0) {
@@ -82,6 +88,9 @@ final class Simulation {
   /** Prepares a last phase, and returns the leader of the converged cluster. */
   private SimNode awaitQuiet(long quietNanos) {
     world.timeline.runFor(quietNanos - world.timeline.nowNanos());
+    if (world.nodes.stream().map(SimNode::disk).anyMatch(disk -> disk != null && disk.wasSlow())) {
+      world.timeline.runFor(SLOW_DISK_AFTERMATH_NANOS);
+    }
     calm();
     awaitPreferredZone();
     world.transactionClients.runsApplications = false; // a last phase writes any key

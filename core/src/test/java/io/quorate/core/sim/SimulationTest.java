@@ -105,6 +105,7 @@ final class SimulationTest {
                 ListMutants.all(),
                 ReadMutants.all(),
                 SequenceMutants.all(),
+                SlowMutants.all(),
                 TransactionMutants.all(),
                 WaitMutants.all(),
                 WriteMutants.all(),

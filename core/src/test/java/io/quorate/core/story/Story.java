@@ -68,6 +68,7 @@ import java.util.function.Predicate;
  * pause n1                          no timer of the node fires, until "resume n1"
  * wipe n1                           crashes the node and erases its data
  * stall the disk of n1              persists nothing, until "repair the disk of n1"
+ * slow the disk of n1 to 900 ms     each fsync takes that long; until repaired
  * exhaust the log of n1             no capacity, though the disk is not full; until repaired
  * fill the disk of n1               no capacity; until repaired
  * lose the files of n1              deletes them under the running node
@@ -205,6 +206,7 @@ final class Story {
       case "finish" -> node(last).finishCheckpoint();
       case "lose" -> node(last).deleteFiles();
       case "stall" -> node(last).stallDisk(true);
+      case "slow" -> node(rest.get(3)).slowDisk(Long.parseLong(rest.get(5)) * MILLI);
       case "exhaust" -> node(last).exhaustLog();
       case "fill" -> node(last).fillDisk();
       case "repair" -> node(last).stallDisk(false);

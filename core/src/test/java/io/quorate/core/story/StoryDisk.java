@@ -31,6 +31,14 @@ final class StoryDisk {
   /** Whether the disk currently persists nothing. */
   boolean stalled;
 
+  /** How long each fsync of a slow disk takes; 0 if the disk is not slow. */
+  long fsyncNanos;
+
+  /** The position that the running slow fsync covers, and when that ends. */
+  private int fsyncThrough;
+
+  private long fsyncEndNanos;
+
   /** Whether the log has no capacity, although the disk is not full. */
   boolean busy;
 
@@ -78,6 +86,7 @@ final class StoryDisk {
   /** Restores the state of a node from what is persisted, and forgets the rest. */
   NodeState load(long historyBytes) throws ReflectiveOperationException {
     calls.subList(persisted, calls.size()).clear();
+    fsyncThrough = persisted;
     NodeState state = new NodeState(historyBytes);
     Replay replay = state.replay();
     int first = 0;
@@ -131,6 +140,19 @@ final class StoryDisk {
   /** Completes a slow fsync of a stalled disk. */
   void persistThrough(int position) {
     persisted = position;
+  }
+
+  /** Runs the fsyncs of a slow disk, and returns whether one has ended. */
+  boolean advanceSlowFsync(long nowNanos) {
+    boolean ended = fsyncThrough > persisted && nowNanos >= fsyncEndNanos;
+    if (ended) {
+      persisted = fsyncThrough;
+    }
+    if (fsyncThrough <= persisted) {
+      fsyncThrough = calls.size();
+      fsyncEndNanos = nowNanos + fsyncNanos;
+    }
+    return ended;
   }
 
   /** Persists all calls unless the disk is stalled, and returns whether any were pending. */

@@ -94,9 +94,15 @@ final class StoryNode implements Waiter {
 
   void stallDisk(boolean stalled) {
     disk.stalled = stalled;
+    disk.fsyncNanos = 0;
     disk.busy &= stalled;
     disk.full &= stalled;
     run(() -> {});
+  }
+
+  void slowDisk(long fsyncNanos) {
+    disk.stalled = true;
+    disk.fsyncNanos = fsyncNanos;
   }
 
   void exhaustLog() {
@@ -136,7 +142,7 @@ final class StoryNode implements Waiter {
   /** Runs one step of the node, persists what the step appended, and prints any change of role. */
   void run(Runnable step) {
     step.run();
-    while (disk.persist()) {
+    while (disk.fsyncNanos > 0 ? disk.advanceSlowFsync(story.nowNanos()) : disk.persist()) {
       node().onPersisted(disk.persisted(), story.nowNanos());
     }
     Leader leader = Cores.leaderOrNull(node());

@@ -1,0 +1,100 @@
+package io.quorate.core.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.core.data.Disk;
+import io.quorate.core.message.DiskSpeed;
+import org.junit.jupiter.api.Test;
+
+final class DiskMonitorTest {
+  private static final long MILLI = 1_000_000;
+  private static final long TICK_MILLIS = 20;
+
+  private final ScriptedDisk disk = new ScriptedDisk();
+  private final PersistenceWaits persistence = new PersistenceWaits(disk);
+  private final DiskMonitor monitor;
+  private long nowNanos;
+
+  DiskMonitorTest() {
+    NodeState state = new NodeState(1);
+    state.attach(disk);
+    monitor = new DiskMonitor(state, persistence, 2_000 * MILLI, 0);
+  }
+
+  private void run(long millis) {
+    for (long left = millis; left > 0; left -= TICK_MILLIS) {
+      nowNanos += TICK_MILLIS * MILLI;
+      monitor.tick(nowNanos);
+    }
+  }
+
+  private void fsync(long millis) {
+    disk.position++;
+    run(millis);
+    persistence.onPersisted(disk.position);
+    run(TICK_MILLIS);
+  }
+
+  @Test
+  void singleSlowFsyncCountsUntilTheNextOneHasEnded() {
+    fsync(5_000);
+    assertThat(monitor.speed()).isEqualTo(DiskSpeed.STALLING);
+    assertThat(monitor.staysSlow()).isFalse();
+    fsync(0);
+    assertThat(monitor.speed()).isEqualTo(DiskSpeed.NORMAL);
+  }
+
+  @Test
+  void diskThatIsSlowAgainAndAgainIsSlowInBetween() {
+    for (int round = 0; round < 3; round++) {
+      fsync(1_000);
+      run(20_000);
+      fsync(0);
+    }
+    assertThat(monitor.staysSlow()).isTrue();
+    run(11_000);
+    fsync(0);
+    assertThat(monitor.speed()).isEqualTo(DiskSpeed.NORMAL);
+  }
+
+  @Test
+  void rareSlowFsyncsAreNoSeries() {
+    for (int round = 0; round < 5; round++) {
+      fsync(3_000);
+      assertThat(monitor.staysSlow()).isFalse();
+      fsync(0);
+      run(31_000);
+    }
+  }
+
+  @Test
+  void pauseOfTheProcessIsNoSlowFsync() {
+    disk.position++;
+    run(TICK_MILLIS);
+    nowNanos += 60_000 * MILLI;
+    run(TICK_MILLIS);
+    assertThat(monitor.speed().isSlow()).isFalse();
+  }
+
+  @Test
+  void waitForSpaceIsNoSlowFsync() {
+    disk.full = true;
+    fsync(5_000);
+    assertThat(monitor.speed()).isEqualTo(DiskSpeed.NORMAL);
+  }
+
+  private static final class ScriptedDisk extends Disk.None {
+    long position;
+    boolean full;
+
+    @Override
+    public long position() {
+      return position;
+    }
+
+    @Override
+    public boolean isFull() {
+      return full;
+    }
+  }
+}
