@@ -100,6 +100,19 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, instance: a}
             exp_annotations: {summary: "the log disk of a is full"}
+  - name: a disk that stays slow, and a single slow fsync
+    interval: 5s
+    input_series:
+      - {series: 'quorate_problem{instance="a", kind="disk_slow"}', values: "1x20"}
+      - {series: 'quorate_problem{instance="b", kind="disk_slow"}', values: "0x10 1 1 0x7"}
+    alert_rule_test:
+      - eval_time: 60s
+        alertname: LogDiskSlow
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "the log disk of a is slow"
+              description: Check the disk and what else uses it, or replace it.
   - name: one write in ten without its quorum, held back for long, over a slow disk
     interval: 5s
     input_series:

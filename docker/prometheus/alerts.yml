@@ -88,6 +88,13 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "the log disk of {{ $labels.instance }} is full"
+      - alert: LogDiskSlow
+        expr: max without (kind) (quorate_problem{kind="disk_slow"}) == 1
+        for: 30s
+        labels: {severity: warning}
+        annotations:
+          summary: "the log disk of {{ $labels.instance }} is slow"
+          description: Check the disk and what else uses it, or replace it.
       - alert: StoreNearlyFull
         expr: quorate_problem{kind="store_nearly_full"} == 1
         for: 1m

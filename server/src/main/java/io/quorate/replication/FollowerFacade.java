@@ -114,6 +114,10 @@ final class FollowerFacade implements FollowerReplica, PublishedRole {
           Kind.LEASE_EXPIRED.because(
               "this node's leader reaches too few followers: another node may lead by now"));
     }
+    Optional<HealthProblem> slowDisk = lagging ? driver.diskHealth().problem() : Optional.empty();
+    if (slowDisk.isPresent()) {
+      return List.of(slowDisk.get());
+    }
     return followingProblem().map(Kind.NOT_FOLLOWING::because).stream().toList();
   }
 

@@ -290,6 +290,7 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
     if (driver.persistence().isOutOfSpace()) {
       problems.add(Persistence.DISK_FULL);
     }
+    driver.diskHealth().problemForWrites(defaultTimeoutNanos()).ifPresent(problems::add);
     problems.addAll(Health.quorumProblems(writeReadiness));
     if (leaseExpired) {
       problems.add(Kind.LEASE_EXPIRED.because(state.describe()));

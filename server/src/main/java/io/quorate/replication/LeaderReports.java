@@ -105,6 +105,8 @@ final class LeaderReports {
       String problem = problem(view, link);
       if (problem == null && downMillis(view, link, nowNanos) != null) {
         problem = "does not respond";
+      } else if (problem == null && leader.targets().diskSpeed(follower).isSlow()) {
+        problem = "has a slow disk";
       } else if (problem == null && view.state() != FollowerState.STREAMING && !view.learner()) {
         problem = "has not caught up";
       }

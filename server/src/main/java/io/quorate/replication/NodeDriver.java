@@ -74,6 +74,7 @@ public final class NodeDriver {
   private final Watches watches;
 
   private final PeerProblems problems;
+  private final DiskHealth diskHealth;
   private final Health health;
   private final HealthLog healthLog = new HealthLog();
   private final RolePublisher publisher;
@@ -152,6 +153,7 @@ public final class NodeDriver {
             this::afterPeerRequest,
             failover,
             problems);
+    this.diskHealth = new DiskHealth(core.diskMonitor(), writeTimeoutNanos);
     this.health = new Health(this, nodeSettings.limits(), credentials);
     this.publisher = new RolePublisher(this, failover, subscriber);
     this.services = new LocalServices(this, export);
@@ -236,6 +238,11 @@ public final class NodeDriver {
     }
 
     @Override
+    public void onMoveFromSlowDisk() {
+      RoleLog.logMoveFromSlowDisk();
+    }
+
+    @Override
     public void onFailure(Throwable bug) {
       if (bug instanceof RejectedExecutionException && loop.isShuttingDown()) {
         return; // the last tasks of a loop cannot schedule others
@@ -290,6 +297,7 @@ public final class NodeDriver {
         links.onPaused(pausedNanos, now);
       }
       core.tick(now);
+      diskHealth.refresh();
       links.tick(now);
       persistence.tick(core.state());
       watches.tick(now);
@@ -382,7 +390,7 @@ public final class NodeDriver {
           long now = System.nanoTime();
           int transferTarget =
               core.role() instanceof LeaderRole leading && core.view().automaticFailover()
-                  ? leading.leader().followers().transferTarget(now)
+                  ? leading.leader().targets().best(now)
                   : JointConfig.NO_NODE;
           if (transferTarget == JointConfig.NO_NODE) {
             result.complete(null);
@@ -516,6 +524,10 @@ public final class NodeDriver {
 
   Watches watches() {
     return watches;
+  }
+
+  DiskHealth diskHealth() {
+    return diskHealth;
   }
 
   Health health() {

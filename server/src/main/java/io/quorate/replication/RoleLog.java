@@ -136,4 +136,8 @@ final class RoleLog {
   static void logMoveFromFullDisk() {
     LOG.warn("switching over to a follower, because this node's disk is full");
   }
+
+  static void logMoveFromSlowDisk() {
+    LOG.warn("switching over to a follower, because this node's disk is slow");
+  }
 }

@@ -21,6 +21,7 @@ public record HealthProblem(Kind kind, String detail, boolean warning) {
     NOT_FOLLOWING(true, "if this lasts, check the network between this node and its leader"),
     REMOVED(false, "stop this node, or add it again"),
     DISK_FULL(false, "free space on it"),
+    DISK_SLOW(false, "check the disk and what else uses it, or replace it"),
     FILES_DELETED(
         false, "unless other nodes have the data, save GET /v1/snapshot before a restart"),
     DAMAGED_FILES(false, "check the disk, then delete them"),
