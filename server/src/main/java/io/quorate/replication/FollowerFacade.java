@@ -16,6 +16,7 @@ import io.quorate.replication.api.Role;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The role that is published to the HTTP layer while this node is not the leader. */
@@ -99,8 +100,16 @@ final class FollowerFacade implements FollowerReplica, PublishedRole {
         && driver.requests().leaderFormat() < Formats.FIRST_WITH_SEQUENCES;
   }
 
+  /** A slow disk alone leaves a follower ready. But it may be why the node is not. */
   @Override
   public List<HealthProblem> readinessProblems() {
+    List<HealthProblem> problems = reasonsNotToServe();
+    return problems.isEmpty() || removed
+        ? problems
+        : Stream.concat(driver.diskHealth().problem().stream(), problems.stream()).toList();
+  }
+
+  private List<HealthProblem> reasonsNotToServe() {
     String diskProblem = driver.persistence().problem();
     if (diskProblem != null) {
       return List.of(Kind.FILES_DELETED.because(diskProblem));
@@ -113,10 +122,6 @@ final class FollowerFacade implements FollowerReplica, PublishedRole {
       return List.of(
           Kind.LEASE_EXPIRED.because(
               "this node's leader reaches too few followers: another node may lead by now"));
-    }
-    Optional<HealthProblem> slowDisk = lagging ? driver.diskHealth().problem() : Optional.empty();
-    if (slowDisk.isPresent()) {
-      return List.of(slowDisk.get());
     }
     return followingProblem().map(Kind.NOT_FOLLOWING::because).stream().toList();
   }
