@@ -398,6 +398,12 @@ final class RareMutantsTest {
               "substitute == null",
               "true"),
           Mutant.of(
+              "a leader ignores the speed of its followers' disks",
+              "all-disks-are-slow.txt",
+              "Replicator.java",
+              "follower.diskSpeed = reply.diskSpeed();",
+              ""),
+          Mutant.of(
               "an idle slow disk is not probed",
               "slow-disk-of-the-leader.txt",
               "Node.java",

@@ -24,12 +24,6 @@ final class SlowMutants {
             "disk.staysSlow()",
             "disk.speed().isSlow()"),
         Mutant.of(
-            "slowness: followers do not report their disks",
-            Invariant.LEADER_STABILITY,
-            "Replicator.java",
-            "follower.diskSpeed = reply.diskSpeed();",
-            ""),
-        Mutant.of(
             "slowness: a reply reports unpersisted progress",
             Invariant.PERSISTED_FIRST,
             "ProgressReplies.java",
