@@ -76,6 +76,7 @@ public final class NodeDriver {
   private final Watches watches;
 
   private final PeerProblems problems;
+  private final DiskHealth diskHealth;
   private final Health health;
   private final HealthLog healthLog = new HealthLog();
   private final RolePublisher publisher;
@@ -157,6 +158,7 @@ public final class NodeDriver {
             this::afterPeerRequest,
             failover,
             problems);
+    this.diskHealth = new DiskHealth(core.diskMonitor(), writeTimeoutNanos);
     this.health = new Health(this, nodeSettings.limits(), credentials);
     this.publisher = new RolePublisher(this, failover, subscriber);
     this.services = new LocalServices(this, export);
@@ -251,6 +253,11 @@ public final class NodeDriver {
     }
 
     @Override
+    public void onMoveFromSlowDisk() {
+      RoleLog.logMoveFromSlowDisk();
+    }
+
+    @Override
     public void onFailure(Throwable bug) {
       if (bug instanceof RejectedExecutionException && loop.isShuttingDown()) {
         return; // the last tasks of a loop cannot schedule others
@@ -306,6 +313,7 @@ public final class NodeDriver {
       }
       core.tick(now);
       memory.rebalance(now);
+      diskHealth.refresh();
       links.tick(now);
       persistence.tick();
       watches.tick(now);
@@ -398,7 +406,7 @@ public final class NodeDriver {
           long now = System.nanoTime();
           int transferTarget =
               core.role() instanceof LeaderRole leading && core.view().automaticFailover()
-                  ? leading.leader().followers().transferTarget(now)
+                  ? leading.leader().targets().best(now)
                   : JointConfig.NO_NODE;
           if (transferTarget == JointConfig.NO_NODE) {
             result.complete(null);
@@ -532,6 +540,10 @@ public final class NodeDriver {
 
   Watches watches() {
     return watches;
+  }
+
+  DiskHealth diskHealth() {
+    return diskHealth;
   }
 
   Health health() {
