@@ -20,6 +20,7 @@ import io.quorate.core.state.Tally;
 import io.quorate.core.view.PreVoteStatus;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -116,6 +117,11 @@ public final class Election {
     override = configured;
   }
 
+  /** While this node's disk stays slow, candidates with faster disks go first. */
+  public void yieldWhile(BooleanSupplier diskStaysSlow) {
+    electorate.yieldWhile(diskStaysSlow);
+  }
+
   /** Voters need not wait for this earlier candidacy of this node. */
   public void disregardVotesFor(Leadership abandoned) {
     electorate.disregardVotesFor(abandoned);
@@ -124,6 +130,11 @@ public final class Election {
   /** The leadership that this node runs for; {@link Leadership#NONE} during the pre-vote. */
   Leadership leadership() {
     return leadership;
+  }
+
+  /** Whether this node has voted for itself, or will once a slow leader's read lease has ended. */
+  public boolean isCollectingVotes() {
+    return hasOwnVote() || (voteCollector != null && voteCollector.outwaitsLeader());
   }
 
   /** Whether this node has voted for itself. */

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -40,6 +41,8 @@ final class Electorate {
 
   /** The newest settings that a voter has reported. */
   private @Nullable StoredSettings reportedSettings;
+
+  private BooleanSupplier ownDiskStaysSlow = () -> false;
 
   /**
    * @param state this node's state
@@ -361,8 +364,25 @@ final class Electorate {
     return peers.stream().mapToLong(peer -> peer.roundTripNanos).max().orElse(0);
   }
 
-  /** How many eligible voters are more up to date than this node. The incarnation breaks ties. */
-  int peersAhead() {
+  void yieldWhile(BooleanSupplier slow) {
+    ownDiskStaysSlow = slow;
+  }
+
+  /**
+   * How many turns this node lets pass: one for each eligible voter that is more up to date, where
+   * the incarnation breaks ties. If its disk stays slow and another's is not, it also lets the
+   * turns of all others pass. The others do not rank by disks, whose speeds change during an
+   * election.
+   */
+  int turnsToWait() {
+    boolean yields =
+        ownDiskStaysSlow.getAsBoolean()
+            && !eligiblePeers(peer -> peer.preVoteReply, reply -> !reply.diskSpeed().isSlow())
+                .isEmpty();
+    return peersAhead() + (yields ? 1 + (int) (peers.size() - silentPeers()) : 0);
+  }
+
+  private int peersAhead() {
     int ahead = 0;
     for (Peer peer : peers) {
       Reply reply = peer.preVoteReply;

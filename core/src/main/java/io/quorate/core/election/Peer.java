@@ -133,6 +133,11 @@ final class Peer {
         && voteReply.votedFor().equals(candidate);
   }
 
+  /** Whether the peer's vote would be late, according to its reply to the pre-vote. */
+  boolean hasSlowDisk() {
+    return preVoteReply != null && preVoteReply.diskSpeed().isSlow();
+  }
+
   boolean isUninitialised() {
     return preVoteReply != null
         && preVoteReply.verdict() == Reply.Verdict.ACCEPTED

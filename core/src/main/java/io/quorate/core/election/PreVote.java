@@ -96,7 +96,7 @@ final class PreVote {
   private boolean isAboutToWin(long nowNanos) {
     return settings.cause() == ElectionSettings.Cause.TIMEOUT
         && winnableSinceNanos != Long.MAX_VALUE
-        && electorate.peersAhead() == 0
+        && electorate.turnsToWait() == 0
         && nowNanos - winnableSinceNanos <= 2 * momentNanos();
   }
 
@@ -282,7 +282,7 @@ final class PreVote {
             2 * limits.linkTimeoutNanos(),
             Math.max(limits.heartbeatNanos(), ROUND_TRIPS_TO_WIN * electorate.maxRoundTripNanos()));
     long jitterNanos = Math.floorMod(settings.leadershipId(), momentNanos() + 1);
-    return nowNanos - winnableSinceNanos >= electorate.peersAhead() * turnNanos + jitterNanos;
+    return nowNanos - winnableSinceNanos >= electorate.turnsToWait() * turnNanos + jitterNanos;
   }
 
   private String describeReadLeases() {

@@ -61,7 +61,9 @@ final class VoteCollector {
     Peer leader = electorate.leader();
     if (leader != null && isAwaited(leader)) {
       request(leader, nowNanos);
-      return;
+      if (!outwaitsLeader()) {
+        return;
+      }
     }
     if (!selfVoted) {
       voteForSelf(nowNanos);
@@ -75,6 +77,15 @@ final class VoteCollector {
           .filter(peer -> !peer.hasVotedFor(proposed))
           .forEach(peer -> request(peer, nowNanos));
     }
+  }
+
+  /**
+   * Whether the leader's disk is so slow that its read leases may run out before its vote arrives.
+   * The leader steps down as soon as it has the request.
+   */
+  boolean outwaitsLeader() {
+    Peer leader = electorate.leader();
+    return leader != null && leader.hasSlowDisk() && !settings.force();
   }
 
   /**
@@ -192,9 +203,10 @@ final class VoteCollector {
     return electorate.peers().stream().allMatch(peer -> hasRecentVote(peer, nowNanos, 1));
   }
 
-  /** Whether every peer that responded to the pre-vote has voted. */
+  /** Whether every peer that responded to the pre-vote has voted, unless its disk is slow. */
   boolean allReachableVoted(long nowNanos) {
     return electorate.peers().stream()
+        .filter(peer -> !peer.hasSlowDisk())
         .allMatch(peer -> hasRecentVote(peer, nowNanos, 1) || peer.preVoteReply == null);
   }
 

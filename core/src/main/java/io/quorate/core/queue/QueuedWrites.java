@@ -128,7 +128,7 @@ final class QueuedWrites {
   @Nullable Refusal refusalToThrottle(QueuedWrite write) {
     boolean full =
         2L * throttled.size() >= limits.waitingWrites()
-            || throttled.heapBytes() >= limits.pendingBytes() / 4 * 3;
+            || throttled.heapBytes() >= budget.limitBytes() / 4 * 3;
     return full
         ? tooMany(throttled.size() + " writes wait for followers that are behind")
         : refusal(write);

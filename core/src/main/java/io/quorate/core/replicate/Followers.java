@@ -4,6 +4,7 @@ import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.data.Revision;
+import io.quorate.core.message.DiskSpeed;
 import io.quorate.core.state.ElectionQuorum;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.ReadLease;
@@ -14,7 +15,6 @@ import io.quorate.core.view.FollowerView;
 import io.quorate.core.view.ZoneStatus;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.IntToLongFunction;
 import java.util.function.Predicate;
@@ -404,29 +404,9 @@ public final class Followers {
         && isConnected(follower, nowNanos);
   }
 
-  /**
-   * The most up-to-date streaming voter, if possible with disk space and in the preferred zone;
-   * {@link JointConfig#NO_NODE} if there is none.
-   */
-  public int transferTarget(long nowNanos) {
-    return all.stream()
-        .filter(follower -> follower.voter && isStreaming(follower.index, nowNanos))
-        .max(
-            Comparator.comparing((FollowerProgress follower) -> !follower.diskFull)
-                .thenComparing(this::isInPreferredZone)
-                .thenComparingLong(follower -> follower.acknowledged.through()))
-        .map(follower -> follower.index)
-        .orElse(JointConfig.NO_NODE);
-  }
-
   /** Whether the follower has reported a full disk, though it may still be streaming. */
   public boolean isDiskFull(int follower) {
     return get(follower).diskFull;
-  }
-
-  private boolean isInPreferredZone(FollowerProgress follower) {
-    String preferred = state.zoneSettings().leaderZone();
-    return !preferred.isEmpty() && preferred.equals(zones.of(follower.index));
   }
 
   /** Whether the follower is connected and has acknowledged every write. */
@@ -476,13 +456,15 @@ public final class Followers {
     return available - ElectionQuorum.needed(voterCount, state.policy().minimumOr(initialMinimum));
   }
 
-  /** How many voters are connected and have entered the epoch. */
+  /** How many voters are connected, have entered the epoch, and have no disk that stalls. */
   public int available(long nowNanos) {
     return count(follower -> isAvailable(follower, nowNanos));
   }
 
   private boolean isAvailable(FollowerProgress follower, long nowNanos) {
-    return follower.entered && isConnected(follower, nowNanos);
+    return follower.entered
+        && isConnected(follower, nowNanos)
+        && follower.diskSpeed != DiskSpeed.STALLING;
   }
 
   /**

@@ -248,6 +248,7 @@ public final class Replicator {
     }
     followers.zones().record(index, reply.zone());
     follower.diskFull = reply.diskFull();
+    follower.diskSpeed = reply.diskSpeed();
     switch (reply.verdict()) {
       case ACCEPTED -> onAccepted(follower, reply);
       case OTHER_LEADERSHIP -> {

@@ -53,7 +53,11 @@ public final class RequestBudget {
     limitBytes = bytes;
   }
 
-  /** The sum of all accounts. */
+  public long limitBytes() {
+ return limitBytes;
+ }
+
+ /** The sum of all accounts. */
   public long usedBytes() {
     long total = 0;
     for (long bytes : usedBytes) {

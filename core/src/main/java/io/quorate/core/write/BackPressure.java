@@ -90,8 +90,14 @@ public final class BackPressure {
     return request.deadlineNanos() < nowNanos + linkTimeoutNanos;
   }
 
+  /** A put may also renew a lock. With {@code w=0}, nothing would slow down a loop of such puts. */
   private static boolean isRenewal(WriteRequest request) {
-    return !request.anyChange(change -> !change.isRenewal());
+    if (!request.anyChange(change -> !change.isRenewal())) {
+      return true;
+    }
+    return request.writeQuorum() > 0
+        && request.isRenewalOrDelete()
+        && !request.anyChange(change -> change.ttlMillis() <= 0);
   }
 
   /** Counts the write if it is unpaced. */

@@ -9,6 +9,7 @@ import io.quorate.core.data.Membership;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.data.ZoneSettings;
+import io.quorate.core.message.DiskSpeed;
 import io.quorate.core.message.Reply;
 import io.quorate.core.state.NodeState;
 import java.util.List;
@@ -65,6 +66,6 @@ final class JoinRulesTest {
     state.storeMembership(MEMBERS.with(new ZoneSettings(2, "")));
 
     assertThat(rejection(reply(Leadership.NONE))).contains("earlier release");
-    assertThat(rejection(reply(Leadership.NONE).withMachine("", false))).isNull();
+    assertThat(rejection(reply(Leadership.NONE).withMachine("", false, DiskSpeed.NORMAL))).isNull();
   }
 }

@@ -14,12 +14,12 @@ final class AvailabilityMutants {
             "a leader with a full disk keeps leading",
             Invariant.AVAILABLE,
             "Node.java",
-            "fullDisk.tick(slot.isOccupied(), nowNanos);",
+            "diskHandover.tick(slot.isTaken(), nowNanos);",
             ""),
         Mutant.of(
             "a leader with a full disk hands over to a full follower",
             Invariant.LEADER_STABILITY,
-            "FullDiskHandover.java",
+            "DiskHandover.java",
             "&& !followers.isDiskFull(target)",
             ""),
         Mutant.of(

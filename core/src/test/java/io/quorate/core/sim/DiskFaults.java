@@ -88,6 +88,7 @@ final class DiskFaults {
   void checkpoint(SimNode node) {
     SimDisk disk = node.disk();
     if (disk != null) {
+      node.run(() -> node.node().state().incoming().startOver());
       node.run(() -> disk.beginCheckpoint(node.node().state()));
     }
   }

@@ -175,8 +175,15 @@ final class SimDisk implements Disk {
     records.forEach(each -> each.accept(replay));
     LimitCheck.recovered(world, state.store());
     state.attach(this);
+    state.incoming().setBeginListener(() -> beforeInstall(state));
     state.clusterIdentity().attach(cluster, this::storeCluster);
     return state;
+  }
+
+  private void beforeInstall(NodeState state) {
+    if (state.incoming().wasInterrupted()) {
+      beginCheckpoint(state);
+    }
   }
 
   private boolean storeCluster(ClusterIdentity next) {

@@ -199,14 +199,19 @@ final class WaitCheck {
 
   /**
    * A leader also continues an operator's change by itself, and starts a switchover to reach its
-   * zone or to leave a full disk. Its word for that counts only if the simulator gave it the cause.
+   * zone or to leave a full or slow disk. Its word for that counts only if the simulator gave it
+   * the cause.
    */
   private boolean isHandingOver(Ledger ledger) {
     SimNode node = ledger.leader;
     Membership members = node.node().state().membership();
     boolean reconfigures =
         node.node().view().reconfiguring() || (members != null && members.config().isChanging());
-    boolean mayMove = !world.zones.settings().leaderZone().isEmpty() || filled.contains(node);
+    SimDisk disk = node.disk();
+    boolean mayMove =
+        !world.zones.settings().leaderZone().isEmpty()
+            || filled.contains(node)
+            || (disk != null && disk.wasSlow());
     return node.clusterChanges > 0
         || (operatorActed && reconfigures)
         || (mayMove && node.tickedNanos < node.movesUntilNanos);

@@ -465,6 +465,9 @@ public final class FollowerLink {
         loss = null;
       }
       long now = System.nanoTime();
+      if (message.reply().diskSpeed().isSlow()) {
+        pool.onTransferProgress(now); // the node is alive, and other requests wait for its disk
+      }
       if (message.advertiseUrl() != null) {
         advertiseUrl = message.advertiseUrl();
       }
