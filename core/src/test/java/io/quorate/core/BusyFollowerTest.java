@@ -146,7 +146,7 @@ final class BusyFollowerTest {
       }
       assertThat(replies).isEmpty();
       append(5, 1);
-      assertThat(replies).containsExactly("1 FULL", "2 FULL", "3 FULL", "4 FULL", "5 FULL");
+      assertThat(replies).containsExactly("1 UNEXPECTED_CHUNK", "2 UNEXPECTED_CHUNK", "3 UNEXPECTED_CHUNK", "4 UNEXPECTED_CHUNK", "5 UNEXPECTED_CHUNK");
     }
   }
 
@@ -156,7 +156,7 @@ final class BusyFollowerTest {
     for (int sent = 0; sent < WINDOW_BYTES / 100; sent++) {
       node.peers().onAppend(new Append(FIRST, PROCESS, 0, 0, List.of()), reply -> {}, 0);
     }
-    assertThat(replies).containsExactly("1 FULL");
+    assertThat(replies).containsExactly("1 UNEXPECTED_CHUNK");
   }
 
   @Test
@@ -167,6 +167,6 @@ final class BusyFollowerTest {
     node.tick(TIMEOUT_NANOS);
     assertThat(replies).isEmpty();
     node.tick(TIMEOUT_NANOS + 1);
-    assertThat(replies).containsExactly("1 FULL", "2 ACCEPTED");
+    assertThat(replies).containsExactly("1 UNEXPECTED_CHUNK", "2 ACCEPTED");
   }
 }

@@ -172,4 +172,20 @@ final class GracePeriodTest {
     cluster.leader.state().setMemberSupport(MemberSupport.NONE);
     write(lease("lease"));
   }
+
+  @Test
+  void logThatTakesNoWritesIsAnOutageAlthoughItsDiskIsNotFull() {
+    LimitedDisk disk = new LimitedDisk();
+    cluster.leader.state().attach(disk);
+    write(lease("lease"));
+
+    disk.setBusy(0);
+    run(2 * GRACE_MILLIS);
+    assertThat(store.outages().isOngoing()).isTrue();
+    disk.setBusy(Long.MAX_VALUE);
+    run(100);
+
+    assertThat(store.outages().isOngoing()).isFalse();
+    assertThat(read("lease")).isEqualTo(Presence.PRESENT);
+  }
 }

@@ -126,7 +126,7 @@ public record MemoryPlan(
     // The collector's tables take up to a 25th of the heap.
     long left = totalBytes - heapBytes - heapBytes / 25 - JVM_BYTES;
     // One append for each follower, and one for the log's writer.
- long replication = windowsBytes() + (FOLLOWERS + 1) * (BATCH_BYTES + valueBytes);
+    long replication = windowsBytes() + (FOLLOWERS + 1) * (BATCH_BYTES + valueBytes);
     // Netty's pools round sizes up, and keep what they have once allocated.
     long clients =
         (Math.min(left, maxDirectBytes) - replication - toleratedOverdraftBytes()) / 4 * 3;

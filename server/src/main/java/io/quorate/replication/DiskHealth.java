@@ -19,6 +19,9 @@ final class DiskHealth {
   /** How long an fsync takes; 0 unless the disk is slow. */
   private volatile long slowFsyncNanos;
 
+  /** How long the latest fsync took, or the current one has taken. */
+  private volatile long latestFsyncNanos;
+
   /** Also makes the monitor count every disk as slow on which default writes could time out. */
   DiskHealth(DiskMonitor monitor, long writeTimeoutNanos) {
     this.monitor = monitor;
@@ -29,6 +32,7 @@ final class DiskHealth {
   /** Runs on the core's loop, after each tick. */
   void refresh() {
     slowFsyncNanos = monitor.speed().isSlow() ? monitor.waitNanos() : 0;
+ latestFsyncNanos = monitor.latestWaitNanos();
   }
 
   Optional<HealthProblem> problem() {
@@ -44,6 +48,6 @@ final class DiskHealth {
 
   /** The problem, if the disk is so slow that writes with this timeout fail. */
   Optional<HealthProblem> problemForWrites(long timeoutNanos) {
-    return FSYNCS_PER_WRITE * slowFsyncNanos > timeoutNanos ? problem() : Optional.empty();
+    return FSYNCS_PER_WRITE * latestFsyncNanos > timeoutNanos ? problem() : Optional.empty();
   }
 }

@@ -72,6 +72,9 @@ public final class SnapshotTask {
   /** An estimate of the file's size; 0 without {@link #limitLog}. */
   private long expectedBytes;
 
+  /** Where the log pauses while the disk has enough space. */
+  private long limitPosition = Long.MAX_VALUE;
+
   /** End of the log after all entries were read; {@link #UNKNOWN} before that is known. */
   private volatile long through = UNKNOWN;
 
@@ -92,7 +95,8 @@ public final class SnapshotTask {
   void limitLog(long storeBytes) {
     expectedBytes = storeBytes;
     long dataBytes = Math.max(storeBytes, log.segments().segmentBytes());
-    log.segments().pauseAfter(log.scheduler().limitPosition(dataBytes));
+    limitPosition = log.scheduler().limitPosition(dataBytes);
+    log.segments().pauseAfter(limitPosition);
   }
 
   private void pauseLogIfSpaceIsShort() throws IOException {
@@ -100,6 +104,8 @@ public final class SnapshotTask {
     long neededBytes = expectedBytes - offset + 2L * log.segments().segmentBytes();
     if (expectedBytes > offset && storage.usableBytes() < neededBytes) {
       log.segments().pauseAfter(0);
+    } else {
+      log.segments().pauseAfter(limitPosition);
     }
   }
 

@@ -172,9 +172,9 @@ public final class Follower {
             || (lastVote.equals(heartbeat.leadership()) && heartbeat.lastVersion() == 0));
   }
 
-  /** As {@link #tryAppend}, for an append that cannot wait: a busy log counts as full. */
+  /** As {@link #tryAppend}, for an append that cannot wait: a busy log refuses it. */
   public Reply onAppend(Append append, long nowNanos) {
-    return orFull(tryAppend(append, nowNanos), nowNanos);
+    return orRefusal(tryAppend(append, nowNanos), nowNanos);
   }
 
   /**
@@ -212,13 +212,14 @@ public final class Follower {
     return reply(Reply.Verdict.ACCEPTED, acknowledged, nowNanos);
   }
 
-  /** As {@link #trySnapshot}, for a chunk that cannot wait: a busy log counts as full. */
+  /** As {@link #trySnapshot}, for a chunk that cannot wait: a busy log refuses it. */
   public Reply onSnapshot(SnapshotChunk chunk, long nowNanos) {
-    return orFull(trySnapshot(chunk, nowNanos), nowNanos);
+    return orRefusal(trySnapshot(chunk, nowNanos), nowNanos);
   }
 
-  private Reply orFull(@Nullable Reply reply, long nowNanos) {
-    return reply == null ? reply(Reply.Verdict.FULL, nowNanos) : reply;
+  /** The verdict makes the leader send again. With FULL, it would also report a full disk. */
+  private Reply orRefusal(@Nullable Reply reply, long nowNanos) {
+    return reply == null ? reply(Reply.Verdict.UNEXPECTED_CHUNK, nowNanos) : reply;
   }
 
   /**

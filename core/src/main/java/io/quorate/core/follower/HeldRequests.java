@@ -21,7 +21,7 @@ public final class HeldRequests {
     /**
      * Applies or refuses the request, and arranges its reply.
      *
-     * @param mayWait if false, a busy log is treated as a full one
+     * @param mayWait if false, a busy log refuses the request
      * @return false if the request has to wait, and had no effect
      */
     boolean handle(boolean mayWait, long nowNanos);

@@ -74,7 +74,7 @@ public record Reply(
      * entered this epoch, or has data of another leadership.
      */
     OTHER_LEADERSHIP,
-    /** The node does not expect this snapshot chunk. */
+    /** The node does not expect this snapshot chunk, or cannot take this append or chunk yet. */
     UNEXPECTED_CHUNK,
     /** The node cannot vote yet, because a leader may still hold a read lease from it. */
     BLOCKED_BY_READ_LEASE,

@@ -91,7 +91,7 @@ public final class OutageDetector {
     long timeMillis = clock.millis(nowNanos);
     boolean paused = isLong(timeMillis - polledMillis);
     polledMillis = timeMillis;
-    boolean persisted = state.disk().persisted() >= probe.position();
+    boolean persisted = state.disk().persisted() >= probe.position() && !isLogPaused();
     boolean replied =
         followers.respondedSince(probe.startNanos(), JointConfig.NO_NODE)
             >= Math.max(defaultQuorum.followersNeeded(), minimum.readLeaseQuorum());
@@ -141,6 +141,12 @@ public final class OutageDetector {
   private boolean isDiskFull() {
     Disk disk = state.disk();
     return disk.isFull() && disk.freeBytes() < MIN_FREE_BYTES;
+  }
+
+  /** Whether the log takes no write although it has nothing to persist, as during a snapshot. */
+  private boolean isLogPaused() {
+    Disk disk = state.disk();
+    return disk.freeBytes() <= 0 && disk.persisted() >= disk.position();
   }
 
   private boolean lacksFollowers(long nowNanos) {

@@ -197,7 +197,7 @@ final class CatchUp {
     if (snapshot == null
         || reply.install().attempt() != snapshot.head().attempt()
         || writes.tombstoneFloor() > snapshot.tombstonesNeededAbove()
-        || !snapshot.rewindTo(reply.install().nextNumber())) {
+        || !snapshot.rewindTo(reply.install().nextNumber(), reply.process())) {
       return false;
     }
     follower.snapshot = snapshot;

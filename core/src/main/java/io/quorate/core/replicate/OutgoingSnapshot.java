@@ -1,5 +1,6 @@
 package io.quorate.core.replicate;
 
+import org.jspecify.annotations.Nullable;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
@@ -28,6 +29,9 @@ public final class OutgoingSnapshot {
 
   /** How many replies this session has received. */
   private int replies;
+
+  /** The process that has acknowledged the latest chunk; null before the first. */
+  private @Nullable ProcessIdentity acknowledgedBy;
 
   public OutgoingSnapshot(SnapshotReader reader) {
     this.reader = reader;
@@ -95,6 +99,7 @@ public final class OutgoingSnapshot {
 
   /** The follower has accepted this chunk, and so all before it. */
   void acknowledge(SnapshotChunk chunk) {
+ acknowledgedBy = chunk.process();
     replies++;
     while (!inFlight.isEmpty() && inFlight.getFirst().number() <= chunk.number()) {
       inFlightBytes -= sizeBytes(inFlight.remove());
@@ -102,18 +107,20 @@ public final class OutgoingSnapshot {
   }
 
   /**
-   * Continues in a new session with the chunk that the follower expects.
+   * Continues in a new session with the chunk that the follower expects. On a slow disk, a process
+   * may report an earlier chunk than it has acknowledged.
    *
    * @return false if that chunk is not available, which makes this snapshot useless
    */
-  boolean rewindTo(int number) {
+  boolean rewindTo(int number, ProcessIdentity process) {
     while (!inFlight.isEmpty()) {
       lost.addFirst(inFlight.removeLast());
     }
     inFlightBytes = 0;
     replies = 0;
     lost.removeIf(chunk -> chunk.number() < number);
-    return number == (lost.isEmpty() ? reader.number() + 1 : lost.getFirst().number());
+    int first = lost.isEmpty() ? reader.number() + 1 : lost.getFirst().number();
+    return number == first || (number < first && process.equals(acknowledgedBy));
   }
 
   private static long sizeBytes(SnapshotChunk chunk) {

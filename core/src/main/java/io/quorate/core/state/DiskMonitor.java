@@ -137,12 +137,18 @@ public final class DiskMonitor {
 
   /** How long a record must expect to wait. A single slow wait counts until the next has ended. */
   public long waitNanos() {
-    return Math.max(Math.max(currentWaitNanos, lastWaitNanos), repeatedWaitNanos);
+    return Math.max(latestWaitNanos(), repeatedWaitNanos);
   }
 
+  /** As {@link #waitNanos}, without the slow waits of a disk that is fast at the moment. */
+  public long latestWaitNanos() {
+    return Math.max(currentWaitNanos, lastWaitNanos);
+  }
+
+  /** Between its stalls, a disk is only slow: its node confirms writes, and must count for them. */
   public DiskSpeed speed() {
     long nanos = waitNanos();
-    if (nanos > Math.max(linkTimeoutNanos, 2 * slowNanos)) {
+    if (latestWaitNanos() > Math.max(linkTimeoutNanos, 2 * slowNanos)) {
       return DiskSpeed.STALLING;
     }
     if (nanos > slowNanos) {

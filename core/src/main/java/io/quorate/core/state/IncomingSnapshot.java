@@ -54,11 +54,15 @@ public final class IncomingSnapshot {
   /** Begins a new snapshot, and abandons one that is still arriving. */
   public void begin(SnapshotHead head) {
     boolean entering = !head.leadership().equals(state.epochState().leadership());
+    boolean continuesEviction = head.attempt() == 0 && install != null && install.hasEvicted();
     abandon();
     beginListener.run();
     var prior =
         new SnapshotInstall.PriorState(state.isIntact(), state.isUninitialised(), state.isEmpty());
     var arriving = new SnapshotInstall(head, state.store(), entering, prior);
+    if (continuesEviction) {
+      arriving.markEvicted(); // or late appends could make the node count as complete
+    }
     setInstall(arriving);
     if (arriving.isInPlace()) {
       state.setIntact(false);

@@ -54,10 +54,10 @@ public final class RequestBudget {
   }
 
   public long limitBytes() {
- return limitBytes;
- }
+    return limitBytes;
+  }
 
- /** The sum of all accounts. */
+  /** The sum of all accounts. */
   public long usedBytes() {
     long total = 0;
     for (long bytes : usedBytes) {

@@ -272,6 +272,11 @@ public final class SnapshotInstall {
     }
   }
 
+  /** This install takes the place of one that has evicted entries. */
+  void markEvicted() {
+    hasEvicted = true;
+  }
+
   /** Whether entries were evicted before the install completed. */
   boolean hasEvicted() {
     return hasEvicted;

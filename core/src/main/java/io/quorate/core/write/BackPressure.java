@@ -54,7 +54,7 @@ public final class BackPressure {
    * Whether the request has a smaller quorum than the default. A late renewal would lose a lock.
    */
   public boolean appliesTo(WriteRequest request) {
-    return defaultQuorum.isMoreThan(request.writeQuorum(), request.zones()) && !isRenewal(request);
+    return defaultQuorum.isMoreThan(request.writeQuorum(), request.zones()) && !keepsOrFreesLock(request);
   }
 
   /** Whether a request to which back pressure {@link #appliesTo applies} has to wait. */
@@ -75,7 +75,7 @@ public final class BackPressure {
     return isShortOfFollowers(able)
         && isShortOfFollowers(able | pace.fasterThanMask(timeoutNanos, nowNanos))
         && !defaultQuorum.isMoreThan(request.writeQuorum(), request.zones())
-        && !isRenewal(request);
+        && !keepsOrFreesLock(request);
   }
 
   private long withCapacityFor(WriteRequest request) {
@@ -90,14 +90,17 @@ public final class BackPressure {
     return request.deadlineNanos() < nowNanos + linkTimeoutNanos;
   }
 
-  /** A put may also renew a lock. With {@code w=0}, nothing would slow down a loop of such puts. */
-  private static boolean isRenewal(WriteRequest request) {
+  /**
+   * Whether the request renews keys, or deletes keys at a given revision, as a release or a
+   * revocation does. With {@code w=0}, only a PATCH counts: nothing would slow down the others.
+   */
+  private static boolean keepsOrFreesLock(WriteRequest request) {
     if (!request.anyChange(change -> !change.isRenewal())) {
       return true;
     }
-    return request.writeQuorum() > 0
-        && request.isRenewalOrDelete()
-        && !request.anyChange(change -> change.ttlMillis() <= 0);
+    return !request.skipsLog()
+        && !request.anyChange(change -> change.condition().match() == null)
+        && request.isRenewalOrDelete();
   }
 
   /** Counts the write if it is unpaced. */

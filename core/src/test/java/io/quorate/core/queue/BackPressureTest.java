@@ -1,5 +1,6 @@
 package io.quorate.core.queue;
 
+import io.quorate.core.kv.WriteRequest;
 import static io.quorate.core.ScriptedCluster.LATE;
 import static io.quorate.core.ScriptedCluster.LINK_TIMEOUT_NANOS;
 import static io.quorate.core.ScriptedCluster.MILLI;
@@ -230,5 +231,22 @@ final class BackPressureTest {
         .hasSize(19)
         .containsOnly(Refusal.Kind.TOO_MANY_WAITING);
     assertThat(cluster.write(1, LINK_TIMEOUT_NANOS / 2, put("other")).refusals).isEmpty();
+  }
+
+  @Test
+  void releaseAtARevisionPassesHeldWritesUnlessNothingWouldSlowItDown() {
+    cluster.write(0, LATE, new Change(Key.of("lock"), new byte[1], Condition.NONE, 60_000));
+    slowBothLinks();
+    burst(5, 0, LARGE);
+    var release = new Change(Key.of("lock"), null, new Condition(EntityTags.ANY, null), 0);
+    var waiter = new RecordingWaiter();
+    long before = cluster.leader.state().lastVersion();
+
+    cluster.leader.clients().propose(
+        new WriteRequest(List.of(release), null, 0, /* skipsLog= */ true, LATE, waiter, 1, null), cluster.nowNanos());
+    assertThat(cluster.leader.state().lastVersion()).isEqualTo(before);
+    cluster.leader.clients().propose(
+        new WriteRequest(List.of(release), null, 0, /* skipsLog= */ false, LATE, waiter, 1, null), cluster.nowNanos());
+    assertThat(cluster.leader.state().lastVersion()).isEqualTo(before + 1);
   }
 }

@@ -17,13 +17,13 @@ final class Copies {
   /**
    * Whether the followers that have acknowledged the write and the streaming ones cannot give it
    * its quorum and zones, or have failed to for a link timeout, or whether the write may be in the
-   * way of a smaller one. A leadership that has ended has no followers.
+   * way of a smaller one and needs more than a default write. A leadership that has ended has no followers.
    */
   static boolean isStuck(ClientWrite write) {
     SimNode leader = write.ledger.leader;
     return leader.world().oracle.ledgerOf(leader) != write.ledger
         || leader.nowNanos() - write.appendedNanos > Plan.LINK_TIMEOUT_NANOS
-        || precedesSmaller(write)
+        || (exceedsDefault(write) && precedesSmaller(write))
         || !suffice(nodes(write, write.ledger, /* withStreaming= */ true), write, 1);
   }
 
@@ -43,6 +43,12 @@ final class Copies {
             .anyMatch(later -> exceeds(write, later.required, later.zones()))
         || ledger.leader.pendingRequests.stream()
             .anyMatch(request -> exceeds(write, request.required, request.zones));
+  }
+
+  private static boolean exceedsDefault(ClientWrite write) {
+    SimNode leader = write.ledger.leader;
+    int zones = leader.node().state().zoneSettings().writeZones();
+    return exceeds(write, leader.leader().minimum().defaultQuorum(), zones);
   }
 
   private static boolean exceeds(ClientWrite write, int required, int zones) {

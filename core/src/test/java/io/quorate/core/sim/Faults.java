@@ -39,6 +39,12 @@ final class Faults {
     if (world.randomFor("with lag").nextInt(8) == 0) {
       recur("lag", 4, total, this::lag);
     }
+    if (world.randomFor("with short memory").nextInt(8) == 0) {
+      recur(
+          world.randomFor("short memory"),
+          Plan.MILLI,
+          random -> MemoryFaults.shortenTransfers(world, random));
+    }
     if (world.randomFor("changes settings").nextInt(4) == 0) {
       recur("change of the settings", 1, 1, this::changeSettings);
     }

@@ -58,6 +58,16 @@ final class DiskMonitorTest {
   }
 
   @Test
+  void diskThatStallsAgainAndAgainIsOnlySlowInBetween() {
+    for (int round = 0; round < 2; round++) {
+      fsync(3_000);
+      assertThat(monitor.speed()).isEqualTo(DiskSpeed.STALLING);
+      fsync(0);
+    }
+    assertThat(monitor.speed()).isEqualTo(DiskSpeed.SLOW);
+  }
+
+  @Test
   void rareSlowFsyncsAreNoSeries() {
     for (int round = 0; round < 5; round++) {
       fsync(3_000);
