@@ -146,7 +146,13 @@ final class BusyFollowerTest {
       }
       assertThat(replies).isEmpty();
       append(5, 1);
-      assertThat(replies).containsExactly("1 UNEXPECTED_CHUNK", "2 UNEXPECTED_CHUNK", "3 UNEXPECTED_CHUNK", "4 UNEXPECTED_CHUNK", "5 UNEXPECTED_CHUNK");
+      assertThat(replies)
+          .containsExactly(
+              "1 UNEXPECTED_CHUNK",
+              "2 UNEXPECTED_CHUNK",
+              "3 UNEXPECTED_CHUNK",
+              "4 UNEXPECTED_CHUNK",
+              "5 UNEXPECTED_CHUNK");
     }
   }
 

@@ -32,7 +32,7 @@ final class DiskHealth {
   /** Runs on the core's loop, after each tick. */
   void refresh() {
     slowFsyncNanos = monitor.speed().isSlow() ? monitor.waitNanos() : 0;
- latestFsyncNanos = monitor.latestWaitNanos();
+    latestFsyncNanos = monitor.latestWaitNanos();
   }
 
   Optional<HealthProblem> problem() {

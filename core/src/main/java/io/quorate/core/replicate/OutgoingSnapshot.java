@@ -1,6 +1,5 @@
 package io.quorate.core.replicate;
 
-import org.jspecify.annotations.Nullable;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
@@ -9,6 +8,7 @@ import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.state.SnapshotReader;
 import java.util.ArrayDeque;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A snapshot on its way to one follower. Chunks are kept until they are acknowledged, so that the
@@ -99,7 +99,7 @@ public final class OutgoingSnapshot {
 
   /** The follower has accepted this chunk, and so all before it. */
   void acknowledge(SnapshotChunk chunk) {
- acknowledgedBy = chunk.process();
+    acknowledgedBy = chunk.process();
     replies++;
     while (!inFlight.isEmpty() && inFlight.getFirst().number() <= chunk.number()) {
       inFlightBytes -= sizeBytes(inFlight.remove());

@@ -54,7 +54,8 @@ public final class BackPressure {
    * Whether the request has a smaller quorum than the default. A late renewal would lose a lock.
    */
   public boolean appliesTo(WriteRequest request) {
-    return defaultQuorum.isMoreThan(request.writeQuorum(), request.zones()) && !keepsOrFreesLock(request);
+    return defaultQuorum.isMoreThan(request.writeQuorum(), request.zones())
+        && !keepsOrFreesLock(request);
   }
 
   /** Whether a request to which back pressure {@link #appliesTo applies} has to wait. */

@@ -1,6 +1,5 @@
 package io.quorate.core.queue;
 
-import io.quorate.core.kv.WriteRequest;
 import static io.quorate.core.ScriptedCluster.LATE;
 import static io.quorate.core.ScriptedCluster.LINK_TIMEOUT_NANOS;
 import static io.quorate.core.ScriptedCluster.MILLI;
@@ -18,6 +17,7 @@ import io.quorate.core.data.Refusal;
 import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.Waiter.Outcome;
+import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.state.TestLimits;
 import io.quorate.core.store.EntityTags;
@@ -242,11 +242,21 @@ final class BackPressureTest {
     var waiter = new RecordingWaiter();
     long before = cluster.leader.state().lastVersion();
 
-    cluster.leader.clients().propose(
-        new WriteRequest(List.of(release), null, 0, /* skipsLog= */ true, LATE, waiter, 1, null), cluster.nowNanos());
+    cluster
+        .leader
+        .clients()
+        .propose(
+            new WriteRequest(
+                List.of(release), null, 0, /* skipsLog= */ true, LATE, waiter, 1, null),
+            cluster.nowNanos());
     assertThat(cluster.leader.state().lastVersion()).isEqualTo(before);
-    cluster.leader.clients().propose(
-        new WriteRequest(List.of(release), null, 0, /* skipsLog= */ false, LATE, waiter, 1, null), cluster.nowNanos());
+    cluster
+        .leader
+        .clients()
+        .propose(
+            new WriteRequest(
+                List.of(release), null, 0, /* skipsLog= */ false, LATE, waiter, 1, null),
+            cluster.nowNanos());
     assertThat(cluster.leader.state().lastVersion()).isEqualTo(before + 1);
   }
 }

@@ -17,7 +17,8 @@ final class Copies {
   /**
    * Whether the followers that have acknowledged the write and the streaming ones cannot give it
    * its quorum and zones, or have failed to for a link timeout, or whether the write may be in the
-   * way of a smaller one and needs more than a default write. A leadership that has ended has no followers.
+   * way of a smaller one and needs more than a default write. A leadership that has ended has no
+   * followers.
    */
   static boolean isStuck(ClientWrite write) {
     SimNode leader = write.ledger.leader;
