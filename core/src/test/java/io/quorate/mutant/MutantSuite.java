@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BinaryOperator;
 import java.util.function.LongFunction;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -112,6 +113,10 @@ public final class MutantSuite {
         pins.find(
             mutant.name(),
             limit,
+            pin ->
+                original instanceof SeedVariants.Supported
+                    ? SeedVariants.near(pin)
+                    : LongStream.empty(),
             seed -> {
               String failure = mutated.apply(seed);
               if (failure != null) {

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -17,8 +18,8 @@ import java.util.stream.LongStream;
  * Remembers which seed triggers an event or catches a mutant, so that tests need not search for it.
  *
  * <p>A pin only saves time. A change to the core or the simulator may alter what a seed does; the
- * search then starts again from seed 1, and {@code -Dquorate.pins=rewrite} saves its result. Each
- * line of the file is a seed, a space and a name.
+ * search then tries the pin's {@link SeedVariants}, or starts again from seed 1, and {@code
+ * -Dquorate.pins=rewrite} saves its result. Each line of the file is a seed, a space and a name.
  */
 public final class PinnedSeeds {
 
@@ -55,11 +56,19 @@ public final class PinnedSeeds {
 
   /** Returns the pinned seed if it passes the test, or else the first up to the limit that does. */
   public OptionalLong find(String name, long limit, LongPredicate test) {
+    return find(name, limit, pin -> LongStream.empty(), test);
+  }
+
+  /** As {@link #find(String, long, LongPredicate)}, but first tries the seeds near a stale pin. */
+  public OptionalLong find(
+      String name, long limit, LongFunction<LongStream> near, LongPredicate test) {
     Long pinned = seeds.get(name);
     if (pinned != null && test.test(pinned)) {
       return OptionalLong.of(pinned);
     }
-    OptionalLong found = LongStream.rangeClosed(1, limit).filter(test).findFirst();
+    LongStream first = pinned == null ? LongStream.empty() : near.apply(pinned);
+    OptionalLong found =
+        LongStream.concat(first, LongStream.rangeClosed(1, limit)).filter(test).findFirst();
     if (rewrite) {
       found.ifPresent(seed -> save(name, seed));
     } else if (found.isPresent()) {

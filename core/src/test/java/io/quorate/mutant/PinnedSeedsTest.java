@@ -38,4 +38,13 @@ final class PinnedSeedsTest {
 
     assertThat(file).hasContent("7 a fault");
   }
+
+  @Test
+  void variantsOfAStalePinAreTriedBeforeOtherSeeds(@TempDir Path folder) throws IOException {
+    Path file = Files.writeString(folder.resolve("pins.txt"), PINS);
+    PinnedSeeds pins = new PinnedSeeds(file, List.of("a fault"), false, warnings::add);
+
+    assertThat(pins.find("a fault", 10, SeedVariants::near, seed -> seed != 900))
+        .hasValue(1_000_000_900);
+  }
 }

@@ -1,5 +1,6 @@
 package io.quorate.core.sim;
 
+import io.quorate.mutant.SeedVariants;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -7,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * Runs one seed and returns the name of the violated invariant, or null. The result is a string so
  * that it can cross class loaders. Any other failure is returned as its description.
  */
-public final class SeedRun implements LongFunction<@Nullable String> {
+public final class SeedRun implements LongFunction<@Nullable String>, SeedVariants.Supported {
 
   /** Called by reflection, because this class is loaded again for each mutant. */
   public SeedRun() {}

@@ -1,6 +1,7 @@
 package io.quorate.core.sim;
 
 import io.quorate.core.data.Membership;
+import io.quorate.mutant.SeedVariants;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -33,14 +34,14 @@ final class SimWorld {
   final boolean skipsIdleTicks;
 
   SimWorld(long seed, EventCounts tally, boolean traced) {
-    this.seed = seed;
+    this.seed = SeedVariants.original(seed);
     this.plan = Plan.draw(randomFor("plan"), randomFor("size"));
     this.zones = ZonePlan.draw(plan, randomFor("zones"));
     this.events = tally;
     this.traced = traced;
     this.clusterHeaders = randomFor("cluster headers").nextBoolean();
     this.skipsIdleTicks = randomFor("idle ticks").nextInt(6) == 0;
-    this.network = new SimNetwork(timeline, randomFor("network"), plan, tally);
+    this.network = new SimNetwork(timeline, randomFor(seed, "network"), plan, tally);
     this.sequenceClients = new SequenceClients(randomFor("sequences"));
     this.oracle = new Oracle(this);
     this.transactionClients = new TransactionClients(this);
@@ -60,6 +61,10 @@ final class SimWorld {
    * the others draw from the same seed.
    */
   SplittableRandom randomFor(String kind) {
+    return randomFor(seed, kind);
+  }
+
+  private static SplittableRandom randomFor(long seed, String kind) {
     return new SplittableRandom(seed ^ ((long) kind.hashCode() << 32));
   }
 

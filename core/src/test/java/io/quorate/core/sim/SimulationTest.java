@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.mutant.Mutant;
 import io.quorate.mutant.MutantSuite;
 import io.quorate.mutant.PinnedSeeds;
+import io.quorate.mutant.SeedVariants;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -56,7 +57,8 @@ final class SimulationTest {
     List<String> names = Stream.of(SimEvent.values()).map(SimEvent::name).toList();
     PinnedSeeds pins = PinnedSeeds.load("core-events.txt", names);
     for (SimEvent event : total.missing()) {
-      pins.find(event.name(), MAX_SEARCHED_SEEDS, seed -> run(seed).of(event) > 0);
+      pins.find(
+          event.name(), MAX_SEARCHED_SEEDS, SeedVariants::near, seed -> run(seed).of(event) > 0);
     }
   }
 
