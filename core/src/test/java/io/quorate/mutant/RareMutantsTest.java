@@ -455,8 +455,8 @@ final class RareMutantsTest {
               "a node that leaves its epoch forgets what it has applied",
               "story.StateTransferTest#forcedPromotionPullsFromAVoterThatIsNotIntact",
               "NodeState.java",
-              "if (evicted) {",
-              "if (!intact) {"),
+              "if (evicted) { long last",
+              "if (!intact) { long last"),
           Mutant.of(
               "a snapshot from a voter leaves a gap although its writes follow",
               "story.StateTransferTest#watchResumesIfTheCandidateHasMissedAnEpoch",
@@ -567,7 +567,7 @@ final class RareMutantsTest {
               "a snapshot contains a sequenced receipt without its write",
               "SnapshotAtomicityTest#readerSendsTheLastWriteOfASlotWithoutTrackingTheOthers",
               "SnapshotReader.java",
-              "copy(initialVersion)",
+              "copy(scanVersion)",
               "copy(Long.MAX_VALUE)"),
           Mutant.of(
               "a late sequenced receipt is presumed covered",

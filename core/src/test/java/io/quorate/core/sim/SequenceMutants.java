@@ -69,7 +69,7 @@ final class SequenceMutants {
             "snapshots omit sequenced receipts",
             Invariant.SEQUENCES,
             "SnapshotReader.java",
-            "read.addAll(store.clientSlots().copy(head.since()));",
+            "store.clientSlots().copy(head.since()).forEach(round::addReceipt);",
             ""),
         Mutant.of(
             "checkpoints omit sequenced receipts",
