@@ -94,9 +94,9 @@ public record MemoryPlan(
         : Math.max(heapBytes / 256, spareBytes(retainedBytes) / 3);
   }
 
-  /** What backups may retain, if data, history and the core's requests take this much. */
-  public long backupBytes(long retainedBytes) {
-    return Math.max(heapBytes / 256, spareBytes(retainedBytes) / 2);
+  /** What backups may retain beside this much data. Writes slow down so that a backup can end. */
+  public long backupBytes(long dataBytes) {
+    return Math.max(heapBytes / 256, spareBytes(dataBytes) / 4 * 3);
   }
 
   /** What the snapshots for followers may retain beside a store of this size. They come first. */

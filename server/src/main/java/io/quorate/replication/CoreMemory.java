@@ -13,8 +13,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the core within the {@link MemoryPlan}, and leaves the rest of the shared heap to clients.
- * Each part gets a share of what those before it leave: the store, the snapshots for followers, the
- * history, unfinished requests, and backups. Owned by the core's loop.
+ * Each part gets a share of what those before it leave: the store, the snapshots for followers,
+ * backups, the history, and unfinished requests. Owned by the core's loop.
  */
 final class CoreMemory {
 
@@ -55,6 +55,9 @@ final class CoreMemory {
         .evictAbove(Math.max(limits.storeBytes(), state.store().sizeBytes() + growthBytes));
     taken += limitTransfers(plan.transferBytes(taken), nowNanos);
 
+    state.store().limitCopies(plan.backupBytes(taken));
+    taken += state.store().copiedBytes();
+
     long historyBytes = plan.historyBytes(taken);
     long stagedBytes = state.incoming().stagedHeapBytes();
     state.incoming().setHeapLimit(historyBytes);
@@ -64,8 +67,7 @@ final class CoreMemory {
     core.budget().setLimit(Math.min(limits.pendingBytes(), plan.requestBytes(taken)));
     taken += requestBytes - configuredRequestBytes;
 
-    state.store().limitCopies(plan.backupBytes(taken));
-    memory.setCoreBytes(taken + state.store().copiedBytes() - configuredAccountBytes);
+    memory.setCoreBytes(taken - configuredAccountBytes);
   }
 
   /** Returns the heap that the snapshots for followers retain afterwards. */

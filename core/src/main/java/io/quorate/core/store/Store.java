@@ -5,6 +5,7 @@ import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Revision;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -358,12 +359,19 @@ public final class Store {
   }
 
   /**
-   * Lets the oldest copies overflow until the others fit into this much heap. Only the owner may
-   * call this method.
+   * Lets copies overflow until the others fit into this much heap, first those whose readers have
+   * stalled longest. Only the owner may call this method, at regular intervals.
    */
   public void limitCopies(long maxBytes) {
-    for (int i = 0; i < copies.size() && copiedBytes() > maxBytes; i++) {
-      copies.get(i).overflow();
+    for (int i = 0; i < copies.size(); i++) {
+      copies.get(i).sampleProgress();
+    }
+    while (copiedBytes() > maxBytes) {
+      copies.stream()
+          .filter(copy -> copy.heapBytes() > 0)
+          .max(Comparator.comparingLong(StoreCopy::stalledSamples))
+          .orElseThrow()
+          .overflow();
     }
   }
 

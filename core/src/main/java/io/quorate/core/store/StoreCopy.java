@@ -33,6 +33,7 @@ public final class StoreCopy implements Iterator<Mutation> {
 
   private final Iterator<Map.Entry<Key, Entry>> entries;
   private final Iterator<Mutation> receipts;
+
   private final long limitBytes;
   private final long clockOffsetMillis;
   private @Nullable Iterator<Map.Entry<Key, Entry>> remaining;
@@ -43,6 +44,11 @@ public final class StoreCopy implements Iterator<Mutation> {
 
   /** Written by the store's owner, before it discards the saved entries. */
   private volatile boolean overflowed;
+
+  /** Set by the reader, and cleared by the store's owner. */
+  private volatile boolean readSinceSample;
+
+  private long stalledSamples;
 
   StoreCopy(Store store, long limitBytes) {
     this.limitBytes = limitBytes;
@@ -84,6 +90,16 @@ public final class StoreCopy implements Iterator<Mutation> {
     overflowed = true;
     changed.clear();
     removed.clear();
+  }
+
+  void sampleProgress() {
+    stalledSamples = readSinceSample ? 0 : stalledSamples + 1;
+    readSinceSample = false;
+  }
+
+  /** For how many calls of {@link #sampleProgress} nothing was read. */
+  long stalledSamples() {
+    return stalledSamples;
   }
 
   /** The heap of the saved entries. */
@@ -132,6 +148,7 @@ public final class StoreCopy implements Iterator<Mutation> {
     if (!hasNext() || next == null) {
       throw new NoSuchElementException();
     }
+    readSinceSample = true;
     Mutation found = next;
     next = null;
     return found.withExpiryShifted(-clockOffsetMillis);

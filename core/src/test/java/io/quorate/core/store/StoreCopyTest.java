@@ -209,18 +209,19 @@ final class StoreCopyTest {
   }
 
   @Test
-  void oldestCopyOverflowsFirstAndFreesItsEntries() {
-    StoreCopy older = store.copy(NO_LIMIT);
+  void stalledCopyOverflowsFirstAndFreesItsEntries() {
     put(1);
-    StoreCopy newer = store.copy(NO_LIMIT);
-    put(2);
+    StoreCopy reading = store.copy(NO_LIMIT);
+    StoreCopy stalled = store.copy(NO_LIMIT);
+    reading.next();
+    put(1);
 
     store.limitCopies(store.copiedBytes());
-    assertThat(older.hasOverflowed()).isFalse();
+    assertThat(stalled.hasOverflowed()).isFalse();
     store.limitCopies(store.copiedBytes() - 1);
 
-    assertThat(older.hasOverflowed()).isTrue();
-    assertThat(newer.hasOverflowed()).isFalse();
-    assertThat(store.copiedBytes()).isEqualTo(newer.keptBytes());
+    assertThat(stalled.hasOverflowed()).isTrue();
+    assertThat(reading.hasOverflowed()).isFalse();
+    assertThat(store.copiedBytes()).isEqualTo(reading.keptBytes());
   }
 }

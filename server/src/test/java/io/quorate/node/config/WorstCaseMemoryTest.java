@@ -82,6 +82,7 @@ final class WorstCaseMemoryTest {
     Map<String, Long> parts = new LinkedHashMap<>();
     parts.put("store", storeBytes);
     parts.put("snapshots for followers", transfers ? plan.transferBytes(storeBytes) : 0);
+    parts.put("backups", transfers ? plan.backupBytes(sum(parts)) : 0);
     // Chunks may be half empty, and a staged snapshot is as large as the history.
     long history = Math.min(4 * eighth, plan.historyBytes(sum(parts)));
     parts.put("history and staged snapshot", Math.max(history, eighth / 8));
@@ -89,7 +90,6 @@ final class WorstCaseMemoryTest {
     parts.put("admitted writes", requestLimit + requestLimit / 32 + LARGEST_WRITE_BYTES);
     parts.put("held writes", requestLimit);
     parts.put("waiting reads", requestLimit / 4);
-    parts.put("backups", plan.backupBytes(sum(parts)));
 
     NodeMemory memory = new NodeMemory(plan);
     List<MemoryAccount> accounts = new ArrayList<>();
