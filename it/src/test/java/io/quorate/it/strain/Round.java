@@ -11,6 +11,7 @@ import io.quorate.it.support.workload.WriteLoad;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -84,6 +85,8 @@ final class Round implements AutoCloseable {
     HistoryAssertions.assertConsistent(cluster.nodes(), history);
     cluster.ledger().assertHeldBy(cluster.nodes());
     cluster.ledger().forgetFinalValues();
+    // Last first: a full store has no space for the delete of a key that it lacks.
+    Collections.reverse(strains);
     strains.forEach(Strain::cleanUp);
     cluster.assertNoViolation();
     log("checked");
