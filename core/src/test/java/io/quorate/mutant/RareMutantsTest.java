@@ -356,6 +356,24 @@ final class RareMutantsTest {
               "|| lacksQuorumSinceForced",
               ""),
           Mutant.of(
+              "a write that needs a lost zone is never stuck",
+              "write-for-a-lost-zone.txt",
+              "Confirmer.java",
+              "if (write.hasQuorumWith(streaming)) {",
+              "if (write.requiredZones() > 1) { return false; } else if (write.hasQuorumWith(streaming)) {"),
+          Mutant.of(
+              "a stuck write is visible only after its timeout",
+              "write.StuckWriteTest#writeBecomesVisibleOnceItsFollowerIsLostAndGetsNoSuccess",
+              "Confirmer.java",
+              "return !write.hasQuorumWith(reachable) || !isAwaited(write) || urgent || holdsUp(write);",
+              "return !isAwaited(write);"),
+          Mutant.of(
+              "lag: a write that needs a lagging follower holds up watches",
+              "LaggingFollowerTest#defaultWriteHoldsUpNoWatchOnceTheLagIsNoticed",
+              "Confirmer.java",
+              "crowded || holdsUpWatches;",
+              "crowded;"),
+          Mutant.of(
               "a large quorum delays a default write",
               "write.LargeQuorumTest#listDelaysNoWriteAndKeepsItsOrder",
               "Confirmer.java",

@@ -185,18 +185,6 @@ final class AvailabilityMutants {
             "if (stuck.isEmpty()) {",
             "if (stuck != null) {"),
         Mutant.of(
-            "a write that needs a lost zone is never stuck",
-            Invariant.LIVENESS,
-            "Confirmer.java",
-            "if (write.hasQuorumWith(streaming)) {",
-            "if (write.requiredZones() > 1) { return false; } else if (write.hasQuorumWith(streaming)) {"),
-        Mutant.of(
-            "a stuck write is visible only after its timeout",
-            Invariant.LIVENESS,
-            "Confirmer.java",
-            "return !write.hasQuorumWith(reachable) || !isAwaited(write) || urgent || holdsUp(write);",
-            "return !isAwaited(write);"),
-        Mutant.of(
             "a stuck write is visible on too few followers",
             Invariant.CONFIRMED_IS_A_PREFIX,
             "Confirmer.java",

@@ -12,12 +12,6 @@ final class LagMutants {
   static List<Mutant> all() {
     return List.of(
         Mutant.of(
-            "lag: a write that needs a lagging follower holds up watches",
-            Invariant.LIVENESS,
-            "Confirmer.java",
-            "crowded || holdsUpWatches;",
-            "crowded;"),
-        Mutant.of(
             "lag: a lagging follower counts towards readiness",
             Invariant.READINESS,
             "Followers.java",

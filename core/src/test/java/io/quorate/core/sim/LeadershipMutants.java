@@ -164,11 +164,11 @@ final class LeadershipMutants {
             "new EpochState(newCluster || !settings.durable() ? leadership : "
                 + "new Leadership(state.epochState().leadership().epoch(), leadership.id()),"),
         Mutant.of(
-            "a forced promotion never ends",
+            "every leader admits a wiped follower at once",
             Invariant.FORGOTTEN_VOTE,
             "Replicator.java",
             "|| lacksQuorumSinceForced",
-            "|| settings.forced()"),
+            "|| settings.elected()"),
         Mutant.of(
             "an ordinary election is flagged as unclean",
             Invariant.UNCLEAN_FLAG,
