@@ -17,9 +17,6 @@ public final class SeedVariants {
 
   private static final long SEARCHED_VARIANTS = 300;
 
-  /** Below this seed, a search from seed 1 is as quick. */
-  private static final long MIN_RARE_SEED = 30;
-
   private SeedVariants() {}
 
   /** The seed that this one is a variant of, or the seed itself. */
@@ -27,11 +24,10 @@ public final class SeedVariants {
     return seed % STEP;
   }
 
-  /** The seeds to try first if this pin is stale. */
+  /** The seeds to try first if this pin is stale: its variants, in turn with the first seeds. */
   public static LongStream near(long pin) {
     long original = original(pin);
-    return original < MIN_RARE_SEED
-        ? LongStream.empty()
-        : LongStream.rangeClosed(0, SEARCHED_VARIANTS).map(variant -> variant * STEP + original);
+    return LongStream.range(2, 2 * SEARCHED_VARIANTS)
+        .map(step -> step % 2 == 0 ? step / 2 * STEP + original : step / 2);
   }
 }

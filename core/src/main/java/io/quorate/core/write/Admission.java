@@ -217,18 +217,21 @@ final class Admission {
   }
 
   private @Nullable Refusal checkPendingLimits(@Nullable WriteRequest request, int required) {
-    if (responses.isFull() && (required > followers.streaming() || !fitsAlthoughFull(request))) {
+    if (responses.isFull()
+        && (required > followers.streaming() || !responses.evictStuckFor(Account.RESPONSES))
+        && !fitsIntoReserve(request, required)) {
       return responses.fullRefusal();
     }
     Refusal overdue = checkOverdue();
     return overdue != null && required > followers.streaming() ? overdue : null;
   }
 
-  private boolean fitsAlthoughFull(@Nullable WriteRequest request) {
-    if (responses.evictStuckFor(Account.RESPONSES)) {
-      return true;
-    }
-    return (request == null || request.isRenewalOrDelete()) && responses.hasReserve();
+  /** A larger quorum than the default gets no reserve while its followers are behind. */
+  private boolean fitsIntoReserve(@Nullable WriteRequest request, int required) {
+    int defaultRequired = minimum.followersNeededFor(minimum.defaultQuorum());
+    return (request == null || request.isRenewalOrDelete())
+        && required <= Math.max(followers.streaming(), defaultRequired)
+        && responses.hasReserve();
   }
 
   /** The limit for writes that the streaming followers cannot confirm. */

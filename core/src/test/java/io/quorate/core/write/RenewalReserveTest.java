@@ -80,4 +80,14 @@ final class RenewalReserveTest {
 
     assertThat(write(put("other")).refusals).isEmpty();
   }
+
+  @Test
+  void lockIsRenewedWhileTheFollowerLags() {
+    cluster.run(3 * ScriptedCluster.LINK_TIMEOUT_NANOS);
+    assertThat(write(put("other")).refusals).isNotEmpty();
+
+    assertThat(
+            write(new Change(LOCK, null, new Condition(EntityTags.ANY, null), TTL_MILLIS)).refusals)
+        .isEmpty();
+  }
 }
