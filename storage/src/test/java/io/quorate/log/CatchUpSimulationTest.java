@@ -75,7 +75,7 @@ final class CatchUpSimulationTest {
             "catch-up: the log never waits for a slow snapshot",
             Invariant.DISK_USE_IS_BOUNDED,
             "SnapshotTask.java",
-            "log.segments().pauseAfter(log.scheduler().limitPosition(dataBytes));",
+            "limitPosition = log.scheduler().limitPosition(dataBytes);",
             ""),
         Mutant.of(
             "catch-up: the log still waits after the snapshot",

@@ -51,8 +51,8 @@ final class LogMutants {
             "report: a log with queued records is full",
             Invariant.FULL_ONLY_WITHOUT_SPACE,
             "Log.java",
-            "|| segments.capacity().full()",
-            "|| segments.capacity().full() || queue.position() > commit.persisted()"),
+            "|| commit.awaitsFormatUpgrade()",
+            "|| commit.awaitsFormatUpgrade() || queue.position() > commit.persisted()"),
         Mutant.of(
             "report: a snapshot is aborted if the log has grown meanwhile",
             Invariant.SNAPSHOTS_COMPLETE,
