@@ -31,6 +31,12 @@ final class GroupCommit {
    */
   private static final int MIN_PREALLOCATION_BYTES = 1 << 20;
 
+  /**
+   * One fsync covers about this much at most. A leader collects larger backlogs than its followers,
+   * so without a limit, its fsyncs would take longer on an equal disk, and it would hand over.
+   */
+  static final int STEP_BYTES = 8 << 20;
+
   private static final ByteBuffer NO_RECORDS = ByteBuffer.allocate(0);
 
   private final SegmentWriter segments;
@@ -42,7 +48,7 @@ final class GroupCommit {
   private final BooleanSupplier formatUpgraded;
   private final AtomicReference<@Nullable IOException> failure = new AtomicReference<>();
 
-  /** Records taken from the queue but not yet written, for lack of disk space. */
+  /** Records taken from the queue but not yet written. After a drain, they lack disk space. */
   private ByteBuffer unwritten = NO_RECORDS;
 
   /** Whether records are waiting for a directory format upgrade that failed for lack of space. */
@@ -119,6 +125,17 @@ final class GroupCommit {
    * @return nanoseconds until the next call is due, unless more is appended
    */
   long drain() {
+    while (true) {
+      long before = segments.written();
+      long nextNanos = step();
+      if (!unwritten.hasRemaining() || segments.written() - before < STEP_BYTES) {
+        return nextNanos;
+      }
+    }
+  }
+
+  /** Drains records until {@link #STEP_BYTES} are written. */
+  private long step() {
     if (failure.get() != null) {
       return NOTHING_TO_DO;
     }
@@ -134,7 +151,7 @@ final class GroupCommit {
             !formatUpgraded.getAsBoolean(); // for a record that was appended just now
       }
       if (!awaitsFormatUpgrade) {
-        segments.write(unwritten);
+        segments.write(unwritten, STEP_BYTES);
       }
       if (!unwritten.hasRemaining()) {
         unwritten = NO_RECORDS;

@@ -287,7 +287,8 @@ public final class Log implements Disk {
   }
 
   private boolean isQueueFull() {
-    return queue.position() - commit.persisted() >= settings.queueBytes();
+    long unpersistedBytes = queue.position() - commit.persisted();
+    return Math.max(unpersistedBytes, queue.retainedBytes()) >= settings.queueBytes();
   }
 
   /**

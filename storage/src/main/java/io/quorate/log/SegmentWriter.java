@@ -105,9 +105,10 @@ final class SegmentWriter {
     publishCapacity();
   }
 
-  /** Writes as many of the records as the free disk space allows. */
-  void write(ByteBuffer records) throws IOException {
-    if (backoff.waitNanos() == 0 && tryUnlessDiskFull(() -> writeGroups(records))) {
+  /** Writes groups of the records until they have reached the limit, or the disk is full. */
+  void write(ByteBuffer records, int limitBytes) throws IOException {
+    long through = written + limitBytes;
+    if (backoff.waitNanos() == 0 && tryUnlessDiskFull(() -> writeGroups(records, through))) {
       backoff.reset();
     }
   }
@@ -135,8 +136,8 @@ final class SegmentWriter {
     }
   }
 
-  private void writeGroups(ByteBuffer records) throws IOException {
-    while (records.hasRemaining()) {
+  private void writeGroups(ByteBuffer records, long through) throws IOException {
+    while (records.hasRemaining() && written < through) {
       ActiveSegment segment = segment();
       int bytes = fittingBytes(records, segment.freeBytes() - GroupFormat.HEADER_BYTES);
       if (bytes > 0) {

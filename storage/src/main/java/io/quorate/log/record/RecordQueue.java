@@ -26,6 +26,9 @@ public final class RecordQueue {
    */
   private RecordWriter draining;
 
+  /** Position of the first record whose memory is not yet released. Written by the consumer. */
+  private volatile long retainedFrom;
+
   /** End of all appended records. Written under the lock. */
   private volatile long position;
 
@@ -52,6 +55,7 @@ public final class RecordQueue {
   /** Resumes at a position. Must be called before any other method. */
   public void resume(long from) {
     fillingFrom = from;
+    retainedFrom = from;
     position = from;
     submitted = from;
   }
@@ -76,11 +80,10 @@ public final class RecordQueue {
     }
   }
 
-  /** All records appended since the last call. Valid until the next call, or {@link #release}. */
+  /** All records appended since the last call. Valid until {@link #release}, which must follow. */
   public ByteBuffer take() {
     synchronized (lock) {
       RecordWriter empty = draining;
-      empty.clear();
       draining = filling;
       filling = empty;
       fillingFrom = position;
@@ -90,7 +93,13 @@ public final class RecordQueue {
 
   /** Frees the memory of the taken records, which are written. Consumer only. */
   public void release() {
+    retainedFrom += draining.size();
     draining.clear();
+  }
+
+  /** The size of the records that take memory: all but the released ones. */
+  public long retainedBytes() {
+    return position - retainedFrom;
   }
 
   /**
