@@ -7,10 +7,14 @@ import io.quorate.core.data.VersionRanges;
 import io.quorate.core.follower.Follower;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.leader.LeaderFactory;
+import io.quorate.core.message.Acknowledgement;
 import io.quorate.core.message.Heartbeat;
+import io.quorate.core.message.HeartbeatReply;
+import io.quorate.core.message.Holdings;
 import io.quorate.core.message.Outbox;
 import io.quorate.core.message.Pull;
 import io.quorate.core.message.Reply;
+import io.quorate.core.message.Responder;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.message.VoteRequest;
 import io.quorate.core.response.PendingResponses;
@@ -100,17 +104,12 @@ public final class LeaderFixture implements Outbox {
    * versions.
    */
   public Reply reply(int follower, long appliedVersion, VersionRanges acknowledged) {
-    return new Reply(
-        Reply.Verdict.ACCEPTED,
-        followers.get(follower).process(),
-        leader.leadership(),
-        leader.leadership(),
-        appliedVersion,
-        appliedVersion,
-        true,
-        false,
-        0,
-        Reply.Install.NONE,
+    return new Acknowledgement(
+        new Responder(
+            followers.get(follower).process(),
+            Holdings.through(leader.leadership(), appliedVersion),
+            leader.leadership(),
+            0),
         acknowledged);
   }
 
@@ -144,7 +143,7 @@ public final class LeaderFixture implements Outbox {
 
   @Override
   public void heartbeat(int follower, long heartbeatNumber, Heartbeat heartbeat) {
-    Reply reply = followers.get(follower).onHeartbeat(heartbeat, nowNanos);
+    HeartbeatReply reply = followers.get(follower).onHeartbeat(heartbeat, nowNanos);
     heartbeats.add(() -> leader.onHeartbeatReply(follower, heartbeatNumber, reply, nowNanos));
   }
 

@@ -14,8 +14,11 @@ import io.quorate.core.kv.Waiter;
 import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.kv.WriteResult;
 import io.quorate.core.leader.Leader;
+import io.quorate.core.message.Acknowledgement;
 import io.quorate.core.message.Append;
+import io.quorate.core.message.Holdings;
 import io.quorate.core.message.Reply;
+import io.quorate.core.message.Responder;
 import io.quorate.jmh.Expect;
 import io.quorate.jmh.LoopThreads;
 import io.quorate.peer.format.Bytes;
@@ -91,17 +94,8 @@ public class BatchBenchmark {
     }
     Expect.equal((long) mutations, leader.lastVersion());
     reply =
-        new Reply(
-            Reply.Verdict.ACCEPTED,
-            PROCESS,
-            LEADERSHIP,
-            LEADERSHIP,
-            mutations,
-            mutations,
-            true,
-            false,
-            0,
-            Reply.Install.NONE,
+        new Acknowledgement(
+            new Responder(PROCESS, Holdings.through(LEADERSHIP, mutations), LEADERSHIP, 0),
             new VersionRanges().add(1, mutations));
     encodedAppend = ByteBufAllocator.DEFAULT.directBuffer();
     ReplicationFormat.writeAppendHead(
@@ -111,7 +105,7 @@ public class BatchBenchmark {
     ReplyFormat.write(
         encodedReply,
         Formats.SUPPORTED.newest(),
-        new ReplyFormat.SentReply(reply, "f0:8080", 0, null, null));
+        new ReplyFormat.SentReply<>(reply, "f0:8080", 0, null, null));
 
     List<Mutation> read = decode().mutations();
     Expect.equal(mutations, read.size());
@@ -156,7 +150,7 @@ public class BatchBenchmark {
     ReplyFormat.write(
         encoded,
         Formats.SUPPORTED.newest(),
-        new ReplyFormat.SentReply(reply, "f0:8080", 0, null, null));
+        new ReplyFormat.SentReply<>(reply, "f0:8080", 0, null, null));
     int bytes = encoded.readableBytes();
     encoded.release();
     return bytes;
@@ -165,7 +159,8 @@ public class BatchBenchmark {
   /** The leader decodes it. */
   @Benchmark
   public Reply decodeReply() {
-    return ReplyFormat.read(encodedReply.readerIndex(0), ReplyFormat.NONE).reply();
+    return ReplyFormat.read(encodedReply.readerIndex(0), ReplyFormat.Kind.APPEND, ReplyFormat.NONE)
+        .reply();
   }
 
   /** Nobody waits for the writes that fill the backlog; each must get its version. */

@@ -21,6 +21,7 @@ import io.quorate.core.state.ServingState;
 import io.quorate.core.store.Store;
 import io.quorate.peer.convergence.Convergence;
 import io.quorate.peer.format.Formats;
+import io.quorate.peer.format.ReplyFormat;
 import io.quorate.peer.link.BatchEncoder;
 import io.quorate.peer.link.BatchLane;
 import io.quorate.peer.link.FlushScheduler;
@@ -143,7 +144,8 @@ public final class LoopbackLeader implements LeaderReplica {
       inFlight = null;
       ByteBuf body = replies.get((int) (appended - acknowledged) - 1).from(acknowledged + 1);
       acknowledged = appended;
-      Reply reply = format.read(HttpResponseStatus.OK.code(), body).reply();
+      Reply reply =
+          format.read(HttpResponseStatus.OK.code(), body, ReplyFormat.Kind.APPEND).reply();
       long now = System.nanoTime();
       fixture.leader().replicator().onAppendReply(follower, reply, now);
       batch.onResponse(now);

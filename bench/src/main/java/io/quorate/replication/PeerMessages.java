@@ -8,11 +8,16 @@ import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.VersionRanges;
+import io.quorate.core.message.Acknowledgement;
 import io.quorate.core.message.Append;
 import io.quorate.core.message.Heartbeat;
-import io.quorate.core.message.LeaderHealth;
-import io.quorate.core.message.QuorumMarks;
+import io.quorate.core.message.Heartbeat.SharedSettings;
+import io.quorate.core.message.Holdings;
+import io.quorate.core.message.LeaderHeartbeat;
+import io.quorate.core.message.LeaderHeartbeat.Mandate;
+import io.quorate.core.message.LeaderHeartbeat.Origin;
 import io.quorate.core.message.Reply;
+import io.quorate.core.message.Responder;
 import io.quorate.core.state.MemberSupport;
 import io.quorate.peer.format.Bytes;
 import io.quorate.peer.format.Formats;
@@ -42,20 +47,10 @@ public final class PeerMessages {
             0,
             false);
     Heartbeat heartbeat =
-        new Heartbeat(
-            LEADERSHIP,
+        LeaderHeartbeat.beforeFirstWrite(
+            new Mandate(LEADERSHIP, 0, Origin.FOUNDED),
             ProcessIdentity.NONE,
-            0,
-            false,
-            false,
-            0,
-            0,
-            0,
-            0,
-            1,
-            0,
-            LeaderHealth.UNREPORTED,
-            QuorumMarks.NONE);
+            new SharedSettings(1, 0));
     ReplicationFormat.writeHeartbeat(
         body,
         Formats.SUPPORTED.newest(),
@@ -78,23 +73,15 @@ public final class PeerMessages {
     long last = VersionedBytes.MARKER + mutations - 1;
     VersionRanges acknowledged = new VersionRanges().add(VersionedBytes.MARKER, last);
     Reply reply =
-        new Reply(
-            like.verdict(),
-            like.process(),
-            like.leadership(),
-            like.leadership(),
-            last,
-            last,
-            true,
-            false,
-            0,
-            Reply.Install.NONE,
+        new Acknowledgement(
+            new Responder(
+                like.process(), Holdings.through(like.leadership(), last), like.leadership(), 0),
             acknowledged);
     ByteBuf body = Unpooled.buffer();
     ReplyFormat.write(
         body,
         Formats.SUPPORTED.newest(),
-        new ReplyFormat.SentReply(reply, "f0:8080", 0, null, null));
+        new ReplyFormat.SentReply<>(reply, "f0:8080", 0, null, null));
     return new VersionedBytes(body, mutations, 4);
   }
 

@@ -9,7 +9,7 @@ import io.quorate.core.membership.MembershipChangeRequest;
 import io.quorate.core.membership.QuorumChange;
 import io.quorate.core.membership.QuorumChanger;
 import io.quorate.core.membership.Switchover;
-import io.quorate.core.message.Reply;
+import io.quorate.core.message.HeartbeatReply;
 import io.quorate.core.role.PromotionOutcome;
 import io.quorate.core.role.RoleManager;
 import io.quorate.core.role.RoleState.LeaderRole;
@@ -105,14 +105,15 @@ public final class OperatorRequests {
    *
    * @param replaced the URL of the node that it would replace; null for none
    */
-  public @Nullable String joinRejection(Reply reply, @Nullable String replaced, long nowNanos) {
+  public @Nullable String joinRejection(
+      HeartbeatReply reply, @Nullable String replaced, long nowNanos) {
     boolean isMember =
         reply.process().sharesDataWith(settings.process())
             || (roles.current() instanceof LeaderRole leading
                 && leading.leader().followers().includesDataOf(reply.process(), nowNanos));
     String rejection = JoinRules.rejection(reply, state, isMember);
     return rejection == null && replaced != null
-        ? change.replacementRejection(replaced, reply.zone())
+        ? change.replacementRejection(replaced, reply.machine().zone())
         : rejection;
   }
 

@@ -8,9 +8,11 @@ import io.quorate.core.follower.LeaderAddress;
 import io.quorate.core.membership.Switchover;
 import io.quorate.core.message.Append;
 import io.quorate.core.message.Heartbeat;
+import io.quorate.core.message.HeartbeatReply;
 import io.quorate.core.message.Pull;
 import io.quorate.core.message.Reply;
 import io.quorate.core.message.SnapshotChunk;
+import io.quorate.core.message.VoteReply;
 import io.quorate.core.message.VoteRequest;
 import io.quorate.core.role.RoleManager;
 import io.quorate.core.role.RoleState;
@@ -72,11 +74,14 @@ public final class PeerMessages {
       Heartbeat heartbeat,
       LeaderAddress address,
       @Nullable Membership members,
-      Consumer<Reply> callback,
+      Consumer<? super HeartbeatReply> callback,
       long nowNanos) {
-    Consumer<Reply> labelled =
+    Consumer<HeartbeatReply> labelled =
         reply ->
-            callback.accept(reply.withMachine(settings.zone(), disk.isFull(), diskMonitor.speed()));
+            callback.accept(
+                reply.with(
+                    new HeartbeatReply.Machine(
+                        settings.zone(), disk.isFull(), diskMonitor.speed())));
     steps.run(
         nowNanos, () -> peerRequests.onHeartbeat(heartbeat, address, members, labelled, nowNanos));
   }
@@ -100,7 +105,8 @@ public final class PeerMessages {
   }
 
   /** Handles a candidate's vote request. A leader that votes steps down. */
-  public void onVoteRequest(VoteRequest request, Consumer<Reply> callback, long nowNanos) {
+  public void onVoteRequest(
+      VoteRequest request, Consumer<? super VoteReply> callback, long nowNanos) {
     steps.run(nowNanos, () -> peerRequests.onVoteRequest(request, callback, nowNanos));
   }
 
@@ -152,7 +158,7 @@ public final class PeerMessages {
   }
 
   /** Handles the reply to a heartbeat or a pre-vote request. */
-  public void onHeartbeatReply(int peer, long number, Reply reply, long nowNanos) {
+  public void onHeartbeatReply(int peer, long number, HeartbeatReply reply, long nowNanos) {
     steps.run(
         nowNanos,
         () -> {
@@ -165,7 +171,7 @@ public final class PeerMessages {
   }
 
   /** Handles the reply to a vote request. */
-  public void onVoteReply(int peer, long number, Reply reply, long nowNanos) {
+  public void onVoteReply(int peer, long number, VoteReply reply, long nowNanos) {
     steps.run(nowNanos, () -> roles.current().onVoteReply(peer, number, reply, nowNanos));
   }
 

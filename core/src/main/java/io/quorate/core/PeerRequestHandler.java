@@ -10,9 +10,16 @@ import io.quorate.core.membership.MembershipChange;
 import io.quorate.core.membership.Switchover;
 import io.quorate.core.message.Append;
 import io.quorate.core.message.Heartbeat;
+import io.quorate.core.message.HeartbeatReply;
+import io.quorate.core.message.HeartbeatReply.News;
+import io.quorate.core.message.LeaderHeartbeat;
+import io.quorate.core.message.PlainReply;
+import io.quorate.core.message.Probe;
 import io.quorate.core.message.Pull;
 import io.quorate.core.message.Reply;
+import io.quorate.core.message.ReportedPolicy;
 import io.quorate.core.message.SnapshotChunk;
+import io.quorate.core.message.VoteReply;
 import io.quorate.core.message.VoteRequest;
 import io.quorate.core.role.RoleManager;
 import io.quorate.core.state.LeaderLimits;
@@ -59,30 +66,42 @@ final class PeerRequestHandler {
   }
 
   void onHeartbeat(
-      Heartbeat heartbeat,
+      Heartbeat request,
       LeaderAddress address,
       @Nullable Membership members,
-      Consumer<Reply> respond,
+      Consumer<HeartbeatReply> respond,
       long nowNanos) {
-    if (refuseOnMismatch(
-        heartbeat.initialMinimum(), heartbeat.readLeaseNanos(), respond, nowNanos)) {
-      return;
+    Heartbeat.SharedSettings theirs = request.settings();
+    Reply.Verdict mismatch =
+        follower.settingsMismatch(theirs.initialMinimum(), theirs.readLeaseNanos());
+    if (mismatch != null) {
+      refuseHeartbeat(mismatch, respond, nowNanos);
+    } else if (request instanceof LeaderHeartbeat heartbeat) {
+      onLeaderHeartbeat(heartbeat, address, members, respond, nowNanos);
+    } else {
+      var news = new News.ForProber(roles.isRemoved(), newerMembers(address, members));
+      progressReplies.sendToCandidate(preVoteReply((Probe) request, nowNanos).with(news), respond);
     }
-    boolean isPreVote = heartbeat.leadership().equals(Leadership.NONE);
-    boolean newer = !isPreVote && heartbeat.leadership().epoch() > state.votedFor().epoch();
+  }
+
+  private void refuseHeartbeat(
+      Reply.Verdict verdict, Consumer<HeartbeatReply> respond, long nowNanos) {
+    var refusal = new HeartbeatReply(verdict, role(nowNanos), follower.responder(nowNanos));
+    persistence.afterPersisted(() -> respond.accept(refusal));
+  }
+
+  private void onLeaderHeartbeat(
+      LeaderHeartbeat heartbeat,
+      LeaderAddress address,
+      @Nullable Membership members,
+      Consumer<HeartbeatReply> respond,
+      long nowNanos) {
+    boolean newer = heartbeat.leadership().epoch() > state.votedFor().epoch();
     if (newer && heartbeat.elected()) {
       roles.stepDown("another node leads epoch " + heartbeat.leadership().epoch(), nowNanos);
     }
-    if (isPreVote) {
-      Reply progress = preVoteReply(heartbeat, nowNanos);
-      Reply reply =
-          withNewerMembers(roles.isRemoved() ? progress.asRemoved() : progress, address, members);
-      progressReplies.sendToCandidate(reply, respond);
-      return;
-    }
     if (roles.current().isLeader()) {
-      Reply reply = reply(Reply.Verdict.OTHER_LEADERSHIP, nowNanos);
-      persistence.afterPersisted(() -> respond.accept(reply));
+      refuseHeartbeat(Reply.Verdict.OTHER_LEADERSHIP, respond, nowNanos);
       return;
     }
     if (members != null && follower.accepts(heartbeat)) {
@@ -90,21 +109,20 @@ final class PeerRequestHandler {
       // restored backup.
       state.storeMembership(withoutStalePolicy(members, heartbeat.leadership()));
     }
-    Reply reply = withCandidacy(follower.onHeartbeat(heartbeat, nowNanos));
+    HeartbeatReply reply = follower.onHeartbeat(heartbeat, nowNanos).as(roleUnlessLeader());
     if (reply.votedFor().equals(heartbeat.leadership())) {
       follower.setLeaderAddress(address);
       if (follower.hasEnteredEpoch()) {
         state.quorumEvidence().onHeartbeat(heartbeat, address.peerUrl());
       } else {
-        reply = reply.with(state.quorumEvidence().marks());
+        reply = reply.with(new News.ForLeader(state.quorumEvidence().marks()));
       }
 
       roles.onFollowing(heartbeat, nowNanos);
       switchover.onFollowing(heartbeat.leadership(), address, nowNanos);
       change.onFollowing(nowNanos);
     }
-    Reply withPolicy = reply.withPolicyOf(state.membership());
-    progressReplies.send(withPolicy, respond);
+    progressReplies.send(reply.with(ReportedPolicy.of(state.membership())), respond);
   }
 
   /**
@@ -125,39 +143,23 @@ final class PeerRequestHandler {
    * candidate that wants to take over even if too few followers respond to it, because that
    * candidate may be the only node that reaches a majority.
    */
-  private Reply preVoteReply(Heartbeat request, long nowNanos) {
-    Reply reply =
-        follower
-            .onHeartbeat(request, nowNanos)
-            .withPolicyOf(state.membership())
-            .boundFor(roles.boundNanos(nowNanos));
-    return request.health().shortOfQuorum() && roles.current().isLeader()
-        ? reply.asLeader()
-        : withRole(reply, nowNanos);
-  }
-
-  /** Adds this node's membership to a pre-vote reply if the candidate's is out of date. */
-  private Reply withNewerMembers(Reply reply, LeaderAddress sender, @Nullable Membership theirs) {
-    Membership ours = state.membership();
-    long known = theirs == null ? 0 : theirs.config().epoch();
-    return ours == null || ours.config().epoch() <= known || sender.peerUrl() == null
-        ? reply
-        : reply.with(ours.seenBy(sender.peerUrl()));
+  private HeartbeatReply preVoteReply(Probe probe, long nowNanos) {
+    return follower
+        .onHeartbeat(probe, nowNanos)
+        .with(ReportedPolicy.of(state.membership()))
+        .boundFor(roles.boundNanos(nowNanos))
+        .as(probe.takeover() && roles.current().isLeader() ? Reply.Role.LEADER : role(nowNanos));
   }
 
   /**
-   * Refuses a sender that differs in a setting that all nodes must share.
-   *
-   * @return whether the sender was refused
+   * This node's membership as a candidate sees it, if the candidate's is out of date; else null.
    */
-  private boolean refuseOnMismatch(
-      int initialMinimum, long readLeaseNanos, Consumer<Reply> respond, long nowNanos) {
-    Reply.Verdict mismatch = follower.settingsMismatch(initialMinimum, readLeaseNanos);
-    if (mismatch != null) {
-      Reply reply = reply(mismatch, nowNanos);
-      persistence.afterPersisted(() -> respond.accept(reply));
-    }
-    return mismatch != null;
+  private @Nullable Membership newerMembers(LeaderAddress sender, @Nullable Membership theirs) {
+    Membership ours = state.membership();
+    long known = theirs == null ? 0 : theirs.config().epoch();
+    return ours == null || ours.config().epoch() <= known || sender.peerUrl() == null
+        ? null
+        : ours.seenBy(sender.peerUrl());
   }
 
   void onAppend(Append append, Consumer<Reply> respond, long nowNanos) {
@@ -209,18 +211,21 @@ final class PeerRequestHandler {
     return true;
   }
 
-  void onVoteRequest(VoteRequest request, Consumer<Reply> respond, long nowNanos) {
-    if (refuseOnMismatch(request.initialMinimum(), request.readLeaseNanos(), respond, nowNanos)) {
+  void onVoteRequest(VoteRequest request, Consumer<? super VoteReply> respond, long nowNanos) {
+    Reply.Verdict mismatch =
+        follower.settingsMismatch(request.initialMinimum(), request.readLeaseNanos());
+    if (mismatch != null) {
+      refuseVote(mismatch, respond, nowNanos);
       return;
     }
     Membership members = state.membership();
     if (members != null && members.config().epoch() > request.membersEpoch()) {
-      Reply outdated = reply(Reply.Verdict.STALE_MEMBERSHIP, nowNanos);
-      persistence.afterPersisted(() -> respond.accept(outdated));
+      refuseVote(Reply.Verdict.STALE_MEMBERSHIP, respond, nowNanos);
       return;
     }
     boolean newer = request.proposed().epoch() > state.votedFor().epoch();
-    Reply reply = follower.onVoteRequest(request, nowNanos).withPolicyOf(state.membership());
+    VoteReply reply =
+        follower.onVoteRequest(request, nowNanos).with(ReportedPolicy.of(state.membership()));
     if (newer && reply.verdict() == Reply.Verdict.ACCEPTED) {
       roles.stepDown("it has voted for " + request.proposed(), nowNanos);
     }
@@ -229,6 +234,12 @@ final class PeerRequestHandler {
     }
     roles.onVoted();
     persistence.afterPersisted(() -> respond.accept(reply));
+  }
+
+  private void refuseVote(
+      Reply.Verdict verdict, Consumer<? super VoteReply> respond, long nowNanos) {
+    var refusal = new VoteReply(verdict, role(nowNanos), follower.responder(nowNanos));
+    persistence.afterPersisted(() -> respond.accept(refusal));
   }
 
   void onPull(Pull pull, Consumer<@Nullable SnapshotChunk> respond, long nowNanos) {
@@ -248,16 +259,15 @@ final class PeerRequestHandler {
         reply(follows ? Reply.Verdict.ACCEPTED : Reply.Verdict.OTHER_LEADERSHIP, nowNanos));
   }
 
-  /** Marks the reply if this node is a candidate. */
-  private Reply withCandidacy(Reply reply) {
-    return roles.current().isCandidate() ? reply.asCandidate() : reply;
-  }
-
   private Reply reply(Reply.Verdict verdict, long nowNanos) {
-    return withRole(follower.reply(verdict, nowNanos), nowNanos);
+    return new PlainReply(verdict, role(nowNanos), follower.responder(nowNanos));
   }
 
-  private Reply withRole(Reply reply, long nowNanos) {
-    return roles.assertsLeadership(nowNanos) ? reply.asLeader() : withCandidacy(reply);
+  private Reply.Role role(long nowNanos) {
+    return roles.assertsLeadership(nowNanos) ? Reply.Role.LEADER : roleUnlessLeader();
+  }
+
+  private Reply.Role roleUnlessLeader() {
+    return roles.current().isCandidate() ? Reply.Role.CANDIDATE : Reply.Role.FOLLOWER;
   }
 }

@@ -2,7 +2,8 @@ package io.quorate.core;
 
 import io.quorate.core.data.Membership;
 import io.quorate.core.follower.Follower;
-import io.quorate.core.message.Reply;
+import io.quorate.core.message.HeartbeatReply;
+import io.quorate.core.message.Responder;
 import io.quorate.core.state.DiskMonitor;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.PersistenceWaits;
@@ -23,10 +24,10 @@ import org.jspecify.annotations.Nullable;
 final class ProgressReplies {
 
   /** The node's state when its log was at this position. */
-  private record Sample(long position, Reply reply, @Nullable Membership members) {}
+  private record Sample(long position, Responder responder, @Nullable Membership members) {}
 
   /** A reply that waits for the disk, and the one that may replace it. */
-  private record Held(Reply substitute, Consumer<Reply> respond) {}
+  private record Held(HeartbeatReply substitute, Consumer<HeartbeatReply> respond) {}
 
   private final NodeState state;
   private final Follower follower;
@@ -51,7 +52,7 @@ final class ProgressReplies {
    * A node that may soon run itself reports all its progress, or each candidate would rank itself
    * first. But a switchover does not wait for its leader, nor for a follower whose disk stays slow.
    */
-  void sendToCandidate(Reply reply, Consumer<Reply> respond) {
+  void sendToCandidate(HeartbeatReply reply, Consumer<HeartbeatReply> respond) {
     if (reply.leading() || (reply.readLeaseLeftNanos() > 0 && disk.staysSlow())) {
       send(reply, respond);
     } else {
@@ -60,8 +61,8 @@ final class ProgressReplies {
   }
 
   @SuppressWarnings("ReferenceEquality") // two requests may get equal replies
-  void send(Reply reply, Consumer<Reply> respond) {
-    Reply substitute = disk.isWaiting() ? withPersistedProgress(reply) : null;
+  void send(HeartbeatReply reply, Consumer<HeartbeatReply> respond) {
+    HeartbeatReply substitute = disk.isWaiting() ? withPersistedProgress(reply) : null;
     if (substitute == null) {
       persistence.afterPersisted(() -> respond.accept(reply));
     } else if (disk.speed().isSlow()) {
@@ -80,24 +81,22 @@ final class ProgressReplies {
   }
 
   /** Null if the reply depends on more unpersisted records than those of its progress. */
-  private @Nullable Reply withPersistedProgress(Reply reply) {
+  private @Nullable HeartbeatReply withPersistedProgress(HeartbeatReply reply) {
     Sample sample = persisted;
     boolean onlyProgressDiffers =
         sample != null
-            && sample.reply().votedFor().equals(reply.votedFor())
-            && sample.reply().leadership().equals(reply.leadership())
-            && sample.reply().intact() == reply.intact()
+            && sample.responder().votedFor().equals(reply.votedFor())
+            && sample.responder().holdings().leadership().equals(reply.leadership())
+            && sample.responder().holdings().intact() == reply.intact()
             && Objects.equals(sample.members(), state.membership());
-    return sample != null && onlyProgressDiffers ? reply.withProgressOf(sample.reply()) : null;
+    return sample != null && onlyProgressDiffers ? reply.with(sample.responder().holdings()) : null;
   }
 
   void tick(long nowNanos) {
     long position = state.disk().position();
     promoteSample();
     if (unpersisted == null && (persisted == null || persisted.position() < position)) {
-      unpersisted =
-          new Sample(
-              position, follower.reply(Reply.Verdict.ACCEPTED, nowNanos), state.membership());
+      unpersisted = new Sample(position, follower.responder(nowNanos), state.membership());
       promoteSample();
     }
     while (!oldestFirst.isEmpty() && disk.speed().isSlow()) {

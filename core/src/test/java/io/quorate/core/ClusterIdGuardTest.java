@@ -7,10 +7,12 @@ import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.ProcessIdentity;
-import io.quorate.core.data.VersionRanges;
 import io.quorate.core.identity.ClusterHeader;
 import io.quorate.core.identity.ClusterIdentity;
+import io.quorate.core.message.HeartbeatReply;
+import io.quorate.core.message.Holdings;
 import io.quorate.core.message.Reply;
+import io.quorate.core.message.Responder;
 import io.quorate.core.state.AvailabilitySettings;
 import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;
@@ -73,18 +75,10 @@ final class ClusterIdGuardTest {
     Node node = startFirstNode();
     var foreign = new ClusterHeader(new ClusterIdentity(7, 0, null, 0), 3, false, "");
     var reply =
-        new Reply(
+        new HeartbeatReply(
             Reply.Verdict.ACCEPTED,
-            new ProcessIdentity(2, 2),
-            EARLIER,
-            EARLIER,
-            0,
-            0,
-            true,
-            false,
-            0,
-            Reply.Install.NONE,
-            new VersionRanges());
+            Reply.Role.FOLLOWER,
+            new Responder(new ProcessIdentity(2, 2), Holdings.through(EARLIER, 0), EARLIER, 0));
     assertThat(node.guard().checkResponse(0, foreign, reply)).isNull();
     assertThat(state.clusterIdentity().preferred().id()).isEqualTo(7);
 

@@ -7,13 +7,20 @@ import io.quorate.core.data.VersionRanges;
 import io.quorate.core.follower.LeaderAddress;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.leader.LeaderFactory;
+import io.quorate.core.message.Acknowledgement;
 import io.quorate.core.message.Append;
 import io.quorate.core.message.Heartbeat;
-import io.quorate.core.message.LeaderHealth;
+import io.quorate.core.message.Heartbeat.SharedSettings;
+import io.quorate.core.message.HeartbeatReply;
+import io.quorate.core.message.Holdings;
+import io.quorate.core.message.LeaderHeartbeat;
+import io.quorate.core.message.LeaderHeartbeat.Mandate;
+import io.quorate.core.message.LeaderHeartbeat.Origin;
 import io.quorate.core.message.Outbox;
-import io.quorate.core.message.QuorumMarks;
 import io.quorate.core.message.Reply;
+import io.quorate.core.message.Responder;
 import io.quorate.core.message.SnapshotChunk;
+import io.quorate.core.message.VoteReply;
 import io.quorate.core.response.PendingResponses;
 import io.quorate.core.role.RoleState;
 import io.quorate.core.state.AvailabilitySettings;
@@ -144,41 +151,28 @@ public final class Cores {
 
   /** The first leader's heartbeat to a process that it knows, before the first write. */
   public static Heartbeat heartbeat(Leadership leadership, ProcessIdentity process) {
-    return new Heartbeat(
-        leadership,
+    return LeaderHeartbeat.beforeFirstWrite(
+        new Mandate(leadership, 0, Origin.FOUNDED),
         process,
-        0,
-        false,
-        false,
-        0,
-        0,
-        0,
-        0,
-        MIN_WRITE_QUORUM,
-        0,
-        LeaderHealth.UNREPORTED,
-        QuorumMarks.NONE);
+        new SharedSettings(MIN_WRITE_QUORUM, 0));
   }
 
   /** The reply of a follower with intact data that has applied everything through this version. */
-  public static Reply accepted(
+  public static HeartbeatReply accepted(
       ProcessIdentity process, Leadership entered, Leadership votedFor, long version) {
-    return new Reply(
+    return new HeartbeatReply(
         Reply.Verdict.ACCEPTED,
-        process,
-        entered,
-        votedFor,
-        version,
-        version,
-        true,
-        false,
-        0,
-        Reply.Install.NONE,
-        new VersionRanges());
+        Reply.Role.FOLLOWER,
+        new Responder(process, Holdings.through(entered, version), votedFor, 0));
+  }
+
+  /** The vote of a node that would send this reply to a probe. */
+  public static VoteReply asVote(HeartbeatReply reply) {
+    return new VoteReply(reply.verdict(), reply.role(), reply.responder());
   }
 
   /** Sends a heartbeat to the node and returns the reply. */
-  public static Reply send(Node node, Heartbeat heartbeat, long nowNanos) {
+  public static HeartbeatReply send(Node node, Heartbeat heartbeat, long nowNanos) {
     return singleReply(
         respond ->
             node.peers()
@@ -196,8 +190,18 @@ public final class Cores {
     return singleReply(respond -> node.peers().onSnapshot(chunk, respond, nowNanos));
   }
 
-  private static Reply singleReply(Consumer<Consumer<Reply>> request) {
-    List<Reply> replies = new ArrayList<>();
+  /** The versions that a reply names besides its applied prefix. */
+  public static VersionRanges versionsIn(Reply reply) {
+    if (reply instanceof Acknowledgement acknowledgement) {
+      return acknowledgement.versions();
+    }
+    return reply instanceof VoteReply vote && vote.salvageableVersion() > 0
+        ? new VersionRanges().add(vote.salvageableVersion())
+        : new VersionRanges();
+  }
+
+  private static <R extends Reply> R singleReply(Consumer<Consumer<R>> request) {
+    List<R> replies = new ArrayList<>();
     request.accept(replies::add);
     if (replies.size() != 1) {
       throw new AssertionError("replied " + replies.size() + " times");

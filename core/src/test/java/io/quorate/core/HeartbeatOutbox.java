@@ -3,7 +3,7 @@ package io.quorate.core;
 import io.quorate.core.follower.Follower;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.message.Heartbeat;
-import io.quorate.core.message.Reply;
+import io.quorate.core.message.HeartbeatReply;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -23,7 +23,8 @@ public final class HeartbeatOutbox extends NoOpOutbox {
     for (Sent each : List.copyOf(sent)) {
       sent.remove(each);
       if (each.follower() < reachable.size()) {
-        Reply reply = reachable.get(each.follower()).onHeartbeat(each.heartbeat(), nowNanos);
+        HeartbeatReply reply =
+            reachable.get(each.follower()).onHeartbeat(each.heartbeat(), nowNanos);
         leader.onHeartbeatReply(each.follower(), each.number(), reply, nowNanos);
       }
     }

@@ -11,6 +11,7 @@ import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.message.Append;
 import io.quorate.core.message.Heartbeat;
+import io.quorate.core.message.HeartbeatReply;
 import io.quorate.core.message.Reply;
 import io.quorate.core.state.MemberSupport;
 import io.quorate.core.state.TestLimits;
@@ -177,7 +178,7 @@ public final class ScriptedCluster extends NoOpOutbox {
   public void heartbeat(int peer, long number, Heartbeat heartbeat) {
     Runnable delivery =
         () -> {
-          Reply reply = Cores.send(followers.get(peer), heartbeat, nowNanos);
+          HeartbeatReply reply = Cores.send(followers.get(peer), heartbeat, nowNanos);
           leader.peers().onHeartbeatReply(peer, number, reply, nowNanos);
         };
     if (dead.contains(peer)) {

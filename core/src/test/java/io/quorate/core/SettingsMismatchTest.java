@@ -6,8 +6,11 @@ import io.quorate.core.data.Leadership;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.follower.LeaderAddress;
 import io.quorate.core.message.Heartbeat;
-import io.quorate.core.message.LeaderHealth;
-import io.quorate.core.message.QuorumMarks;
+import io.quorate.core.message.Heartbeat.SharedSettings;
+import io.quorate.core.message.LeaderHeartbeat;
+import io.quorate.core.message.LeaderHeartbeat.Mandate;
+import io.quorate.core.message.LeaderHeartbeat.Origin;
+import io.quorate.core.message.Probe;
 import io.quorate.core.message.Reply;
 import io.quorate.core.message.VoteRequest;
 import io.quorate.core.state.AvailabilitySettings;
@@ -53,21 +56,12 @@ final class SettingsMismatchTest {
   private final List<Reply> replies = new ArrayList<>();
 
   private Reply.Verdict heartbeat(Leadership leadership, int initialMinimum, long readLeaseNanos) {
+    var settings = new SharedSettings(initialMinimum, readLeaseNanos);
     Heartbeat heartbeat =
-        new Heartbeat(
-            leadership,
-            ProcessIdentity.NONE,
-            0,
-            true,
-            false,
-            0,
-            0,
-            0,
-            0,
-            initialMinimum,
-            readLeaseNanos,
-            LeaderHealth.UNREPORTED,
-            QuorumMarks.NONE);
+        leadership.equals(Leadership.NONE)
+            ? new Probe(settings)
+            : LeaderHeartbeat.beforeFirstWrite(
+                new Mandate(leadership, 0, Origin.ELECTED), ProcessIdentity.NONE, settings);
     node.peers()
         .onHeartbeat(heartbeat, new LeaderAddress("http://leader", null), null, replies::add, 0);
     return replies.get(replies.size() - 1).verdict();

@@ -10,7 +10,7 @@ import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.message.Heartbeat;
-import io.quorate.core.message.Reply;
+import io.quorate.core.message.HeartbeatReply;
 import io.quorate.core.state.AvailabilitySettings;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeSettings;
@@ -97,7 +97,7 @@ final class StartOnAFullDiskTest {
   }
 
   /** The reply of a follower that has everything. */
-  private static Reply caughtUpReply() {
+  private static HeartbeatReply caughtUpReply() {
     return Cores.accepted(new ProcessIdentity(5, 5), LED, LED, 1);
   }
 

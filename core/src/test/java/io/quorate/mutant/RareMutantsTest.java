@@ -503,7 +503,7 @@ final class RareMutantsTest {
               "a leader ignores the speed of its followers' disks",
               "all-disks-are-slow.txt",
               "Replicator.java",
-              "follower.diskSpeed = reply.diskSpeed();",
+              "follower.diskSpeed = reply.machine().diskSpeed();",
               ""),
           Mutant.of(
               "an idle slow disk is not probed",

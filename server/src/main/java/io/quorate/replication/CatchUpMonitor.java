@@ -1,7 +1,7 @@
 package io.quorate.replication;
 
 import io.quorate.core.data.Membership;
-import io.quorate.core.message.Heartbeat;
+import io.quorate.core.message.LeaderHeartbeat;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.SnapshotInstall;
 import java.util.concurrent.TimeUnit;
@@ -53,7 +53,7 @@ public final class CatchUpMonitor {
   }
 
   /** Handles a heartbeat of the leader that this node follows. */
-  void onHeartbeat(Heartbeat heartbeat, NodeState state, long nowNanos) {
+  void onHeartbeat(LeaderHeartbeat heartbeat, NodeState state, long nowNanos) {
     SnapshotInstall install = state.incoming().install();
     Membership members = state.membership();
     onHeartbeat(
@@ -61,7 +61,7 @@ public final class CatchUpMonitor {
             heartbeat.leadership().epoch(),
             state.appliedVersion(),
             install == null ? 0 : install.nextNumber()),
-        heartbeat.lastVersion(),
+        heartbeat.progress().lastVersion(),
         members == null ? 0 : members.maxDelayNanos(),
         nowNanos);
   }

@@ -14,7 +14,8 @@ import io.quorate.core.data.Membership;
 import io.quorate.core.data.SettingsOverride;
 import io.quorate.core.identity.ClusterIdentity;
 import io.quorate.core.leader.Leader;
-import io.quorate.core.message.Heartbeat;
+import io.quorate.core.message.Heartbeat.SharedSettings;
+import io.quorate.core.message.Probe;
 import io.quorate.core.message.VoteRequest;
 import io.quorate.core.role.NodeListener;
 import io.quorate.core.role.RoleState.CandidateRole;
@@ -506,7 +507,8 @@ public final class NodeDriver {
    */
   CompletionStage<Optional<String>> probeJoiningNode(
       HttpUrl joiningUrl, @Nullable String replacedUrl, long deadlineNanos) {
-    Heartbeat probe = Heartbeat.probe(nodeSettings.initialMinimum(), nodeSettings.readLeaseNanos());
+    Probe probe =
+        new Probe(new SharedSettings(nodeSettings.initialMinimum(), nodeSettings.readLeaseNanos()));
     return links.probeJoiningNode(joiningUrl, replacedUrl, probe, deadlineNanos);
   }
 

@@ -10,6 +10,7 @@ import io.quorate.cluster.Identity;
 import io.quorate.core.Node;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.identity.ClusterHeader;
+import io.quorate.core.message.LeaderHeartbeat;
 import io.quorate.core.message.Reply;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.peer.convergence.DigestFormat;
@@ -249,8 +250,8 @@ final class PeerRequestDispatcher {
       core.state().setMemberSupport(message.memberSupport());
       leaderFormat = onReply.format;
       recordLeader(leaderInfo);
-      if (catchUp != null) {
-        catchUp.onHeartbeat(message.heartbeat(), core.state(), now);
+      if (catchUp != null && message.heartbeat() instanceof LeaderHeartbeat heartbeat) {
+        catchUp.onHeartbeat(heartbeat, core.state(), now);
       }
     }
   }
@@ -322,7 +323,7 @@ final class PeerRequestDispatcher {
       ReplyFormat.write(
           body,
           format,
-          new SentReply(
+          new SentReply<>(
               reply,
               identity.id(),
               sentMillis,

@@ -23,8 +23,13 @@ import io.quorate.core.data.Zoning;
 import io.quorate.core.feed.WatchedKeys;
 import io.quorate.core.kv.Waiter;
 import io.quorate.core.message.Append;
-import io.quorate.core.message.Heartbeat;
+import io.quorate.core.message.Heartbeat.SharedSettings;
 import io.quorate.core.message.LeaderHealth;
+import io.quorate.core.message.LeaderHeartbeat;
+import io.quorate.core.message.LeaderHeartbeat.Floors;
+import io.quorate.core.message.LeaderHeartbeat.Mandate;
+import io.quorate.core.message.LeaderHeartbeat.Origin;
+import io.quorate.core.message.LeaderHeartbeat.Progress;
 import io.quorate.core.message.Pull;
 import io.quorate.core.message.QuorumMarks;
 import io.quorate.core.message.SnapshotChunk;
@@ -124,22 +129,23 @@ final class OddPeerMessagesTest {
           : voted;
     }
 
+    private Origin origin() {
+      if (random.nextInt(4) == 0) {
+        return Origin.FOUNDED;
+      }
+      return random.nextBoolean() ? Origin.ELECTED_UNCLEAN : Origin.ELECTED;
+    }
+
     private String writeMessage(ByteBuf out) {
       switch (random.nextInt(12)) {
         case 0, 1, 2 -> {
           var heartbeat =
-              new Heartbeat(
-                  leadership,
+              new LeaderHeartbeat(
+                  new Mandate(leadership, number(2), origin()),
                   process,
-                  number(2),
-                  random.nextInt(4) > 0,
-                  random.nextBoolean(),
-                  number(12),
-                  number(12),
-                  number(12),
-                  number(12),
-                  1,
-                  0,
+                  new Progress(number(12), number(12)),
+                  new Floors(number(12), number(12)),
+                  new SharedSettings(1, 0),
                   LeaderHealth.UNREPORTED,
                   QuorumMarks.NONE);
           var info = new LeaderInfo("peer", node.url(), members(), null, (int) number(3), false);

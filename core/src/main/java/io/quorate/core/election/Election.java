@@ -6,9 +6,10 @@ import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.SettingsOverride;
 import io.quorate.core.follower.Follower;
+import io.quorate.core.message.HeartbeatReply;
 import io.quorate.core.message.Outbox;
-import io.quorate.core.message.Reply;
 import io.quorate.core.message.SnapshotChunk;
+import io.quorate.core.message.VoteReply;
 import io.quorate.core.replicate.LeaderSettings;
 import io.quorate.core.state.Capacity.Fit;
 import io.quorate.core.state.LeaderLimits;
@@ -328,12 +329,12 @@ public final class Election {
   }
 
   /** Handles the reply to a pre-vote request. */
-  public void onPreVoteReply(int peer, long number, Reply reply, long nowNanos) {
+  public void onPreVoteReply(int peer, long number, HeartbeatReply reply, long nowNanos) {
     Peer from = electorate.peer(peer);
     boolean expected = from.acceptReply(number);
     // A non-voter may belong to another cluster, so its membership is ignored.
-    Membership theirs = electorate.isVoter(from) ? reply.members() : null;
-    electorate.recordPolicy(from, reply);
+    Membership theirs = electorate.isVoter(from) ? reply.newerMembers() : null;
+    electorate.recordPolicy(from, reply.stored(), reply.leadership());
     boolean isNewer = theirs != null && theirs.config().epoch() > electorate.membersEpoch();
     if (expected && stage == Stage.PRE_VOTE && theirs != null && isNewer) {
       // A quorum of an outdated membership need not overlap the quorums of the current one.
@@ -406,7 +407,7 @@ public final class Election {
   }
 
   /** Handles the reply to a vote request. */
-  public void onVoteReply(int peer, long number, Reply reply, long nowNanos) {
+  public void onVoteReply(int peer, long number, VoteReply reply, long nowNanos) {
     Peer from = electorate.peer(peer);
     boolean expected = from.acceptReply(number);
     VoteCollector collector = voteCollector;

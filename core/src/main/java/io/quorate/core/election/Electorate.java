@@ -9,6 +9,7 @@ import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.data.Revision;
 import io.quorate.core.message.Reply;
+import io.quorate.core.message.ReportedPolicy;
 import io.quorate.core.state.ElectionQuorum;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.RequestNumbers;
@@ -142,14 +143,13 @@ final class Electorate {
    * Records the policy and the settings in a reply. A non-voter may belong to another cluster, so
    * its policy is ignored.
    */
-  void recordPolicy(Peer from, Reply reply) {
-    QuorumPolicy theirs = reply.policy();
+  void recordPolicy(Peer from, @Nullable ReportedPolicy theirs, Leadership entered) {
     if (theirs != null && isVoter(from)) {
-      reportedPolicy = reportedPolicy.orNewer(theirs);
-      ClusterSettings reported = reply.settings();
+      reportedPolicy = reportedPolicy.orNewer(theirs.policy());
+      ClusterSettings reported = theirs.settings();
       if (reported != null) {
         reportedSettings =
-            new StoredSettings(reported, theirs, reply.leadership().epoch())
+            new StoredSettings(reported, theirs.policy(), entered.epoch())
                 .orNewer(reportedSettings);
       }
     }
@@ -159,7 +159,7 @@ final class Electorate {
   boolean supportsPolicy() {
     return !isAlone()
         && peers.stream()
-            .allMatch(peer -> peer.voteReply == null || peer.voteReply.policy() != null);
+            .allMatch(peer -> peer.voteReply == null || peer.voteReply.stored() != null);
   }
 
   /**
@@ -307,12 +307,13 @@ final class Electorate {
    *
    * @param replyOf selects the peer's reply to examine
    */
-  List<Peer> eligiblePeers(Function<Peer, @Nullable Reply> replyOf, Predicate<Reply> filter) {
+  <R extends Reply> List<Peer> eligiblePeers(
+      Function<Peer, @Nullable R> replyOf, Predicate<R> filter) {
     List<Peer> eligible = new ArrayList<>();
     Set<Long> disks = new HashSet<>();
     disks.add(process.incarnation());
     for (Peer peer : peers) {
-      Reply reply = replyOf.apply(peer);
+      R reply = replyOf.apply(peer);
       if (reply != null
           && isVoter(peer)
           && reply.hasIntactData()
@@ -377,7 +378,8 @@ final class Electorate {
   int turnsToWait() {
     boolean yields =
         ownDiskStaysSlow.getAsBoolean()
-            && !eligiblePeers(peer -> peer.preVoteReply, reply -> !reply.diskSpeed().isSlow())
+            && !eligiblePeers(
+                    peer -> peer.preVoteReply, reply -> !reply.machine().diskSpeed().isSlow())
                 .isEmpty();
     return peersAhead() + (yields ? 1 + (int) (peers.size() - silentPeers()) : 0);
   }

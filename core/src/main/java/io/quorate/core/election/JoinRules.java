@@ -1,5 +1,6 @@
 package io.quorate.core.election;
 
+import io.quorate.core.message.HeartbeatReply;
 import io.quorate.core.message.Reply;
 import io.quorate.core.state.NodeState;
 import org.jspecify.annotations.Nullable;
@@ -14,15 +15,16 @@ public final class JoinRules {
    * @param state the state of a node of the cluster
    * @param isMember whether a member has the data directory of the joining node
    */
-  public static @Nullable String rejection(Reply reply, NodeState state, boolean isMember) {
+  public static @Nullable String rejection(
+      HeartbeatReply reply, NodeState state, boolean isMember) {
     if (reply.verdict() != Reply.Verdict.ACCEPTED) {
       return Peer.describeRefusal(reply);
     } else if (isMember) {
       return "is in this cluster already, under another name";
     } else if (reply.leading()) {
       return "is the leader of another cluster";
-    } else if ((state.policy().isSet() && reply.policy() == null)
-        || (state.zoneSettings().writeZones() > 1 && reply.zone() == null)) {
+    } else if ((state.policy().isSet() && reply.stored() == null)
+        || (state.zoneSettings().writeZones() > 1 && reply.machine().zone() == null)) {
       return "is of an earlier release: upgrade it first";
     }
     // A removed node's data is expendable, and may be older than any remembered ancestor.

@@ -3,7 +3,9 @@ package io.quorate.core.election;
 import io.quorate.core.data.Invariants;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.ProcessIdentity;
+import io.quorate.core.message.HeartbeatReply;
 import io.quorate.core.message.Reply;
+import io.quorate.core.message.VoteReply;
 import io.quorate.core.state.RequestNumbers;
 import org.jspecify.annotations.Nullable;
 
@@ -17,10 +19,10 @@ final class Peer {
   final String name;
 
   /** The latest reply to a pre-vote request; null if there is none. */
-  @Nullable Reply preVoteReply;
+  @Nullable HeartbeatReply preVoteReply;
 
   /** The latest reply to a vote request; null if there is none. */
-  @Nullable Reply voteReply;
+  @Nullable VoteReply voteReply;
 
   /** Whether the latest request failed or timed out. */
   boolean failed;
@@ -73,7 +75,7 @@ final class Peer {
     nextRequestNanos = nowNanos + retryNanos;
   }
 
-  void onPreVoteReply(Reply reply, long nowNanos) {
+  void onPreVoteReply(HeartbeatReply reply, long nowNanos) {
     if (!reply.process().equals(process)) {
       process = reply.process();
       firstReplyNanos = nowNanos;
@@ -119,8 +121,8 @@ final class Peer {
   }
 
   /** The reply of a peer that has voted. */
-  Reply vote() {
-    Reply vote = voteReply;
+  VoteReply vote() {
+    VoteReply vote = voteReply;
     if (vote == null) {
       throw new IllegalStateException(name + " has not voted");
     }
@@ -135,7 +137,7 @@ final class Peer {
 
   /** Whether the peer's vote would be late, according to its reply to the pre-vote. */
   boolean hasSlowDisk() {
-    return preVoteReply != null && preVoteReply.diskSpeed().isSlow();
+    return preVoteReply != null && preVoteReply.machine().diskSpeed().isSlow();
   }
 
   boolean isUninitialised() {

@@ -1,11 +1,10 @@
 package io.quorate.core.election;
 
 import io.quorate.core.follower.Follower;
-import io.quorate.core.message.Heartbeat;
-import io.quorate.core.message.LeaderHealth;
+import io.quorate.core.message.Heartbeat.SharedSettings;
+import io.quorate.core.message.HeartbeatReply;
 import io.quorate.core.message.Outbox;
-import io.quorate.core.message.QuorumMarks;
-import io.quorate.core.message.Reply;
+import io.quorate.core.message.Probe;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.Tally;
@@ -87,8 +86,9 @@ final class PreVote {
         outbox.heartbeat(
             peer.index,
             peer.requestNumber,
-            Heartbeat.probe(settings.initialMinimum(), settings.readLeaseNanos())
-                .with(new LeaderHealth(0, false, isTakeover()), QuorumMarks.NONE));
+            new Probe(
+                new SharedSettings(settings.initialMinimum(), settings.readLeaseNanos()),
+                isTakeover()));
       }
     }
   }
@@ -260,7 +260,7 @@ final class PreVote {
     if (learner == null || settings.cause() != ElectionSettings.Cause.MEMBERSHIP_CHANGE) {
       return null;
     }
-    Reply reply = learner.preVoteReply;
+    HeartbeatReply reply = learner.preVoteReply;
     String rejection =
         reply == null
             ? learner.describeSilence()

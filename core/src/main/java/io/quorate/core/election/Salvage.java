@@ -5,10 +5,9 @@ import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Revision;
 import io.quorate.core.data.SnapshotHead;
-import io.quorate.core.data.VersionRanges;
 import io.quorate.core.election.StatePull.Part;
-import io.quorate.core.message.Reply;
 import io.quorate.core.message.SnapshotChunk;
+import io.quorate.core.message.VoteReply;
 import io.quorate.core.state.NodeState;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -45,10 +44,8 @@ final class Salvage {
     }
 
     static Holder of(Peer peer) {
-      Reply vote = peer.vote();
-      VersionRanges newest = vote.acknowledged();
-      long applied = newest.size() == 0 ? 0 : newest.last(newest.size() - 1);
-      long last = vote.intact() ? vote.lastVersion() : applied;
+      VoteReply vote = peer.vote();
+      long last = vote.intact() ? vote.lastVersion() : vote.salvageableVersion();
       return new Holder(peer, vote.leadership(), vote.intact(), vote.appliedVersion(), last);
     }
 

@@ -4,6 +4,7 @@ import io.quorate.core.data.Leadership;
 import io.quorate.core.follower.Follower;
 import io.quorate.core.message.Outbox;
 import io.quorate.core.message.Reply;
+import io.quorate.core.message.VoteReply;
 import io.quorate.core.message.VoteRequest;
 import io.quorate.core.state.PersistenceWaits;
 import java.util.List;
@@ -157,11 +158,11 @@ final class VoteCollector {
   }
 
   /** Handles the reply to a vote request. */
-  void onReply(Peer from, Reply reply, long nowNanos) {
+  void onReply(Peer from, VoteReply reply, long nowNanos) {
     from.roundTripNanos =
         Math.max(from.voteReply == null ? 0 : from.roundTripNanos, nowNanos - from.sentNanos);
     from.voteReply = reply;
-    electorate.recordPolicy(from, reply);
+    electorate.recordPolicy(from, reply.stored(), reply.leadership());
     from.voteRequestedNanos = from.sentNanos;
     from.retryWhenReadLeaseEnds(reply, nowNanos);
     if (reply.verdict() == Reply.Verdict.ACCEPTED) {

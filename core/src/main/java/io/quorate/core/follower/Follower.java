@@ -7,10 +7,17 @@ import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.SnapshotHead;
 import io.quorate.core.data.VersionRanges;
+import io.quorate.core.message.Acknowledgement;
 import io.quorate.core.message.Append;
 import io.quorate.core.message.Heartbeat;
+import io.quorate.core.message.HeartbeatReply;
+import io.quorate.core.message.Holdings;
+import io.quorate.core.message.LeaderHeartbeat;
+import io.quorate.core.message.PlainReply;
 import io.quorate.core.message.Reply;
+import io.quorate.core.message.Responder;
 import io.quorate.core.message.SnapshotChunk;
+import io.quorate.core.message.VoteReply;
 import io.quorate.core.message.VoteRequest;
 import io.quorate.core.state.Capacity.Fit;
 import io.quorate.core.state.NodeState;
@@ -90,23 +97,28 @@ public final class Follower {
   }
 
   /** Follows the heartbeat's leadership if allowed, and replies with this node's progress. */
-  public Reply onHeartbeat(Heartbeat heartbeat, long nowNanos) {
-    if (heartbeat.leadership().equals(Leadership.NONE)) {
-      return reply(Reply.Verdict.ACCEPTED, nowNanos);
-    }
+  public HeartbeatReply onHeartbeat(Heartbeat request, long nowNanos) {
+    Reply.Verdict verdict =
+        request instanceof LeaderHeartbeat heartbeat
+            ? onLeaderHeartbeat(heartbeat, nowNanos)
+            : Reply.Verdict.ACCEPTED;
+    return new HeartbeatReply(verdict, Reply.Role.FOLLOWER, responder(nowNanos));
+  }
+
+  private Reply.Verdict onLeaderHeartbeat(LeaderHeartbeat heartbeat, long nowNanos) {
     if (!accepts(heartbeat)) {
-      return reply(Reply.Verdict.OTHER_LEADERSHIP, nowNanos);
+      return Reply.Verdict.OTHER_LEADERSHIP;
     }
     follow(heartbeat);
     lagging = heartbeat.health().receiverLags();
     readLease.renew(heartbeat.leadership(), heartbeat.requestedReadLeaseNanos(), nowNanos);
     if (hasEnteredEpoch()) {
-      state.store().receipts().forgetThrough(heartbeat.receiptFloor());
+      state.store().receipts().forgetThrough(heartbeat.floors().receiptFloor());
     }
-    adoptWatermarks(heartbeat.confirmedVersion(), heartbeat.tombstoneFloor());
+    adoptWatermarks(heartbeat.progress().confirmedVersion(), heartbeat.floors().tombstoneFloor());
     updateCaughtUp();
     boolean full = hasEnteredEpoch() && Disk.isExhausted(state.disk());
-    return reply(full ? Reply.Verdict.FULL : Reply.Verdict.ACCEPTED, nowNanos);
+    return full ? Reply.Verdict.FULL : Reply.Verdict.ACCEPTED;
   }
 
   /** Whether the leader considers this node too far behind to confirm a write soon. */
@@ -128,7 +140,7 @@ public final class Follower {
    * silently. If this node voted for another candidate in the same epoch, that candidate has lost,
    * because a majority elected this leader.
    */
-  public boolean accepts(Heartbeat heartbeat) {
+  public boolean accepts(LeaderHeartbeat heartbeat) {
     long epoch = heartbeat.leadership().epoch();
     boolean newer = epoch > state.votedFor().epoch();
     boolean won =
@@ -140,7 +152,7 @@ public final class Follower {
         || won;
   }
 
-  private void follow(Heartbeat heartbeat) {
+  private void follow(LeaderHeartbeat heartbeat) {
     Leadership leadership = heartbeat.leadership();
     if (!leadership.equals(state.votedFor())) {
       state.voteFor(leadership);
@@ -155,7 +167,7 @@ public final class Follower {
       caughtUpVersion = UNKNOWN;
     }
     if (caughtUpVersion == UNKNOWN && heartbeat.process().equals(process)) {
-      caughtUpVersion = heartbeat.lastVersion();
+      caughtUpVersion = heartbeat.progress().lastVersion();
     }
   }
 
@@ -164,12 +176,13 @@ public final class Follower {
    * With disks, an empty node may instead have lost its data, unless this process voted for this
    * first leadership and no write has a version yet.
    */
-  private boolean entersAtOnce(Heartbeat heartbeat) {
+  private boolean entersAtOnce(LeaderHeartbeat heartbeat) {
     return !state.epochState().leadership().equals(heartbeat.leadership())
         && state.isEmpty()
-        && heartbeat.startVersion() == 0
+        && heartbeat.mandate().startVersion() == 0
         && (state.disk() == Disk.NONE
-            || (lastVote.equals(heartbeat.leadership()) && heartbeat.lastVersion() == 0));
+            || (lastVote.equals(heartbeat.leadership())
+                && heartbeat.progress().lastVersion() == 0));
   }
 
   /** As {@link #tryAppend}, for an append that cannot wait: a busy log refuses it. */
@@ -209,7 +222,7 @@ public final class Follower {
     }
     adoptWatermarks(append.confirmedVersion(), append.tombstoneFloor());
     updateCaughtUp();
-    return reply(Reply.Verdict.ACCEPTED, acknowledged, nowNanos);
+    return new Acknowledgement(responder(nowNanos), acknowledged);
   }
 
   /** As {@link #trySnapshot}, for a chunk that cannot wait: a busy log refuses it. */
@@ -287,28 +300,34 @@ public final class Follower {
    * the vote, unless the read lease was released or this is a forced promotion. After voting, the
    * node refuses every lower epoch.
    */
-  public Reply onVoteRequest(VoteRequest request, long nowNanos) {
+  public VoteReply onVoteRequest(VoteRequest request, long nowNanos) {
     if (!request.proposed().equals(state.votedFor())) {
       // With a second vote in one epoch, two candidates could each have a quorum.
       if (request.proposed().epoch() <= state.votedFor().epoch()) {
-        return reply(Reply.Verdict.OTHER_LEADERSHIP, nowNanos);
+        return refuseVote(Reply.Verdict.OTHER_LEADERSHIP, nowNanos);
       }
       // The holder of the read lease serves confirmed reads without contacting this node. They
       // would be stale if a successor confirmed writes before the read lease has ended.
       if (readLease.isOver(request.resigned(), nowNanos)) {
         readLease.end(nowNanos);
       } else if (!request.force()) {
-        return reply(Reply.Verdict.BLOCKED_BY_READ_LEASE, nowNanos);
+        return refuseVote(Reply.Verdict.BLOCKED_BY_READ_LEASE, nowNanos);
       }
       state.voteFor(request.proposed());
       lastVote = request.proposed();
       voteListener.accept(request);
     }
-    var newestApplied = new VersionRanges();
-    if (!state.isIntact() && state.applied().last() > 0) {
-      newestApplied.add(state.applied().last());
-    }
-    return reply(Reply.Verdict.ACCEPTED, newestApplied, nowNanos);
+    long salvageable = state.isIntact() ? 0 : state.applied().last();
+    return new VoteReply(
+        Reply.Verdict.ACCEPTED,
+        Reply.Role.FOLLOWER,
+        responder(nowNanos),
+        /* stored= */ null,
+        salvageable);
+  }
+
+  private VoteReply refuseVote(Reply.Verdict verdict, long nowNanos) {
+    return new VoteReply(verdict, Reply.Role.FOLLOWER, responder(nowNanos));
   }
 
   /**
@@ -343,27 +362,23 @@ public final class Follower {
     caughtUp |= hasEnteredEpoch() && state.applied().through() >= caughtUpVersion;
   }
 
-  /** A reply with this node's identity and progress. */
-  public Reply reply(Reply.Verdict verdict, long nowNanos) {
-    return reply(verdict, new VersionRanges(), nowNanos);
+  private Reply reply(Reply.Verdict verdict, long nowNanos) {
+    return new PlainReply(verdict, Reply.Role.FOLLOWER, responder(nowNanos));
   }
 
-  private Reply reply(Reply.Verdict verdict, VersionRanges acknowledged, long nowNanos) {
+  /** This node's identity and progress, as every reply reports them. */
+  public Responder responder(long nowNanos) {
     SnapshotInstall install = state.incoming().install();
-    return new Reply(
-        verdict,
-        process,
-        state.epochState().leadership(),
-        state.votedFor(),
-        state.applied().through(),
-        state.lastVersion(),
-        state.isIntact(),
-        false,
-        readLease.leftNanos(nowNanos),
-        install == null || !install.head().leadership().equals(following)
-            ? Reply.Install.NONE
-            : new Reply.Install(install.head().attempt(), install.nextNumber()),
-        acknowledged);
+    Holdings holdings =
+        new Holdings(
+            state.epochState().leadership(),
+            state.applied().through(),
+            state.lastVersion(),
+            state.isIntact(),
+            install == null || !install.head().leadership().equals(following)
+                ? Holdings.Install.NONE
+                : new Holdings.Install(install.head().attempt(), install.nextNumber()));
+    return new Responder(process, holdings, state.votedFor(), readLease.leftNanos(nowNanos));
   }
 
   public ArrivalOrder arrivals() {

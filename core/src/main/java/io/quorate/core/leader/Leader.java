@@ -4,6 +4,7 @@ import io.quorate.core.data.EpochState;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Revision;
+import io.quorate.core.message.HeartbeatReply;
 import io.quorate.core.message.Reply;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.quorum.DefaultQuorum;
@@ -179,7 +180,8 @@ public final class Leader {
   }
 
   /** Handles the reply to a heartbeat. */
-  public void onHeartbeatReply(int follower, long heartbeatNumber, Reply reply, long nowNanos) {
+  public void onHeartbeatReply(
+      int follower, long heartbeatNumber, HeartbeatReply reply, long nowNanos) {
     quorums.merge(reply.marks());
     replicator.onHeartbeatReply(follower, heartbeatNumber, reply, nowNanos);
     advance(nowNanos);

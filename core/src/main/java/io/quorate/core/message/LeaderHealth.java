@@ -7,8 +7,7 @@ package io.quorate.core.message;
  *     cluster's full read lease
  * @param stalled whether the leader does not serve, or so few followers respond that another node
  *     may lead
- * @param shortOfQuorum whether too few followers respond for a write with the default quorum. In a
- *     pre-vote request: whether the candidate wants to take over for that reason
+ * @param shortOfQuorum whether too few followers respond for a write with the default quorum
  * @param receiverLags whether the follower that gets this heartbeat is too far behind to confirm a
  *     write soon
  */

@@ -3,6 +3,8 @@ package io.quorate.core.replicate;
 import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.ProcessIdentity;
+import io.quorate.core.message.Heartbeat.SharedSettings;
+import io.quorate.core.message.LeaderHeartbeat;
 import io.quorate.core.state.AvailabilitySettings;
 import io.quorate.core.state.ElectionQuorum;
 import java.util.Set;
@@ -37,6 +39,17 @@ public record LeaderSettings(
   public static LeaderSettings inMemory(ProcessIdentity process, int initialMinimum) {
     return new LeaderSettings(
         process, 0, false, false, initialMinimum, 0, AvailabilitySettings.FIXED, false, Set.of());
+  }
+
+  LeaderHeartbeat.Origin origin() {
+    if (!elected) {
+      return LeaderHeartbeat.Origin.FOUNDED;
+    }
+    return unclean ? LeaderHeartbeat.Origin.ELECTED_UNCLEAN : LeaderHeartbeat.Origin.ELECTED;
+  }
+
+  SharedSettings shared() {
+    return new SharedSettings(initialMinimum, readLeaseNanos);
   }
 
   boolean containsDataOf(ProcessIdentity process) {

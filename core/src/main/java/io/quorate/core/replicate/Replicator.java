@@ -5,15 +5,18 @@ import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.MutationCodec;
 import io.quorate.core.data.ProcessIdentity;
-import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.data.Revision;
 import io.quorate.core.data.VersionRanges;
 import io.quorate.core.kv.Reads;
+import io.quorate.core.message.Acknowledgement;
 import io.quorate.core.message.Append;
-import io.quorate.core.message.Heartbeat;
+import io.quorate.core.message.HeartbeatReply;
 import io.quorate.core.message.LeaderHealth;
+import io.quorate.core.message.LeaderHeartbeat;
 import io.quorate.core.message.Outbox;
+import io.quorate.core.message.Probe;
 import io.quorate.core.message.Reply;
+import io.quorate.core.message.ReportedPolicy;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.state.ElectionQuorum;
 import io.quorate.core.state.LeaderLimits;
@@ -155,37 +158,28 @@ public final class Replicator {
         follower.heartbeatSentNanos = nowNanos;
         follower.heartbeatOffsetMillis = followers.wallOffsetMillis();
         follower.nextHeartbeatNanos = nowNanos + limits.heartbeatNanos();
-        Heartbeat heartbeat = heartbeat(follower, nowNanos);
-        follower.requestedReadLeaseNanos = heartbeat.requestedReadLeaseNanos();
-        outbox.heartbeat(follower.index, follower.heartbeatNumber, heartbeat);
+        if (claim.hasEpoch()) {
+          LeaderHeartbeat heartbeat = heartbeat(follower, nowNanos);
+          follower.requestedReadLeaseNanos = heartbeat.requestedReadLeaseNanos();
+          outbox.heartbeat(follower.index, follower.heartbeatNumber, heartbeat);
+        } else {
+          outbox.heartbeat(follower.index, follower.heartbeatNumber, new Probe(settings.shared()));
+        }
       }
     }
   }
 
-  private Heartbeat heartbeat(FollowerProgress follower, long nowNanos) {
+  private LeaderHeartbeat heartbeat(FollowerProgress follower, long nowNanos) {
     ProcessIdentity process = follower.process;
-    return claim.hasEpoch()
-        ? leaderHeartbeat(
-            process == null ? ProcessIdentity.NONE : process,
-            standing
-                .health(follower.roundTripNanos, nowNanos)
-                .withReceiverLagging(follower.lagging))
-        : Heartbeat.probe(settings.initialMinimum(), settings.readLeaseNanos());
-  }
-
-  private Heartbeat leaderHeartbeat(ProcessIdentity process, LeaderHealth health) {
-    return new Heartbeat(
-        claim.leadership(),
-        process,
-        settings.startVersion(),
-        settings.elected(),
-        settings.unclean(),
-        state.history().backlog().last(),
-        writes.announcedConfirmedVersion(),
-        writes.tombstoneFloor(),
-        writes.receiptFloor(),
-        settings.initialMinimum(),
-        settings.readLeaseNanos(),
+    LeaderHealth health =
+        standing.health(follower.roundTripNanos, nowNanos).withReceiverLagging(follower.lagging);
+    return new LeaderHeartbeat(
+        new LeaderHeartbeat.Mandate(claim.leadership(), settings.startVersion(), settings.origin()),
+        process == null ? ProcessIdentity.NONE : process,
+        new LeaderHeartbeat.Progress(
+            state.history().backlog().last(), writes.announcedConfirmedVersion()),
+        new LeaderHeartbeat.Floors(writes.tombstoneFloor(), writes.receiptFloor()),
+        settings.shared(),
         health,
         state.quorumEvidence().marks());
   }
@@ -201,7 +195,8 @@ public final class Replicator {
     }
   }
 
-  public void onHeartbeatReply(int index, long heartbeatNumber, Reply reply, long nowNanos) {
+  public void onHeartbeatReply(
+      int index, long heartbeatNumber, HeartbeatReply reply, long nowNanos) {
     FollowerProgress follower = followers.get(index);
     if (!follower.heartbeatInFlight || follower.heartbeatNumber != heartbeatNumber) {
       return;
@@ -219,7 +214,7 @@ public final class Replicator {
     }
     follower.recordContact(nowNanos);
     follower.problem = null;
-    follower.supportsPolicy = reply.policy() != null;
+    follower.supportsPolicy = reply.stored() != null;
     follower.roundTripNanos =
         Math.max(
             nowNanos - follower.heartbeatSentNanos,
@@ -246,9 +241,9 @@ public final class Replicator {
       // The next heartbeat names this process: only then can it know when it has caught up.
       follower.nextHeartbeatNanos = nowNanos;
     }
-    followers.zones().record(index, reply.zone());
-    follower.diskFull = reply.diskFull();
-    follower.diskSpeed = reply.diskSpeed();
+    followers.zones().record(index, reply.machine().zone());
+    follower.diskFull = reply.machine().diskFull();
+    follower.diskSpeed = reply.machine().diskSpeed();
     switch (reply.verdict()) {
       case ACCEPTED -> onAccepted(follower, reply);
       case OTHER_LEADERSHIP -> {
@@ -314,7 +309,7 @@ public final class Replicator {
     };
   }
 
-  private void onAccepted(FollowerProgress follower, Reply reply) {
+  private void onAccepted(FollowerProgress follower, HeartbeatReply reply) {
     follower.retryNanos = limits.heartbeatNanos();
     recordReadLease(follower, reply);
     recordPolicy(follower, reply);
@@ -346,11 +341,13 @@ public final class Replicator {
     catchUp.pump(follower);
   }
 
-  private void recordPolicy(FollowerProgress follower, Reply reply) {
-    follower.keepsOwnSettings = reply.settings() == null;
-    QuorumPolicy stored = reply.policy();
-    if (stored != null && reply.hasIntactData() && stored.epoch() == claim.leadership().epoch()) {
-      follower.storedPolicy = stored;
+  private void recordPolicy(FollowerProgress follower, HeartbeatReply reply) {
+    ReportedPolicy stored = reply.stored();
+    follower.keepsOwnSettings = stored == null || stored.settings() == null;
+    if (stored != null
+        && reply.hasIntactData()
+        && stored.policy().epoch() == claim.leadership().epoch()) {
+      follower.storedPolicy = stored.policy();
     }
   }
 
@@ -429,9 +426,11 @@ public final class Replicator {
       return;
     }
     follower.recordContact(nowNanos);
-    VersionRanges acknowledged = reply.acknowledged();
-    for (int range = 0; range < acknowledged.size(); range++) {
-      catchUp.acknowledge(follower, acknowledged.first(range), acknowledged.last(range));
+    if (reply instanceof Acknowledgement acknowledgement) {
+      VersionRanges acknowledged = acknowledgement.versions();
+      for (int range = 0; range < acknowledged.size(); range++) {
+        catchUp.acknowledge(follower, acknowledged.first(range), acknowledged.last(range));
+      }
     }
     catchUp.acknowledgeThrough(follower, reply.appliedVersion());
     if (follower.state != FollowerState.PROBING) {

@@ -10,8 +10,8 @@ import io.quorate.core.election.ElectionSchedule;
 import io.quorate.core.election.ElectionSettings.Cause;
 import io.quorate.core.election.ElectionTimer;
 import io.quorate.core.leader.Leader;
-import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.LeaderHealth;
+import io.quorate.core.message.LeaderHeartbeat;
 import io.quorate.core.message.Outbox;
 import io.quorate.core.message.VoteRequest;
 import io.quorate.core.role.RoleState.CandidateRole;
@@ -360,7 +360,7 @@ public final class RoleManager {
   }
 
   /** This node has accepted a leader's heartbeat. */
-  public void onFollowing(Heartbeat heartbeat, long nowNanos) {
+  public void onFollowing(LeaderHeartbeat heartbeat, long nowNanos) {
     Invariants.check(!role.isLeader(), "a leader follows no other node");
     // The timeout outlasts the read lease that this heartbeat has renewed. Safety does not depend
     // on the timer, because the read lease itself blocks this node's vote.
@@ -383,7 +383,7 @@ public final class RoleManager {
   }
 
   /** Whether an accepted heartbeat ends this node's election. */
-  private boolean mustYield(Election election, Heartbeat heartbeat) {
+  private boolean mustYield(Election election, LeaderHeartbeat heartbeat) {
     // This node has just promised to refuse every epoch below the sender's. If the election went
     // on, the node would lead such an epoch itself, or be a second leader of the sender's epoch.
     if (election.isSupersededBy(heartbeat.leadership())) {

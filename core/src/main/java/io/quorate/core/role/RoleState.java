@@ -2,8 +2,10 @@ package io.quorate.core.role;
 
 import io.quorate.core.election.Election;
 import io.quorate.core.leader.Leader;
+import io.quorate.core.message.HeartbeatReply;
 import io.quorate.core.message.Reply;
 import io.quorate.core.message.SnapshotChunk;
+import io.quorate.core.message.VoteReply;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,9 +53,9 @@ public sealed interface RoleState {
     return false;
   }
 
-  default void onHeartbeatReply(int peer, long number, Reply reply, long nowNanos) {}
+  default void onHeartbeatReply(int peer, long number, HeartbeatReply reply, long nowNanos) {}
 
-  default void onVoteReply(int peer, long number, Reply reply, long nowNanos) {}
+  default void onVoteReply(int peer, long number, VoteReply reply, long nowNanos) {}
 
   default void onPullReply(int peer, long number, @Nullable SnapshotChunk chunk, long nowNanos) {}
 
@@ -84,12 +86,12 @@ public sealed interface RoleState {
     }
 
     @Override
-    public void onHeartbeatReply(int peer, long number, Reply reply, long nowNanos) {
+    public void onHeartbeatReply(int peer, long number, HeartbeatReply reply, long nowNanos) {
       election.onPreVoteReply(peer, number, reply, nowNanos);
     }
 
     @Override
-    public void onVoteReply(int peer, long number, Reply reply, long nowNanos) {
+    public void onVoteReply(int peer, long number, VoteReply reply, long nowNanos) {
       election.onVoteReply(peer, number, reply, nowNanos);
     }
 
@@ -126,7 +128,7 @@ public sealed interface RoleState {
     }
 
     @Override
-    public void onHeartbeatReply(int peer, long number, Reply reply, long nowNanos) {
+    public void onHeartbeatReply(int peer, long number, HeartbeatReply reply, long nowNanos) {
       leader.onHeartbeatReply(peer, number, reply, nowNanos);
     }
 

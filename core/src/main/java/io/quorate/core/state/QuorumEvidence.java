@@ -1,7 +1,7 @@
 package io.quorate.core.state;
 
 import io.quorate.core.data.Leadership;
-import io.quorate.core.message.Heartbeat;
+import io.quorate.core.message.LeaderHeartbeat;
 import io.quorate.core.message.QuorumMarks;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +17,7 @@ public final class QuorumEvidence {
   private @Nullable Followed followed;
 
   /** Records a heartbeat of the leadership whose epoch this node has entered. */
-  public void onHeartbeat(Heartbeat heartbeat, @Nullable String leaderUrl) {
+  public void onHeartbeat(LeaderHeartbeat heartbeat, @Nullable String leaderUrl) {
     if (!heartbeat.marks().isEmpty()) {
       marks = heartbeat.marks();
     }

@@ -13,12 +13,15 @@ import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.SnapshotHead;
-import io.quorate.core.data.VersionRanges;
 import io.quorate.core.follower.Follower;
 import io.quorate.core.message.Heartbeat;
+import io.quorate.core.message.HeartbeatReply;
+import io.quorate.core.message.Holdings;
 import io.quorate.core.message.Pull;
 import io.quorate.core.message.Reply;
+import io.quorate.core.message.Responder;
 import io.quorate.core.message.SnapshotChunk;
+import io.quorate.core.message.VoteReply;
 import io.quorate.core.message.VoteRequest;
 import io.quorate.core.state.AvailabilitySettings;
 import io.quorate.core.state.LeaderLimits;
@@ -81,7 +84,8 @@ final class ElectionTest {
         0);
   }
 
-  private static Reply reply(int peer, Leadership votedFor, long version, long readLeaseLeftNanos) {
+  private static HeartbeatReply reply(
+      int peer, Leadership votedFor, long version, long readLeaseLeftNanos) {
     return Cores.accepted(new ProcessIdentity(10 + peer, 1), HELD, votedFor, version)
         .boundFor(readLeaseLeftNanos);
   }
@@ -137,7 +141,7 @@ final class ElectionTest {
     Election election = election(false);
     election.tick(0);
     replyToPreVote(election, 0, 500, 1);
-    election.onPreVoteReply(1, sent.latest(1), reply(1, HELD, 5, 0).asLeader(), 1);
+    election.onPreVoteReply(1, sent.latest(1), reply(1, HELD, 5, 0).as(Reply.Role.LEADER), 1);
     assertThat(election.stage()).isEqualTo(Election.Stage.VOTING);
     assertThat(sent.voteRequests).isEqualTo(1);
     assertThat(state.votedFor()).isEqualTo(HELD);
@@ -147,7 +151,7 @@ final class ElectionTest {
   void peerWithACopyOfTheCandidatesDiskIsNotASecondVoter() {
     Election election = election(false);
     election.tick(0);
-    Reply ofClone = Cores.accepted(new ProcessIdentity(1, 2), HELD, HELD, 5);
+    HeartbeatReply ofClone = Cores.accepted(new ProcessIdentity(1, 2), HELD, HELD, 5);
 
     election.onPreVoteReply(0, sent.latest(0), ofClone, 1);
     assertThat(election.stage()).isNotEqualTo(Election.Stage.VOTING);
@@ -158,20 +162,16 @@ final class ElectionTest {
   void replyFromAnotherLeaderDoesNotOverrideReadLeases() {
     Election election = election(false);
     election.tick(0);
-    Reply ofAnother = reply(0, new Leadership(4, 44), 5, 500);
-    Reply lostItsData =
-        new Reply(
+    HeartbeatReply ofAnother = reply(0, new Leadership(4, 44), 5, 500);
+    HeartbeatReply lostItsData =
+        new HeartbeatReply(
             Reply.Verdict.ACCEPTED,
-            new ProcessIdentity(11, 1),
-            HELD,
-            HELD,
-            5,
-            5,
-            false,
-            true,
-            0,
-            Reply.Install.NONE,
-            new VersionRanges());
+            Reply.Role.LEADER,
+            new Responder(
+                new ProcessIdentity(11, 1),
+                new Holdings(HELD, 5, 5, /* intact= */ false, Holdings.Install.NONE),
+                HELD,
+                0));
     election.onPreVoteReply(0, sent.latest(0), ofAnother, 1);
     election.onPreVoteReply(1, sent.latest(1), lostItsData, 1);
     assertThat(election.stage()).isEqualTo(Election.Stage.PRE_VOTE);
@@ -234,7 +234,8 @@ final class ElectionTest {
   void shortfallNamesOnlyThePeersThatHaveLostTheirData() {
     Election election = start(ElectionSettings.Cause.PROMOTION_OR_TRANSFER, false);
     election.tick(0);
-    Reply wiped = Cores.accepted(new ProcessIdentity(11, 1), Leadership.NONE, Leadership.NONE, 0);
+    HeartbeatReply wiped =
+        Cores.accepted(new ProcessIdentity(11, 1), Leadership.NONE, Leadership.NONE, 0);
     replyToPreVote(election, 0, 0, 1);
     election.onPreVoteReply(1, sent.latest(1), wiped, 1);
     assertThat(election.reason()).contains("c has lost its data").doesNotContain("b has");
@@ -255,18 +256,14 @@ final class ElectionTest {
 
   private void refuseForARival(Election election, int peer) {
     var refusal =
-        new Reply(
+        new VoteReply(
             Reply.Verdict.OTHER_LEADERSHIP,
-            new ProcessIdentity(10 + peer, 1),
-            HELD,
-            new Leadership(state.votedFor().epoch(), 33),
-            5,
-            5,
-            true,
-            false,
-            0,
-            Reply.Install.NONE,
-            new VersionRanges());
+            Reply.Role.FOLLOWER,
+            new Responder(
+                new ProcessIdentity(10 + peer, 1),
+                Holdings.through(HELD, 5),
+                new Leadership(state.votedFor().epoch(), 33),
+                0));
     election.onVoteReply(peer, sent.latest(peer), refusal, TIMEOUT_NANOS);
   }
 
@@ -330,8 +327,8 @@ final class ElectionTest {
     replyToPreVote(election, 0, 0, 1);
     replyToPreVote(election, 1, 0, 1);
     Leadership candidate = state.votedFor();
-    election.onVoteReply(0, sent.latest(0), reply(0, candidate, 5, 0), 2);
-    election.onVoteReply(1, sent.latest(1), reply(1, candidate, 4, 0), 2);
+    election.onVoteReply(0, sent.latest(0), Cores.asVote(reply(0, candidate, 5, 0)), 2);
+    election.onVoteReply(1, sent.latest(1), Cores.asVote(reply(1, candidate, 4, 0)), 2);
     assertThat(election.stage()).isEqualTo(Election.Stage.PULLING);
     election.tick(20);
     Mutation mutation = new Mutation(Key.of("key"), new byte[10], 1, 5);

@@ -10,7 +10,8 @@ import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.data.ZoneSettings;
 import io.quorate.core.message.DiskSpeed;
-import io.quorate.core.message.Reply;
+import io.quorate.core.message.HeartbeatReply;
+import io.quorate.core.message.ReportedPolicy;
 import io.quorate.core.state.NodeState;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -36,11 +37,11 @@ final class JoinRulesTest {
   }
 
   /** The reply of a release that has neither policies nor zones. */
-  private static Reply reply(Leadership entered) {
+  private static HeartbeatReply reply(Leadership entered) {
     return Cores.accepted(new ProcessIdentity(7, 7), entered, entered, 0);
   }
 
-  private @Nullable String rejection(Reply reply) {
+  private @Nullable String rejection(HeartbeatReply reply) {
     return JoinRules.rejection(reply, state, false);
   }
 
@@ -48,7 +49,8 @@ final class JoinRulesTest {
   void nodeWithDataJoinsOnlyIfTheDataIsThisClustersOrExpendable() {
     assertThat(rejection(reply(Leadership.NONE))).isNull();
     assertThat(rejection(reply(ANCESTOR))).isNull();
-    assertThat(rejection(reply(UNKNOWN).asRemoved())).isNull();
+    assertThat(rejection(reply(UNKNOWN).with(new HeartbeatReply.News.ForProber(true, null))))
+        .isNull();
     assertThat(rejection(reply(UNKNOWN))).contains("holds data of another cluster");
   }
 
@@ -58,7 +60,7 @@ final class JoinRulesTest {
         MEMBERS.with(new QuorumPolicy(5, 1, 1, QuorumPolicy.Mode.AUTOMATIC, true)));
 
     assertThat(rejection(reply(Leadership.NONE))).contains("earlier release");
-    assertThat(rejection(reply(Leadership.NONE).withPolicyOf(null))).isNull();
+    assertThat(rejection(reply(Leadership.NONE).with(ReportedPolicy.of(null)))).isNull();
   }
 
   @Test
@@ -66,6 +68,10 @@ final class JoinRulesTest {
     state.storeMembership(MEMBERS.with(new ZoneSettings(2, "")));
 
     assertThat(rejection(reply(Leadership.NONE))).contains("earlier release");
-    assertThat(rejection(reply(Leadership.NONE).withMachine("", false, DiskSpeed.NORMAL))).isNull();
+    assertThat(
+            rejection(
+                reply(Leadership.NONE)
+                    .with(new HeartbeatReply.Machine("", false, DiskSpeed.NORMAL))))
+        .isNull();
   }
 }

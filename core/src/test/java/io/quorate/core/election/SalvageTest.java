@@ -11,8 +11,8 @@ import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.follower.Follower;
 import io.quorate.core.follower.PullServer;
 import io.quorate.core.message.Pull;
-import io.quorate.core.message.Reply;
 import io.quorate.core.message.SnapshotChunk;
+import io.quorate.core.message.VoteReply;
 import io.quorate.core.message.VoteRequest;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.RequestNumbers;
@@ -53,7 +53,7 @@ final class SalvageTest {
     return new Follower(new ProcessIdentity(number, number), state, 1, 0, 0, 0);
   }
 
-  private static Reply vote(Follower voter) {
+  private static VoteReply vote(Follower voter) {
     return voter.onVoteRequest(new VoteRequest(PROPOSED, Leadership.NONE, true, 1, 0, 0), 0);
   }
 

@@ -65,7 +65,7 @@ final class StatePullTest {
   private Peer voter(int index, Leadership entered, long version) {
     Peer peer = new Peer(index, "n" + index, new RequestNumbers());
     var process = new ProcessIdentity(2 + index, 2 + index);
-    peer.voteReply = Cores.accepted(process, entered, state.votedFor(), version);
+    peer.voteReply = Cores.asVote(Cores.accepted(process, entered, state.votedFor(), version));
     return peer;
   }
 }

@@ -9,7 +9,7 @@ import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.follower.Follower;
-import io.quorate.core.message.Reply;
+import io.quorate.core.message.HeartbeatReply;
 import io.quorate.core.state.AvailabilitySettings;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.PersistenceWaits;
@@ -71,13 +71,13 @@ final class VoteCollectorTest {
     assertThat(collector.isSelfPersisted()).isTrue();
   }
 
-  private static Reply reply(Leadership votedFor) {
+  private static HeartbeatReply reply(Leadership votedFor) {
     return Cores.accepted(new ProcessIdentity(2, 2), HELD, votedFor, 5);
   }
 
   private void receiveVote(long nowNanos) {
     assertThat(other.acceptReply(other.requestNumber)).as("vote request in flight").isTrue();
-    collector.onReply(other, reply(CANDIDATE), nowNanos);
+    collector.onReply(other, Cores.asVote(reply(CANDIDATE)), nowNanos);
   }
 
   @Test

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.ProcessIdentity;
-import io.quorate.core.data.VersionRanges;
+import io.quorate.core.message.HeartbeatReply;
+import io.quorate.core.message.Holdings;
 import io.quorate.core.message.Reply;
+import io.quorate.core.message.Responder;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -17,18 +19,14 @@ final class LeadershipClaimTest {
   private final LeadershipClaim claim = new LeadershipClaim(followers, 77, 2);
 
   private static Reply reply(long epoch, long lastVersion) {
-    return new Reply(
+    return new HeartbeatReply(
         Reply.Verdict.ACCEPTED,
-        new ProcessIdentity(1, 2),
-        new Leadership(epoch, epoch),
-        new Leadership(epoch, epoch),
-        lastVersion,
-        lastVersion,
-        true,
-        false,
-        0,
-        Reply.Install.NONE,
-        new VersionRanges());
+        Reply.Role.FOLLOWER,
+        new Responder(
+            new ProcessIdentity(1, 2),
+            Holdings.through(new Leadership(epoch, epoch), lastVersion),
+            new Leadership(epoch, epoch),
+            0));
   }
 
   @Test

@@ -62,7 +62,7 @@ final class AvailabilityMutants {
             "a candidate ignores the policies of its voters",
             Invariant.MINIMUM_HOLDS,
             "Electorate.java",
-            "reportedPolicy = reportedPolicy.orNewer(theirs);",
+            "reportedPolicy = reportedPolicy.orNewer(theirs.policy());",
             ""),
         Mutant.of(
             "a candidate keeps its own settings",
@@ -99,7 +99,7 @@ final class AvailabilityMutants {
             Invariant.READ_LEASE,
             "Replicator.java",
             "follower.requestedReadLeaseNanos = heartbeat.requestedReadLeaseNanos();",
-            "follower.requestedReadLeaseNanos = heartbeat.readLeaseNanos();"),
+            "follower.requestedReadLeaseNanos = heartbeat.settings().readLeaseNanos();"),
         Mutant.of(
             "a lowered minimum never rises again",
             Invariant.AVAILABLE,
@@ -128,7 +128,7 @@ final class AvailabilityMutants {
             "a leader without its lease is hidden from a takeover",
             Invariant.AVAILABLE,
             "PeerRequestHandler.java",
-            "request.health().shortOfQuorum() && roles.current().isLeader()",
+            "probe.takeover() && roles.current().isLeader()",
             "nowNanos < 0"),
         Mutant.of(
             "a leader without its quorum keeps requesting leases",

@@ -76,13 +76,13 @@ final class LeadershipMutants {
             "the vote of a node that lost its data counts",
             Invariant.ELECTION_QUORUM,
             "Reply.java",
-            "return intact && !isUninitialised();",
-            "return intact;"),
+            "return intact() && !isUninitialised();",
+            "return intact();"),
         Mutant.of(
             "the vote of a node with a partial snapshot counts",
             Invariant.ELECTION_QUORUM,
             "Reply.java",
-            "return intact && !isUninitialised();",
+            "return intact() && !isUninitialised();",
             "return !isUninitialised();"),
         Mutant.of(
             "a node with a partial snapshot reports a complete state",

@@ -1,5 +1,6 @@
 package io.quorate.core.sim;
 
+import io.quorate.core.Cores;
 import io.quorate.core.data.EpochState;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
@@ -257,7 +258,7 @@ final class NodeMonitor {
             || epochOfState < reply.leadership().epoch()
             || (persisted.epochState().leadership().equals(reply.leadership())
                 && (persisted.appliedVersion() < reply.appliedVersion()
-                    || !covers(persisted, reply.acknowledged())));
+                    || !covers(persisted, Cores.versionsIn(reply))));
     if (notPersisted) {
       throw new InvariantViolation(
           Invariant.PERSISTED_FIRST, this + " replies " + reply + ", persisted is " + persisted);

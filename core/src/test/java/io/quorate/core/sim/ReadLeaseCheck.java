@@ -1,6 +1,6 @@
 package io.quorate.core.sim;
 
-import io.quorate.core.message.Heartbeat;
+import io.quorate.core.message.LeaderHeartbeat;
 import io.quorate.core.message.Reply;
 import io.quorate.core.message.VoteRequest;
 import io.quorate.core.sim.InvariantViolation.Invariant;
@@ -20,7 +20,7 @@ final class ReadLeaseCheck {
   }
 
   /** Records a heartbeat that arrives at this node. */
-  void onHeartbeat(SimNode receiver, Heartbeat heartbeat) {
+  void onHeartbeat(SimNode receiver, LeaderHeartbeat heartbeat) {
     Ledger ledger = world.oracle.ledger(heartbeat.leadership());
     if (ledger != null) {
       long leaseNanos = Math.min(heartbeat.requestedReadLeaseNanos(), world.plan.readLeaseNanos());

@@ -13,9 +13,12 @@ import io.quorate.core.identity.ClusterHeader;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.message.Append;
 import io.quorate.core.message.Heartbeat;
+import io.quorate.core.message.HeartbeatReply;
+import io.quorate.core.message.LeaderHeartbeat;
 import io.quorate.core.message.Pull;
 import io.quorate.core.message.Reply;
 import io.quorate.core.message.SnapshotChunk;
+import io.quorate.core.message.VoteReply;
 import io.quorate.core.message.VoteRequest;
 import io.quorate.core.sim.InvariantViolation.Invariant;
 import io.quorate.core.state.StateHead;
@@ -146,7 +149,7 @@ final class SimLink {
     long sentMillis = owner.node().clusterMillis(owner.nowNanos());
     long timedNanos = world.timeline.nowNanos();
     ClusterHeader sender = requestHeader();
-    this.<Reply>transmit(
+    this.<HeartbeatReply>transmit(
         request,
         (node, respond) -> {
           if (node.guard().checkMembership(sender, sentMembers, target.nowNanos()) != null) {
@@ -159,7 +162,9 @@ final class SimLink {
                 Invariant.CONVERGENCE, target + " refuses the list " + sentMembers);
           }
           long now = target.nowNanos();
-          world.oracle.readLeases.onHeartbeat(target, message);
+          if (message instanceof LeaderHeartbeat heartbeat) {
+            world.oracle.readLeases.onHeartbeat(target, heartbeat);
+          }
           node.peers().onHeartbeat(message, address, sentMembers, respond, now);
           world.oracle.expiries.clocks.deliver(
               owner,
@@ -183,7 +188,7 @@ final class SimLink {
   void requestVote(long number, VoteRequest message) {
     Request request = newControlRequest(number);
     long sentNanos = owner.nowNanos();
-    this.<Reply>transmit(
+    this.<VoteReply>transmit(
         request,
         (node, respond) -> {
           Leadership before = node.state().votedFor();
@@ -344,7 +349,7 @@ final class SimLink {
 
   private void recordAcknowledged(Reply reply) {
     if (reply.process().equals(process) && reply.verdict() == Reply.Verdict.ACCEPTED) {
-      VersionRanges acknowledged = reply.acknowledged();
+      VersionRanges acknowledged = Cores.versionsIn(reply);
       for (int range = 0; range < acknowledged.size(); range++) {
         for (long v = acknowledged.first(range); v <= acknowledged.last(range); v++) {
           releaseFromWindow(v);
@@ -533,8 +538,9 @@ final class SimLink {
 
   private static long highestAcknowledged(Reply reply) {
     long highest = reply.appliedVersion();
-    for (int range = 0; range < reply.acknowledged().size(); range++) {
-      highest = Math.max(highest, reply.acknowledged().last(range));
+    VersionRanges versions = Cores.versionsIn(reply);
+    for (int range = 0; range < versions.size(); range++) {
+      highest = Math.max(highest, versions.last(range));
     }
     return highest;
   }

@@ -11,6 +11,7 @@ import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.election.ElectionSettings;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.message.Heartbeat;
+import io.quorate.core.message.LeaderHeartbeat;
 import io.quorate.core.message.Outbox;
 import io.quorate.core.message.Pull;
 import io.quorate.core.message.Reply;
@@ -509,7 +510,9 @@ final class SimNode implements Outbox {
   @Override
   public void heartbeat(int follower, long heartbeatNumber, Heartbeat heartbeat) {
     world.oracle.observeLeadership(this);
-    LimitCheck.observeTombstoneFloor(world, this, heartbeat.tombstoneFloor());
+    if (heartbeat instanceof LeaderHeartbeat ofLeader) {
+      LimitCheck.observeTombstoneFloor(world, this, ofLeader.floors().tombstoneFloor());
+    }
     links.get(follower).heartbeat(heartbeatNumber, heartbeat);
   }
 

@@ -27,13 +27,13 @@ final class SlowMutants {
             "slowness: a reply reports unpersisted progress",
             Invariant.PERSISTED_FIRST,
             "ProgressReplies.java",
-            "reply.withProgressOf(sample.reply())",
+            "reply.with(sample.responder().holdings())",
             "reply"),
         Mutant.of(
             "slowness: a reply does not wait for a vote",
             Invariant.PERSISTED_FIRST,
             "ProgressReplies.java",
-            "&& sample.reply().votedFor().equals(reply.votedFor())",
+            "&& sample.responder().votedFor().equals(reply.votedFor())",
             ""),
         Mutant.of(
             "slowness: writes are held for a target that lags",

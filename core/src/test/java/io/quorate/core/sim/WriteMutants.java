@@ -182,13 +182,13 @@ final class WriteMutants {
             "receipts are forgotten too early by followers",
             Invariant.IDEMPOTENCY,
             "Follower.java",
-            "receipts().forgetThrough(heartbeat.receiptFloor());",
-            "receipts().forgetThrough(heartbeat.receiptFloor() + 20);"),
+            "receipts().forgetThrough(heartbeat.floors().receiptFloor());",
+            "receipts().forgetThrough(heartbeat.floors().receiptFloor() + 20);"),
         Mutant.of(
             "receipts are never forgotten by followers",
             Invariant.CONVERGENCE,
             "Follower.java",
-            "receipts().forgetThrough(heartbeat.receiptFloor());",
+            "receipts().forgetThrough(heartbeat.floors().receiptFloor());",
             "receipts().forgetThrough(0);"),
         Mutant.of(
             "the clocks of two leaders are compared",

@@ -6,9 +6,10 @@ import io.quorate.core.data.EpochState;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.follower.Follower;
-import io.quorate.core.message.Heartbeat;
-import io.quorate.core.message.LeaderHealth;
-import io.quorate.core.message.QuorumMarks;
+import io.quorate.core.message.Heartbeat.SharedSettings;
+import io.quorate.core.message.LeaderHeartbeat;
+import io.quorate.core.message.LeaderHeartbeat.Mandate;
+import io.quorate.core.message.LeaderHeartbeat.Origin;
 import io.quorate.core.message.Reply;
 import io.quorate.core.message.VoteRequest;
 import java.util.List;
@@ -36,20 +37,10 @@ final class ReadLeasePromiseTest {
   @BeforeEach
   void follow() {
     follower.onHeartbeat(
-        new Heartbeat(
-            FIRST,
+        LeaderHeartbeat.beforeFirstWrite(
+            new Mandate(FIRST, 0, Origin.ELECTED),
             ProcessIdentity.NONE,
-            0,
-            true,
-            false,
-            0,
-            0,
-            0,
-            0,
-            MIN_WRITE_QUORUM,
-            READ_LEASE_NANOS,
-            LeaderHealth.UNREPORTED,
-            QuorumMarks.NONE),
+            new SharedSettings(MIN_WRITE_QUORUM, READ_LEASE_NANOS)),
         0);
     assertThat(state.epochState().leadership()).isEqualTo(FIRST);
   }

@@ -12,9 +12,11 @@ import io.quorate.core.follower.LeaderAddress;
 import io.quorate.core.identity.ClusterHeader;
 import io.quorate.core.message.Append;
 import io.quorate.core.message.Heartbeat;
+import io.quorate.core.message.HeartbeatReply;
 import io.quorate.core.message.Pull;
 import io.quorate.core.message.Reply;
 import io.quorate.core.message.SnapshotChunk;
+import io.quorate.core.message.VoteReply;
 import io.quorate.core.message.VoteRequest;
 import io.quorate.core.story.Network.Message;
 import java.util.Arrays;
@@ -144,7 +146,7 @@ final class StoryLinks extends NoOpOutbox {
             .seenBy(Story.SCHEME + peers.get(peer).name);
     long sentMillis = owner.node().clusterMillis(story.nowNanos());
     ClusterHeader sender = requestHeader(peer);
-    this.<Reply>send(
+    this.<HeartbeatReply>send(
         peer,
         Wording.of(heartbeat),
         (to, respond) -> {
@@ -188,7 +190,7 @@ final class StoryLinks extends NoOpOutbox {
 
   @Override
   public void requestVote(int peer, long number, VoteRequest request) {
-    this.<Reply>send(
+    this.<VoteReply>send(
         peer,
         "vote request for epoch " + request.proposed().epoch(),
         (to, respond) -> to.peers().onVoteRequest(request, respond, story.nowNanos()),

@@ -1,5 +1,6 @@
 package io.quorate.core.story;
 
+import io.quorate.core.Cores;
 import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
@@ -81,7 +82,7 @@ final class Wording {
   }
 
   static String acknowledged(Reply reply) {
-    VersionRanges versions = reply.acknowledged();
+    VersionRanges versions = Cores.versionsIn(reply);
     List<String> revisions = new ArrayList<>();
     for (int range = 0; range < versions.size(); range++) {
       for (long version = versions.first(range); version <= versions.last(range); version++) {

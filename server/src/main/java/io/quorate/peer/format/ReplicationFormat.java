@@ -15,7 +15,14 @@ import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.data.SnapshotHead;
 import io.quorate.core.message.Append;
 import io.quorate.core.message.Heartbeat;
+import io.quorate.core.message.Heartbeat.SharedSettings;
 import io.quorate.core.message.LeaderHealth;
+import io.quorate.core.message.LeaderHeartbeat;
+import io.quorate.core.message.LeaderHeartbeat.Floors;
+import io.quorate.core.message.LeaderHeartbeat.Mandate;
+import io.quorate.core.message.LeaderHeartbeat.Origin;
+import io.quorate.core.message.LeaderHeartbeat.Progress;
+import io.quorate.core.message.Probe;
 import io.quorate.core.message.Pull;
 import io.quorate.core.message.QuorumMarks;
 import io.quorate.core.message.SnapshotChunk;
@@ -98,22 +105,23 @@ public final class ReplicationFormat {
       Heartbeat heartbeat, LeaderInfo leaderInfo, long sentMillis, MemberSupport memberSupport) {}
 
   public static void writeHeartbeat(ByteBuf out, int format, HeartbeatMessage message) {
-    Heartbeat heartbeat = message.heartbeat();
+    LeaderHeartbeat heartbeat = onTheWire(message.heartbeat());
     LeaderInfo leaderInfo = message.leaderInfo();
     Membership members = leaderInfo.members();
     out.writeByte(format);
     Bytes.writeLeadership(out, heartbeat.leadership());
     Bytes.writeProcess(out, heartbeat.process());
-    out.writeLong(heartbeat.startVersion());
+    out.writeLong(heartbeat.mandate().startVersion());
     out.writeByte(
         flags(heartbeat.elected(), heartbeat.unclean())
             | (message.memberSupport().includes(MemberSupport.SEQUENCES) ? 4 : 0)
             | (message.memberSupport().includes(MemberSupport.GRACE) ? 8 : 0)
             | (message.memberSupport().includes(MemberSupport.ITEM_DIGESTS) ? 16 : 0));
-    out.writeLong(heartbeat.lastVersion()).writeLong(heartbeat.confirmedVersion());
-    out.writeLong(heartbeat.tombstoneFloor()).writeLong(heartbeat.receiptFloor());
-    out.writeInt(heartbeat.initialMinimum());
-    out.writeLong(heartbeat.readLeaseNanos());
+    out.writeLong(heartbeat.progress().lastVersion())
+        .writeLong(heartbeat.progress().confirmedVersion());
+    out.writeLong(heartbeat.floors().tombstoneFloor()).writeLong(heartbeat.floors().receiptFloor());
+    out.writeInt(heartbeat.settings().initialMinimum());
+    out.writeLong(heartbeat.settings().readLeaseNanos());
     Bytes.writeText(out, leaderInfo.id());
     Bytes.writeText(out, leaderInfo.url());
     out.writeInt(members.writeQuorum());
@@ -135,6 +143,28 @@ public final class ReplicationFormat {
         .write(out, format);
   }
 
+  /** A probe has the layout of a leader's heartbeat, with no leadership and zeros for the rest. */
+  private static LeaderHeartbeat onTheWire(Heartbeat heartbeat) {
+    if (!(heartbeat instanceof Probe probe)) {
+      return (LeaderHeartbeat) heartbeat;
+    }
+    return new LeaderHeartbeat(
+        new Mandate(Leadership.NONE, 0, Origin.FOUNDED),
+        ProcessIdentity.NONE,
+        Progress.NONE,
+        Floors.NONE,
+        probe.settings(),
+        new LeaderHealth(0, /* stalled= */ false, /* shortOfQuorum= */ probe.takeover()),
+        QuorumMarks.NONE);
+  }
+
+  private static Origin origin(int heartbeatFlags) {
+    if ((heartbeatFlags & 1) == 0) {
+      return Origin.FOUNDED;
+    }
+    return (heartbeatFlags & 2) == 0 ? Origin.ELECTED : Origin.ELECTED_UNCLEAN;
+  }
+
   private static int flags(boolean first, boolean second) {
     return (first ? 1 : 0) | (second ? 2 : 0);
   }
@@ -146,21 +176,13 @@ public final class ReplicationFormat {
     need(in, 53);
     long base = Bytes.readNumber(in, "start version");
     int flags = in.readByte();
-    Heartbeat heartbeat =
-        new Heartbeat(
-            leadership,
-            process,
-            base,
-            (flags & 1) != 0,
-            (flags & 2) != 0,
-            Bytes.readNumber(in, "last version"),
-            Bytes.readNumber(in, "confirmed version"),
-            Bytes.readNumber(in, "tombstone floor"),
-            Bytes.readNumber(in, "receipt floor"),
-            in.readInt(),
-            in.readLong(),
-            LeaderHealth.UNREPORTED,
-            QuorumMarks.NONE);
+    var mandate = new Mandate(leadership, base, origin(flags));
+    var progress =
+        new Progress(
+            Bytes.readNumber(in, "last version"), Bytes.readNumber(in, "confirmed version"));
+    var floors =
+        new Floors(Bytes.readNumber(in, "tombstone floor"), Bytes.readNumber(in, "receipt floor"));
+    var shared = new SharedSettings(in.readInt(), in.readLong());
     String id = Bytes.readText(in);
     String url = Bytes.readText(in);
     Membership members = MembersFormat.readUrls(in, MembersFormat.readSettings(in));
@@ -168,8 +190,13 @@ public final class ReplicationFormat {
     JointConfig config = fields.config();
     Membership configured = config == null ? members : MembersFormat.with(members, config);
     QuorumPolicy policy = fields.policy();
+    Heartbeat heartbeat =
+        leadership.equals(Leadership.NONE)
+            ? new Probe(shared, /* takeover= */ fields.health().shortOfQuorum())
+            : new LeaderHeartbeat(
+                mandate, process, progress, floors, shared, fields.health(), fields.marks());
     return new HeartbeatMessage(
-        heartbeat.with(fields.health(), fields.marks()),
+        heartbeat,
         new LeaderInfo(
             id,
             url,

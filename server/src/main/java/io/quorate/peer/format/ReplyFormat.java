@@ -7,16 +7,29 @@ import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.CorruptedFrameException;
 import io.quorate.core.data.ClusterSettings;
 import io.quorate.core.data.Leadership;
+import io.quorate.core.data.Membership;
 import io.quorate.core.data.ProcessIdentity;
+import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.data.VersionRanges;
+import io.quorate.core.message.Acknowledgement;
 import io.quorate.core.message.DiskSpeed;
+import io.quorate.core.message.HeartbeatReply;
+import io.quorate.core.message.HeartbeatReply.News;
+import io.quorate.core.message.Holdings;
 import io.quorate.core.message.LeaderHealth;
+import io.quorate.core.message.PlainReply;
+import io.quorate.core.message.QuorumMarks;
 import io.quorate.core.message.Reply;
+import io.quorate.core.message.ReportedPolicy;
+import io.quorate.core.message.Responder;
+import io.quorate.core.message.VoteReply;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A node's reply to every message from another node but a pull, built from the pieces of {@link
- * Bytes}.
+ * Bytes}. All kinds of {@link Reply} have this layout, with zeros where a kind lacks a part. The
+ * bytes do not name the kind, so the reader takes it from its request. A vote has its salvageable
+ * version as the only range.
  *
  * <pre>
  *  reply     u8 format | u8 verdict | process | leadership entered | leadership voted for
@@ -36,23 +49,21 @@ import org.jspecify.annotations.Nullable;
 public final class ReplyFormat {
 
   private static final int RANGE_BYTES = 2 * Long.BYTES;
+  private static final int INTACT = 1;
+  private static final int LEADING = 2;
+  private static final int CANDIDATE = 4;
+  private static final int REMOVED = 8;
+  private static final int DISK_FULL = 16;
   private static final int DISK_SPEED_SHIFT = 5;
 
   /** The placeholder for the previous reply, before a node's first. */
-  public static final SentReply NONE =
-      new SentReply(
-          new Reply(
+  public static final SentReply<Reply> NONE =
+      new SentReply<>(
+          new PlainReply(
               Reply.Verdict.ACCEPTED,
-              ProcessIdentity.NONE,
-              Leadership.NONE,
-              Leadership.NONE,
-              0,
-              0,
-              true,
-              false,
-              0,
-              Reply.Install.NONE,
-              new VersionRanges()),
+              Reply.Role.FOLLOWER,
+              new Responder(
+                  ProcessIdentity.NONE, Holdings.through(Leadership.NONE, 0), Leadership.NONE, 0)),
           "",
           0,
           null,
@@ -67,49 +78,110 @@ public final class ReplyFormat {
    * @param automaticFailover whether failover is automatic; null if the node omits the field
    * @param advertiseUrl where clients reach the node; null if the node omits the field
    */
-  public record SentReply(
-      Reply reply,
+  public record SentReply<R extends Reply>(
+      R reply,
       String nodeId,
       long sentMillis,
       @Nullable Boolean automaticFailover,
       @Nullable String advertiseUrl) {}
 
-  public static void write(ByteBuf out, int format, SentReply message) {
+  /** The kind of reply that a request gets. */
+  public static final class Kind<R extends Reply> {
+    public static final Kind<HeartbeatReply> HEARTBEAT = new Kind<>(ReplyFormat::heartbeatReply);
+    public static final Kind<VoteReply> VOTE = new Kind<>(ReplyFormat::voteReply);
+    public static final Kind<Reply> APPEND = new Kind<>(ReplyFormat::appendReply);
+    public static final Kind<Reply> PLAIN =
+        new Kind<>(
+            (verdict, flags, responder, ranges, fields) ->
+                new PlainReply(verdict, role(flags), responder));
+
+    private final Assembler<R> assembler;
+
+    private Kind(Assembler<R> assembler) {
+      this.assembler = assembler;
+    }
+  }
+
+  /** Builds a reply from those of the decoded parts that its kind has. */
+  private interface Assembler<R extends Reply> {
+    R assemble(
+        Reply.Verdict verdict,
+        int flags,
+        Responder responder,
+        VersionRanges ranges,
+        PeerFields fields);
+  }
+
+  public static void write(ByteBuf out, int format, SentReply<?> message) {
     Reply reply = message.reply();
     out.writeByte(format).writeByte(code(reply.verdict(), format));
     Bytes.writeProcess(out, reply.process());
     Bytes.writeLeadership(out, reply.leadership());
     Bytes.writeLeadership(out, reply.votedFor());
     out.writeLong(reply.appliedVersion()).writeLong(reply.lastVersion());
-    out.writeByte(
-        (reply.intact() ? 1 : 0)
-            | (reply.leading() ? 2 : 0)
-            | (reply.candidate() ? 4 : 0)
-            | (reply.removed() ? 8 : 0)
-            | (reply.diskFull() ? 16 : 0)
-            | code(reply.diskSpeed()) << DISK_SPEED_SHIFT);
+    out.writeByte(flags(reply));
     out.writeLong(reply.readLeaseLeftNanos());
     out.writeLong(reply.install().attempt()).writeInt(reply.install().nextNumber());
-    VersionRanges acknowledged = reply.acknowledged();
-    out.writeInt(acknowledged.size());
-    for (int range = 0; range < acknowledged.size(); range++) {
-      out.writeLong(acknowledged.first(range)).writeLong(acknowledged.last(range));
-    }
+    writeRanges(out, reply);
     Bytes.writeText(out, message.nodeId());
-    new PeerFields(
-            message.sentMillis(),
-            message.automaticFailover(),
-            LeaderInfo.UNKNOWN_INDEX,
-            false,
-            null,
-            reply.members(),
-            reply.policy(),
-            LeaderHealth.UNREPORTED,
-            reply.settings(),
-            reply.marks(),
-            ZoneFields.of(reply),
-            message.advertiseUrl())
-        .write(out, format);
+    fields(message).write(out, format);
+  }
+
+  private static int flags(Reply reply) {
+    int flags =
+        (reply.intact() ? INTACT : 0)
+            | (reply.leading() ? LEADING : 0)
+            | (reply.candidate() ? CANDIDATE : 0);
+    if (reply instanceof HeartbeatReply heartbeat) {
+      flags |=
+          (heartbeat.removed() ? REMOVED : 0)
+              | (heartbeat.machine().diskFull() ? DISK_FULL : 0)
+              | code(heartbeat.machine().diskSpeed()) << DISK_SPEED_SHIFT;
+    }
+    return flags;
+  }
+
+  private static void writeRanges(ByteBuf out, Reply reply) {
+    if (reply instanceof Acknowledgement acknowledgement) {
+      VersionRanges versions = acknowledgement.versions();
+      out.writeInt(versions.size());
+      for (int range = 0; range < versions.size(); range++) {
+        out.writeLong(versions.first(range)).writeLong(versions.last(range));
+      }
+    } else if (reply instanceof VoteReply vote && vote.salvageableVersion() > 0) {
+      out.writeInt(1).writeLong(vote.salvageableVersion()).writeLong(vote.salvageableVersion());
+    } else {
+      out.writeInt(0);
+    }
+  }
+
+  private static PeerFields fields(SentReply<?> message) {
+    ReportedPolicy stored = null;
+    Membership members = null;
+    QuorumMarks marks = QuorumMarks.NONE;
+    String zone = null;
+    if (message.reply() instanceof HeartbeatReply heartbeat) {
+      stored = heartbeat.stored();
+      members = heartbeat.newerMembers();
+      marks = heartbeat.marks();
+      zone = heartbeat.machine().zone();
+    } else if (message.reply() instanceof VoteReply vote) {
+      stored = vote.stored();
+    }
+    ClusterSettings settings = stored == null ? null : stored.settings();
+    return new PeerFields(
+        message.sentMillis(),
+        message.automaticFailover(),
+        LeaderInfo.UNKNOWN_INDEX,
+        false,
+        null,
+        members,
+        stored == null ? null : stored.policy(),
+        LeaderHealth.UNREPORTED,
+        settings,
+        marks,
+        ZoneFields.ofReply(zone, settings),
+        message.advertiseUrl());
   }
 
   /**
@@ -118,7 +190,7 @@ public final class ReplyFormat {
    * @param last the previous reply. Unchanged parts are reused, because replies are the most
    *     frequent message that a loaded leader decodes
    */
-  public static SentReply read(ByteBuf in, SentReply last) {
+  public static <R extends Reply> SentReply<R> read(ByteBuf in, Kind<R> kind, SentReply<?> last) {
     Reply before = last.reply();
     int format = Formats.readFormat(in);
     Reply.Verdict verdict = verdict(need(in, 1).readUnsignedByte());
@@ -130,45 +202,87 @@ public final class ReplyFormat {
     long lastVersion = Bytes.readNumber(in, "last version");
     int flags = in.readByte();
     long readLeaseLeftNanos = in.readLong();
-    Reply.Install install = readInstall(in, before.install());
-    VersionRanges acknowledged = readRanges(in);
+    Holdings.Install install = readInstall(in, before.install());
+    VersionRanges ranges = readRanges(in);
     String nodeId = Bytes.readText(in, last.nodeId());
     PeerFields fields = PeerFields.read(in, format);
-    ClusterSettings settings = fields.settings();
-    return new SentReply(
-        new Reply(
-            verdict,
-            process,
-            entered,
-            votedFor,
-            appliedVersion,
-            lastVersion,
-            (flags & 1) != 0,
-            (flags & 2) != 0,
-            (flags & 4) != 0,
-            (flags & 8) != 0,
-            readLeaseLeftNanos,
-            install,
-            acknowledged,
-            fields.members(),
-            fields.policy(),
-            settings == null ? null : settings.with(fields.zones().settings()),
-            fields.marks(),
-            fields.zones().zone(),
-            (flags & 16) != 0,
-            diskSpeed(flags >> DISK_SPEED_SHIFT & 3)),
+    var holdings =
+        new Holdings(entered, appliedVersion, lastVersion, (flags & INTACT) != 0, install);
+    var responder = new Responder(process, holdings, votedFor, readLeaseLeftNanos);
+    return new SentReply<>(
+        kind.assembler.assemble(verdict, flags, responder, ranges, fields),
         nodeId,
         fields.sentMillis(),
         fields.automaticFailover(),
         fields.advertiseUrl());
   }
 
-  private static Reply.Install readInstall(ByteBuf in, Reply.Install last) {
+  private static HeartbeatReply heartbeatReply(
+      Reply.Verdict verdict,
+      int flags,
+      Responder responder,
+      VersionRanges ranges,
+      PeerFields fields) {
+    var machine =
+        new HeartbeatReply.Machine(
+            fields.zones().zone(),
+            (flags & DISK_FULL) != 0,
+            diskSpeed(flags >> DISK_SPEED_SHIFT & 3));
+    return new HeartbeatReply(
+        verdict, role(flags), responder, policy(fields), machine, news(flags, fields));
+  }
+
+  private static VoteReply voteReply(
+      Reply.Verdict verdict,
+      int flags,
+      Responder responder,
+      VersionRanges ranges,
+      PeerFields fields) {
+    long salvageable = ranges.size() == 0 ? 0 : ranges.last(ranges.size() - 1);
+    return new VoteReply(verdict, role(flags), responder, policy(fields), salvageable);
+  }
+
+  private static Reply appendReply(
+      Reply.Verdict verdict,
+      int flags,
+      Responder responder,
+      VersionRanges ranges,
+      PeerFields fields) {
+    return verdict == Reply.Verdict.ACCEPTED
+        ? new Acknowledgement(responder, ranges)
+        : new PlainReply(verdict, role(flags), responder);
+  }
+
+  private static Reply.Role role(int flags) {
+    if ((flags & LEADING) != 0) {
+      return Reply.Role.LEADER;
+    }
+    return (flags & CANDIDATE) != 0 ? Reply.Role.CANDIDATE : Reply.Role.FOLLOWER;
+  }
+
+  private static @Nullable ReportedPolicy policy(PeerFields fields) {
+    QuorumPolicy policy = fields.policy();
+    ClusterSettings settings = fields.settings();
+    return policy == null
+        ? null
+        : new ReportedPolicy(
+            policy, settings == null ? null : settings.with(fields.zones().settings()));
+  }
+
+  private static News news(int flags, PeerFields fields) {
+    boolean removed = (flags & REMOVED) != 0;
+    if (removed || fields.members() != null) {
+      return new News.ForProber(removed, fields.members());
+    }
+    return fields.marks().isEmpty() ? new News.None() : new News.ForLeader(fields.marks());
+  }
+
+  private static Holdings.Install readInstall(ByteBuf in, Holdings.Install last) {
     long attempt = in.readLong();
     int nextNumber = in.readInt();
     return attempt == last.attempt() && nextNumber == last.nextNumber()
         ? last
-        : new Reply.Install(attempt, nextNumber);
+        : new Holdings.Install(attempt, nextNumber);
   }
 
   private static VersionRanges readRanges(ByteBuf in) {

@@ -8,7 +8,6 @@ import io.quorate.core.data.ClusterSettings;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.ZoneSettings;
 import io.quorate.core.data.Zoning;
-import io.quorate.core.message.Reply;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -33,12 +32,10 @@ record ZoneFields(@Nullable String zone, ZoneSettings settings, List<String> lab
 
   static final ZoneFields NONE = new ZoneFields(null, ZoneSettings.NONE, List.of());
 
-  static ZoneFields of(Reply reply) {
-    ClusterSettings stored = reply.settings();
-    return reply.zone() == null && stored == null
+  static ZoneFields ofReply(@Nullable String zone, @Nullable ClusterSettings stored) {
+    return zone == null && stored == null
         ? NONE
-        : new ZoneFields(
-            reply.zone(), stored == null ? ZoneSettings.NONE : stored.zones(), List.of());
+        : new ZoneFields(zone, stored == null ? ZoneSettings.NONE : stored.zones(), List.of());
   }
 
   static ZoneFields of(Membership members) {

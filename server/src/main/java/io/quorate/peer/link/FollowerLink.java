@@ -13,6 +13,7 @@ import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.identity.ClusterHeader;
 import io.quorate.core.leader.Leader;
+import io.quorate.core.message.HeartbeatReply;
 import io.quorate.core.message.Pull;
 import io.quorate.core.message.Reply;
 import io.quorate.core.message.SnapshotChunk;
@@ -24,6 +25,7 @@ import io.quorate.peer.format.Formats;
 import io.quorate.peer.format.ReplicationFormat;
 import io.quorate.peer.format.ReplicationFormat.HeartbeatMessage;
 import io.quorate.peer.format.ReplyFormat;
+import io.quorate.peer.format.ReplyFormat.Kind;
 import io.quorate.peer.link.LinkPool.Stream;
 import io.quorate.process.Fatal;
 import java.util.ArrayDeque;
@@ -51,8 +53,8 @@ public final class FollowerLink {
   private static final long CLOSED = -1;
 
   /** Receives a reply and its arrival time. */
-  private interface ReplyHandler {
-    void handle(Reply reply, long nowNanos);
+  private interface ReplyHandler<R extends Reply> {
+    void handle(R reply, long nowNanos);
   }
 
   private final int follower;
@@ -242,6 +244,7 @@ public final class FollowerLink {
         ReplicationFormat.APPEND,
         body,
         progress::sent,
+        Kind.APPEND,
         (reply, now) -> {
           core.peers().onAppendReply(follower, reply, now);
           responseListener.accept(now);
@@ -260,6 +263,7 @@ public final class FollowerLink {
                     message.leaderInfo().members().config().epoch(),
                     Formats.requiredBy(core.state())),
                 message),
+        Kind.HEARTBEAT,
         (reply, now) -> core.peers().onHeartbeatReply(follower, heartbeatNumber, reply, now));
   }
 
@@ -272,6 +276,7 @@ public final class FollowerLink {
                 body,
                 format.next(request.membersEpoch(), Formats.requiredBy(core.state())),
                 request),
+        Kind.VOTE,
         (reply, now) -> core.peers().onVoteReply(follower, number, reply, now));
   }
 
@@ -291,6 +296,7 @@ public final class FollowerLink {
         Stream.CONTROL,
         ReplicationFormat.INVITE,
         body -> ReplicationFormat.writeInvite(body, format.next(), ending),
+        Kind.PLAIN,
         core.peers()::onTimeoutNowReply);
   }
 
@@ -314,26 +320,34 @@ public final class FollowerLink {
         chunk.number() == 0 && chunk.last() ? Stream.DATA : Stream.SNAPSHOT,
         ReplicationFormat.SNAPSHOT,
         body -> ReplicationFormat.writeSnapshot(body, format.next(), chunk),
+        Kind.PLAIN,
         (reply, now) -> core.peers().onSnapshotReply(follower, chunk, reply, now));
   }
 
-  private void post(Stream stream, String path, Consumer<ByteBuf> writer, ReplyHandler onReply) {
+  private <R extends Reply> void post(
+      Stream stream, String path, Consumer<ByteBuf> writer, Kind<R> kind, ReplyHandler<R> onReply) {
     try {
       ByteBuf body = ByteBufAllocator.DEFAULT.buffer();
       writer.accept(body);
-      post(stream, path, body, FollowerLink::notMeasured, onReply);
+      post(stream, path, body, FollowerLink::notMeasured, kind, onReply);
     } catch (RuntimeException | OutOfMemoryError noBuffer) {
       couldNotSend(noBuffer);
     }
   }
 
-  private void post(Stream stream, String path, ByteBuf body, Runnable sent, ReplyHandler onReply) {
+  private <R extends Reply> void post(
+      Stream stream,
+      String path,
+      ByteBuf body,
+      Runnable sent,
+      Kind<R> kind,
+      ReplyHandler<R> onReply) {
     sentBytes += body.readableBytes();
     pool.send(
         stream,
         path,
         body,
-        new ReplyExchange(ReplicationFormat.isElectionRequest(path), sent, onReply));
+        new ReplyExchange<>(ReplicationFormat.isElectionRequest(path), sent, kind, onReply));
   }
 
   private void onLost(long requestSession, Throwable cause) {
@@ -404,14 +418,16 @@ public final class FollowerLink {
   }
 
   /** A request to which the follower responds with a {@link Reply}. */
-  private final class ReplyExchange extends CoreExchange {
+  private final class ReplyExchange<R extends Reply> extends CoreExchange {
     private final boolean checksCluster;
     private final Runnable sent;
-    private final ReplyHandler onReply;
+    private final Kind<R> kind;
+    private final ReplyHandler<R> onReply;
 
-    ReplyExchange(boolean checksCluster, Runnable sent, ReplyHandler onReply) {
+    ReplyExchange(boolean checksCluster, Runnable sent, Kind<R> kind, ReplyHandler<R> onReply) {
       this.checksCluster = checksCluster;
       this.sent = sent;
+      this.kind = kind;
       this.onReply = onReply;
     }
 
@@ -423,9 +439,9 @@ public final class FollowerLink {
     @Override
     public void onResponse(LinkResponse response) {
       int status = response.status();
-      ReplyFormat.SentReply message;
+      ReplyFormat.SentReply<R> message;
       try {
-        message = format.read(status, response.body());
+        message = format.read(status, response.body(), kind);
       } catch (Formats.NoCommonFormatException otherRelease) {
         onLost(requestSession, otherRelease);
         return;
@@ -465,7 +481,7 @@ public final class FollowerLink {
         loss = null;
       }
       long now = System.nanoTime();
-      if (message.reply().diskSpeed().isSlow()) {
+      if (message.reply() instanceof HeartbeatReply reply && reply.machine().diskSpeed().isSlow()) {
         pool.onTransferProgress(now); // the node is alive, and other requests wait for its disk
       }
       if (message.advertiseUrl() != null) {

@@ -2,6 +2,7 @@ package io.quorate.peer.link;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.CorruptedFrameException;
+import io.quorate.core.message.Reply;
 import io.quorate.peer.format.Formats;
 import io.quorate.peer.format.ReplyFormat;
 import io.quorate.peer.format.ReplyFormat.SentReply;
@@ -19,7 +20,7 @@ public final class FormatNegotiator {
   private int understood = Formats.SUPPORTED.oldest();
 
   /** The follower's last reply. */
-  private SentReply last = ReplyFormat.NONE;
+  private SentReply<?> last = ReplyFormat.NONE;
 
   public int next() {
     return next;
@@ -53,17 +54,18 @@ public final class FormatNegotiator {
    *     downgraded meanwhile gets the next message in another format; {@link
    *     Formats.NoCommonFormatException} if there is no common one
    */
-  public SentReply read(int status, ByteBuf body) {
+  public <R extends Reply> SentReply<R> read(int status, ByteBuf body, ReplyFormat.Kind<R> kind) {
     if (status == Formats.UNSUPPORTED_STATUS) {
       next = agree(Formats.read(body));
       throw new CorruptedFrameException("the follower now uses format " + next);
     }
     try {
       int format = body.isReadable() ? body.getUnsignedByte(body.readerIndex()) : 0;
-      last = ReplyFormat.read(body, last);
+      SentReply<R> reply = ReplyFormat.read(body, kind, last);
+      last = reply;
       next = format;
       understood = format;
-      return last;
+      return reply;
     } catch (CorruptedFrameException notAReply) {
       reset();
       throw notAReply;

@@ -5,7 +5,7 @@ import io.netty.channel.EventLoop;
 import io.netty.handler.codec.CorruptedFrameException;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.access.TlsFailure;
-import io.quorate.core.message.Reply;
+import io.quorate.core.message.HeartbeatReply;
 import io.quorate.peer.format.Formats;
 import io.quorate.peer.format.ReplicationFormat;
 import io.quorate.peer.format.ReplyFormat;
@@ -27,7 +27,7 @@ final class JoinProbe implements LinkConnectionHandler.Exchange {
   private final EventLoop loop;
   private final LinkPool pool;
   private final Supplier<ByteBuf> request;
-  private final Function<Reply, @Nullable String> rejection;
+  private final Function<HeartbeatReply, @Nullable String> rejection;
   private final int requiredFormat;
   private final long deadlineNanos;
 
@@ -41,7 +41,7 @@ final class JoinProbe implements LinkConnectionHandler.Exchange {
       EventLoop loop,
       LinkPool pool,
       Supplier<ByteBuf> request,
-      Function<Reply, @Nullable String> rejection,
+      Function<HeartbeatReply, @Nullable String> rejection,
       int requiredFormat,
       long deadlineNanos) {
     this.requiredFormat = Math.max(requiredFormat, Formats.FIRST_WITH_MEMBERSHIP_CHANGES);
@@ -95,7 +95,9 @@ final class JoinProbe implements LinkConnectionHandler.Exchange {
   private void checkReply(ByteBuf body) {
     try {
       complete(
-          Optional.ofNullable(rejection.apply(ReplyFormat.read(body, ReplyFormat.NONE).reply())));
+          Optional.ofNullable(
+              rejection.apply(
+                  ReplyFormat.read(body, ReplyFormat.Kind.HEARTBEAT, ReplyFormat.NONE).reply())));
     } catch (CorruptedFrameException notAReply) {
       retry("responds with something other than the reply of a node");
     }

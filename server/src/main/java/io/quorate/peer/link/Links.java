@@ -17,6 +17,7 @@ import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.Outbox;
+import io.quorate.core.message.Probe;
 import io.quorate.core.message.Pull;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.message.VoteRequest;
@@ -276,17 +277,15 @@ public final class Links implements Outbox {
   /**
    * Polls a joining node. Completes empty once the node has responded, or with the reason why it
    * cannot join, at the latest at the deadline.
-   *
-   * @param heartbeat the pre-vote heartbeat to send
    */
   public CompletionStage<Optional<String>> probeJoiningNode(
-      HttpUrl joiningUrl, @Nullable String replacedUrl, Heartbeat heartbeat, long deadlineNanos) {
+      HttpUrl joiningUrl, @Nullable String replacedUrl, Probe request, long deadlineNanos) {
     HttpUrl url = withRequiredTls(joiningUrl);
     LinkPool pool = newPool(url);
     // Use this node's own index as the receiver's: release 0.1 rejects a heartbeat without
     // one, and no node keeps the leader info of a pre-vote.
     LeaderInfo own = leaderInfo(members().urls().get(members().self()));
-    HeartbeatMessage probe = new HeartbeatMessage(heartbeat, own, 0, MemberSupport.NONE);
+    HeartbeatMessage probe = new HeartbeatMessage(request, own, 0, MemberSupport.NONE);
     return new JoinProbe(
             loop,
             pool,

@@ -14,7 +14,9 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.CorruptedFrameException;
+import io.quorate.core.message.Acknowledgement;
 import io.quorate.core.message.Append;
+import io.quorate.core.message.PlainReply;
 import io.quorate.core.message.Reply;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.peer.format.ReplyFormat.SentReply;
@@ -34,9 +36,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** How nodes of neighbouring releases read each other's messages. */
 final class FormatsTest {
 
-  private static final SentReply REPLY =
-      ReplyFormatTest.reply(
-          Reply.Verdict.BLOCKED_BY_READ_LEASE, false, true, ReplyFormatTest.ACKNOWLEDGED);
+  private static final SentReply<Reply> REPLY =
+      ReplyFormatTest.sent(
+          new PlainReply(
+              Reply.Verdict.BLOCKED_BY_READ_LEASE,
+              Reply.Role.LEADER,
+              ReplyFormatTest.responder(false)));
+  private static final SentReply<Reply> ACKNOWLEDGEMENT =
+      ReplyFormatTest.sent(
+          new Acknowledgement(ReplyFormatTest.responder(true), ReplyFormatTest.ACKNOWLEDGED));
   private static final Consumer<ByteBuf> UNKNOWN_FIELD =
       out -> Fields.write(out, 255, value -> value.writeLong(7));
 
@@ -58,7 +66,8 @@ final class FormatsTest {
         "grant", hex(out -> ReplicationFormat.writeVoteRequest(out, format, VOTE_REQUEST)));
     messages.put("pull", hex(out -> ReplicationFormat.writePull(out, format, PULL)));
     messages.put("invite", hex(out -> ReplicationFormat.writeInvite(out, format, LEADERSHIP)));
-    messages.put("report", hex(out -> ReplyFormat.write(out, format, REPLY)));
+    messages.put("refusal", hex(out -> ReplyFormat.write(out, format, REPLY)));
+    messages.put("acknowledgement", hex(out -> ReplyFormat.write(out, format, ACKNOWLEDGEMENT)));
     return messages;
   }
 
@@ -106,7 +115,7 @@ final class FormatsTest {
     assertThat(ReplicationFormat.readHeartbeat(heartbeat)).isEqualTo(HEARTBEAT);
     ByteBuf reply = written(out -> ReplyFormat.write(out, 7, REPLY));
     UNKNOWN_FIELD.accept(reply);
-    assertThat(ReplyFormat.read(reply, ReplyFormat.NONE)).isEqualTo(REPLY);
+    assertThat(ReplyFormat.read(reply, ReplyFormat.Kind.APPEND, ReplyFormat.NONE)).isEqualTo(REPLY);
   }
 
   @Test
@@ -144,18 +153,18 @@ final class FormatsTest {
   void leaderUsesTheFormatOfTheFollowersResponse() {
     FormatNegotiator negotiator = new FormatNegotiator();
     assertThat(negotiator.next()).isEqualTo(6);
-    negotiator.read(200, written(out -> ReplyFormat.write(out, 7, REPLY)));
+    negotiator.read(200, written(out -> ReplyFormat.write(out, 7, REPLY)), ReplyFormat.Kind.APPEND);
     assertThat(negotiator.next()).isEqualTo(7);
-    negotiator.read(200, written(out -> ReplyFormat.write(out, 6, REPLY)));
+    negotiator.read(200, written(out -> ReplyFormat.write(out, 6, REPLY)), ReplyFormat.Kind.APPEND);
     assertThat(negotiator.next()).isEqualTo(6);
   }
 
   @Test
   void leaderReturnsToTheOldestFormatAfterADowngrade() {
     FormatNegotiator negotiator = new FormatNegotiator();
-    negotiator.read(200, written(out -> ReplyFormat.write(out, 7, REPLY)));
+    negotiator.read(200, written(out -> ReplyFormat.write(out, 7, REPLY)), ReplyFormat.Kind.APPEND);
     ByteBuf refusal = Unpooled.copiedBuffer("{\"status\":400}", StandardCharsets.US_ASCII);
-    assertThatThrownBy(() -> negotiator.read(400, refusal))
+    assertThatThrownBy(() -> negotiator.read(400, refusal, ReplyFormat.Kind.APPEND))
         .isInstanceOf(CorruptedFrameException.class);
     assertThat(negotiator.next()).isEqualTo(6);
   }
@@ -163,7 +172,7 @@ final class FormatsTest {
   @Test
   void leaderStartsWithTheOldestFormatAfterALostConnection() {
     FormatNegotiator negotiator = new FormatNegotiator();
-    negotiator.read(200, written(out -> ReplyFormat.write(out, 7, REPLY)));
+    negotiator.read(200, written(out -> ReplyFormat.write(out, 7, REPLY)), ReplyFormat.Kind.APPEND);
     negotiator.reset();
     assertThat(negotiator.next()).isEqualTo(6);
     assertThat(negotiator.negotiated()).isEqualTo(7);
@@ -173,7 +182,8 @@ final class FormatsTest {
   void leaderUsesANewerFormatIfTheFollowerRefusesTheOldest() {
     FormatNegotiator negotiator = new FormatNegotiator();
     ByteBuf refusal = written(new Formats(7, 8)::write);
-    assertThatThrownBy(() -> negotiator.read(Formats.UNSUPPORTED_STATUS, refusal))
+    assertThatThrownBy(
+            () -> negotiator.read(Formats.UNSUPPORTED_STATUS, refusal, ReplyFormat.Kind.APPEND))
         .isInstanceOf(CorruptedFrameException.class);
     assertThat(negotiator.next()).isEqualTo(8);
   }

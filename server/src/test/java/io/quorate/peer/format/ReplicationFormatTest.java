@@ -20,7 +20,14 @@ import io.quorate.core.data.Sequence;
 import io.quorate.core.data.SnapshotHead;
 import io.quorate.core.message.Append;
 import io.quorate.core.message.Heartbeat;
+import io.quorate.core.message.Heartbeat.SharedSettings;
 import io.quorate.core.message.LeaderHealth;
+import io.quorate.core.message.LeaderHeartbeat;
+import io.quorate.core.message.LeaderHeartbeat.Floors;
+import io.quorate.core.message.LeaderHeartbeat.Mandate;
+import io.quorate.core.message.LeaderHeartbeat.Origin;
+import io.quorate.core.message.LeaderHeartbeat.Progress;
+import io.quorate.core.message.Probe;
 import io.quorate.core.message.Pull;
 import io.quorate.core.message.QuorumMarks;
 import io.quorate.core.message.SnapshotChunk;
@@ -68,18 +75,12 @@ public class ReplicationFormatTest {
                   false)));
   public static final HeartbeatMessage HEARTBEAT =
       new HeartbeatMessage(
-          new Heartbeat(
-              LEADERSHIP,
+          new LeaderHeartbeat(
+              new Mandate(LEADERSHIP, 39, Origin.ELECTED),
               new ProcessIdentity(3, 4),
-              39,
-              true,
-              false,
-              42,
-              40,
-              12,
-              1_800_000_000_000L,
-              2,
-              2_000_000_000L,
+              new Progress(42, 40),
+              new Floors(12, 1_800_000_000_000L),
+              new SharedSettings(2, 2_000_000_000L),
               LeaderHealth.UNREPORTED,
               QuorumMarks.NONE),
           new LeaderInfo(
@@ -110,20 +111,23 @@ public class ReplicationFormatTest {
   }
 
   @Test
+  void probeIsReadAsItWasWritten() {
+    for (boolean takeover : List.of(false, true)) {
+      var probe = new Probe(new SharedSettings(2, 7), takeover);
+      var message = new HeartbeatMessage(probe, HEARTBEAT.leaderInfo(), 0, MemberSupport.NONE);
+      assertThat(ReplicationFormat.readHeartbeat(heartbeat(message))).isEqualTo(message);
+    }
+  }
+
+  @Test
   void flagsAndFieldsOfAHeartbeatAreNotMixedUp() {
     Heartbeat unclean =
-        new Heartbeat(
-            LEADERSHIP,
+        new LeaderHeartbeat(
+            new Mandate(LEADERSHIP, 39, Origin.ELECTED_UNCLEAN),
             ProcessIdentity.NONE,
-            39,
-            false,
-            true,
-            42,
-            40,
-            12,
-            0,
-            2,
-            7,
+            new Progress(42, 40),
+            new Floors(12, 0),
+            new SharedSettings(2, 7),
             LeaderHealth.UNREPORTED,
             QuorumMarks.NONE);
     LeaderInfo leaderInfo =

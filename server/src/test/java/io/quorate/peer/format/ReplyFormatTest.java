@@ -10,9 +10,22 @@ import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.ProcessIdentity;
+import io.quorate.core.data.QuorumPolicy;
+import io.quorate.core.data.Revision;
 import io.quorate.core.data.VersionRanges;
+import io.quorate.core.data.ZoneSettings;
+import io.quorate.core.message.Acknowledgement;
 import io.quorate.core.message.DiskSpeed;
+import io.quorate.core.message.HeartbeatReply;
+import io.quorate.core.message.HeartbeatReply.News;
+import io.quorate.core.message.Holdings;
+import io.quorate.core.message.PlainReply;
+import io.quorate.core.message.QuorumMarks;
 import io.quorate.core.message.Reply;
+import io.quorate.core.message.ReportedPolicy;
+import io.quorate.core.message.Responder;
+import io.quorate.core.message.VoteReply;
+import io.quorate.peer.format.ReplyFormat.Kind;
 import io.quorate.peer.format.ReplyFormat.SentReply;
 import io.quorate.replication.AlteredBodies;
 import java.util.List;
@@ -31,79 +44,118 @@ final class ReplyFormatTest {
   /** The verdict's offset in the bytes. */
   private static final int VERDICT = 1;
 
-  static SentReply reply(
-      Reply.Verdict verdict, boolean complete, boolean leading, VersionRanges acknowledged) {
-    return new SentReply(
-        new Reply(
-            verdict,
-            PROCESS,
-            ENTERED,
-            VOTED_FOR,
-            40,
-            42,
-            complete,
-            leading,
-            2_100_000_000L,
-            new Reply.Install(6, 13),
-            acknowledged),
-        "f1",
-        0,
-        null,
-        null);
+  static Responder responder(boolean intact) {
+    var holdings = new Holdings(ENTERED, 40, 42, intact, new Holdings.Install(6, 13));
+    return new Responder(PROCESS, holdings, VOTED_FOR, 2_100_000_000L);
   }
 
-  private static ByteBuf written(SentReply reply) {
+  static <R extends Reply> SentReply<R> sent(R reply) {
+    return new SentReply<>(reply, "f1", 0, null, null);
+  }
+
+  private static SentReply<Reply> acknowledgement(VersionRanges versions) {
+    return sent(new Acknowledgement(responder(true), versions));
+  }
+
+  private static HeartbeatReply heartbeatReply() {
+    return new HeartbeatReply(Reply.Verdict.ACCEPTED, Reply.Role.FOLLOWER, responder(true));
+  }
+
+  private static ByteBuf written(SentReply<?> reply) {
+    return written(reply, Formats.SUPPORTED.newest());
+  }
+
+  private static ByteBuf written(SentReply<?> reply, int format) {
     ByteBuf out = Unpooled.buffer();
-    ReplyFormat.write(out, Formats.SUPPORTED.newest(), reply);
+    ReplyFormat.write(out, format, reply);
     return out;
   }
 
-  private static SentReply read(ByteBuf body) {
-    return ReplyFormat.read(body, ReplyFormat.NONE);
+  private static SentReply<Reply> read(ByteBuf body) {
+    return ReplyFormat.read(body, Kind.APPEND, ReplyFormat.NONE);
+  }
+
+  private static <R extends Reply> void assertRoundTrip(R reply, Kind<R> kind) {
+    assertThat(ReplyFormat.read(written(sent(reply)), kind, ReplyFormat.NONE))
+        .isEqualTo(sent(reply));
   }
 
   @Test
   void replyIsReadAsItWasWrittenAfterAnyOther() {
-    SentReply reply = reply(Reply.Verdict.ACCEPTED, true, false, ACKNOWLEDGED);
+    SentReply<Reply> reply = acknowledgement(ACKNOWLEDGED);
+    var rival = new Leadership(ENTERED.epoch(), -8);
+    var otherBoot = new ProcessIdentity(PROCESS.incarnation(), -3);
     Reply other =
-        new Reply(
-            Reply.Verdict.ACCEPTED,
-            new ProcessIdentity(PROCESS.incarnation(), -3),
-            new Leadership(ENTERED.epoch(), -8),
-            new Leadership(ENTERED.epoch(), -8),
-            7,
-            8,
-            true,
-            false,
-            0,
-            Reply.Install.NONE,
-            new VersionRanges());
+        new Acknowledgement(
+            new Responder(otherBoot, Holdings.through(rival, 7), rival, 0), new VersionRanges());
     for (String nodeId : List.of("f1", "f2", "f", "f11")) {
-      SentReply last = new SentReply(other, nodeId, 0, null, null);
-      assertThat(ReplyFormat.read(written(reply), last)).isEqualTo(reply);
-      assertThat(ReplyFormat.read(written(last), reply)).isEqualTo(last);
+      var last = new SentReply<>(other, nodeId, 0, null, null);
+      assertThat(ReplyFormat.read(written(reply), Kind.APPEND, last)).isEqualTo(reply);
+      assertThat(ReplyFormat.read(written(last), Kind.APPEND, reply)).isEqualTo(last);
     }
-    SentReply again = ReplyFormat.read(written(reply), reply);
+    SentReply<Reply> again = ReplyFormat.read(written(reply), Kind.APPEND, reply);
     assertThat(again).isEqualTo(reply);
     assertThat(again.reply().process()).isSameAs(reply.reply().process());
     assertThat(again.nodeId()).isSameAs(reply.nodeId());
   }
 
   @ParameterizedTest
-  @EnumSource(Reply.Verdict.class)
-  void replyIsReadAsItWasWritten(Reply.Verdict verdict) {
-    SentReply reply = reply(verdict, true, false, ACKNOWLEDGED);
-    assertThat(read(written(reply))).isEqualTo(reply);
+  @EnumSource
+  void verdictAndFlagsAreReadAsTheyWereWritten(Reply.Verdict verdict) {
+    for (Reply.Role role : Reply.Role.values()) {
+      for (Responder responder : List.of(responder(true), responder(false))) {
+        assertRoundTrip(new HeartbeatReply(verdict, role, responder), Kind.HEARTBEAT);
+        assertRoundTrip(new VoteReply(verdict, role, responder), Kind.VOTE);
+        assertRoundTrip(new PlainReply(verdict, role, responder), Kind.PLAIN);
+      }
+    }
+  }
+
+  @Test
+  void refusedAppendAcknowledgesNothing() {
+    ByteBuf body = written(acknowledgement(ACKNOWLEDGED));
+    body.setByte(VERDICT, 1);
+    assertThat(read(body).reply())
+        .isEqualTo(
+            new PlainReply(Reply.Verdict.WRONG_PROCESS, Reply.Role.FOLLOWER, responder(true)));
+  }
+
+  @Test
+  void salvageableVersionOfAVoteIsItsOnlyRange() {
+    var vote =
+        new VoteReply(Reply.Verdict.ACCEPTED, Reply.Role.FOLLOWER, responder(true), null, 41);
+    assertThat(written(sent(vote)))
+        .isEqualTo(written(acknowledgement(new VersionRanges().add(41))));
+    assertRoundTrip(vote, Kind.VOTE);
+  }
+
+  @Test
+  void policyIsReadAsItWasWritten() {
+    Membership members =
+        new Membership(List.of("http://a", "http://b"), 0, 1, 5, 9)
+            .with(new QuorumPolicy(5, 1, 1, QuorumPolicy.Mode.AUTOMATIC, true))
+            .with(new ZoneSettings(2, "east"));
+    var vote = new VoteReply(Reply.Verdict.ACCEPTED, Reply.Role.FOLLOWER, responder(true));
+    for (ReportedPolicy stored : List.of(ReportedPolicy.of(null), ReportedPolicy.of(members))) {
+      assertRoundTrip(heartbeatReply().with(stored), Kind.HEARTBEAT);
+      assertRoundTrip(vote.with(stored), Kind.VOTE);
+    }
   }
 
   @ParameterizedTest
   @EnumSource
-  void diskSpeedIsReadAsItWasWritten(DiskSpeed speed) {
-    Reply plain = reply(Reply.Verdict.ACCEPTED, true, false, ACKNOWLEDGED).reply();
+  void machineIsReadAsItWasWritten(DiskSpeed speed) {
     for (boolean full : List.of(false, true)) {
-      SentReply sent = new SentReply(plain.withMachine("", full, speed), "f1", 0, null, null);
-      assertThat(read(written(sent))).isEqualTo(sent);
+      assertRoundTrip(
+          heartbeatReply().with(new HeartbeatReply.Machine("", full, speed)), Kind.HEARTBEAT);
     }
+  }
+
+  @Test
+  void marksAndRemovalAreReadAsTheyWereWritten() {
+    var marks = new QuorumMarks(ENTERED, List.of(new Revision(3, 40), new Revision(2, 7)));
+    assertRoundTrip(heartbeatReply().with(new News.ForLeader(marks)), Kind.HEARTBEAT);
+    assertRoundTrip(heartbeatReply().with(new News.ForProber(true, null)), Kind.HEARTBEAT);
   }
 
   @Test
@@ -112,35 +164,24 @@ final class ReplyFormatTest {
         new Membership(List.of("http://a", "http://b:1"), 0, 1, 5, 9)
             .withLearner("http://c", JointConfig.NO_NODE)
             .atEpoch(9);
-    SentReply plain = reply(Reply.Verdict.ACCEPTED, true, false, ACKNOWLEDGED);
-    for (Membership sent : List.of(members, members.seenBy(JointConfig.NO_NODE))) {
-      SentReply reply = new SentReply(plain.reply().with(sent), "f1", 0, null, null);
-      assertThat(read(written(reply))).isEqualTo(reply);
-      ByteBuf earlier = Unpooled.buffer();
-      ReplyFormat.write(earlier, 6, reply);
-      assertThat(read(earlier)).isEqualTo(plain);
+    for (Membership newer : List.of(members, members.seenBy(JointConfig.NO_NODE))) {
+      HeartbeatReply reply = heartbeatReply().with(new News.ForProber(false, newer));
+      assertRoundTrip(reply, Kind.HEARTBEAT);
+      assertThat(written(sent(reply), 6)).isEqualTo(written(sent(heartbeatReply()), 6));
     }
   }
 
   @ParameterizedTest
   @CsvSource({"6, OTHER_LEADERSHIP", "7, OTHER_LEADERSHIP", "8, STALE_MEMBERSHIP"})
   void earlierFormatGetsAVerdictThatItSupports(int format, Reply.Verdict understood) {
-    ByteBuf body = Unpooled.buffer();
-    ReplyFormat.write(
-        body, format, reply(Reply.Verdict.STALE_MEMBERSHIP, true, false, ACKNOWLEDGED));
-    assertThat(read(body).reply().verdict()).isEqualTo(understood);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"false,false", "false,true", "true,false", "true,true"})
-  void flagsAreNotMixedUp(boolean complete, boolean leading) {
-    SentReply reply = reply(Reply.Verdict.ACCEPTED, complete, leading, new VersionRanges());
-    assertThat(read(written(reply))).isEqualTo(reply);
+    var refusal =
+        new VoteReply(Reply.Verdict.STALE_MEMBERSHIP, Reply.Role.FOLLOWER, responder(true));
+    assertThat(read(written(sent(refusal), format)).reply().verdict()).isEqualTo(understood);
   }
 
   @Test
   void unknownVerdictIsRefused() {
-    ByteBuf body = written(reply(Reply.Verdict.ACCEPTED, true, false, ACKNOWLEDGED));
+    ByteBuf body = written(acknowledgement(ACKNOWLEDGED));
     body.setByte(VERDICT, Reply.Verdict.values().length);
     assertThatThrownBy(() -> read(body)).isInstanceOf(CorruptedFrameException.class);
   }
@@ -149,14 +190,14 @@ final class ReplyFormatTest {
   void invalidVersionRangeIsRefused() {
     for (VersionRanges wrong :
         List.of(new VersionRanges().add(0, 5), new VersionRanges().add(9, 8))) {
-      ByteBuf body = written(reply(Reply.Verdict.ACCEPTED, true, false, wrong));
+      ByteBuf body = written(acknowledgement(wrong));
       assertThatThrownBy(() -> read(body)).isInstanceOf(CorruptedFrameException.class);
     }
   }
 
   @Test
   void bodyOfAnotherFormatIsRefused() {
-    ByteBuf body = written(reply(Reply.Verdict.ACCEPTED, true, false, ACKNOWLEDGED));
+    ByteBuf body = written(acknowledgement(ACKNOWLEDGED));
     body.setByte(0, Formats.SUPPORTED.newest() + 1);
     assertThatThrownBy(() -> read(body))
         .hasMessageContaining("format is " + (Formats.SUPPORTED.newest() + 1));
@@ -164,15 +205,15 @@ final class ReplyFormatTest {
 
   @Test
   void replyOfWrongLengthIsRefused() {
-    AlteredBodies.expectCutsRefused(
-        written(reply(Reply.Verdict.BLOCKED_BY_READ_LEASE, false, true, ACKNOWLEDGED)),
-        ReplyFormatTest::read);
+    AlteredBodies.expectCutsRefused(written(acknowledgement(ACKNOWLEDGED)), ReplyFormatTest::read);
   }
 
   @Test
   void alteredBytesNeverBreakTheReader() {
-    AlteredBodies.expectReadOrRefused(
-        written(reply(Reply.Verdict.BLOCKED_BY_READ_LEASE, false, true, ACKNOWLEDGED)),
-        ReplyFormatTest::read);
+    for (Kind<?> kind : List.of(Kind.HEARTBEAT, Kind.VOTE, Kind.APPEND, Kind.PLAIN)) {
+      AlteredBodies.expectReadOrRefused(
+          written(acknowledgement(ACKNOWLEDGED)),
+          body -> ReplyFormat.read(body, kind, ReplyFormat.NONE));
+    }
   }
 }
