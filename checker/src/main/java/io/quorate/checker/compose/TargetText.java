@@ -15,8 +15,18 @@ import java.util.stream.Collectors;
 /** The text of a derived target file, in which the student's own settings take precedence. */
 final class TargetText {
   /** The settings that name neither a command nor an address on this machine. */
-  private static final String ADOPTED =
-      "(write|read|follower\\.read)(\\..*)?|quorum\\.request|header|startup|settle";
+  private static final List<String> ADOPTED =
+      List.of(
+          "write",
+          "write.success",
+          "read",
+          "read.value",
+          "follower.read",
+          "follower.read.value",
+          "quorum.request",
+          "header",
+          "startup",
+          "settle");
 
   final List<String> comments = new ArrayList<>();
   private final StringBuilder text =
@@ -26,7 +36,7 @@ final class TargetText {
 
   void adopt(SettingsFile own) {
     comment("From the store's own " + TargetDraft.TARGET + ":");
-    for (String name : TargetFile.NAMES.stream().filter(each -> each.matches(ADOPTED)).toList()) {
+    for (String name : ADOPTED) {
       for (String value : own.values(name)) {
         // A draft for a stopped store has the examples. If they are right, they are found again.
         if (!value.equals(TargetFile.WRITE_EXAMPLE) && !value.equals(TargetFile.READ_EXAMPLE)) {
