@@ -11,7 +11,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Finds where a history is not linearizable, or reads what was not written, in {@code n log n}.
+ * Finds the promises that a history breaks, in time {@code n log n}.
  *
  * <p>Versions are compared together with their epochs, so they are totally ordered across
  * leaderships.
@@ -49,14 +49,17 @@ import java.util.stream.Collectors;
  *       never rejects a correct one.
  * </ul>
  *
- * <p>{@link WriteIndex} compares every read with what was written.
+ * <p>The same walk, over the local reads of one key in one incarnation and epoch of one node,
+ * checks that versions never go back there. {@link WriteIndex} compares every read with what was
+ * written, {@link FinalStates} the final state of all nodes with what was confirmed.
  */
 public final class HistoryChecker {
 
   private HistoryChecker() {}
 
   /**
-   * Returns all violations of these promises. An operation may be in several.
+   * Returns all violations; none if the history keeps every promise. An operation may be in
+   * several.
    *
    * @throws IllegalArgumentException when a value was put to one key twice
    */
@@ -64,13 +67,23 @@ public final class HistoryChecker {
     List<Violation> violations = new ArrayList<>();
     WriteIndex origins = new WriteIndex(history, violations::add);
     for (List<Operation> keyOperations : groups(history, Operation::key)) {
-      VersionOrder.check(
-          Violation.Promise.LINEARIZABLE,
+      VersionOrder.ofConfirmed(
           keyOperations.stream().filter(HistoryChecker::isConfirmedOrder).toList(),
           origins,
           violations::add);
+      checkIncarnations(keyOperations, origins, violations);
+      FinalStates.check(keyOperations, origins, violations::add);
     }
     return violations;
+  }
+
+  private static void checkIncarnations(
+      List<Operation> keyOperations, WriteIndex origins, List<Violation> violations) {
+    List<Operation> deletes = keyOperations.stream().filter(Operation::mayDelete).toList();
+    List<Operation> local = keyOperations.stream().filter(HistoryChecker::isLocal).toList();
+    for (List<Operation> reads : groups(local, read -> List.of(read.node(), read.incarnation()))) {
+      VersionOrder.ofIncarnation(reads, deletes, origins, violations::add);
+    }
   }
 
   private static boolean isConfirmedOrder(Operation operation) {
@@ -78,7 +91,11 @@ public final class HistoryChecker {
         || (operation.isWrite() && operation.outcome() != Outcome.NOT_APPLIED);
   }
 
-  static <K> Collection<List<Operation>> groups(
+  private static boolean isLocal(Operation operation) {
+    return operation.kind() == Kind.LOCAL_READ || operation.kind() == Kind.FINAL_READ;
+  }
+
+  private static <K> Collection<List<Operation>> groups(
       Collection<Operation> operations, Function<Operation, K> by) {
     Map<K, List<Operation>> groups =
         operations.stream()

@@ -1,6 +1,7 @@
 package io.quorate.loadgen.history;
 
 import io.quorate.client.Revision;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,8 @@ public record Operation(
   /** Later than any operation is invoked. */
   public static final long NEVER = Long.MAX_VALUE;
 
+  private static final int MAX_PRINTED_CHARACTERS = 60;
+
   /** The request type. A final read is a local read after all writes and faults have ended. */
   public enum Kind {
     PUT,
@@ -57,5 +60,38 @@ public record Operation(
   /** Whether this is a delete that may have taken effect. */
   boolean mayDelete() {
     return kind == Kind.DELETE && outcome != Outcome.NOT_APPLIED;
+  }
+
+  /** Whether this is an acknowledged write, or a read that returns only confirmed writes. */
+  boolean observesConfirmed() {
+    return outcome == Outcome.OK && (isWrite() || kind == Kind.CONFIRMED_READ);
+  }
+
+  @Override
+  public String toString() {
+    String what = kind.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    String end = completedNanos == NEVER ? "never" : millis(completedNanos);
+    return String.format(
+        Locale.ROOT,
+        "[%s .. %s ms] %s%s: %s %s%s %s%s",
+        millis(invokedNanos),
+        end,
+        node,
+        incarnation.isEmpty() ? "" : " (incarnation " + incarnation + ")",
+        what,
+        key,
+        value == null ? "" : " = \"" + shortened(value) + "\"",
+        isWrite() ? outcome.name().toLowerCase(Locale.ROOT) : value == null ? "nothing" : "at",
+        revision == null ? "" : " " + revision);
+  }
+
+  private static String millis(long nanos) {
+    return String.format(Locale.ROOT, "%.3f", nanos / 1e6);
+  }
+
+  private static String shortened(String value) {
+    return value.length() <= MAX_PRINTED_CHARACTERS
+        ? value
+        : value.substring(0, MAX_PRINTED_CHARACTERS) + "… (" + value.length() + " characters)";
   }
 }

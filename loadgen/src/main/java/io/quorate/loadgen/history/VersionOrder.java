@@ -84,13 +84,26 @@ final class VersionOrder {
     this.violations = violations;
   }
 
-  /** Checks the operations on one key. Completed writes count only for linearizability. */
-  static void check(
-      Promise promise,
-      List<Operation> operations,
+  /** Checks confirmed reads, and all writes that may have taken effect, of one key. */
+  static void ofConfirmed(
+      List<Operation> operations, WriteIndex origins, Consumer<Violation> violations) {
+    new VersionOrder(Promise.LINEARIZABLE, operations, origins, violations).walk(operations);
+  }
+
+  /**
+   * Checks reads of one key in one incarnation and epoch of a node. When the values were written
+   * does not matter: the node applies a write whenever it arrives.
+   *
+   * @param deletes of that key that may have taken effect
+   */
+  static void ofIncarnation(
+      List<Operation> reads,
+      List<Operation> deletes,
       WriteIndex origins,
       Consumer<Violation> violations) {
-    new VersionOrder(promise, operations, origins, violations).walk(operations);
+    List<Operation> operations = new ArrayList<>(deletes);
+    operations.addAll(reads);
+    new VersionOrder(Promise.MONOTONIC_READS, operations, origins, violations).walk(operations);
   }
 
   private void walk(List<Operation> operations) {

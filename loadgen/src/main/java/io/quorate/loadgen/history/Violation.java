@@ -2,6 +2,8 @@ package io.quorate.loadgen.history;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,5 +38,12 @@ public record Violation(Promise promise, String what, List<Operation> operations
       }
     }
     return new Violation(promise, what, List.copyOf(evidence));
+  }
+
+  @Override
+  public String toString() {
+    return operations.stream()
+        .map(Objects::toString)
+        .collect(Collectors.joining("\n    ", promise + ": " + what + "\n    ", ""));
   }
 }

@@ -6,8 +6,7 @@ import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.NodeAddress;
 import io.quorate.it.support.cluster.Replicas;
 import io.quorate.it.support.util.Eventually;
-import io.quorate.loadgen.history.ClusterHistoryChecker;
-import io.quorate.loadgen.history.HistoryText;
+import io.quorate.loadgen.history.HistoryChecker;
 import io.quorate.loadgen.history.Operation;
 import io.quorate.loadgen.history.Operation.Kind;
 import io.quorate.loadgen.history.Operation.Outcome;
@@ -45,12 +44,12 @@ public final class HistoryAssertions {
     for (NodeAddress node : nodes) {
       operations.addAll(finalReads(node, history));
     }
-    List<Violation> violations = ClusterHistoryChecker.violations(operations);
+    List<Violation> violations = HistoryChecker.violations(operations);
     if (!violations.isEmpty()) {
       throw new AssertionError(
           violations.stream()
               .limit(MAX_REPORTED_VIOLATIONS)
-              .map(HistoryText::ofViolation)
+              .map(Violation::toString)
               .collect(
                   Collectors.joining(
                       "\n",

@@ -121,6 +121,6 @@ final class HistoryCheckerTest {
     assertThatThrownBy(twice::violations)
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("put twice")
-        .hasMessageContaining("value=same");
+        .hasMessageContaining("\"same\"");
   }
 }

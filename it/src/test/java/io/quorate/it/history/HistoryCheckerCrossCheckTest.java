@@ -1,9 +1,12 @@
-package io.quorate.loadgen.history;
+package io.quorate.it.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.loadgen.history.HistoryChecker;
+import io.quorate.loadgen.history.Operation;
 import io.quorate.loadgen.history.Operation.Kind;
 import io.quorate.loadgen.history.Operation.Outcome;
+import io.quorate.loadgen.history.Violation;
 import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
@@ -47,11 +50,10 @@ final class HistoryCheckerCrossCheckTest {
    * may accept more histories, as documented, but never fewer.
    */
   private void compare(int number, boolean sound, List<Operation> history) {
-    List<Violation> violations = ClusterHistoryChecker.violations(history);
-    List<String> found = violations.stream().map(HistoryText::ofViolation).toList();
+    List<Violation> violations = HistoryChecker.violations(history);
     boolean linearizable = VersionedRegister.isLinearizable(history);
     String description =
-        "seed " + seed + ", history " + number + ": " + format(history) + "\nfound " + found;
+        "seed " + seed + ", history " + number + ": " + format(history) + "\nfound " + violations;
     if (sound) {
       assertThat(linearizable).as("undamaged, %s", description).isTrue();
     }
@@ -85,7 +87,7 @@ final class HistoryCheckerCrossCheckTest {
 
   private static String format(List<Operation> history) {
     return history.stream()
-        .map(HistoryText::ofOperation)
+        .map(Operation::toString)
         .collect(Collectors.joining("\n  ", "\n  ", ""));
   }
 }

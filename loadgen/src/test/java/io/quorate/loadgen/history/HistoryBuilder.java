@@ -88,7 +88,7 @@ final class HistoryBuilder {
   }
 
   List<Violation> violations() {
-    return ClusterHistoryChecker.violations(operations);
+    return HistoryChecker.violations(operations);
   }
 
   /** The guarantees that the history violates. */

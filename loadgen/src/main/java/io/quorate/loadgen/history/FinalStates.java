@@ -25,7 +25,7 @@ final class FinalStates {
       Revision revision = origins.revisionOf(operation);
       if (operation.kind() == Operation.Kind.FINAL_READ) {
         finals.add(operation);
-      } else if (observesConfirmed(operation)
+      } else if (operation.observesConfirmed()
           && revision != null
           && revision.compareTo(newest) > 0) {
         newest = revision;
@@ -43,12 +43,6 @@ final class FinalStates {
       violations.accept(
           Violation.of(Promise.CONVERGED, "two nodes differ in the end", finals.get(0), other));
     }
-  }
-
-  /** Whether this is an acknowledged write, or a read that returns only confirmed writes. */
-  private static boolean observesConfirmed(Operation operation) {
-    return operation.outcome() == Operation.Outcome.OK
-        && (operation.isWrite() || operation.kind() == Operation.Kind.CONFIRMED_READ);
   }
 
   /** Whether a final read is consistent with a revision of at least {@code newest}. */

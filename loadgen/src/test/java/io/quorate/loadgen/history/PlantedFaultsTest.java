@@ -22,7 +22,7 @@ final class PlantedFaultsTest {
   void checkerFindsAStaleConfirmedRead() {
     HistoryBuilder stale = twoWrites().confirmedRead(4, 5, "first", 1);
     assertThat(stale.violated()).containsExactly(LINEARIZABLE);
-    assertThat(HistoryText.ofViolation(stale.violations().get(0)))
+    assertThat(stale.violations().get(0).toString())
         .contains("put key = \"second\" ok 1.2", "confirmed read key = \"first\" at 1.1");
   }
 

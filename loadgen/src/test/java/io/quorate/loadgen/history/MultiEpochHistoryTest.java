@@ -133,7 +133,7 @@ final class MultiEpochHistoryTest {
             .epoch(1)
             .confirmedRead(6, 7, "second", 2);
     assertThat(stale.violated()).containsExactly(LINEARIZABLE);
-    assertThat(HistoryText.ofViolation(stale.violations().get(0)))
+    assertThat(stale.violations().get(0).toString())
         .contains("put key = \"third\" ok 2.1", "confirmed read key = \"second\" at 1.2");
   }
 

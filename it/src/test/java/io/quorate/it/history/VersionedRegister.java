@@ -1,6 +1,7 @@
-package io.quorate.loadgen.history;
+package io.quorate.it.history;
 
 import io.quorate.client.Revision;
+import io.quorate.loadgen.history.Operation;
 import io.quorate.loadgen.history.Operation.Kind;
 import io.quorate.loadgen.history.Operation.Outcome;
 import java.util.ArrayList;
