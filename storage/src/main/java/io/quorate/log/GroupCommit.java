@@ -1,5 +1,6 @@
 package io.quorate.log;
 
+import io.quorate.core.data.Invariants;
 import io.quorate.log.directory.LogSeal;
 import io.quorate.log.record.RecordQueue;
 import io.quorate.log.recovery.TailRepair;
@@ -62,6 +63,7 @@ final class GroupCommit {
 
   private boolean closing;
 
+  /** Position through which records were reported. Invariant: persisted <= written <= appended. */
   private volatile long persisted;
 
   /** Position through which a caller wants the log fsynced. */
@@ -223,12 +225,26 @@ final class GroupCommit {
   }
 
   private void reportPersisted() {
+    checkInvariants();
     boolean onDisk = fsync.kind() == Fsync.Kind.ALWAYS || segments.hasFailedFsync();
     long through = onDisk ? segments.fsynced() : segments.written();
     if (through > persisted && failure.get() == null) {
       persisted = through;
       listener.persisted(through);
     }
+  }
+
+  /**
+   * Precedes each report, because a wrong position would acknowledge a record that is not stored.
+   */
+  private void checkInvariants() {
+    long written = segments.written();
+    Invariants.check(persisted <= written, "only written records are persisted");
+    Invariants.check(segments.fsynced() <= written, "only written records are fsynced");
+    Invariants.check(written <= records.position(), "only appended records are written");
+    Invariants.check(
+        written + unwritten.remaining() == records.taken(),
+        "a taken record is written once, or waits");
   }
 
   private long nextNanos(long now) {

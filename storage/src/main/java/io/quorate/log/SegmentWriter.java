@@ -1,5 +1,6 @@
 package io.quorate.log;
 
+import io.quorate.core.data.Invariants;
 import io.quorate.log.directory.DataDirectory;
 import io.quorate.log.record.RecordFormat;
 import io.quorate.log.recovery.TailRepair;
@@ -164,6 +165,7 @@ final class SegmentWriter {
   @SuppressWarnings("NonAtomicVolatileUpdate") // one writer
   private void writeGroup(ActiveSegment segment, ByteBuffer records, int bytes) throws IOException {
     int size = GroupFormat.HEADER_BYTES + bytes;
+    Invariants.check(size <= segment.freeBytes(), "a group ends within its segment");
     ByteBuffer group = output.newGroup(segment, size);
     group.put(GroupFormat.HEADER_BYTES, records, records.position(), bytes);
     groups.seal(group, segment.number(), segment.offset(), written, fsynced);
@@ -204,6 +206,7 @@ final class SegmentWriter {
     if (written == fsynced) {
       return;
     }
+    Invariants.check(fsyncedOffset <= segment().offset(), "the fsynced offset is in this segment");
     if (fsyncFailed) {
       rewriteUnsynced(segment());
     }

@@ -2,6 +2,7 @@ package io.quorate.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.mutant.Mutant;
 import io.quorate.mutant.MutantSuite;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -84,6 +85,8 @@ final class LogSimulationTest {
   }
 
   private static MutantSuite mutants() throws IOException {
-    return new MutantSuite("log", new LogSeedRun(), LogMutants.all());
+    List<Mutant> all = new ArrayList<>(LogMutants.all());
+    all.addAll(AssertionMutants.all());
+    return new MutantSuite("log", new LogSeedRun(), all);
   }
 }

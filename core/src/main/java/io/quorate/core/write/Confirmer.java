@@ -79,6 +79,10 @@ final class Confirmer {
       awaitedMinimum = Math.max(awaitedMinimum, minimum);
     }
     if (!isPersisted(write)) {
+      Write previous = unpersisted.peekLast();
+      Invariants.check(
+          previous == null || previous.diskPosition <= write.diskPosition,
+          "writes are persisted in the order of their versions");
       unpersisted.add(write);
     }
     confirmWhenReady(write);
@@ -168,6 +172,7 @@ final class Confirmer {
   }
 
   private void makeVisible(Write write) {
+    Invariants.check(write.state() == Write.State.PENDING, "only a pending write becomes visible");
     writes.makeVisible(write);
     for (int i = 0; i < write.mutations().size(); i++) {
       responses.signalVisible(write.mutations().get(i));
@@ -175,6 +180,9 @@ final class Confirmer {
   }
 
   private void confirm(Write write) {
+    Invariants.check(write.hasQuorum(), "a confirmed write has its quorum");
+    Invariants.check(isPersisted(write), "a confirmed write is persisted on its leader");
+    Invariants.check(pending.get(write.version()) != write, "a confirmed write is visible");
     if (write.writeQuorum() > 0) {
       completions.count(write.writeQuorum(), write.decidingFollower());
     }

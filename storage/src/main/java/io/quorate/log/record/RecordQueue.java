@@ -1,5 +1,6 @@
 package io.quorate.log.record;
 
+import io.quorate.core.data.Invariants;
 import io.quorate.core.data.Journal;
 import java.nio.ByteBuffer;
 import java.util.concurrent.locks.LockSupport;
@@ -17,7 +18,7 @@ public final class RecordQueue {
   /** Receives new records. Guarded by the lock. */
   private RecordWriter filling;
 
-  /** Position of the first record in {@link #filling}. Guarded by the lock. */
+  /** Position of the first record in {@link #filling}. Written by the consumer, under the lock. */
   private long fillingFrom;
 
   /**
@@ -83,12 +84,18 @@ public final class RecordQueue {
   /** All records appended since the last call. Valid until {@link #release}, which must follow. */
   public ByteBuffer take() {
     synchronized (lock) {
+      Invariants.check(retainedFrom == fillingFrom, "taken records are released before the next");
       RecordWriter empty = draining;
       draining = filling;
       filling = empty;
       fillingFrom = position;
       return draining.records();
     }
+  }
+
+  /** End of the records that were taken. Consumer only, which alone changes it. */
+  public long taken() {
+    return fillingFrom;
   }
 
   /** Frees the memory of the taken records, which are written. Consumer only. */

@@ -1,5 +1,6 @@
 package io.quorate.log.segment;
 
+import io.quorate.core.data.Invariants;
 import io.quorate.log.storage.NoSpaceException;
 import io.quorate.log.storage.Storage;
 import io.quorate.log.storage.StorageFile;
@@ -77,6 +78,7 @@ public final class PreallocatedSegment {
       Zeros.write(target, filledBytes, to);
       target.fsync();
       filledBytes = to;
+      Invariants.check(filledBytes <= sizeBytes, "zeros end with the segment");
       if (filledBytes == sizeBytes) {
         storage.fsyncDirectory();
         ready = true;

@@ -1,5 +1,6 @@
 package io.quorate.log.segment;
 
+import io.quorate.core.data.Invariants;
 import io.quorate.log.storage.Storage;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -53,6 +54,8 @@ public final class SealedSegments {
       bytes -= segment.sizeBytes();
       removed.add(segment);
     }
+    Invariants.check(
+        !full.isEmpty() || bytes == 0, "only remaining segments count towards the size");
     return removed;
   }
 }
