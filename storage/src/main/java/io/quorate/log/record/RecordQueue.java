@@ -99,6 +99,7 @@ public final class RecordQueue {
   }
 
   /** Frees the memory of the taken records, which are written. Consumer only. */
+  @SuppressWarnings("NonAtomicVolatileUpdate") // one writer
   public void release() {
     retainedFrom += draining.size();
     draining.clear();
