@@ -40,7 +40,8 @@ record Budgets(
   static Budgets of(HttpOptions options, NodeMemory memory) {
     // Fit two requests of maximum size, because a leader sends on several connections. What it
     // really sends is limited by its window, for which the memory's plan sets heap aside.
-    long replication = Math.max(options.maxReceivedBytes(), 2L * options.maxReplicationBytes());
+    long replication =
+        Math.max(options.bodies().maxReceivedBytes(), 2L * options.bodies().maxReplicationBytes());
     long heapBytes = Runtime.getRuntime().maxMemory();
     return new Budgets(
         bodies(MemoryUse.BODIES, options, memory),
@@ -56,7 +57,7 @@ record Budgets(
 
   /** Opens an account for client request bodies that fits at least one body of maximum size. */
   static MemoryAccount bodies(MemoryUse use, HttpOptions options, NodeMemory memory) {
-    int largest = Math.max(options.maxValueBytes(), RouteTable.MAX_PATCH_BYTES);
-    return memory.open(use, Math.max(options.maxReceivedBytes(), largest));
+    int largest = Math.max(options.bodies().maxValueBytes(), RouteTable.MAX_PATCH_BYTES);
+    return memory.open(use, Math.max(options.bodies().maxReceivedBytes(), largest));
   }
 }

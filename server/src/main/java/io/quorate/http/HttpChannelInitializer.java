@@ -80,7 +80,7 @@ public final class HttpChannelInitializer extends ChannelInitializer<Channel> {
     this.guard = new AccessControl(credentials, options.origins());
     this.accessCheck = new AccessCheckHandler(guard);
     this.connectionLimit =
-        new ConnectionLimit(options.maxConnections(), memory, this::isTlsEnabled, counts);
+        new ConnectionLimit(options.load().maxConnections(), memory, this::isTlsEnabled, counts);
     this.routing = new RoutingHandler(currentRoutes, options);
     this.load = new NodeLoad(options, memory);
     this.loadLimit = new LoadLimitHandler(load);

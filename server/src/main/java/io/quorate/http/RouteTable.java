@@ -70,10 +70,11 @@ final class RouteTable {
     Action write = inOrder.apply(new LeaderWrite(leader, budgets.counts(), currentRole));
     Action batch =
         inOrder.apply(
-            new BatchWrite(leader, budgets.counts(), options.maxValueBytes(), currentRole));
+            new BatchWrite(
+                leader, budgets.counts(), options.bodies().maxValueBytes(), currentRole));
     Action list =
         inOrder.apply(
-            new ListWrite(leader, budgets.counts(), options.maxValueBytes(), currentRole));
+            new ListWrite(leader, budgets.counts(), options.bodies().maxValueBytes(), currentRole));
     MemoryAccount bodies = budgets.clientBodies();
     return commonRoutes(leader, options, credentials, budgets, null)
         .get(Paths.KEYS, Permission.READ_KEY, new LeaderRead(leader))
@@ -83,7 +84,7 @@ final class RouteTable {
             Paths.KEYS,
             Permission.WRITE_KEY,
             write,
-            options.maxValueBytes(),
+            options.bodies().maxValueBytes(),
             bodies)
         .on(HttpMethod.DELETE, Paths.KEYS, Permission.WRITE_KEY, write)
         .on(HttpMethod.PATCH, Paths.KEYS, Permission.WRITE_KEY, write)
@@ -92,20 +93,21 @@ final class RouteTable {
             Paths.KEY_LIST,
             Permission.WRITE_KEYS,
             inOrder.apply(
-                new PrefixDelete(leader, budgets.counts(), options.maxValueBytes(), currentRole)))
+                new PrefixDelete(
+                    leader, budgets.counts(), options.bodies().maxValueBytes(), currentRole)))
         .withBody(
             HttpMethod.POST,
             Paths.BATCH,
             Permission.READ_FOUND_KEY,
             batch,
-            options.maxValueBytes(),
+            options.bodies().maxValueBytes(),
             bodies)
         .withBody(
             HttpMethod.POST,
             Paths.WRITE_LIST,
             Permission.WRITE_FOUND_KEYS,
             list,
-            options.maxValueBytes(),
+            options.bodies().maxValueBytes(),
             bodies)
         .get(Paths.WRITES, Permission.READ_FOUND_KEY, new WriteReports(leader))
         .get(Paths.CONVERGENCE, Permission.READ_ALL, new ConvergenceAction(leader))
@@ -161,7 +163,7 @@ final class RouteTable {
       changeConfig = always ? forwardConfig : new ForwardOrRedirect(redirect, forwardConfig);
       alwaysForward = forward;
     }
-    int maxBodyBytes = options.maxValueBytes();
+    int maxBodyBytes = options.bodies().maxValueBytes();
     MemoryAccount bodies = forwarding == null ? null : budgets.clientBodies();
     Action forward = alwaysForward;
     UnaryOperator<Action> unlessRemoved =
@@ -231,13 +233,13 @@ final class RouteTable {
         new WatchAction(
             replica, options.watching(), credentials, budgets.watches(), budgets.events());
     Routes routes =
-        new Routes(options.maxValueBytes(), budgets.counts())
+        new Routes(options.bodies().maxValueBytes(), budgets.counts())
             .withBody(
                 HttpMethod.POST,
                 Paths.REPLICATION,
                 Permission.NODE,
                 new ReplicationAction(replica),
-                options.maxReplicationBytes(),
+                options.bodies().maxReplicationBytes(),
                 budgets.replicationBodies())
             .get(Paths.STATUS, Permission.METRICS, orLeader.apply(node::status))
             .get("/v1/digest", Permission.READ_ALL, node::digest)

@@ -41,7 +41,7 @@ final class StartingNode implements Action.Refusing {
   }
 
   static Routes routes(ReadProgress progress, HttpOptions options, HttpCounts counts) {
-    return new Routes(options.maxValueBytes(), counts)
+    return new Routes(options.bodies().maxValueBytes(), counts)
         .get(Paths.LIVE, Permission.NOTHING, NodeActions::live)
         .on(HttpMethod.POST, Paths.REPLICATION, Permission.NOTHING, Exchange::hangUp)
         .otherwise(new StartingNode(progress));
@@ -61,7 +61,7 @@ final class StartingNode implements Action.Refusing {
             Paths.REPLICATION,
             Permission.NODE,
             report,
-            options.maxReplicationBytes(),
+            options.bodies().maxReplicationBytes(),
             null);
   }
 

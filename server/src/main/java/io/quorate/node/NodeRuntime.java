@@ -337,7 +337,8 @@ final class NodeRuntime {
     long timeoutNanos = config.limits().linkTimeoutNanos();
     LeaderSearch search = driver.services().leaderSearch();
     driver.monitorFollower(
-        new CatchUpMonitor(timeoutNanos, http::transferBytes, config.http().maxReplicationBytes()),
+        new CatchUpMonitor(
+            timeoutNanos, http::transferBytes, config.http().bodies().maxReplicationBytes()),
         config.forwardsToLeader()
             ? ForwardingProbe.start(search, nodeUrl, toLeader, timeoutNanos, owner)::problem
             : () -> null);

@@ -91,7 +91,7 @@ final class LoopbackTest {
 
   @Test
   void connectionsBeyondTheLimitGetARefusal() throws IOException {
-    HttpOptions two = TestOptions.withLimits(1 << 20, 1 << 20, 8192, 8192, 2, 8, false);
+    HttpOptions two = TestOptions.withMaxConnections(2);
     int port = loopback.serve(Loopback.server(two), leader);
     try (Socket first = Loopback.connect(port);
         Socket second = Loopback.connect(port)) {

@@ -43,8 +43,7 @@ final class TlsTest {
 
   /** The header timeout must allow for the first handshake of a JVM. */
   private static final HttpOptions SHORT_TIMEOUTS =
-      TestOptions.with(
-          HttpOptions.DEFAULT,
+      HttpOptions.DEFAULT.with(
           new Timeouts(
               TimeUnit.SECONDS.toNanos(5),
               TimeUnit.SECONDS.toNanos(2),
@@ -150,7 +149,7 @@ final class TlsTest {
 
   @Test
   void connectionsBeyondTheLimitGetARefusal() throws Exception {
-    HttpOptions one = TestOptions.withLimits(1 << 20, 1 << 20, 8192, 8192, 1, 8, false);
+    HttpOptions one = TestOptions.withMaxConnections(1);
     int port = serve(one, Tls.REQUIRED);
     try (Socket first = connect(port);
         Socket second = connect(port)) {
@@ -166,7 +165,7 @@ final class TlsTest {
   void clientThatReadsNothingIsCutOff() throws Exception {
     long never = TimeUnit.HOURS.toNanos(1);
     Timeouts timeouts = new Timeouts(never, never, never, TimeUnit.MILLISECONDS.toNanos(300));
-    int port = serve(TestOptions.with(HttpOptions.DEFAULT, timeouts), Tls.REQUIRED);
+    int port = serve(HttpOptions.DEFAULT.with(timeouts), Tls.REQUIRED);
     try (Socket socket = connect(port)) {
       Loopback.send(socket, Wire.request("PUT", "/v1/kv/k", "v".repeat(1_000_000)));
       assertThat(socket.getInputStream().read()).isEqualTo('H');

@@ -11,6 +11,7 @@ import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import io.quorate.access.Credentials;
 import io.quorate.http.exchange.HttpOptions;
+import io.quorate.http.exchange.HttpOptions.Load;
 import io.quorate.http.exchange.Routes;
 import io.quorate.http.request.CurrentRoutes;
 import io.quorate.memory.NodeMemory;
@@ -33,15 +34,14 @@ final class UnreadResponsesTest {
 
   private static HttpOptions options(long responseMillis, long responseBytes) {
     HttpOptions.Timeouts defaults = HttpOptions.Timeouts.DEFAULT;
-    return TestOptions.with(
-        TestOptions.withMaxValueBytes(LARGE),
-        new HttpOptions.Timeouts(
-            defaults.idleNanos(),
-            defaults.headNanos(),
-            defaults.bodyNanos(),
-            TimeUnit.MILLISECONDS.toNanos(responseMillis)),
-        100,
-        responseBytes);
+    return TestOptions.withMaxValueBytes(LARGE)
+        .with(
+            new HttpOptions.Timeouts(
+                defaults.idleNanos(),
+                defaults.headNanos(),
+                defaults.bodyNanos(),
+                TimeUnit.MILLISECONDS.toNanos(responseMillis)))
+        .with(Load.DEFAULT.withMaxRequests(100).withMaxResponseBytes(responseBytes));
   }
 
   private int serveLargeValue(HttpOptions options) {

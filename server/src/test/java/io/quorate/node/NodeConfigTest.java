@@ -73,8 +73,8 @@ class NodeConfigTest {
             .http();
     assertThat(http.timeouts())
         .isEqualTo(new HttpOptions.Timeouts(5_000_000, 6_000_000, 7_000_000, 8_000_000));
-    assertThat(http.maxRequests()).isEqualTo(9);
-    assertThat(http.maxResponseBytes()).isEqualTo(2000);
+    assertThat(http.load().maxRequests()).isEqualTo(9);
+    assertThat(http.load().maxResponseBytes()).isEqualTo(2000);
     assertThat(leader().http().timeouts()).isEqualTo(HttpOptions.Timeouts.DEFAULT);
   }
 

@@ -3,53 +3,127 @@ package io.quorate.http.exchange;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The limits and other options of one HTTP server.
+ * The limits and other options of one HTTP server. Derive them from {@link #DEFAULT}, so that each
+ * number is set by its name.
  *
- * @param maxValueBytes maximum body size of a client request
- * @param maxReplicationBytes maximum body size of a request under {@code /v1/replication/}
- * @param maxReceivedBytes total memory for bodies being received, beyond which requests get 503.
- *     One body of maximum size always fits. Requests under {@code /v1/replication/} have a separate
- *     budget of the same size, which fits at least two of their largest bodies. So has the {@link
- *     WaitBudget}
- * @param maxInitialLineBytes maximum length of the request line, beyond which the response is 414
- * @param maxHeaderBytes maximum total size of the headers, beyond which the response is 431
- * @param maxConnections maximum open connections; further ones serve only peers, health checks and
- *     administrators
- * @param maxPipelinedRequests maximum pending requests per connection, at which reading pauses
- * @param timeouts client timeouts
- * @param maxRequests maximum pending requests on all connections, beyond which key-value requests
- *     get 429
- * @param maxResponseBytes maximum unread response bytes on all connections, beyond which key-value
- *     requests get 503
- * @param watching watch options
  * @param origins the CORS policy
  * @param faultInjection whether the fault injection endpoints under {@code /v1/test/} are served
  */
 public record HttpOptions(
-    int maxValueBytes,
-    int maxReplicationBytes,
-    long maxReceivedBytes,
-    int maxInitialLineBytes,
-    int maxHeaderBytes,
-    int maxConnections,
-    int maxPipelinedRequests,
+    Bodies bodies,
+    Heads heads,
+    Load load,
     Timeouts timeouts,
-    int maxRequests,
-    long maxResponseBytes,
     Watching watching,
     AllowedOrigins origins,
     boolean faultInjection) {
 
-  /**
-   * Watch options.
-   *
-   * @param maxWatches maximum open watches, beyond which the response is 503
-   * @param heartbeatNanos idle time after which a watch gets a heartbeat
-   */
-  public record Watching(int maxWatches, long heartbeatNanos) {
+  /** The defaults of a node, without fault injection. */
+  public static final HttpOptions DEFAULT =
+      new HttpOptions(
+          Bodies.DEFAULT,
+          Heads.DEFAULT,
+          Load.DEFAULT,
+          Timeouts.DEFAULT,
+          Watching.DEFAULT,
+          AllowedOrigins.NONE,
+          /* faultInjection= */ false);
 
-    /** The defaults of a node. */
-    public static final Watching DEFAULT = new Watching(1000, TimeUnit.SECONDS.toNanos(5));
+  /**
+   * The limits on the bodies of requests.
+   *
+   * @param maxValueBytes maximum body size of a client request
+   * @param maxReplicationBytes maximum body size of a request under {@code /v1/replication/}
+   * @param maxReceivedBytes total memory for bodies being received, beyond which requests get 503.
+   *     One body of maximum size always fits. Requests under {@code /v1/replication/} have a
+   *     separate budget of the same size, which fits at least two of their largest bodies. So has
+   *     the {@link WaitBudget}
+   */
+  public record Bodies(int maxValueBytes, int maxReplicationBytes, long maxReceivedBytes) {
+
+    /** Bodies being received may use the heap size divided by this. */
+    private static final int HEAP_SHARE = 8;
+
+    public static final Bodies DEFAULT =
+        new Bodies(
+            /* maxValueBytes= */ 1 << 20,
+            /* maxReplicationBytes= */ 16 << 20,
+            /* maxReceivedBytes= */ Runtime.getRuntime().maxMemory() / HEAP_SHARE);
+
+    public Bodies withMaxValueBytes(int other) {
+      return new Bodies(other, maxReplicationBytes, maxReceivedBytes);
+    }
+
+    public Bodies withMaxReplicationBytes(int other) {
+      return new Bodies(maxValueBytes, other, maxReceivedBytes);
+    }
+
+    public Bodies withMaxReceivedBytes(long other) {
+      return new Bodies(maxValueBytes, maxReplicationBytes, other);
+    }
+  }
+
+  /**
+   * The limits on the heads of requests.
+   *
+   * @param maxInitialLineBytes maximum length of the request line, beyond which the response is 414
+   * @param maxHeaderBytes maximum total size of the headers, beyond which the response is 431
+   */
+  public record Heads(int maxInitialLineBytes, int maxHeaderBytes) {
+
+    public static final Heads DEFAULT =
+        new Heads(/* maxInitialLineBytes= */ 8 << 10, /* maxHeaderBytes= */ 16 << 10);
+
+    public Heads withMaxInitialLineBytes(int other) {
+      return new Heads(other, maxHeaderBytes);
+    }
+
+    public Heads withMaxHeaderBytes(int other) {
+      return new Heads(maxInitialLineBytes, other);
+    }
+  }
+
+  /**
+   * How much clients may have open at a time.
+   *
+   * @param maxConnections maximum open connections; further ones serve only peers, health checks
+   *     and administrators
+   * @param maxPipelinedRequests maximum pending requests per connection, at which reading pauses
+   * @param maxRequests maximum pending requests on all connections, beyond which key-value requests
+   *     get 429
+   * @param maxResponseBytes maximum unread response bytes on all connections, beyond which
+   *     key-value requests get 503
+   */
+  public record Load(
+      int maxConnections, int maxPipelinedRequests, int maxRequests, long maxResponseBytes) {
+
+    /**
+     * Unread responses may use the heap size divided by this. They share most bytes with the store.
+     */
+    private static final int HEAP_SHARE = 4;
+
+    public static final Load DEFAULT =
+        new Load(
+            /* maxConnections= */ 10_000,
+            /* maxPipelinedRequests= */ 128,
+            /* maxRequests= */ 100_000,
+            /* maxResponseBytes= */ Runtime.getRuntime().maxMemory() / HEAP_SHARE);
+
+    public Load withMaxConnections(int other) {
+      return new Load(other, maxPipelinedRequests, maxRequests, maxResponseBytes);
+    }
+
+    public Load withMaxPipelinedRequests(int other) {
+      return new Load(maxConnections, other, maxRequests, maxResponseBytes);
+    }
+
+    public Load withMaxRequests(int other) {
+      return new Load(maxConnections, maxPipelinedRequests, other, maxResponseBytes);
+    }
+
+    public Load withMaxResponseBytes(long other) {
+      return new Load(maxConnections, maxPipelinedRequests, maxRequests, other);
+    }
   }
 
   /**
@@ -64,55 +138,66 @@ public record HttpOptions(
    */
   public record Timeouts(long idleNanos, long headNanos, long bodyNanos, long responseNanos) {
 
-    /** The defaults of a node. */
     public static final Timeouts DEFAULT =
         new Timeouts(
-            TimeUnit.SECONDS.toNanos(60),
-            TimeUnit.SECONDS.toNanos(10),
-            TimeUnit.SECONDS.toNanos(60),
-            TimeUnit.SECONDS.toNanos(30));
+            /* idleNanos= */ TimeUnit.SECONDS.toNanos(60),
+            /* headNanos= */ TimeUnit.SECONDS.toNanos(10),
+            /* bodyNanos= */ TimeUnit.SECONDS.toNanos(60),
+            /* responseNanos= */ TimeUnit.SECONDS.toNanos(30));
+
+    public Timeouts withIdleNanos(long other) {
+      return new Timeouts(other, headNanos, bodyNanos, responseNanos);
+    }
+
+    public Timeouts withHeadNanos(long other) {
+      return new Timeouts(idleNanos, other, bodyNanos, responseNanos);
+    }
+
+    public Timeouts withBodyNanos(long other) {
+      return new Timeouts(idleNanos, headNanos, other, responseNanos);
+    }
+
+    public Timeouts withResponseNanos(long other) {
+      return new Timeouts(idleNanos, headNanos, bodyNanos, other);
+    }
   }
 
-  /** Bodies being received may use the heap size divided by this. */
-  private static final int HEAP_SHARE = 8;
+  /**
+   * Watch options.
+   *
+   * @param maxWatches maximum open watches, beyond which the response is 503
+   * @param heartbeatNanos idle time after which a watch gets a heartbeat
+   */
+  public record Watching(int maxWatches, long heartbeatNanos) {
 
-  /** The same for unread responses. Larger, because they share most bytes with the store. */
-  private static final int RESPONSES_HEAP_SHARE = 4;
+    public static final Watching DEFAULT = new Watching(1000, TimeUnit.SECONDS.toNanos(5));
+  }
 
-  private static final int MAX_REQUESTS = 100_000;
+  public HttpOptions with(Bodies other) {
+    return new HttpOptions(other, heads, load, timeouts, watching, origins, faultInjection);
+  }
 
-  /** The defaults of a node, without fault injection. */
-  public static final HttpOptions DEFAULT =
-      new HttpOptions(
-          1 << 20,
-          16 << 20,
-          Runtime.getRuntime().maxMemory() / HEAP_SHARE,
-          8 << 10,
-          16 << 10,
-          10_000,
-          128,
-          Timeouts.DEFAULT,
-          MAX_REQUESTS,
-          Runtime.getRuntime().maxMemory() / RESPONSES_HEAP_SHARE,
-          Watching.DEFAULT,
-          AllowedOrigins.NONE,
-          false);
+  public HttpOptions with(Heads other) {
+    return new HttpOptions(bodies, other, load, timeouts, watching, origins, faultInjection);
+  }
 
-  /** Returns a copy with other allowed origins. */
+  public HttpOptions with(Load other) {
+    return new HttpOptions(bodies, heads, other, timeouts, watching, origins, faultInjection);
+  }
+
+  public HttpOptions with(Timeouts other) {
+    return new HttpOptions(bodies, heads, load, other, watching, origins, faultInjection);
+  }
+
+  public HttpOptions with(Watching other) {
+    return new HttpOptions(bodies, heads, load, timeouts, other, origins, faultInjection);
+  }
+
   public HttpOptions with(AllowedOrigins other) {
-    return new HttpOptions(
-        maxValueBytes,
-        maxReplicationBytes,
-        maxReceivedBytes,
-        maxInitialLineBytes,
-        maxHeaderBytes,
-        maxConnections,
-        maxPipelinedRequests,
-        timeouts,
-        maxRequests,
-        maxResponseBytes,
-        watching,
-        other,
-        faultInjection);
+    return new HttpOptions(bodies, heads, load, timeouts, watching, other, faultInjection);
+  }
+
+  public HttpOptions withFaultInjection(boolean other) {
+    return new HttpOptions(bodies, heads, load, timeouts, watching, origins, other);
   }
 }

@@ -31,7 +31,7 @@ public final class FastPathDecoder {
 
   public static FastPathDecoder of(Routes routes, HttpOptions options) {
     return new FastPathDecoder(
-        Math.min(options.maxInitialLineBytes(), options.maxHeaderBytes()),
+        Math.min(options.heads().maxInitialLineBytes(), options.heads().maxHeaderBytes()),
         Form.of(routes, HttpMethod.GET, Paths.KEYS),
         Form.of(routes, HttpMethod.PUT, Paths.KEYS),
         Form.of(routes, HttpMethod.POST, Paths.APPEND),

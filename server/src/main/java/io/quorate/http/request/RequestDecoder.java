@@ -75,10 +75,11 @@ public final class RequestDecoder extends HttpRequestDecoder {
   public RequestDecoder(CurrentRoutes currentRoutes, HttpOptions options, Caller caller) {
     super(
         new HttpDecoderConfig()
-            .setMaxInitialLineLength(options.maxInitialLineBytes())
-            .setMaxHeaderSize(options.maxHeaderBytes())
+            .setMaxInitialLineLength(options.heads().maxInitialLineBytes())
+            .setMaxHeaderSize(options.heads().maxHeaderBytes())
             .setHeadersFactory(DefaultHttpHeadersFactory.headersFactory())
-            .setMaxChunkSize(Math.max(options.maxValueBytes(), options.maxReplicationBytes()))
+            .setMaxChunkSize(
+                Math.max(options.bodies().maxValueBytes(), options.bodies().maxReplicationBytes()))
             .setAllowDuplicateContentLengths(false)
             .setStrictLineParsing(true)
             .setUseRfc9112TransferEncoding(true));

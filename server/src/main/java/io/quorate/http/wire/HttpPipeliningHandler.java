@@ -84,7 +84,7 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
     this.guard = guard;
     this.nodeLoad = nodeLoad;
     this.load = new ConnectionLoad(nodeLoad, traffic, options.timeouts().responseNanos());
-    this.pending = new PendingRequests(options.maxPipelinedRequests());
+    this.pending = new PendingRequests(options.load().maxPipelinedRequests());
     this.counts = counts;
     this.writer = new ResponseWriter(framing, traffic, load, this::onStreamEnd);
   }

@@ -10,9 +10,7 @@ import io.quorate.http.exchange.WaitBudget;
 import io.quorate.memory.MemoryAccount;
 import io.quorate.memory.MemoryUse;
 import io.quorate.memory.NodeMemory;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,9 +27,8 @@ public final class NodeLoad {
   private static final int SMALL_RESPONSE_BYTES = 16 << 10;
 
   private static final Logger LOG = LoggerFactory.getLogger(NodeLoad.class);
-  private static final long LOG_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-  private final AtomicLong loggedNanos = new AtomicLong(System.nanoTime() - 2 * LOG_INTERVAL_NANOS);
+  private final LogThrottle evictions = new LogThrottle(System.nanoTime());
   private final int maxRequests;
   private final long maxResponseBytes;
   private final AtomicInteger requests = new AtomicInteger();
@@ -46,10 +43,10 @@ public final class NodeLoad {
   private final MemoryAccount inputBuffers;
 
   public NodeLoad(HttpOptions options, NodeMemory memory) {
-    this.maxRequests = options.maxRequests();
-    this.maxResponseBytes = options.maxResponseBytes();
+    this.maxRequests = options.load().maxRequests();
+    this.maxResponseBytes = options.load().maxResponseBytes();
     this.memory = memory;
-    this.waits = new WaitBudget(memory.open(MemoryUse.WAITS, options.maxReceivedBytes()));
+    this.waits = new WaitBudget(memory.open(MemoryUse.WAITS, options.bodies().maxReceivedBytes()));
     this.responses = memory.open(MemoryUse.RESPONSES, maxResponseBytes);
     this.responseBuffers = memory.openOffHeap(MemoryUse.RESPONSES);
     this.heads = memory.open(MemoryUse.HEADS, Long.MAX_VALUE);
@@ -86,9 +83,7 @@ public final class NodeLoad {
 
   /** A connection was closed for that reason. Logs at most once a minute. */
   void onEvicted() {
-    long now = System.nanoTime();
-    long last = loggedNanos.get();
-    if (now - last > LOG_INTERVAL_NANOS && loggedNanos.compareAndSet(last, now)) {
+    if (evictions.tryAcquire(System.nanoTime())) {
       LOG.warn(
           "memory is short: closing client connections that need more buffers; if this recurs,"
               + " give the node more memory");

@@ -23,7 +23,11 @@ public final class RoutingHandler extends ChannelInboundHandlerAdapter {
     this.preflight = new Preflight(options.origins());
     this.preflightRoute =
         new Routes.Match(
-            Permission.NOTHING, preflight, options.maxValueBytes(), null, RequestKind.OTHER);
+            Permission.NOTHING,
+            preflight,
+            options.bodies().maxValueBytes(),
+            null,
+            RequestKind.OTHER);
   }
 
   @Override

@@ -13,7 +13,6 @@ import io.quorate.http.exchange.Caller;
 import io.quorate.http.exchange.HttpCounts;
 import java.net.SocketAddress;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,9 +28,7 @@ public final class TlsDetectionHandler extends ChannelInboundHandlerAdapter {
 
   private static final int HANDSHAKE = 22;
 
-  private static final long LOG_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
-  private static final AtomicLong LAST_LOGGED_NANOS =
-      new AtomicLong(System.nanoTime() - 2 * LOG_INTERVAL_NANOS);
+  private static final LogThrottle FAILURES = new LogThrottle(System.nanoTime());
 
   private final Credentials credentials;
   private final Caller caller;
@@ -64,9 +61,7 @@ public final class TlsDetectionHandler extends ChannelInboundHandlerAdapter {
 
   /** Logs at most once a minute, because anyone can make a handshake fail. */
   private static void logFailure(SocketAddress from, Throwable cause) {
-    long now = System.nanoTime();
-    long last = LAST_LOGGED_NANOS.get();
-    if (now - last > LOG_INTERVAL_NANOS && LAST_LOGGED_NANOS.compareAndSet(last, now)) {
+    if (FAILURES.tryAcquire(System.nanoTime())) {
       LOG.warn("refused a connection from {}: {}", from, TlsFailure.of(cause).getMessage());
     }
   }

@@ -2,6 +2,10 @@ package io.quorate.node.config;
 
 import io.quorate.http.exchange.AllowedOrigins;
 import io.quorate.http.exchange.HttpOptions;
+import io.quorate.http.exchange.HttpOptions.Bodies;
+import io.quorate.http.exchange.HttpOptions.Load;
+import io.quorate.http.exchange.HttpOptions.Timeouts;
+import io.quorate.http.exchange.HttpOptions.Watching;
 import java.util.concurrent.TimeUnit;
 
 /** Parses the limits and timeouts for clients. */
@@ -18,30 +22,43 @@ public final class HttpVariables {
   private HttpVariables() {}
 
   static HttpOptions http(Environment environment) throws InvalidVariableException {
-    HttpOptions defaults = HttpOptions.DEFAULT;
+    return HttpOptions.DEFAULT
+        .with(bodies(environment))
+        .with(load(environment))
+        .with(timeouts(environment))
+        .with(watching(environment))
+        .with(origins(environment))
+        .withFaultInjection(environment.flag(Variable.TEST_DOOR));
+  }
+
+  private static Bodies bodies(Environment environment) throws InvalidVariableException {
     HeapBudget budget = HeapBudget.ofThisNode();
-    return new HttpOptions(
-        budget.valueBytes(DiskVariables.valueBytes(environment)),
-        budget.replicationBytes(defaults.maxReplicationBytes() + DiskVariables.VALUE_BYTES_LIMIT),
-        defaults.maxReceivedBytes(),
-        defaults.maxInitialLineBytes(),
-        defaults.maxHeaderBytes(),
-        DescriptorBudget.ofThisNode().clientConnections(configuredConnections(environment)),
-        defaults.maxPipelinedRequests(),
-        timeouts(environment),
-        (int) environment.number(Variable.MAX_REQUESTS, 1, 1 << 24),
-        environment.bytes(Variable.MAX_ANSWER_BYTES, defaults.maxResponseBytes()),
-        new HttpOptions.Watching(
-            (int) environment.number(Variable.MAX_WATCHES, 0, 1_000_000),
-            nanos(environment, Variable.WATCH_HEARTBEAT_MS, MIN_HEARTBEAT_MILLIS)),
-        origins(environment),
-        environment.flag(Variable.TEST_DOOR));
+    return Bodies.DEFAULT
+        .withMaxValueBytes(budget.valueBytes(DiskVariables.valueBytes(environment)))
+        .withMaxReplicationBytes(
+            budget.replicationBytes(
+                Bodies.DEFAULT.maxReplicationBytes() + DiskVariables.VALUE_BYTES_LIMIT));
+  }
+
+  private static Load load(Environment environment) throws InvalidVariableException {
+    return Load.DEFAULT
+        .withMaxConnections(
+            DescriptorBudget.ofThisNode().clientConnections(configuredConnections(environment)))
+        .withMaxRequests((int) environment.number(Variable.MAX_REQUESTS, 1, 1 << 24))
+        .withMaxResponseBytes(
+            environment.bytes(Variable.MAX_ANSWER_BYTES, Load.DEFAULT.maxResponseBytes()));
+  }
+
+  private static Watching watching(Environment environment) throws InvalidVariableException {
+    return new Watching(
+        (int) environment.number(Variable.MAX_WATCHES, 0, 1_000_000),
+        nanos(environment, Variable.WATCH_HEARTBEAT_MS, MIN_HEARTBEAT_MILLIS));
   }
 
   /** Waiters get only half of a node's capacity, so that a holder can still release its lock. */
   static int queuedWrites(Environment environment) throws InvalidVariableException {
-    HttpOptions http = http(environment);
-    return Math.min(http.maxConnections(), http.maxRequests()) / 2;
+    Load load = http(environment).load();
+    return Math.min(load.maxConnections(), load.maxRequests()) / 2;
   }
 
   static int configuredConnections(Environment environment) throws InvalidVariableException {
@@ -56,13 +73,13 @@ public final class HttpVariables {
             .orElseThrow(() -> new InvalidVariableException(Variable.ALLOWED_ORIGINS, text));
   }
 
-  private static HttpOptions.Timeouts timeouts(Environment environment)
-      throws InvalidVariableException {
-    return new HttpOptions.Timeouts(
-        nanos(environment, Variable.IDLE_TIMEOUT_MS, MIN_POLLED_TIMEOUT_MILLIS),
-        nanos(environment, Variable.HEADER_TIMEOUT_MS, 1),
-        nanos(environment, Variable.BODY_TIMEOUT_MS, 1),
-        nanos(environment, Variable.ANSWER_TIMEOUT_MS, MIN_POLLED_TIMEOUT_MILLIS));
+  private static Timeouts timeouts(Environment environment) throws InvalidVariableException {
+    return Timeouts.DEFAULT
+        .withIdleNanos(nanos(environment, Variable.IDLE_TIMEOUT_MS, MIN_POLLED_TIMEOUT_MILLIS))
+        .withHeadNanos(nanos(environment, Variable.HEADER_TIMEOUT_MS, 1))
+        .withBodyNanos(nanos(environment, Variable.BODY_TIMEOUT_MS, 1))
+        .withResponseNanos(
+            nanos(environment, Variable.ANSWER_TIMEOUT_MS, MIN_POLLED_TIMEOUT_MILLIS));
   }
 
   private static long nanos(Environment environment, Variable variable, int minMillis)

@@ -93,8 +93,8 @@ public final class MemoryVariables {
     return switch (limit) {
       case HISTORY -> config.limits().backlogBytes();
       case REQUESTS -> config.limits().pendingBytes();
-      case RESPONSES -> config.http().maxResponseBytes();
-      case CONNECTIONS -> ConnectionLimit.HEAP_BYTES * config.http().maxConnections();
+      case RESPONSES -> config.http().load().maxResponseBytes();
+      case CONNECTIONS -> ConnectionLimit.HEAP_BYTES * config.http().load().maxConnections();
     };
   }
 }

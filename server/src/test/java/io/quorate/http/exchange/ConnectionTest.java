@@ -50,7 +50,7 @@ final class ConnectionTest {
 
   @Test
   void connectionAcceptsOnlyItsLimitOfRequestsAtATime() {
-    HttpOptions options = TestOptions.withLimits(1 << 20, 1 << 20, 8192, 8192, 10, 3, false);
+    HttpOptions options = TestOptions.withMaxPipelinedRequests(3);
     Wire narrow = new Wire(leader.holding(), options);
     StringBuilder requests = new StringBuilder();
     for (int i = 0; i < 10; i++) {
@@ -74,7 +74,7 @@ final class ConnectionTest {
 
   @Test
   void responseFromTheLeaderDoesNotTriggerAReentrantRead() {
-    HttpOptions options = TestOptions.withLimits(1 << 20, 1 << 20, 8192, 8192, 10, 1, false);
+    HttpOptions options = TestOptions.withMaxPipelinedRequests(1);
     Wire narrow = new Wire(leader.holding(), options);
     narrow.send(Wire.request("PUT", "/v1/kv/a", "v") + Wire.request("PUT", "/v1/kv/b", "v"));
     leader.deliver(0, 1);

@@ -179,7 +179,7 @@ final class BatchTest {
 
   @Test
   void bodyAboveTheValueLimitIsRefused() {
-    HttpOptions small = TestOptions.withLimits(100, 1 << 20, 8 << 10, 16 << 10, 10, 128, false);
+    HttpOptions small = TestOptions.withMaxValueBytes(100);
     new Wire(leader, small)
         .callWithBody("POST", BATCH, TWO + " ".repeat(100))
         .assertNotApplied(413);
@@ -189,7 +189,7 @@ final class BatchTest {
   /** The items are larger in the log than in JSON. */
   @Test
   void batchAboveTheValueLimitInTheLogIsRefused() {
-    HttpOptions small = TestOptions.withLimits(30_000, 1 << 20, 8 << 10, 16 << 10, 10, 128, false);
+    HttpOptions small = TestOptions.withMaxValueBytes(30_000);
     Wire tight = new Wire(leader, small);
     String body = deletes(1000).replace('\'', '"');
     assertThat(body.length()).isLessThan(30_000);

@@ -13,6 +13,8 @@ import io.quorate.http.TestOptions;
 import io.quorate.http.exchange.Caller;
 import io.quorate.http.exchange.FastPathRequest;
 import io.quorate.http.exchange.HttpOptions;
+import io.quorate.http.exchange.HttpOptions.Bodies;
+import io.quorate.http.exchange.HttpOptions.Heads;
 import io.quorate.http.exchange.Routes;
 import io.quorate.http.text.RequestTarget;
 import io.quorate.memory.MemoryAccount;
@@ -117,7 +119,10 @@ final class FastPathDecoderTest {
     String agent = "x".repeat(1500);
     ByteBuf in = buffer("GET /v1/kv/k HTTP/1.1\r\nHost: a\r\nUser-Agent: " + agent + "\r\n\r\n");
     assertThat(ofLeader.read(in, CALLER)).isNotNull();
-    HttpOptions small = TestOptions.withLimits(10, 10, 1000, 8192, 10, 8, false);
+    HttpOptions small =
+        HttpOptions.DEFAULT
+            .with(Bodies.DEFAULT.withMaxValueBytes(10).withMaxReplicationBytes(10))
+            .with(Heads.DEFAULT.withMaxInitialLineBytes(1000));
     FastPathDecoder limited =
         FastPathDecoder.of(HttpServer.routes(new TestLeader(1), small), small);
     assertThat(limited.read(in.readerIndex(0), CALLER)).isNull();

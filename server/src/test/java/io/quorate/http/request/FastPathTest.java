@@ -6,9 +6,11 @@ import io.quorate.core.data.Key;
 import io.quorate.core.store.Entry;
 import io.quorate.http.TestFollower;
 import io.quorate.http.TestLeader;
-import io.quorate.http.TestOptions;
 import io.quorate.http.Wire;
 import io.quorate.http.exchange.HttpOptions;
+import io.quorate.http.exchange.HttpOptions.Bodies;
+import io.quorate.http.exchange.HttpOptions.Heads;
+import io.quorate.http.exchange.HttpOptions.Load;
 import io.quorate.replication.api.Replica;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -27,7 +29,11 @@ import org.junit.jupiter.api.Test;
 @SuppressWarnings("StringConcatToTextBlock") // line ends are the point
 final class FastPathTest {
 
-  private static final HttpOptions NARROW = TestOptions.withLimits(40, 60, 90, 160, 10, 3, false);
+  private static final HttpOptions NARROW =
+      HttpOptions.DEFAULT
+          .with(Bodies.DEFAULT.withMaxValueBytes(40).withMaxReplicationBytes(60))
+          .with(Heads.DEFAULT.withMaxInitialLineBytes(90).withMaxHeaderBytes(160))
+          .with(Load.DEFAULT.withMaxPipelinedRequests(3));
 
   private static final List<String> LINES =
       List.of(

@@ -13,6 +13,7 @@ import io.quorate.http.TestLeader;
 import io.quorate.http.TestOptions;
 import io.quorate.http.Wire;
 import io.quorate.http.exchange.HttpOptions;
+import io.quorate.http.exchange.HttpOptions.Bodies;
 import io.quorate.http.exchange.Routes;
 import io.quorate.memory.MemoryAccount;
 import java.util.ArrayList;
@@ -115,20 +116,11 @@ final class ReceivedBodiesTest {
   @Test
   void clientBodiesDoNotUseTheReplicationBudget() {
     HttpOptions narrow =
-        new HttpOptions(
-            BODY,
-            2 * BODY,
-            10,
-            8192,
-            8192,
-            100,
-            8,
-            HttpOptions.DEFAULT.timeouts(),
-            HttpOptions.DEFAULT.maxRequests(),
-            HttpOptions.DEFAULT.maxResponseBytes(),
-            HttpOptions.DEFAULT.watching(),
-            HttpOptions.DEFAULT.origins(),
-            false);
+        HttpOptions.DEFAULT.with(
+            Bodies.DEFAULT
+                .withMaxValueBytes(BODY)
+                .withMaxReplicationBytes(2 * BODY)
+                .withMaxReceivedBytes(10));
     Wire follower = new Wire(new TestFollower(), narrow);
     for (int i = 0; i < 20; i++) {
       follower.another().send(unfinished("k" + i));

@@ -137,7 +137,7 @@ final class SlowClientsTest {
 
   @Test
   void requestNotYetReadHasNoTimeLimit() {
-    HttpOptions one = TestOptions.withLimits(1 << 20, 1 << 20, 8192, 8192, 10, 1, false);
+    HttpOptions one = TestOptions.withMaxPipelinedRequests(1);
     Wire narrow = new Wire(leader.holding(), one);
     narrow.send(Wire.request("PUT", "/v1/kv/a", "v") + HEAD);
     IdleCloseHandlerTest.passSeconds(narrow, 100);

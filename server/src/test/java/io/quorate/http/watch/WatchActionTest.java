@@ -13,7 +13,6 @@ import io.quorate.http.HttpChannelInitializer;
 import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestFollower;
 import io.quorate.http.TestLeader;
-import io.quorate.http.TestOptions;
 import io.quorate.http.Wire;
 import io.quorate.http.exchange.ConnectionActivity;
 import io.quorate.http.exchange.HttpOptions;
@@ -31,7 +30,7 @@ final class WatchActionTest {
 
   private final TestLeader leader = new TestLeader(1);
   private final HttpOptions options =
-      TestOptions.with(HttpOptions.DEFAULT, new HttpOptions.Watching(1, 7_000_000_000L));
+      HttpOptions.DEFAULT.with(new HttpOptions.Watching(1, 7_000_000_000L));
   private final Wire wire = new Wire(leader, options);
 
   private static WatchPart expired() {

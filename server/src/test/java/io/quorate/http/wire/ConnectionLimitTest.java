@@ -16,8 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What gets through while clients hold all connections. */
 final class ConnectionLimitTest {
-  private static final HttpOptions ONE =
-      TestOptions.withLimits(1 << 20, 1 << 20, 8192, 8192, 1, 8, false);
+  private static final HttpOptions ONE = TestOptions.withMaxConnections(1);
 
   private final TestLeader leader = new TestLeader(1);
   private final Wire client = new Wire(leader, ONE);

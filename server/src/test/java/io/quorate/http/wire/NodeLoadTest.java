@@ -4,16 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestLeader;
-import io.quorate.http.TestOptions;
 import io.quorate.http.Wire;
 import io.quorate.http.exchange.HttpOptions;
+import io.quorate.http.exchange.HttpOptions.Load;
 import org.junit.jupiter.api.Test;
 
 /** What all connections of a node may hold together. */
 final class NodeLoadTest {
 
   private static final HttpOptions FEW =
-      TestOptions.with(HttpOptions.DEFAULT, HttpOptions.Timeouts.DEFAULT, 3, 1000);
+      HttpOptions.DEFAULT.with(Load.DEFAULT.withMaxRequests(3).withMaxResponseBytes(1000));
 
   private final TestLeader leader = new TestLeader(1);
   private final Wire wire = new Wire(leader, FEW);

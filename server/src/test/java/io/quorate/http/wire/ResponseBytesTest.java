@@ -11,7 +11,6 @@ import io.quorate.core.data.Mutation;
 import io.quorate.http.HttpServer;
 import io.quorate.http.TestFollower;
 import io.quorate.http.TestLeader;
-import io.quorate.http.TestOptions;
 import io.quorate.http.Wire;
 import io.quorate.http.exchange.Caller;
 import io.quorate.http.exchange.FastPathRequest;
@@ -89,8 +88,7 @@ final class ResponseBytesTest {
   private String keepAliveFieldFor(int millis) {
     HttpOptions.Timeouts defaults = HttpOptions.DEFAULT.timeouts();
     HttpOptions options =
-        TestOptions.with(
-            HttpOptions.DEFAULT,
+        HttpOptions.DEFAULT.with(
             new HttpOptions.Timeouts(
                 TimeUnit.MILLISECONDS.toNanos(millis),
                 defaults.headNanos(),
