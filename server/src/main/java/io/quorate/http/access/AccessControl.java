@@ -14,6 +14,7 @@ import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.Response;
 import io.quorate.http.text.Parameters;
 import io.quorate.http.text.PercentEncoding;
+import io.quorate.http.text.QueryParameter;
 import io.quorate.http.text.ValidationErrors;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -168,7 +169,9 @@ public final class AccessControl {
       case ALL -> false;
       case IN_PATH -> login.covers(exchange.key(new ValidationErrors()));
       case IN_QUERY ->
-          login.covers(Parameters.keyOrPrefix(exchange.query(), "prefix", new ValidationErrors()));
+          login.covers(
+              Parameters.keyOrPrefix(
+                  exchange.query(), QueryParameter.PREFIX, new ValidationErrors()));
     };
   }
 

@@ -5,6 +5,7 @@ import io.netty.util.NetUtil;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Permission;
 import io.quorate.http.text.PercentEncoding;
+import io.quorate.http.text.QueryParameter;
 import java.net.InetAddress;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,7 +38,7 @@ public final class AuditLog {
   private static String operation(Exchange exchange) {
     String prefix =
         exchange.match().permission() == Permission.WRITE_KEYS
-            ? exchange.query().encodedParameter("prefix")
+            ? exchange.query().encodedParameter(QueryParameter.PREFIX.text())
             : "";
     return exchange.method()
         + " "

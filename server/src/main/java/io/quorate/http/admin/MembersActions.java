@@ -6,6 +6,7 @@ import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Response;
 import io.quorate.http.text.JsonText;
 import io.quorate.http.text.Parameters;
+import io.quorate.http.text.QueryParameter;
 import io.quorate.http.text.ValidationErrors;
 import io.quorate.replication.api.LeaderReplica;
 import io.quorate.replication.api.LeaderReplica.Members;
@@ -49,8 +50,8 @@ public final class MembersActions {
   /** Adds a node, removes one, or both. */
   public void change(Exchange exchange) {
     ValidationErrors errors = new ValidationErrors();
-    String add = exchange.query().parameter("add", errors);
-    String remove = exchange.query().parameter("remove", errors);
+    String add = exchange.query().parameter(QueryParameter.ADD, errors);
+    String remove = exchange.query().parameter(QueryParameter.REMOVE, errors);
     long timeoutNanos = Parameters.timeoutNanos(exchange.query(), DEFAULT_TIMEOUT_NANOS, errors);
     Optional<HttpUrl> url = HttpUrl.parse(add).filter(HttpUrl::isNodeUrl);
     if (add.isEmpty() && remove.isEmpty()) {

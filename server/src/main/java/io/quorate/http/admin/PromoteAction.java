@@ -4,6 +4,7 @@ import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.text.Parameters;
+import io.quorate.http.text.QueryParameter;
 import io.quorate.http.text.ValidationErrors;
 import io.quorate.replication.api.Replica;
 import java.util.concurrent.TimeUnit;
@@ -23,7 +24,7 @@ public final class PromoteAction implements Action {
   @Override
   public void handle(Exchange exchange) {
     ValidationErrors errors = new ValidationErrors();
-    boolean force = Parameters.flag(exchange.query(), "force", errors);
+    boolean force = Parameters.flag(exchange.query(), QueryParameter.FORCE, errors);
     long timeoutNanos = Parameters.timeoutNanos(exchange.query(), DEFAULT_TIMEOUT_NANOS, errors);
     if (errors.any()) {
       exchange.refuse(errors);

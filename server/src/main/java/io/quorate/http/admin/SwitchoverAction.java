@@ -4,6 +4,7 @@ import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.text.Parameters;
+import io.quorate.http.text.QueryParameter;
 import io.quorate.http.text.ValidationErrors;
 import io.quorate.replication.api.LeaderReplica;
 import java.util.concurrent.TimeUnit;
@@ -23,7 +24,7 @@ public final class SwitchoverAction implements Action {
   @Override
   public void handle(Exchange exchange) {
     ValidationErrors errors = new ValidationErrors();
-    String to = exchange.query().parameter("to", errors);
+    String to = exchange.query().parameter(QueryParameter.TO, errors);
     if (to.isEmpty()) {
       errors.badRequest("to is missing; it takes the id or the URL of a follower");
     }

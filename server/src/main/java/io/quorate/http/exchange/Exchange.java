@@ -13,6 +13,7 @@ import io.quorate.core.data.Key;
 import io.quorate.core.kv.WriteRequest;
 import io.quorate.http.text.PercentEncoding;
 import io.quorate.http.text.Query;
+import io.quorate.http.text.QueryParameter;
 import io.quorate.http.text.RequestTarget;
 import io.quorate.http.text.SequenceHeader;
 import io.quorate.http.text.ValidationErrors;
@@ -200,7 +201,7 @@ public final class Exchange {
 
   /** Whether this is a write that may wait for its condition. */
   public boolean isWaitingWrite() {
-    return query().has("wait")
+    return query().has(QueryParameter.WAIT)
         && isWrite()
         && isKeyValueRequest()
         && !target().path().equals(Paths.KEY_LIST);
@@ -228,8 +229,8 @@ public final class Exchange {
     return method.equals(HttpMethod.PUT)
         && declaredLength >= 0
         && declaredLength <= WriteRequest.SMALL_BYTES
-        && query().has("ttl")
-        && (headers.contains(HttpHeaderNames.IF_MATCH) || query().has("if_match"));
+        && query().has(QueryParameter.TTL)
+        && (headers.contains(HttpHeaderNames.IF_MATCH) || query().has(QueryParameter.IF_MATCH));
   }
 
   public boolean isHead() {

@@ -15,48 +15,6 @@ public final class IgnoredParameters {
 
   static final AsciiString NAME = AsciiString.cached("ignored-parameters");
 
-  /** The parameters of a write of one key. */
-  public static final List<String> WRITE =
-      List.of(
-          "w",
-          "zones",
-          "timeout",
-          "ttl",
-          "grace",
-          "lease",
-          "if_match",
-          "if_none_match",
-          "if_value",
-          "cas",
-          "wait",
-          "poll",
-          "ticket");
-
-  /** The parameters of a batch. */
-  public static final List<String> BATCH =
-      List.of("w", "zones", "timeout", "wait", "poll", "ticket");
-
-  private static final List<String> PREFIX_DELETE =
-      List.of("w", "zones", "timeout", "prefix", "after");
-  private static final List<String> READ =
-      List.of("consistency", "min_version", "timeout", "if_match", "if_none_match");
-  private static final List<String> LIST =
-      List.of(
-          "prefix",
-          "after",
-          "end",
-          "reverse",
-          "delimiter",
-          "count",
-          "min_version",
-          "limit",
-          "values",
-          "metadata",
-          "consistency",
-          "timeout");
-  private static final List<String> WATCH = List.of("prefix", "key", "from", "after", "heartbeat");
-  private static final List<String> LIST_WATCH = List.of("from", "after", "heartbeat", "dry_run");
-
   /** The list of names is truncated at this length. */
   private static final int MAX_CHARACTERS = 200;
 
@@ -76,28 +34,34 @@ public final class IgnoredParameters {
 
   private static List<String> names(Exchange exchange) {
     Query query = exchange.query();
-    List<String> known = query.isEmpty() ? null : knownParameters(exchange);
-    return known == null ? List.of() : query.namesExcept(known);
+    RouteParameters known = query.isEmpty() ? null : knownParameters(exchange);
+    return known == null ? List.of() : query.namesExcept(known.names());
   }
 
-  /** Null for a route that reports nothing. */
-  private static @Nullable List<String> knownParameters(Exchange exchange) {
+  /**
+   * Null for a route that reports nothing. The other writes of one key know the parameters of a
+   * PUT, and a list of writes those of a batch: they refuse the ones that would change their
+   * meaning.
+   */
+  private static @Nullable RouteParameters knownParameters(Exchange exchange) {
     if (exchange.kind() == RequestKind.READ) {
-      return READ;
+      return RouteParameters.READ_KEY;
     }
     if (exchange.kind() == RequestKind.WRITE) {
       if (exchange.method().equals(HttpMethod.DELETE)
           && exchange.target().path().equals(Paths.KEY_LIST)) {
-        return PREFIX_DELETE;
+        return RouteParameters.DELETE_PREFIX;
       }
-      return exchange.method().equals(HttpMethod.POST) ? BATCH : WRITE;
+      return exchange.method().equals(HttpMethod.POST)
+          ? RouteParameters.BATCH
+          : RouteParameters.PUT_KEY;
     }
     if (exchange.method().equals(HttpMethod.POST) && exchange.target().path().equals(Paths.WATCH)) {
-      return LIST_WATCH;
+      return RouteParameters.WATCH_LIST;
     }
     return switch (exchange.isWrite() ? "" : exchange.target().path()) {
-      case Paths.KEY_LIST -> LIST;
-      case Paths.WATCH -> WATCH;
+      case Paths.KEY_LIST -> RouteParameters.LIST_KEYS;
+      case Paths.WATCH -> RouteParameters.WATCH;
       default -> null;
     };
   }

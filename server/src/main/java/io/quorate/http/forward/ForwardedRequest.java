@@ -14,6 +14,7 @@ import io.quorate.http.exchange.WaitBudget;
 import io.quorate.http.request.BodyLimitHandler;
 import io.quorate.http.text.Parameters;
 import io.quorate.http.text.Query;
+import io.quorate.http.text.QueryParameter;
 import io.quorate.http.text.ValidationErrors;
 import io.quorate.http.text.WaitParameters;
 import io.quorate.memory.MemoryAccount;
@@ -187,7 +188,10 @@ final class ForwardedRequest {
     Query query =
         wait == null ? exchange.query() : wait.resume(exchange.query(), sentNanos - startNanos);
     long leftMillis = Math.max(1, TimeUnit.NANOSECONDS.toMillis(timeoutNanos));
-    return exchange.target().with(query.with("timeout", leftMillis + "ms").text()).at("");
+    return exchange
+        .target()
+        .with(query.with(QueryParameter.TIMEOUT, leftMillis + "ms").text())
+        .at("");
   }
 
   /**

@@ -158,8 +158,8 @@ public final class NodeActions {
   /** Cuts or restores the link to a peer. Served only if fault injection is enabled. */
   public void cut(Exchange exchange) {
     ValidationErrors errors = new ValidationErrors();
-    String to = exchange.query().parameter("to", errors);
-    String cut = exchange.query().parameter("cut", errors);
+    String to = exchange.query().undeclared("to", errors);
+    String cut = exchange.query().undeclared("cut", errors);
     Optional<HttpUrl> url = HttpUrl.parse(to == null ? "" : to);
     if (url.isEmpty()) {
       errors.badRequest("to takes the URL of another node");

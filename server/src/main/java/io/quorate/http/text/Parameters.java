@@ -43,8 +43,10 @@ public final class Parameters {
 
   /** The value of {@code w} without its prefix; empty for the default quorum. */
   public static String quorumText(Query query, ValidationErrors errors) {
-    String text = query.parameter("w", errors);
-    return text.startsWith(ZONED) && query.has("zones") ? text.substring(ZONED.length()) : text;
+    String text = query.parameter(QueryParameter.W, errors);
+    return text.startsWith(ZONED) && query.has(QueryParameter.ZONES)
+        ? text.substring(ZONED.length())
+        : text;
   }
 
   /** How many followers must acknowledge a write with this {@link #quorumText}. */
@@ -74,7 +76,7 @@ public final class Parameters {
    * because the write may be a retry.
    */
   public static int zones(Query query, int possible, ValidationErrors errors) {
-    String text = query.parameter("zones", errors);
+    String text = query.parameter(QueryParameter.ZONES, errors);
     long number = number(text);
     if (number < 1 || number > possible) {
       errors.invalid("zones", text, describeZones(possible));
@@ -90,18 +92,18 @@ public final class Parameters {
   }
 
   /** A parameter that is {@code true} or {@code false}; false if omitted. */
-  public static boolean flag(Query query, String name, ValidationErrors errors) {
+  public static boolean flag(Query query, QueryParameter name, ValidationErrors errors) {
     String text = query.parameter(name, errors);
     return switch (text) {
       case "true" -> true;
       case "", "false" -> false;
-      default -> errors.invalid(name, text, "true or false", false);
+      default -> errors.invalid(name.text(), text, "true or false", false);
     };
   }
 
   /** {@code timeout}, in nanoseconds. */
   public static long timeoutNanos(Query query, long defaultNanos, ValidationErrors errors) {
-    String text = query.parameter("timeout", errors);
+    String text = query.parameter(QueryParameter.TIMEOUT, errors);
     if (text.isEmpty()) {
       return defaultNanos;
     }
@@ -117,11 +119,11 @@ public final class Parameters {
 
   /** {@code ttl}, as {@link Change#ttlMillis}; 0 if omitted. */
   public static long ttlMillis(Query query, ValidationErrors errors) {
-    String text = query.parameter("ttl", errors);
+    String text = query.parameter(QueryParameter.TTL, errors);
     if (text.isEmpty()) {
       return 0;
     }
-    boolean prefixed = text.startsWith(GRACED) && query.has("grace");
+    boolean prefixed = text.startsWith(GRACED) && query.has(QueryParameter.GRACE);
     return ttlMillis(prefixed ? text.substring(GRACED.length()) : text, errors);
   }
 
@@ -135,7 +137,7 @@ public final class Parameters {
 
   /** {@code grace}, in milliseconds; 0 if omitted. */
   public static long graceMillis(Query query, ValidationErrors errors) {
-    String text = query.parameter("grace", errors);
+    String text = query.parameter(QueryParameter.GRACE, errors);
     return text.isEmpty() ? 0 : graceMillis(text, errors);
   }
 
@@ -167,7 +169,7 @@ public final class Parameters {
   /** {@code consistency} of a read. */
   public static Consistency consistency(
       Query query, Consistency defaultConsistency, ValidationErrors errors) {
-    String text = query.parameter("consistency", errors);
+    String text = query.parameter(QueryParameter.CONSISTENCY, errors);
     return switch (text) {
       case "" -> defaultConsistency;
       case "confirmed" -> Consistency.CONFIRMED;
@@ -178,7 +180,7 @@ public final class Parameters {
 
   /** {@code max_lag}, in versions; unlimited if omitted. */
   public static long maxLag(Query query, ValidationErrors errors) {
-    String text = query.parameter("max_lag", errors);
+    String text = query.parameter(QueryParameter.MAX_LAG, errors);
     long number = text.isEmpty() ? Long.MAX_VALUE : number(text);
     return number >= 0
         ? number
@@ -186,9 +188,10 @@ public final class Parameters {
   }
 
   /** Parses a revision parameter; empty if omitted. */
-  public static Optional<Revision> revision(Query query, String name, ValidationErrors errors) {
+  public static Optional<Revision> revision(
+      Query query, QueryParameter name, ValidationErrors errors) {
     String text = query.parameter(name, errors);
-    return text.isEmpty() ? Optional.empty() : revision(name, name + "=", text, errors);
+    return text.isEmpty() ? Optional.empty() : revision(name.text(), name + "=", text, errors);
   }
 
   /**
@@ -217,7 +220,7 @@ public final class Parameters {
   }
 
   /** Parses a key or key prefix. Returns an empty key if the parameter is omitted or empty. */
-  public static Key keyOrPrefix(Query query, String name, ValidationErrors errors) {
+  public static Key keyOrPrefix(Query query, QueryParameter name, ValidationErrors errors) {
     String encoded = query.encodedOnce(name, errors);
     byte[] bytes = PercentEncoding.decode(encoded);
     String problem;
@@ -243,14 +246,15 @@ public final class Parameters {
   }
 
   /** Parses a parameter that may have any bytes, or none. Returns null if it is omitted. */
-  public static byte @Nullable [] bytes(Query query, String name, ValidationErrors errors) {
+  public static byte @Nullable [] bytes(Query query, QueryParameter name, ValidationErrors errors) {
     if (!query.has(name)) {
       return null;
     }
     String encoded = query.encodedOnce(name, errors);
     byte[] bytes = PercentEncoding.decode(encoded);
     if (bytes == null) {
-      errors.invalid(name, encoded, "percent-encoded bytes: each % needs two hexadecimal digits");
+      errors.invalid(
+          name.text(), encoded, "percent-encoded bytes: each % needs two hexadecimal digits");
     }
     return bytes;
   }

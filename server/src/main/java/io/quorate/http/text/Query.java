@@ -65,13 +65,18 @@ public final class Query {
   /**
    * Returns a parameter's decoded value, or "" if missing. An empty or repeated one is an error.
    */
-  public String parameter(String name, ValidationErrors errors) {
+  public String parameter(QueryParameter name, ValidationErrors errors) {
+    return undeclared(name.text(), errors);
+  }
+
+  /** As {@link #parameter}, for a name that is not part of the API. */
+  public String undeclared(String name, ValidationErrors errors) {
     return PercentEncoding.text(encodedOnce(name, false, errors));
   }
 
   /** Returns a parameter's value, still percent-encoded, or "" if it is missing or empty. */
-  String encodedOnce(String name, ValidationErrors errors) {
-    return encodedOnce(name, true, errors);
+  String encodedOnce(QueryParameter name, ValidationErrors errors) {
+    return encodedOnce(name.text(), true, errors);
   }
 
   private String encodedOnce(String name, boolean mayBeEmpty, ValidationErrors errors) {
@@ -95,7 +100,12 @@ public final class Query {
   }
 
   /** Whether the parameter occurs, with or without a value. */
-  public boolean has(String name) {
+  public boolean has(QueryParameter name) {
+    return hasUndeclared(name.text());
+  }
+
+  /** As {@link #has}, for a name that is not part of the API. */
+  public boolean hasUndeclared(String name) {
     return find(name, 0) >= 0;
   }
 
@@ -112,14 +122,14 @@ public final class Query {
   }
 
   /** A copy in which the parameter has only this value, which must be encoded. */
-  public Query with(String name, String value) {
+  public Query with(QueryParameter name, String value) {
     StringBuilder copy = new StringBuilder();
     for (int pair = 0; pair < ends.length; pair++) {
-      if (nameEnds[pair] > start(pair) && !hasName(pair, name)) {
+      if (nameEnds[pair] > start(pair) && !hasName(pair, name.text())) {
         copy.append(text, start(pair), ends[pair]).append('&');
       }
     }
-    return new Query(copy + name + '=' + value);
+    return new Query(copy + name.text() + '=' + value);
   }
 
   /** The first pair with this name from pair {@code from} on; -1 if there is none. */

@@ -19,25 +19,27 @@ public record WaitParameters(long waitNanos, long pollNanos, long ticket) {
 
   /** Null if the request does not wait. */
   public static @Nullable WaitParameters of(Query query, ValidationErrors errors) {
-    if (!query.has("wait")) {
+    if (!query.has(QueryParameter.WAIT)) {
       return null;
     }
-    long waitNanos = nanos(query, "wait", errors);
-    long pollNanos = query.has("poll") ? nanos(query, "poll", errors) : waitNanos;
+    long waitNanos = nanos(query, QueryParameter.WAIT, errors);
+    long pollNanos =
+        query.has(QueryParameter.POLL) ? nanos(query, QueryParameter.POLL, errors) : waitNanos;
     return new WaitParameters(waitNanos, Math.min(waitNanos, pollNanos), ticket(query, errors));
   }
 
-  private static long nanos(Query query, String name, ValidationErrors errors) {
+  private static long nanos(Query query, QueryParameter name, ValidationErrors errors) {
     String text = query.parameter(name, errors);
     OptionalLong nanos = Parameters.parseTimeout(text);
     return nanos.isPresent()
         ? nanos.getAsLong()
         : errors.invalid(
-            name, text, "a number with its unit, such as 30s, above 0 and up to 1h", 0L);
+            name.text(), text, "a number with its unit, such as 30s, above 0 and up to 1h", 0L);
   }
 
   private static long ticket(Query query, ValidationErrors errors) {
-    String text = query.has("ticket") ? query.parameter("ticket", errors) : "0";
+    String text =
+        query.has(QueryParameter.TICKET) ? query.parameter(QueryParameter.TICKET, errors) : "0";
     return TICKET.matcher(text).matches()
         ? Long.parseLong(text)
         : errors.invalid("ticket", text, "the ticket of an earlier response", 0L);
@@ -49,11 +51,11 @@ public record WaitParameters(long waitNanos, long pollNanos, long ticket) {
 
   /** The query with which the request goes on waiting at another node, after this time. */
   public Query resume(Query query, long elapsedNanos) {
-    Query resumed = query.with("wait", text(waitNanos - elapsedNanos));
+    Query resumed = query.with(QueryParameter.WAIT, text(waitNanos - elapsedNanos));
     if (pollNanos < waitNanos) {
-      resumed = resumed.with("poll", text(pollNanos - elapsedNanos));
+      resumed = resumed.with(QueryParameter.POLL, text(pollNanos - elapsedNanos));
     }
-    return ticket == 0 ? resumed : resumed.with("ticket", Long.toString(ticket));
+    return ticket == 0 ? resumed : resumed.with(QueryParameter.TICKET, Long.toString(ticket));
   }
 
   private static String text(long nanos) {

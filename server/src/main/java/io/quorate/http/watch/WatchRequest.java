@@ -10,6 +10,7 @@ import io.quorate.http.text.AcceptHeader;
 import io.quorate.http.text.Parameters;
 import io.quorate.http.text.PercentEncoding;
 import io.quorate.http.text.Query;
+import io.quorate.http.text.QueryParameter;
 import io.quorate.http.text.ValidationErrors;
 import java.util.List;
 import java.util.Optional;
@@ -38,8 +39,8 @@ record WatchRequest(
     Query query = exchange.query();
     boolean listed = exchange.method().equals(HttpMethod.POST);
     WatchedKeys keys = listed ? listedKeys(exchange, errors) : keys(query, errors);
-    Optional<Revision> from = Parameters.revision(query, "from", errors);
-    Optional<Revision> after = Parameters.revision(query, "after", errors);
+    Optional<Revision> from = Parameters.revision(query, QueryParameter.FROM, errors);
+    Optional<Revision> after = Parameters.revision(query, QueryParameter.AFTER, errors);
     if (from.isPresent() && after.isPresent()) {
       errors.badRequest("from and after both say where the watch starts; send one of them");
     }
@@ -49,7 +50,7 @@ record WatchRequest(
         keys,
         start,
         heartbeatNanos(query, errors),
-        listed && Parameters.flag(query, "dry_run", errors),
+        listed && Parameters.flag(query, QueryParameter.DRY_RUN, errors),
         !listed
             && AcceptHeader.prefers(
                 exchange.headers().getAll(HttpHeaderNames.ACCEPT),
@@ -58,25 +59,25 @@ record WatchRequest(
   }
 
   private static WatchedKeys listedKeys(Exchange exchange, ValidationErrors errors) {
-    if (exchange.query().has("key") || exchange.query().has("prefix")) {
+    if (exchange.query().has(QueryParameter.KEY) || exchange.query().has(QueryParameter.PREFIX)) {
       errors.badRequest("key and prefix are parameters of GET; with POST, list them in the body");
     }
     return WatchedKeysParser.parse(exchange.body(), errors);
   }
 
   private static WatchedKeys keys(Query query, ValidationErrors errors) {
-    if (!query.has("key")) {
-      return WatchedKeys.withPrefix(Parameters.keyOrPrefix(query, "prefix", errors));
+    if (!query.has(QueryParameter.KEY)) {
+      return WatchedKeys.withPrefix(Parameters.keyOrPrefix(query, QueryParameter.PREFIX, errors));
     }
-    Key key = Parameters.keyOrPrefix(query, "key", errors);
-    if (key.bytes().length == 0 || query.has("prefix")) {
+    Key key = Parameters.keyOrPrefix(query, QueryParameter.KEY, errors);
+    if (key.bytes().length == 0 || query.has(QueryParameter.PREFIX)) {
       errors.badRequest("key takes one key, which is not empty, and excludes prefix");
     }
     return WatchedKeys.only(key);
   }
 
   private static long heartbeatNanos(Query query, ValidationErrors errors) {
-    String text = query.parameter("heartbeat", errors);
+    String text = query.parameter(QueryParameter.HEARTBEAT, errors);
     long nanos = text.isEmpty() ? Long.MAX_VALUE : Parameters.parseTimeout(text).orElse(0);
     return nanos >= MIN_HEARTBEAT_NANOS
         ? nanos

@@ -39,8 +39,9 @@ final class QueryTest {
   void parameterIsDecodedLikeAFormField(String sent, String meant) {
     Query query = new Query("x=1&prefix=" + sent);
     ValidationErrors faults = new ValidationErrors();
-    assertThat(query.parameter("prefix", faults)).isEqualTo(meant);
-    assertThat(Parameters.keyOrPrefix(query, "prefix", faults)).isEqualTo(Key.of(meant));
+    assertThat(query.parameter(QueryParameter.PREFIX, faults)).isEqualTo(meant);
+    assertThat(Parameters.keyOrPrefix(query, QueryParameter.PREFIX, faults))
+        .isEqualTo(Key.of(meant));
     assertThat(faults.any()).isFalse();
   }
 

@@ -12,6 +12,7 @@ import io.quorate.http.keys.write.LeaseParameter;
 import io.quorate.http.keys.write.WaitingRequest;
 import io.quorate.http.keys.write.WriteOptions;
 import io.quorate.http.keys.write.WriteResponder;
+import io.quorate.http.text.QueryParameter;
 import io.quorate.http.text.ValidationErrors;
 import io.quorate.replication.api.LeaderReplica;
 import java.util.List;
@@ -86,7 +87,7 @@ public final class BatchWrite implements Action {
   }
 
   private WriteOptions parseHead(Exchange exchange, ValidationErrors errors) {
-    if (exchange.query().has(LeaseParameter.NAME)) {
+    if (exchange.query().has(QueryParameter.LEASE)) {
       errors.badRequest("in a batch, lease is a field of each item");
     }
     UnsupportedConditions.refuseAll(

@@ -6,9 +6,9 @@ import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.exchange.Response;
 import io.quorate.http.keys.condition.UnsupportedConditions;
-import io.quorate.http.keys.write.LeaseParameter;
 import io.quorate.http.keys.write.WriteOptions;
 import io.quorate.http.keys.write.WriteResponder;
+import io.quorate.http.text.QueryParameter;
 import io.quorate.http.text.ValidationErrors;
 import io.quorate.replication.api.LeaderReplica;
 import java.util.List;
@@ -57,7 +57,7 @@ public final class ListWrite implements Action {
   }
 
   private WriteOptions parseHead(Exchange exchange, ValidationErrors errors) {
-    for (String name : List.of(LeaseParameter.NAME, "wait")) {
+    for (QueryParameter name : List.of(QueryParameter.LEASE, QueryParameter.WAIT)) {
       if (exchange.query().has(name)) {
         errors.badRequest("a list of writes takes no " + name + "; use a single write or a batch");
       }

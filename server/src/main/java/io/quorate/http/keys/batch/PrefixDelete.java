@@ -20,13 +20,13 @@ import io.quorate.http.keys.condition.UnsupportedConditions;
 import io.quorate.http.keys.list.KeyListRequest;
 import io.quorate.http.keys.list.LeaderKeyList;
 import io.quorate.http.keys.write.IdempotencyKey;
-import io.quorate.http.keys.write.LeaseParameter;
 import io.quorate.http.keys.write.WriteOptions;
 import io.quorate.http.keys.write.WriteResponder;
 import io.quorate.http.keys.write.WriteResponses;
 import io.quorate.http.text.JsonText;
 import io.quorate.http.text.Parameters;
 import io.quorate.http.text.Parameters.Consistency;
+import io.quorate.http.text.QueryParameter;
 import io.quorate.http.text.ValidationErrors;
 import io.quorate.replication.api.LeaderReplica;
 import java.io.IOException;
@@ -71,13 +71,13 @@ public final class PrefixDelete implements Action {
   @Override
   public void handle(Exchange exchange) {
     ValidationErrors errors = new ValidationErrors();
-    Key prefix = Parameters.keyOrPrefix(exchange.query(), "prefix", errors);
-    Key after = Parameters.keyOrPrefix(exchange.query(), "after", errors);
+    Key prefix = Parameters.keyOrPrefix(exchange.query(), QueryParameter.PREFIX, errors);
+    Key after = Parameters.keyOrPrefix(exchange.query(), QueryParameter.AFTER, errors);
     WriteOptions options = WriteOptions.of(exchange, leader, errors);
     if (prefix.bytes().length == 0) {
       errors.badRequest("prefix is missing or empty; it takes what the keys to delete begin with");
     }
-    if (exchange.query().has(LeaseParameter.NAME)) {
+    if (exchange.query().has(QueryParameter.LEASE)) {
       errors.badRequest("a delete by prefix takes no lease; to delete its keys, delete the lease");
     }
     UnsupportedConditions.refuseAll(

@@ -9,6 +9,7 @@ import io.quorate.http.exchange.Exchange;
 import io.quorate.http.text.Parameters;
 import io.quorate.http.text.PercentEncoding;
 import io.quorate.http.text.Query;
+import io.quorate.http.text.QueryParameter;
 import io.quorate.http.text.ValidationErrors;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +33,13 @@ public final class Conditions {
 
   /** A query with only these has no condition, which one pass over it shows. */
   private static final List<String> COMMON_PARAMETERS =
-      List.of("w", "timeout", "ttl", "consistency", "min_version");
+      QueryParameter.texts(
+          List.of(
+              QueryParameter.W,
+              QueryParameter.TIMEOUT,
+              QueryParameter.TTL,
+              QueryParameter.CONSISTENCY,
+              QueryParameter.MIN_VERSION));
 
   private Conditions() {}
 
@@ -46,16 +53,16 @@ public final class Conditions {
     EntityTags match =
         agreed(
             tags(headers, HttpHeaderNames.IF_MATCH, false, errors),
-            tags(query, "if_match", false, errors),
+            tags(query, QueryParameter.IF_MATCH, false, errors),
             errors);
     EntityTags noneMatch =
         agreed(
             tags(headers, HttpHeaderNames.IF_NONE_MATCH, true, errors),
-            tags(query, "if_none_match", true, errors),
+            tags(query, QueryParameter.IF_NONE_MATCH, true, errors),
             errors);
     byte[] value = null;
     if (exchange.isWrite()) {
-      value = Parameters.bytes(query, "if_value", errors);
+      value = Parameters.bytes(query, QueryParameter.IF_VALUE, errors);
       noneMatch = agreed(noneMatch, cas(query, errors), errors);
       UnsupportedConditions.refuseOthers(exchange, errors);
     }
@@ -75,7 +82,7 @@ public final class Conditions {
 
   /** Consul's {@code cas=0} is {@code If-None-Match: *}. Other numbers lack the epoch. */
   private static @Nullable EntityTags cas(Query query, ValidationErrors errors) {
-    String text = query.parameter("cas", errors);
+    String text = query.parameter(QueryParameter.CAS, errors);
     if (!text.isEmpty() && !text.equals("0")) {
       UnsupportedConditions.refuse("cas=" + text, UnsupportedConditions.KEY_REMEDY, errors);
     }
@@ -92,7 +99,7 @@ public final class Conditions {
 
   /** Returns the tags of a parameter, or null if the parameter is missing. */
   private static @Nullable EntityTags tags(
-      Query query, String name, boolean weakComparison, ValidationErrors errors) {
+      Query query, QueryParameter name, boolean weakComparison, ValidationErrors errors) {
     String text = query.parameter(name, errors);
     if (text.isEmpty()) {
       return null;

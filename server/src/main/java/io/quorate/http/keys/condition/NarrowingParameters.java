@@ -66,7 +66,7 @@ final class NarrowingParameters {
   }
 
   private static boolean isFalse(Exchange exchange, String name) {
-    return FALSE.matcher(exchange.query().parameter(name, new ValidationErrors())).matches();
+    return FALSE.matcher(exchange.query().undeclared(name, new ValidationErrors())).matches();
   }
 
   private static void refuse(String name, String reason, ValidationErrors errors) {

@@ -3,7 +3,7 @@ package io.quorate.http.keys.condition;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Exchange;
-import io.quorate.http.exchange.IgnoredParameters;
+import io.quorate.http.exchange.RouteParameters;
 import io.quorate.http.text.PercentEncoding;
 import io.quorate.http.text.Query;
 import io.quorate.http.text.ValidationErrors;
@@ -64,13 +64,13 @@ public final class UnsupportedConditions {
 
   /** Refuses every condition in the query or the headers. */
   public static void refuseAll(Exchange exchange, String remedy, ValidationErrors errors) {
-    checkQuery(exchange, IgnoredParameters.BATCH, remedy, errors);
+    checkQuery(exchange, RouteParameters.BATCH.names(), remedy, errors);
     checkHeaders(exchange, false, remedy, errors);
   }
 
   /** Refuses the conditions that {@link Conditions} does not parse. */
   static void refuseOthers(Exchange exchange, ValidationErrors errors) {
-    checkQuery(exchange, IgnoredParameters.WRITE, KEY_REMEDY, errors);
+    checkQuery(exchange, RouteParameters.PUT_KEY.names(), KEY_REMEDY, errors);
     checkHeaders(exchange, true, KEY_REMEDY, errors);
   }
 

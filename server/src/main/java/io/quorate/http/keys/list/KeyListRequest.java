@@ -7,6 +7,7 @@ import io.quorate.core.store.Store;
 import io.quorate.http.text.Parameters;
 import io.quorate.http.text.Parameters.Consistency;
 import io.quorate.http.text.Query;
+import io.quorate.http.text.QueryParameter;
 import io.quorate.http.text.ValidationErrors;
 import org.jspecify.annotations.Nullable;
 
@@ -36,18 +37,18 @@ public record KeyListRequest(
   static KeyListRequest of(Query query, Consistency defaultConsistency, ValidationErrors errors) {
     var range =
         new KeyRange(
-            Parameters.keyOrPrefix(query, "prefix", errors),
-            Parameters.keyOrPrefix(query, "after", errors),
-            Parameters.keyOrPrefix(query, "end", errors),
-            Parameters.flag(query, "reverse", errors),
-            Parameters.keyOrPrefix(query, "delimiter", errors));
+            Parameters.keyOrPrefix(query, QueryParameter.PREFIX, errors),
+            Parameters.keyOrPrefix(query, QueryParameter.AFTER, errors),
+            Parameters.keyOrPrefix(query, QueryParameter.END, errors),
+            Parameters.flag(query, QueryParameter.REVERSE, errors),
+            Parameters.keyOrPrefix(query, QueryParameter.DELIMITER, errors));
     int limit = limit(query, errors);
-    boolean count = Parameters.flag(query, "count", errors);
+    boolean count = Parameters.flag(query, QueryParameter.COUNT, errors);
     return new KeyListRequest(
         range,
         count ? MAX_LIMIT : limit,
-        Parameters.flag(query, "values", errors),
-        Parameters.flag(query, "metadata", errors),
+        Parameters.flag(query, QueryParameter.VALUES, errors),
+        Parameters.flag(query, QueryParameter.METADATA, errors),
         count,
         Parameters.consistency(query, defaultConsistency, errors));
   }
@@ -75,7 +76,7 @@ public record KeyListRequest(
   }
 
   private static int limit(Query query, ValidationErrors errors) {
-    String text = query.parameter("limit", errors);
+    String text = query.parameter(QueryParameter.LIMIT, errors);
     String digits = text.startsWith(RANGED) ? text.substring(RANGED.length()) : text;
     long number = text.isEmpty() ? DEFAULT_LIMIT : Parameters.number(digits);
     return number >= 1 && number <= MAX_LIMIT

@@ -9,6 +9,7 @@ import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.RequestOutcome;
 import io.quorate.http.text.Parameters;
 import io.quorate.http.text.Query;
+import io.quorate.http.text.QueryParameter;
 import io.quorate.http.text.ValidationErrors;
 import io.quorate.replication.api.Replica;
 import java.util.Optional;
@@ -24,17 +25,16 @@ public record MinVersion(Optional<Revision> minimum, long timeoutNanos) {
 
   static final MinVersion NONE = new MinVersion(Optional.empty(), 0);
 
-  private static final String NAME = "min_version";
-
   static MinVersion of(Query query, long defaultTimeoutNanos, ValidationErrors errors) {
     long timeoutNanos = Parameters.timeoutNanos(query, defaultTimeoutNanos, errors);
-    return new MinVersion(Parameters.revision(query, NAME, errors), timeoutNanos);
+    return new MinVersion(
+        Parameters.revision(query, QueryParameter.MIN_VERSION, errors), timeoutNanos);
   }
 
   /** A listing without {@code min_version} accepts any {@code timeout}. */
   public static MinVersion ofListing(
       Query query, long defaultTimeoutNanos, ValidationErrors errors) {
-    return query.has(NAME) ? of(query, defaultTimeoutNanos, errors) : NONE;
+    return query.has(QueryParameter.MIN_VERSION) ? of(query, defaultTimeoutNanos, errors) : NONE;
   }
 
   /**

@@ -6,6 +6,7 @@ import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.Response;
+import io.quorate.http.text.QueryParameter;
 import io.quorate.replication.api.FollowerReplica;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +35,7 @@ public record FollowerPut(FollowerReplica follower, Action toLeader) implements 
   }
 
   private boolean wouldLoseLease(Exchange exchange) {
-    return exchange.query().has(LeaseParameter.NAME) && follower.leaderLacksLeases();
+    return exchange.query().has(QueryParameter.LEASE) && follower.leaderLacksLeases();
   }
 
   private static Problem unsupported(Exchange exchange) {

@@ -146,7 +146,7 @@ public final class LeaderWrite implements Action {
       errors.badRequest("a delete takes no grace");
     }
     for (String name : RECURSION_PARAMETERS) {
-      if (query.has(name) && !query.encodedParameter(name).equalsIgnoreCase("false")) {
+      if (query.hasUndeclared(name) && !query.encodedParameter(name).equalsIgnoreCase("false")) {
         errors.badRequest(
             name
                 + ": this path deletes one key; to delete all keys with a prefix, send DELETE /v1/kv?prefix=");

@@ -5,22 +5,21 @@ import io.quorate.core.data.Key;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.text.Parameters;
 import io.quorate.http.text.Query;
+import io.quorate.http.text.QueryParameter;
 import io.quorate.http.text.ValidationErrors;
 import org.jspecify.annotations.Nullable;
 
 /** The {@code lease} of a PUT or of a batch's item. */
 public final class LeaseParameter {
 
-  public static final String NAME = "lease";
-
   private LeaseParameter() {}
 
   /** The lease in the query of a write of one key; null if there is none. */
   static @Nullable Key of(Exchange exchange, ValidationErrors errors) {
-    if (!exchange.query().has(NAME)) {
+    if (!exchange.query().has(QueryParameter.LEASE)) {
       return null;
     }
-    Key lease = Parameters.keyOrPrefix(exchange.query(), NAME, errors);
+    Key lease = Parameters.keyOrPrefix(exchange.query(), QueryParameter.LEASE, errors);
     if (!exchange.method().equals(HttpMethod.PUT)) {
       errors.badRequest("only a PUT takes lease; to renew or end a lease, use its own key");
     } else if (lease.bytes().length == 0) {
@@ -34,7 +33,8 @@ public final class LeaseParameter {
    * earlier release refuse the write, instead of ignoring the lease.
    */
   static long ttlMillis(Query query, @Nullable Key lease, ValidationErrors errors) {
-    return lease != null && query.parameter("ttl", errors).equals(NAME)
+    return lease != null
+            && query.parameter(QueryParameter.TTL, errors).equals(QueryParameter.LEASE.text())
         ? 0
         : Parameters.ttlMillis(query, errors);
   }

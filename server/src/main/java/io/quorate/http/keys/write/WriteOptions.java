@@ -11,6 +11,7 @@ import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.text.Parameters;
 import io.quorate.http.text.Query;
+import io.quorate.http.text.QueryParameter;
 import io.quorate.http.text.QuorumRange;
 import io.quorate.http.text.ValidationErrors;
 import io.quorate.replication.api.LeaderReplica;
@@ -50,7 +51,7 @@ public record WriteOptions(
     ValidationErrors quorumErrors = key.isPresent() ? new ValidationErrors() : errors;
     String quorum = Parameters.quorumText(query, quorumErrors);
     int required = Parameters.quorum(quorum, range, settings.writeQuorum(), quorumErrors);
-    boolean namesZones = query.has("zones");
+    boolean namesZones = query.has(QueryParameter.ZONES);
     boolean explicitZero = required == 0 && Parameters.number(quorum) == 0;
     int defaultZones = explicitZero ? 1 : settings.zones().writeZones();
     int zones =
