@@ -13,8 +13,11 @@ import io.quorate.core.state.Capacity.Fit;
 import io.quorate.core.state.NodeState;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +39,9 @@ final class StatePull {
   private final Leadership proposed;
   private final Outbox outbox;
   private final List<Peer> voters;
+
+  /** The votes that the candidate has counted. It goes on renewing them during the pull. */
+  private final Map<Peer, Reply> countedVotes = new HashMap<>();
 
   /** Null unless the pull includes nodes that are not intact. */
   private final @Nullable Salvage salvage;
@@ -71,6 +77,7 @@ final class StatePull {
     Reply best = null;
     for (Peer peer : voters) {
       Reply vote = peer.vote();
+      countedVotes.put(peer, vote);
       highestVersion = Math.max(highestVersion, vote.lastVersion());
       if (best == null || isFurther(vote, best.leadership(), best.appliedVersion())) {
         best = vote;
@@ -108,7 +115,7 @@ final class StatePull {
     mergesPlanned = true;
     long through = state.applied().through();
     for (Peer peer : voters) {
-      Reply vote = peer.vote();
+      Reply vote = voteToMerge(peer);
       if (vote.leadership().equals(state.epochState().leadership())) {
         mergedIncarnations.add(vote.process().incarnation());
         if (vote.lastVersion() > through) {
@@ -121,6 +128,16 @@ final class StatePull {
         }
       }
     }
+  }
+
+  /**
+   * The voter's latest vote, which names its current process, unless the voter has lost its data
+   * since the count. The candidate would then lead without confirmed writes that only the counted
+   * vote showed. Instead, it requests them from the process that is gone, and loses the election.
+   */
+  private Reply voteToMerge(Peer voter) {
+    Reply counted = Objects.requireNonNull(countedVotes.get(voter));
+    return voter.vote().process().sharesDataWith(counted.process()) ? voter.vote() : counted;
   }
 
   boolean isDone() {

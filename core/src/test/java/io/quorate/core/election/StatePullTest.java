@@ -9,7 +9,11 @@ import io.quorate.core.data.Leadership;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.SnapshotHead;
 import io.quorate.core.follower.Follower;
+import io.quorate.core.message.Holdings;
+import io.quorate.core.message.Reply;
+import io.quorate.core.message.Responder;
 import io.quorate.core.message.SnapshotChunk;
+import io.quorate.core.message.VoteReply;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.RequestNumbers;
 import java.util.List;
@@ -60,6 +64,28 @@ final class StatePullTest {
     assertThat(pull.isDone()).isTrue();
     assertThat(pull.mergedIncarnations()).isEmpty();
     assertThat(pull.highestVersion()).isEqualTo(9);
+  }
+
+  @Test
+  void candidateStillNeedsTheWritesOfAVoterThatLosesItsDiskDuringThePull() {
+    self.onHeartbeat(Cores.heartbeat(OLD, PROCESS), 0);
+    state.voteFor(OWN);
+    Peer beyondGap = voter(1, OLD, 0);
+    ProcessIdentity counted = beyondGap.vote().process();
+    var holdings = new Holdings(OLD, 0, 6, true, Holdings.Install.NONE);
+    beyondGap.voteReply =
+        new VoteReply(
+            Reply.Verdict.ACCEPTED, Reply.Role.FOLLOWER, new Responder(counted, holdings, OWN, 0));
+    List<Peer> voters = List.of(voter(0, OLD, 4), beyondGap);
+    StatePull pull = new StatePull(state, self, OWN, voters, null, new NoOpOutbox());
+
+    var empty = new ProcessIdentity(counted.incarnation() + 100, 1);
+    beyondGap.voteReply = Cores.asVote(Cores.accepted(empty, Leadership.NONE, OWN, 0));
+    SnapshotHead head = new SnapshotHead(OLD, 1, 4, 0, 0, state.epochState());
+    pull.onChunk(new SnapshotChunk(head, PROCESS, 0, true, List.of()));
+
+    assertThat(pull.isDone()).isFalse();
+    assertThat(pull.reason()).isEqualTo("pulling the state of n1");
   }
 
   private Peer voter(int index, Leadership entered, long version) {
