@@ -62,7 +62,7 @@ final class ActualOutages {
     this.servingMillis = ledger.millis();
     this.writableMillis = servingMillis;
     this.observedMillis = servingMillis;
-    this.disturbances = network.disturbances(ledger.leader.index);
+    this.disturbances = totalDisturbances();
   }
 
   void observe() {
@@ -84,8 +84,13 @@ final class ActualOutages {
     }
   }
 
+  /** A larger quorum interrupts the writes, too, if it needs a follower that is not there yet. */
+  private long totalDisturbances() {
+    return network.disturbances(ledger.leader.index) + ledger.leader.quorumChanges;
+  }
+
   private void countDisturbances(boolean atLeader) {
-    long total = network.disturbances(ledger.leader.index);
+    long total = totalDisturbances();
     long added = total - disturbances + (atLeader ? 1 : 0);
     disturbances = total;
     for (long i = Math.min(added, GraceCheck.MAX_EXTENSIONS + 1); i > 0; i--) {

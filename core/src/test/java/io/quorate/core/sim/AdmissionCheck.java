@@ -12,7 +12,7 @@ final class AdmissionCheck {
 
   private final SimWorld world;
 
-  /** The incarnations that have entered any epoch. */
+  /** The incarnations that have entered the epoch of their vote. */
   private final Set<NodeMonitor> admitted = new HashSet<>();
 
   AdmissionCheck(SimWorld world) {
@@ -20,7 +20,9 @@ final class AdmissionCheck {
   }
 
   void onEntered(NodeMonitor process, Ledger ledger) {
-    if (!admitted.add(process) || !world.plan.durable() || process.ordinal == 1) {
+    // A candidate that pulls a state is in its epoch, but has voted for a later one.
+    boolean follows = process.durableState().votedFor().equals(ledger.leadership);
+    if (!follows || !admitted.add(process) || !world.plan.durable() || process.ordinal == 1) {
       return;
     }
     // With two voters, no election can succeed without the leader.
@@ -28,10 +30,22 @@ final class AdmissionCheck {
     long ageNanos = world.timeline.nowNanos() - process.createdNanos;
     if (mayHaveSuccessor
         && ledger.servingSinceNanos < process.createdNanos
-        && ageNanos < world.plan.readLeaseNanos()) {
+        && ageNanos < world.plan.readLeaseNanos()
+        && hasForgottenAnything(process, ledger)) {
       throw new InvariantViolation(
           Invariant.FORGOTTEN_VOTE,
           process + " entered " + ledger.leadership + " at an age of " + ageNanos + " ns");
     }
+  }
+
+  /**
+   * A late vote request of the cluster's founder can reach a node after its wipe. If the node had
+   * promised nothing but that same vote, it is again what it was before.
+   */
+  private boolean hasForgottenAnything(NodeMonitor process, Ledger entered) {
+    return entered.base > 0
+        || process.voteFor(entered.leadership) == null
+        || entered.persistedThrough[process.node] > 0
+        || world.nodes.get(process.node).newestVotedEpoch() > entered.leadership.epoch();
   }
 }

@@ -68,6 +68,7 @@ final class Ballot {
       return;
     }
     closed = true;
+    world.tell(observer -> observer.onVotesCounted(this));
     Vote own = candidate.monitor().voteFor(leadership);
     if (own != null) {
       counted.add(own);

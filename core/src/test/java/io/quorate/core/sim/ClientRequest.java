@@ -148,6 +148,7 @@ final class ClientRequest implements Waiter {
   @Override
   public void onProposed(long nowNanos) {
     oracle.observePolicy(node);
+    oracle.observeAppended(node); // a write that is held for a handover has not reached a link yet
     Ledger ledger = oracle.ledgerOf(node);
     if (ledger != null) {
       Copies.onProposed(this, ledger);
@@ -183,6 +184,7 @@ final class ClientRequest implements Waiter {
           Invariant.RESPONSES, this + " completed with the wrong revision " + revision);
     }
     oracle.onCompleted(this, newOutcome);
+    node.world().tell(observer -> observer.onCompleted(this, write));
     if (newOutcome == Outcome.CONFIRMED && isList) {
       ListCheck.responded(Objects.requireNonNull(appended), write.results());
     } else if (newOutcome == Outcome.CONFIRMED) {

@@ -128,7 +128,11 @@ final class ClientWrite {
 
   /** The most zones that the first attempt may have requested. */
   int zones() {
-    return attempts.stream().mapToInt(request -> request.zones).max().orElse(1);
+    int zones = 1;
+    for (int i = 0; i < attempts.size(); i++) {
+      zones = Math.max(zones, attempts.get(i).zones);
+    }
+    return zones;
   }
 
   /** Whether the first attempt certainly has no response yet. */

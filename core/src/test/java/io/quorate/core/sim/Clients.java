@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Simulated clients, which write and read a few keys at random times. */
@@ -102,6 +103,11 @@ final class Clients {
     return request;
   }
 
+  /** Sends one more request of the random workload, with this quorum. */
+  void sendWithQuorum(SimNode node, int quorum) {
+    node.run(() -> write(node, random.nextInt(world.plan.keys()), () -> quorum));
+  }
+
   void stop() {
     stopped = true;
   }
@@ -127,14 +133,15 @@ final class Clients {
     if (stopped) {
       return;
     }
-    int burst = random.nextInt(40) == 0 ? random.nextInt(10, 70) : 1;
+    int burstEvery = world.scenario.isSwarm() ? 150 : 40;
+    int burst = random.nextInt(burstEvery) == 0 ? random.nextInt(10, 70) : 1;
     SimNode leader = world.leader();
     SimNode node = leader == null || random.nextInt(8) == 0 ? anyLeader() : leader;
     for (int i = 0; i < burst; i++) {
       int key = random.nextInt(world.plan.keys());
       int choice = random.nextInt(100);
       if (choice < 60 || burst > 1) {
-        node.run(() -> write(node, key));
+        node.run(() -> write(node, key, this::drawQuorum));
       } else if (choice < 80) {
         node.run(() -> world.oracle.readConfirmed(node, key));
       } else if (choice < 90) {
@@ -157,7 +164,7 @@ final class Clients {
   }
 
   /** Sends a new request, or retries one that has an idempotency key. */
-  private void write(SimNode node, int key) {
+  private void write(SimNode node, int key, IntSupplier quorum) {
     if (!retryable.isEmpty() && random.nextInt(12) == 0) {
       retry(node, retryable.get(random.nextInt(retryable.size())));
       return;
@@ -177,7 +184,7 @@ final class Clients {
       idempotency = idempotency.ofList(items, ListClients.ALL_KEYS);
     }
     ClientRequest request =
-        new ClientRequest(world, node, changes, idempotency, drawQuorum(), drawDeadline(node));
+        new ClientRequest(world, node, changes, idempotency, quorum.getAsInt(), drawDeadline(node));
     request.isList = !items.isEmpty();
     send(node, request);
     if (idempotency != null) {
@@ -196,6 +203,7 @@ final class Clients {
     }
     node.pendingRequests.add(request);
     outstanding.add(request);
+    world.tell(observer -> observer.onClientRequest(request));
     boolean leads = node.node().role().isLeader();
     node.node().clients().propose(request.toWriteRequest(), node.nowNanos());
     world.oracle.observeAppended(node);

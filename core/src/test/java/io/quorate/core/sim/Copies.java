@@ -31,7 +31,8 @@ final class Copies {
   /** Records that a leader checks this request, which its earlier writes must not delay. */
   static void onProposed(ClientRequest request, Ledger ledger) {
     for (ClientWrite write : ledger.awaitingQuorum) {
-      write.precedesSmallerRequest |= exceeds(write, request.required, request.zones);
+      write.precedesSmallerRequest =
+          write.precedesSmallerRequest || exceeds(write, request.required, request.zones);
     }
   }
 
@@ -47,9 +48,9 @@ final class Copies {
   }
 
   private static boolean exceedsDefault(ClientWrite write) {
-    SimNode leader = write.ledger.leader;
-    int zones = leader.node().state().zoneSettings().writeZones();
-    return exceeds(write, leader.leader().minimum().defaultQuorum(), zones);
+    SimWorld world = write.ledger.leader.world();
+    return exceeds(
+        write, world.oracle.defaults.lowest(write.ledger), world.zones.settings().writeZones());
   }
 
   private static boolean exceeds(ClientWrite write, int required, int zones) {

@@ -20,7 +20,7 @@ final class DiskFaults {
       scheduleBusyLog(random);
     }
     SplittableRandom slowness = world.randomFor("slow disk");
-    if (world.plan.durable() && slowness.nextInt(6) == 0) {
+    if (world.plan.durable() && world.hasFeature(slowness, 6)) {
       scheduleSlowDisk(slowness);
     }
   }
@@ -38,7 +38,7 @@ final class DiskFaults {
         });
   }
 
-  private void slowDown(SimNode node, SplittableRandom random) {
+  void slowDown(SimNode node, SplittableRandom random) {
     SimDisk disk = node.disk();
     if (disk != null) {
       world.trace(() -> node + "'s disk is slow");

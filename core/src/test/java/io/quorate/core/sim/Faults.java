@@ -6,18 +6,23 @@ import io.quorate.core.quorum.MinimumQuorum;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Schedules random faults and operator commands, and stops them when the storm ends. */
 final class Faults {
+
+  /** Long enough for the faults of a swarm to meet one or two elections. */
+  private static final long MAX_LEADERLESS_NANOS = 3 * Plan.LINK_TIMEOUT_NANOS;
 
   private final SimWorld world;
   private final Operator operator;
   private final DiskFaults disks;
   private final FaultScenarios plots;
   private boolean stopped;
+  private long strikesUntilNanos;
 
-  Faults(SimWorld world, Operator operator) {
+  Faults(SimWorld world, Operator operator, Clients clients) {
     this.world = world;
     this.operator = operator;
     this.disks = new DiskFaults(world);
@@ -36,7 +41,7 @@ final class Faults {
     recur("pause", 2, total, random -> pause(mostlyFirst(random), random));
     recur("pause of the leader", 1, total, random -> pause(world.leader(), random));
     recur("crash", 2, total, this::crash);
-    if (world.randomFor("with lag").nextInt(8) == 0) {
+    if (world.scenario.isSwarm() || world.randomFor("with lag").nextInt(8) == 0) {
       recur("lag", 4, total, this::lag);
     }
     if (world.randomFor("with short memory").nextInt(8) == 0) {
@@ -46,7 +51,7 @@ final class Faults {
           random -> MemoryFaults.shortenTransfers(world, random));
     }
     if (world.randomFor("changes settings").nextInt(4) == 0) {
-      recur("change of the settings", 1, 1, this::changeSettings);
+      recurCommand("change of the settings", 1, 1, this::changeSettings);
     }
     if (world.plan.durable()) {
       recur("copy of a state", 4, total, random -> disks.checkpoint(mostlyFirst(random)));
@@ -63,7 +68,7 @@ final class Faults {
       }
       recur("reset", 1, total, this::resetAndIsolate);
       if (world.plan.changesMinimum()) {
-        recur("change of the minimum", 12, 33, this::changeMinimum);
+        recurCommand("change of the minimum", 12, 33, this::changeMinimum);
       }
       if (world.plan.availability().automaticMinimum()
           && world.randomFor("stale policies").nextInt(8) == 0) {
@@ -74,7 +79,7 @@ final class Faults {
         recur(world.randomFor("hidden policy"), Plan.MILLI, plots::hidePolicy);
       }
       if (world.plan.spares() > 0) {
-        recur("change of the nodes", 12, 33, this::changeMembers);
+        recurCommand("change of the nodes", 12, 33, this::changeMembers);
         if (world.randomFor("hidden changes").nextInt(3) == 0) {
           recur(world.randomFor("hidden change"), Plan.MILLI / 2, plots::hideChange);
         }
@@ -84,6 +89,17 @@ final class Faults {
       world.timeline.after(
           random.nextLong(20 * Plan.MILLI, 120 * Plan.MILLI), () -> restartLeader(random));
     }
+    if (world.scenario.isSwarm()) {
+      recurLeaderChange();
+      var aimed = new AimedFaults(world, this, disks, operator);
+      world.addObserver(new Reactions(world, aimed));
+      if (world.plan.wipes() && world.randomFor("with lost copies").nextInt(4) == 0) {
+        recur(
+            world.randomFor("lost copy"),
+            2 * Plan.LINK_TIMEOUT_NANOS,
+            random -> aimed.wipeWhileWritesWait(clients));
+      }
+    }
   }
 
   /**
@@ -91,10 +107,28 @@ final class Faults {
    *
    * @param kind seeds the random stream, so changing this text invalidates the pinned seeds
    * @param weight this kind occurs {@code weight} times in {@code total} of the plan's mean
-   *     intervals between faults
+   *     intervals between faults. A swarm has one kind in eight, all at the same rate
    */
   private void recur(String kind, int weight, int total, Consumer<SplittableRandom> fault) {
-    recur(world.randomFor(kind), world.plan.faultEveryNanos() * total / weight, fault);
+    SplittableRandom random = world.randomFor(kind);
+    if (!world.scenario.isSwarm()) {
+      recur(random, world.plan.faultEveryNanos() * total / weight, fault);
+    } else if (random.nextInt(8) == 0) {
+      recur(random, world.plan.faultEveryNanos(), fault);
+    }
+  }
+
+  /**
+   * As {@link #recur(String, int, int, Consumer)}, for a command that the plan has chosen. A swarm
+   * repeats it more often than a fault, because only a healthy cluster accepts it.
+   */
+  private void recurCommand(
+      String kind, int weight, int total, Consumer<SplittableRandom> command) {
+    if (world.scenario.isSwarm()) {
+      recur(world.randomFor(kind), Plan.LINK_TIMEOUT_NANOS * 3 / 4, command);
+    } else {
+      recur(kind, weight, total, command);
+    }
   }
 
   private void recur(SplittableRandom random, long meanNanos, Consumer<SplittableRandom> fault) {
@@ -103,10 +137,28 @@ final class Faults {
         1 + (long) (intervals * meanNanos),
         () -> {
           if (!stopped) {
-            fault.accept(random);
+            if (mayStrike()) {
+              fault.accept(random);
+            }
             recur(random, meanNanos, fault);
           }
         });
+  }
+
+  /** Most rules are about the end of an epoch, so each swarm has one way to cause many. */
+  private void recurLeaderChange() {
+    SplittableRandom random = world.randomFor("change of the leader");
+    long meanNanos = world.plan.faultEveryNanos();
+    switch (random.nextInt(4)) {
+      case 0 -> recur(random, meanNanos / 3, this::switchOver);
+      case 1 -> recur(random, meanNanos / 2, this::promote);
+      case 2 -> recur(random, meanNanos, this::resetAndIsolate);
+      default ->
+          recur(
+              random,
+              meanNanos,
+              each -> Stream.ofNullable(world.leader()).forEach(SimNode::crashAndRestart));
+    }
   }
 
   /** Ends all faults: no link is cut, and all nodes run. */
@@ -119,6 +171,20 @@ final class Faults {
       node.mailbox().resume();
     }
     operator.calm();
+  }
+
+  /**
+   * Faults end with the storm. A swarm also holds them while its cluster stays without a leader.
+   */
+  boolean mayStrike() {
+    if (!world.scenario.isSwarm()) {
+      return !stopped;
+    }
+    long nowNanos = world.timeline.nowNanos();
+    if (world.leader() != null) {
+      strikesUntilNanos = nowNanos + MAX_LEADERLESS_NANOS;
+    }
+    return !stopped && nowNanos < strikesUntilNanos;
   }
 
   /** Picks a random node, with a bias towards the initial leader. */
@@ -144,8 +210,10 @@ final class Faults {
   }
 
   private void cutBothWays(SplittableRandom random) {
-    SimNode one = mostlyFirst(random);
-    SimNode other = world.anyNode(random);
+    cutBothWays(mostlyFirst(random), world.anyNode(random), random);
+  }
+
+  void cutBothWays(SimNode one, SimNode other, SplittableRandom random) {
     world.events.record(SimEvent.TWO_WAY_CUT);
     world.trace(() -> "cut between " + one + " and " + other);
     cut(one, other, true);
@@ -160,7 +228,10 @@ final class Faults {
   /** Cuts off a node, usually the leader, which continues as if it still led. */
   private void isolate(SplittableRandom random) {
     SimNode leader = world.leader();
-    SimNode node = leader == null || random.nextInt(3) == 0 ? mostlyFirst(random) : leader;
+    isolate(leader == null || random.nextInt(3) == 0 ? mostlyFirst(random) : leader, random);
+  }
+
+  void isolate(SimNode node, SplittableRandom random) {
     world.events.record(SimEvent.ISOLATED);
     world.trace(() -> node + " is cut off");
     world.nodes.forEach(other -> cut(node, other, true));
@@ -182,33 +253,38 @@ final class Faults {
 
   /** One node lags by up to ten link timeouts, or all nodes do. */
   private void lag(SplittableRandom random) {
-    List<SimNode> victims = random.nextInt(4) == 0 ? world.nodes : List.of(world.anyNode(random));
+    lag(random.nextInt(4) == 0 ? world.nodes : List.of(world.anyNode(random)), random);
+  }
+
+  void lag(List<SimNode> victims, SplittableRandom random) {
     long lagNanos = 1 + random.nextLong(10 * Plan.LINK_TIMEOUT_NANOS);
     long durationNanos = 2 * drawDurationNanos(random);
     world.events.record(SimEvent.LAGGED);
     world.trace(() -> victims + " lag by " + lagNanos / Plan.MILLI + " ms");
-    for (SimNode node : victims) {
-      NarrowLink link = world.network.narrowLinkTo(node.index);
-      link.lagBy(lagNanos);
-      // A timer of the storm must not end the lag of a later phase.
-      world.timeline.after(
-          durationNanos,
-          () -> {
-            if (!stopped) {
-              link.clear();
-            }
-          });
-    }
+    victims.forEach(node -> lag(node, lagNanos, durationNanos));
   }
 
-  private void changeSettings(SplittableRandom random) {
+  void lag(SimNode node, long lagNanos, long durationNanos) {
+    NarrowLink link = world.network.narrowLinkTo(node.index);
+    link.lagBy(lagNanos);
+    // A timer of the storm must not end the lag of a later phase.
+    world.timeline.after(
+        durationNanos,
+        () -> {
+          if (!stopped) {
+            link.clear();
+          }
+        });
+  }
+
+  void changeSettings(SplittableRandom random) {
     SimNode leader = world.leader();
     if (leader != null) {
       world.oracle.settings.change(leader, random.nextInt(world.plan.nodes()));
     }
   }
 
-  private void changeMinimum(SplittableRandom random) {
+  void changeMinimum(SplittableRandom random) {
     SimNode leader = world.leader();
     if (leader != null) {
       int minimum =
@@ -222,7 +298,7 @@ final class Faults {
     }
   }
 
-  private void pause(@Nullable SimNode node, SplittableRandom random) {
+  void pause(@Nullable SimNode node, SplittableRandom random) {
     if (node == null) {
       return;
     }
@@ -282,7 +358,7 @@ final class Faults {
     operator.promote(world.anyNode(random), false);
   }
 
-  private void switchOver(SplittableRandom random) {
+  void switchOver(SplittableRandom random) {
     SimNode leader = world.leader();
     if (leader != null) {
       int follower = random.nextInt(world.plan.followers());
@@ -304,6 +380,12 @@ final class Faults {
     List<SimNode> spares = world.nodes.stream().filter(node -> !voters.contains(node)).toList();
     SimNode added = spares.isEmpty() ? null : spares.get(random.nextInt(spares.size()));
     SimNode removed = voters.get(random.nextInt(voters.size()));
+    if (world.scenario.isSwarm() && removed != leader) {
+      // Keeps the size at which changes are possible.
+      operator.changeMembers(
+          leader, added, added == null || random.nextInt(3) == 0 ? removed : null);
+      return;
+    }
     switch (random.nextInt(4)) {
       case 0 -> operator.changeMembers(leader, added, removed);
       case 1 -> operator.changeMembers(leader, null, removed);

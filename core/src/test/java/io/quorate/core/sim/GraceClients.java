@@ -29,7 +29,7 @@ final class GraceClients {
   GraceClients(SimWorld world) {
     this.world = world;
     this.random = world.randomFor("grace");
-    this.active = random.nextInt(3) == 0;
+    this.active = world.hasFeature(random, 3);
     this.hasQuietKey =
         active
             && !world.transactionClients.runsApplications

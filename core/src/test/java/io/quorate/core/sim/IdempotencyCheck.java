@@ -274,17 +274,16 @@ final class IdempotencyCheck {
 
   /** Checks that a node has all unexpired receipts of the leadership that it has entered. */
   void checkReceipts(NodeState state, Ledger entered, String where) {
-    Map<RequestId, Revision> found = receipts(state);
     for (List<Appended> all : byId.values()) {
       for (Appended appended : all) {
         ClientWrite last = appended.last();
-        Revision revision = found.get(appended.receipt().id());
         boolean due =
             isUnexpired(appended)
                 && (last.ledger == entered
                     ? last.revision.version() <= state.appliedVersion()
                     : entered.holds(last));
-        if (due && (revision == null || revision.compareTo(last.revision) < 0)) {
+        Mutation kept = due ? state.store().receipts().find(appended.receipt().id()) : null;
+        if (due && (kept == null || kept.revision().compareTo(last.revision) < 0)) {
           throw new InvariantViolation(
               Invariant.IDEMPOTENCY,
               where + " has forgotten " + appended.receipt().id() + " of " + last);

@@ -144,7 +144,66 @@ final class InvariantViolation extends AssertionError {
     /** A node that has lost its disk enters no epoch before its earlier votes have expired. */
     FORGOTTEN_VOTE,
     /** The core follows the contract of its outbox. */
-    OUTBOX
+    OUTBOX,
+
+    // The rules on which the promises rest; see docs/internals/rules.md.
+
+    /** A node reports each read lease that it has given until that ends, even after a restart. */
+    PROMISE_REMEMBERED,
+    /** A node does not vote during such a read lease, unless its holder has stepped down. */
+    NO_VOTE_IN_PROMISE,
+    /** A leader relies only on read leases that enough voters have given it. */
+    READ_LEASE_WAS_GIVEN,
+    /** A leader refills an empty node only once a successor with that node's vote has failed. */
+    REFILLED_AFTER_ITS_VOTES,
+    /** A candidate counts only votes that are persisted, have reached it, and have not expired. */
+    VOTES_ARE_VALID,
+    /** A leadership begins with the writes, versions and policy of each of its voters. */
+    VOTERS_ARE_MERGED,
+    /** A node stops leading, or running for, an epoch once it knows of a later one. */
+    SUPERSEDED_STOPS,
+    /** Only the process that a request names accepts it, and only from its latest vote. */
+    ONLY_THE_ADDRESSEE,
+    /** A leader counts only the acknowledgements of its voters' current processes. */
+    COPIES_ARE_CURRENT,
+    /** A leader invites a follower to take over only once that has acknowledged every write. */
+    TARGET_IS_CAUGHT_UP,
+    /**
+     * A leader acts on its epoch, members, policy and settings only once enough nodes have them.
+     */
+    COMMITTED_BY_REPLIES,
+    /** A follower gets a write only with the writes that it has read, while those can be lost. */
+    SENT_WITH_SOURCES,
+    /** A grace period runs only through a time after which the default quorum has responded. */
+    WRITABLE_BY_EVIDENCE,
+    /** The receipt of a sequenced write is no older than the time in its request. */
+    RECEIPT_COVERS_REQUEST,
+    /**
+     * A leadership claims no more of its predecessor's writes than its voters had without a gap.
+     */
+    ANCESTRY_IS_TRUE,
+    /** The versions and quorum marks that a leader announces are true. */
+    ANNOUNCED_TRULY,
+    /** A node offers to watches only what the leader of its epoch has confirmed. */
+    PUBLISHED_AS_ANNOUNCED,
+    /** A process serves local reads only once it has what its leader had at their first contact. */
+    READS_AFTER_CATCH_UP,
+    /** The log holds all that its process does, and a checkpoint all that the log did. */
+    STATE_IS_JOURNALED,
+    /** A heartbeat and its reply leave only once their epoch, members and policy are persisted. */
+    PROMISED_AFTER_PERSISTED,
+    /** The counts and indexes of a store match its entries. */
+    INDEXES_MATCH,
+    /** A node drops a tombstone only below its floor, and not over a pending write. */
+    FLOOR_COVERS_DELETES,
+    /** A history has each write from its first version on, and none that was lost. */
+    HISTORY_IS_WHOLE,
+    /** A node keeps no receipt of a write that was lost. */
+    NO_RECEIPT_WITHOUT_WRITE,
+    /** The cluster time continues across restarts, and follows only the node's leader. */
+    CLOCK_CONTINUES,
+    /** A write gets its response when its timeout ends. */
+    RESPONSE_IN_TIME
   }
 
   private final Invariant invariant;

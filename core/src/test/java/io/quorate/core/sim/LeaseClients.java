@@ -27,7 +27,7 @@ final class LeaseClients {
 
   LeaseClients(SimWorld world) {
     this.random = world.randomFor("key leases");
-    boolean active = !world.transactionClients.runsApplications && random.nextInt(3) == 0;
+    boolean active = !world.transactionClients.runsApplications && world.hasFeature(random, 3);
     this.keys = world.oracle.keys.stream().limit(active ? Plan.MAX_BATCH_KEYS : 0).toList();
     this.maxTtlMillis = random.nextBoolean() ? 15 : 150;
   }

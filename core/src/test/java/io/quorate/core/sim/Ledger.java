@@ -266,6 +266,18 @@ final class Ledger {
     return byVersion.get((int) (version - base) - 1);
   }
 
+  /**
+   * The write with this version, if this leadership has appended it or inherited it without a gap
+   * before it; else null.
+   */
+  @Nullable ClientWrite inHistory(long version) {
+    if (version > base) {
+      return version <= appended() ? get(version) : null;
+    }
+    Ledger parent = lineage.parent();
+    return parent == null || version > lineage.through() ? null : parent.inHistory(version);
+  }
+
   List<ClientWrite> ofKey(int key) {
     return byKey.get(key);
   }

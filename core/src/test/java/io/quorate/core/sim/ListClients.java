@@ -29,7 +29,7 @@ final class ListClients {
     this.world = world;
     this.random = world.randomFor("lists");
     this.retries = world.randomFor("retries of lists");
-    this.active = random.nextInt(6) == 0 && !world.transactionClients.runsApplications;
+    this.active = world.hasFeature(random, 6) && !world.transactionClients.runsApplications;
     if (active) {
       world.oracle.keys.add(WriteLists.NOTHING.key());
     }

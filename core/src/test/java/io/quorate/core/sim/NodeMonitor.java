@@ -98,7 +98,7 @@ final class NodeMonitor {
   /** Starts monitoring a new process that has recovered this incarnation's data. */
   void begin(NodeState recovered) {
     state = recovered;
-    missedThrough = recovered.lastVersion();
+    missedThrough = Math.max(missedThrough, recovered.lastVersion()); // a replay has the same gaps
     resentBytes = 0;
     changes = new StateChanges(recovered, world.oracle.keys);
     store = new StoreMonitor(world, recovered, toString());
@@ -177,7 +177,7 @@ final class NodeMonitor {
     }
     policy = state.policy();
     if (changes.poll()) {
-      store.check();
+      store.check(changes::newest);
       atomicity.check();
     }
     if (persistedAtomicity != null && disk != null && disk.persisted() != persistedChecked) {
@@ -202,8 +202,10 @@ final class NodeMonitor {
             this,
             entered.leadership(),
             state.appliedVersion(),
+            state.applied().above(),
             state.isIntact(),
             entered.unclean(),
+            state.policy(),
             entries));
   }
 

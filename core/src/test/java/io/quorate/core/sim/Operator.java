@@ -98,6 +98,9 @@ final class Operator {
       promote(leader, true);
     }
     roundsWithoutLeader = leader == null ? roundsWithoutLeader + 1 : 0;
+    if (world.scenario.isSwarm() && roundsWithoutLeader > MAX_LEADERLESS_ROUNDS) {
+      forceIfHopeless();
+    }
     if (world.plan.automatic()) {
       if (calm && roundsWithoutLeader > ELECTION_ROUNDS && !isLeaderSendingSnapshots()) {
         forceIfTooFew();
@@ -129,6 +132,16 @@ final class Operator {
     } else if (roundsCalm > ELECTION_ROUNDS) {
       throw new InvariantViolation(
           Invariant.ELECTED, "no leader, although a quorum could vote: " + members);
+    }
+  }
+
+  /** A swarm is too short to stay without a leader until its storm is over. */
+  private void forceIfHopeless() {
+    if (world.nodes.stream().allMatch(SimNode::isRunning)
+        && !isLeaderSendingSnapshots()
+        && !couldElect(world.members())) {
+      roundsWithoutLeader = 0;
+      promote(mostUpToDate(), true);
     }
   }
 
@@ -282,6 +295,8 @@ final class Operator {
 
   void changeQuorums(SimNode leader, QuorumChange change) {
     world.trace(() -> "operator sends " + leader + " " + change);
+    world.oracle.defaults.onRequested(change);
+    leader.quorumChanges++;
     leader.run(
         () ->
             leader

@@ -56,6 +56,7 @@ final class Oracle {
   final MembershipCheck members = new MembershipCheck();
   final MinimumCheck minimum;
   final SettingsCheck settings;
+  final DefaultQuorums defaults;
   final ReadLeaseCheck readLeases;
   final LeaseCheck leases;
   final ZoneCheck zones;
@@ -75,6 +76,7 @@ final class Oracle {
     this.readYourWrites = new ReadYourWritesCheck(world);
     this.minimum = new MinimumCheck(world);
     this.settings = new SettingsCheck(world);
+    this.defaults = new DefaultQuorums(world);
     this.zones = new ZoneCheck(world);
     this.waits = new WaitCheck(world);
     this.lists = new ListCheck(world);
@@ -134,6 +136,7 @@ final class Oracle {
       observeLastPolicy(node);
     }
     observeEntered(node);
+    world.tell(observer -> observer.onStep(node));
   }
 
   /** A leader may issue a policy, and then append queued writes in the same step. */
@@ -186,6 +189,7 @@ final class Oracle {
     atomicity.inherited(begun);
     idempotency.inherited(begun);
     completeness.onBegin(begun);
+    world.tell(observer -> observer.onBegun(begun));
   }
 
   /** Records the versions that a leader has assigned since the last call. */
@@ -237,6 +241,7 @@ final class Oracle {
       }
       LeadershipCheck.onServing(world, ledger);
       minimum.onServing(ledger);
+      world.tell(observer -> observer.onServing(ledger));
     }
   }
 

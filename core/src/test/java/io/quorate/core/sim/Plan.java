@@ -16,7 +16,7 @@ import java.util.SplittableRandom;
  * @param readLeaseNanos read lease for confirmed reads
  * @param stormNanos faults and writes last at least this long, and for at least stormEvents events
  * @param writeEveryNanos mean time between requests of clients
- * @param faultEveryNanos mean time between faults
+ * @param faultEveryNanos mean time between faults; in a swarm, between those of one kind
  * @param leaderRestarts whether a leader without a disk crashes too, and an operator acts as
  *     docs/operate/repair.md says
  * @param forcedPromotions whether the operator may promote by force
@@ -119,6 +119,47 @@ record Plan(
                 ? readLeaseNanos
                 : random.nextLong(20 * MILLI, readLeaseNanos + 1)),
         durable && random.nextInt(3) == 0);
+  }
+
+  /**
+   * A cluster with disks, short timers and a mostly sound network, which recovers from each fault
+   * soon enough to meet the next.
+   */
+  static Plan drawForSwarm(SplittableRandom random) {
+    int followers = random.nextBoolean() ? 4 : random.nextInt(2, 4);
+    boolean longSnapshots = random.nextInt(3) == 0;
+    boolean automatic = random.nextInt(3) > 0;
+    int minimum = automatic ? 1 : random.nextInt(1, followers / 2 + 1);
+    boolean lossy = random.nextInt(3) == 0;
+    long readLeaseNanos = random.nextLong(20 * MILLI, 90 * MILLI);
+    return new Plan(
+        followers,
+        /* durable= */ true,
+        minimum,
+        /* keys= */ longSnapshots ? random.nextInt(10, 24) : random.nextInt(5, 9),
+        /* startQuorum= */ followers,
+        drawLimits(random, longSnapshots),
+        /* persistNanos= */ random.nextLong(200 * MICRO, (random.nextInt(3) == 0 ? 12 : 3) * MILLI),
+        readLeaseNanos,
+        /* maxInjectedDelayNanos= */ random.nextLong((random.nextBoolean() ? 10 : 2) * MILLI),
+        /* stormEvents= */ 2_000,
+        /* stormNanos= */ 1_200 * MILLI,
+        /* writeEveryNanos= */ random.nextLong(MILLI, 5 * MILLI),
+        /* faultEveryNanos= */ random.nextLong(100 * MILLI, 400 * MILLI),
+        /* dropRate= */ lossy ? random.nextDouble(0.03) : 0.001,
+        /* duplicateRate= */ random.nextDouble(0.1),
+        /* slowRate= */ lossy ? random.nextDouble(0.1) : 0.01,
+        /* leaderRestarts= */ false,
+        /* forcedPromotions= */ random.nextInt(6) == 0,
+        /* wipes= */ random.nextInt(4) > 0,
+        /* spares= */ random.nextInt(5) < 2 ? random.nextInt(1, 3) : 0,
+        /* defaultQuorum= */ random.nextInt(minimum, followers + 1),
+        new AvailabilitySettings(
+            automatic,
+            automatic,
+            random.nextLong(5 * MILLI, 60 * MILLI),
+            random.nextLong(20 * MILLI, readLeaseNanos + 1)),
+        /* changesMinimum= */ random.nextInt(3) == 0);
   }
 
   /**

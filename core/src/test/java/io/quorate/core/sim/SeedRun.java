@@ -1,6 +1,7 @@
 package io.quorate.core.sim;
 
 import io.quorate.mutant.SeedVariants;
+import java.util.List;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -15,8 +16,12 @@ public final class SeedRun implements LongFunction<@Nullable String>, SeedVarian
 
   @Override
   public @Nullable String apply(long seed) {
+    return run(seed, Scenario.OF_EACH_SEED);
+  }
+
+  static @Nullable String run(long seed, List<Scenario> scenarios) {
     try {
-      new Simulation(seed, new EventCounts(), false).run();
+      scenarios.forEach(scenario -> new Simulation(seed, scenario, new EventCounts(), false).run());
       return null;
     } catch (InvariantViolation violation) {
       return violation.invariant().name();

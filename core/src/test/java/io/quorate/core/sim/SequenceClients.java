@@ -6,8 +6,8 @@ import io.quorate.core.data.Sequence;
 import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.state.MemberSupport;
 import io.quorate.core.state.NodeState;
+import io.quorate.core.store.ClientSlots;
 import java.util.IdentityHashMap;
-import java.util.Objects;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
@@ -28,9 +28,9 @@ final class SequenceClients {
   /** No node has a smaller limit of slots. */
   final int minLimit;
 
-  SequenceClients(SplittableRandom random) {
-    this.random = random;
-    this.active = random.nextInt(3) == 0;
+  SequenceClients(SimWorld world) {
+    this.random = world.randomFor("sequences");
+    this.active = world.hasFeature(random, 3);
     this.minLimit = random.nextInt(3) == 0 ? 1_000 : random.nextInt(1, 12);
   }
 
@@ -42,9 +42,9 @@ final class SequenceClients {
     return state;
   }
 
-  /** The limit of slots that this process was given. */
+  /** The limit of slots that this state was given; the default unless a process has it. */
   int limitOf(NodeState state) {
-    return Objects.requireNonNull(limits.get(state));
+    return limits.getOrDefault(state, ClientSlots.DEFAULT_LIMIT);
   }
 
   /** Returns null if the request with this number is not sequenced. */

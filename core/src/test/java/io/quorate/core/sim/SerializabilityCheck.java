@@ -195,6 +195,7 @@ final class SerializabilityCheck {
         open.remove();
         last.batch.forEach(oracle::mayBeVisible); // records whether the write is stuck now
         execute(model, last);
+        ledger.leader.world().tell(observer -> observer.onVisible(last));
       }
     }
   }

@@ -29,6 +29,7 @@ final class SettingsCheck {
     leader.run(
         () -> {
           changes++;
+          leader.quorumChanges++;
           Ledger ledger = world.oracle.ledgerOf(leader);
           ClusterSettings settings =
               new ClusterSettings(
@@ -37,6 +38,7 @@ final class SettingsCheck {
                   changes,
                   ZoneSettings.NONE);
           world.trace(() -> "operator sends " + leader + " " + settings);
+          world.oracle.defaults.onRequested(settings, ledger);
           leader
               .node()
               .operator()
@@ -60,6 +62,7 @@ final class SettingsCheck {
       var change = new Committed(settings, Objects.requireNonNull(by));
       committed.add(change);
       world.oracle.ledgers().forEach(ledger -> requireInherited(ledger, change));
+      world.tell(observer -> observer.onSettingsCommitted(change.by(), settings));
     }
   }
 
@@ -81,7 +84,7 @@ final class SettingsCheck {
     }
   }
 
-  private static Revision idOf(ClusterSettings settings) {
+  static Revision idOf(ClusterSettings settings) {
     return new Revision(settings.minDelayNanos(), settings.maxDelayNanos());
   }
 }

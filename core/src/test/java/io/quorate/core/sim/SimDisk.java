@@ -165,19 +165,33 @@ final class SimDisk implements Disk {
   NodeState load() {
     NodeState state =
         world.sequenceClients.configure(new NodeState(world.plan.limits().backlogBytes()));
-    Replay replay = state.replay(world.plan.limits());
-    Checkpoint base = checkpoint;
-    if (base != null) {
+    if (checkpoint != null) {
       world.events.record(SimEvent.RECOVERED_FROM_CHECKPOINT);
-      replay.head(base.head());
-      base.held().forEach(replay::checkpointEntry);
     }
-    records.forEach(each -> each.accept(replay));
+    replayInto(state);
     LimitCheck.recovered(world, state.store());
     state.attach(this);
     state.incoming().setBeginListener(() -> beforeInstall(state));
     state.clusterIdentity().attach(cluster, this::storeCluster);
     return state;
+  }
+
+  /** What a process would recover if the node crashed now. */
+  NodeState recoverable() {
+    var state = new NodeState(world.plan.limits().backlogBytes());
+    replayInto(state);
+    state.attach(Disk.NONE);
+    return state;
+  }
+
+  private void replayInto(NodeState state) {
+    Replay replay = state.replay(world.plan.limits());
+    Checkpoint base = checkpoint;
+    if (base != null) {
+      replay.head(base.head());
+      base.held().forEach(replay::checkpointEntry);
+    }
+    records.subList(0, (int) (persisted - before)).forEach(each -> each.accept(replay));
   }
 
   private void beforeInstall(NodeState state) {
@@ -236,6 +250,7 @@ final class SimDisk implements Disk {
       pendingCheckpoint = null;
       records.subList(0, (int) (completed.position() - before)).clear();
       before = completed.position();
+      world.tell(observer -> observer.onCheckpoint(node, this));
     }
   }
 
@@ -303,6 +318,7 @@ final class SimDisk implements Disk {
     while (persisted < through) {
       records.get((int) (persisted - before)).accept(toShadow);
       persisted++;
+      world.tell(observer -> observer.onPersisted(node, this));
     }
     publish();
   }

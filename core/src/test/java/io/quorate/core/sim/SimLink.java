@@ -151,6 +151,7 @@ final class SimLink {
     ClusterHeader sender = requestHeader();
     this.<HeartbeatReply>transmit(
         request,
+        message,
         (node, respond) -> {
           if (node.guard().checkMembership(sender, sentMembers, target.nowNanos()) != null) {
             if (node.state().isUninitialised() && world.plan.spares() > 0) {
@@ -166,11 +167,17 @@ final class SimLink {
             world.oracle.readLeases.onHeartbeat(target, heartbeat);
           }
           node.peers().onHeartbeat(message, address, sentMembers, respond, now);
+          long beforeMillis = node.clusterMillis(now);
           world.oracle.expiries.clocks.deliver(
               owner,
               target,
               timedNanos,
               () -> node.peers().onClusterTime(message.leadership(), sentMillis, now));
+          if (message instanceof LeaderHeartbeat heartbeat) {
+            world.tell(
+                observer ->
+                    observer.onHeartbeatHandled(target, heartbeat, sentMillis, beforeMillis));
+          }
           node.guard().onHeartbeat(sender, message.leadership());
         },
         target::checkReply,
@@ -190,6 +197,7 @@ final class SimLink {
     long sentNanos = owner.nowNanos();
     this.<VoteReply>transmit(
         request,
+        message,
         (node, respond) -> {
           Leadership before = node.state().votedFor();
           boolean isRepeated = before.equals(message.proposed());
@@ -230,6 +238,7 @@ final class SimLink {
 
     this.<@Nullable SnapshotChunk>transmit(
         request,
+        message,
         (node, respond) -> node.peers().onPull(message, respond, target.nowNanos()),
         chunk -> {},
         chunk -> {
@@ -245,6 +254,7 @@ final class SimLink {
   void invite(Leadership leadership) {
     this.<Reply>transmit(
         new Request(session, /* hasWrites= */ false),
+        new PeerRequest.TimeoutNow(leadership),
         (node, respond) -> node.peers().onTimeoutNow(leadership, respond, target.nowNanos()),
         reply -> {},
         reply -> owner.node().peers().onTimeoutNowReply(reply, owner.nowNanos()));
@@ -322,6 +332,7 @@ final class SimLink {
     Request request = new Request(session, /* hasWrites= */ true);
     this.<Reply>transmit(
         request,
+        message,
         (node, respond) -> {
           target.monitor().observeSkipped(message);
           Disk disk = node.state().disk();
@@ -394,6 +405,7 @@ final class SimLink {
     chunksInFlight.add(chunk.number());
     this.<Reply>transmit(
         request,
+        chunk,
         (node, respond) -> {
           world.oracle.recordQuorums();
           target.monitor().onChunk(chunk);
@@ -430,17 +442,21 @@ final class SimLink {
   /**
    * Sends a request.
    *
+   * @param message as in {@link PeerRequest}
    * @param handler runs at the target when the request arrives
    * @param checkReply runs at the target when it sends the reply
    * @param onReply runs at the sender when the reply arrives
    */
   private <T> void transmit(
       Request request,
+      Object message,
       BiConsumer<Node, Consumer<T>> handler,
       Consumer<T> checkReply,
       Consumer<T> onReply) {
     ClusterHeader sender = requestHeader();
     boolean isControlRequest = request.equals(controlRequest);
+    PeerRequest sent = PeerRequest.of(owner, target, message);
+    world.tell(observer -> observer.onRequestSent(sent));
     Consumer<T> respond =
         value -> {
           checkReply.accept(value);
@@ -459,7 +475,7 @@ final class SimLink {
                 } else {
                   world.oracle.expiries.clocks.deliver(
                       target, owner, timedNanos, () -> receiveClusterTime(value, sentMillis));
-                  deliver(request, from, value, onReply);
+                  deliver(request, sent, from, value, onReply);
                 }
               };
           world.network.send(target.index, owner.index, () -> runOnOwner(arrives));
@@ -469,7 +485,7 @@ final class SimLink {
         () -> {
           foreign = target.node().guard().checkRequest(sender) != null;
           if (!foreign) {
-            handler.accept(target.node(), respond);
+            handler.accept(target.node(), respond.andThen(observeArrival(sent)));
           } else {
             refuse.run();
           }
@@ -494,6 +510,19 @@ final class SimLink {
     }
   }
 
+  /** Tells the observers of the request's arrival, and returns what tells them of its response. */
+  private Consumer<@Nullable Object> observeArrival(PeerRequest sent) {
+    Arrival arrival = Arrival.of(sent);
+    world.tell(observer -> observer.onRequestArrived(arrival));
+    return response -> {
+      if (response instanceof Reply reply) {
+        world.tell(observer -> observer.onReplySent(arrival, reply));
+      } else if (response instanceof SnapshotChunk chunk) {
+        world.tell(observer -> observer.onStateSent(arrival, chunk));
+      }
+    };
+  }
+
   /** A request that is still held when its connection closes is lost. */
   private void sendOverNarrowLink(Request request, Runnable transmission) {
     NarrowLink narrow = world.network.narrowLinkTo(target.index);
@@ -511,10 +540,12 @@ final class SimLink {
   private void receiveClusterTime(@Nullable Object response, long sentMillis) {
     if (response instanceof Reply reply) {
       owner.node().peers().onClusterTime(reply, sentMillis, owner.nowNanos());
+      world.tell(observer -> observer.onTimeReplied(owner, reply, sentMillis));
     }
   }
 
-  private <T> void deliver(Request request, NodeMonitor from, T value, Consumer<T> onReply) {
+  private <T> void deliver(
+      Request request, PeerRequest sent, NodeMonitor from, T value, Consumer<T> onReply) {
     if (request.session != session || closed) {
       world.events.record(SimEvent.LATE_REPLY);
     }
@@ -529,6 +560,9 @@ final class SimLink {
     }
     if (value instanceof Reply reply) {
       world.network.recordReply(target.index, owner.index, highestAcknowledged(reply));
+      boolean awaited =
+          !request.done && request.session == session && request.equals(controlRequest);
+      world.tell(observer -> observer.onReplyArrived(sent, reply, awaited));
     }
     world.oracle.beginReplyDelivery(owner, peer);
     onReply.accept(value);

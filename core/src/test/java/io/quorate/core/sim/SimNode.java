@@ -1,6 +1,7 @@
 package io.quorate.core.sim;
 
 import io.quorate.core.Cores;
+import io.quorate.core.NoOpOutbox;
 import io.quorate.core.Node;
 import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Key;
@@ -22,9 +23,12 @@ import io.quorate.core.role.RoleState.CandidateRole;
 import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -59,7 +63,10 @@ final class SimNode implements Outbox {
   private @Nullable Node node;
   private @Nullable SimDisk disk;
   private @Nullable NodeMonitor monitor;
-  private final List<NodeMonitor> monitors = new ArrayList<>();
+
+  /** By incarnation, oldest first. */
+  private final Map<Long, NodeMonitor> monitors = new LinkedHashMap<>();
+
   private long incarnation;
   private int incarnations;
   private int boots;
@@ -97,6 +104,9 @@ final class SimNode implements Outbox {
 
   /** How many switchovers and membership changes of the operator this process has yet to end. */
   int clusterChanges;
+
+  /** How many changes of the default or the minimum quorum the operator has sent to this node. */
+  int quorumChanges;
 
   /** Until when a switchover that this leader began by itself may last, on its own clock. */
   long movesUntilNanos;
@@ -188,6 +198,11 @@ final class SimNode implements Outbox {
     return monitor;
   }
 
+  /** The monitor of the data that this process of the node has or had. */
+  NodeMonitor monitorOf(ProcessIdentity process) {
+    return Objects.requireNonNull(monitors.get(process.incarnation()));
+  }
+
   long incarnation() {
     return incarnation;
   }
@@ -215,12 +230,22 @@ final class SimNode implements Outbox {
 
   /** Whether any incarnation has sent a vote for this leadership. */
   boolean hasSentVote(Leadership leadership) {
-    return monitors.stream().anyMatch(each -> each.hasSentVote(leadership));
+    return monitors.values().stream().anyMatch(each -> each.hasSentVote(leadership));
+  }
+
+  /** The latest epoch in which any incarnation has persisted a vote. */
+  long newestVotedEpoch() {
+    return monitors.values().stream()
+        .mapToLong(each -> each.durableState().votedFor().epoch())
+        .max()
+        .orElse(0);
   }
 
   /** The votes that the incarnations of this node have cast for this leadership. */
   List<Vote> votesFor(Leadership leadership) {
-    return monitors.stream().flatMap(each -> Stream.ofNullable(each.voteFor(leadership))).toList();
+    return monitors.values().stream()
+        .flatMap(each -> Stream.ofNullable(each.voteFor(leadership)))
+        .toList();
   }
 
   /** Whether this node says that it runs because its leader reaches too few followers. */
@@ -254,31 +279,44 @@ final class SimNode implements Outbox {
       incarnation = random.nextLong();
       incarnations++;
       monitor = new NodeMonitor(world, index, incarnations, present);
-      monitors.add(monitor());
+      monitors.put(incarnation, monitor());
     } else {
       world.events.record(SimEvent.RESTARTED_WITH_DISK);
     }
     monitor().begin(state);
-    NodeSettings settings =
-        new NodeSettings(
-            new ProcessIdentity(incarnation, random.nextLong()),
-            index == 0 ? initialMembers(world.plan, 0).with(world.zones.settings()) : null,
-            world.plan.startQuorum(),
-            world.plan.durable(),
-            world.plan::automatic,
-            world.plan.initialMinimum(),
-            world.plan.durable() ? world.plan.readLeaseNanos() : 0,
-            world.plan.durable() ? world.plan.readLeaseNanos() : 0,
-            world.plan.availability(),
-            world.plan.limits(),
-            wall,
-            random::nextLong,
-            zone());
+    NodeSettings settings = settings(random.nextLong(), random::nextLong);
     Node started = new Node(settings, state, this, new Listener(), nowNanos());
     started.diskMonitor().setSlowNanos(world.plan.slowDiskNanos());
     node = started;
     world.trace(() -> this + " starts as process " + started.process());
+    world.tell(observer -> observer.onStarted(this));
     run(() -> started.start(nowNanos()));
+  }
+
+  private NodeSettings settings(long boot, LongSupplier ids) {
+    return new NodeSettings(
+        new ProcessIdentity(incarnation, boot),
+        index == 0 ? initialMembers(world.plan, 0).with(world.zones.settings()) : null,
+        world.plan.startQuorum(),
+        world.plan.durable(),
+        world.plan::automatic,
+        world.plan.initialMinimum(),
+        world.plan.durable() ? world.plan.readLeaseNanos() : 0,
+        world.priorReadLeaseNanos,
+        world.plan.availability(),
+        world.plan.limits(),
+        wall,
+        ids,
+        zone());
+  }
+
+  /**
+   * The process that would follow a crash at this instant. It is connected to nothing, so a check
+   * can question it without changing the run.
+   */
+  Node restartOnTrial() {
+    NodeState recovered = Objects.requireNonNull(disk).recoverable();
+    return new Node(settings(0, () -> 1), recovered, new NoOpOutbox(), () -> {}, nowNanos());
   }
 
   private final class Listener implements NodeListener {
@@ -289,6 +327,7 @@ final class SimNode implements Outbox {
     @Override
     public void onVote(VoteRequest request, boolean forSelf) {
       monitor().onVote(request.proposed());
+      world.tell(observer -> observer.onVote(SimNode.this, request));
     }
 
     @Override
@@ -326,6 +365,10 @@ final class SimNode implements Outbox {
   /** Whether this node is in the given set of voters. */
   boolean isIn(Membership members, long voters) {
     return JointConfig.contains(voters, members.urls().indexOf(url(index)));
+  }
+
+  static int indexOf(String url) {
+    return URLS.indexOf(url);
   }
 
   static String url(int index) {
@@ -395,6 +438,13 @@ final class SimNode implements Outbox {
 
   /** Runs the task on the node's event loop, if the node runs. */
   void run(Runnable task) {
+    run(task, () -> {});
+  }
+
+  /**
+   * @param afterwards runs once the oracle has observed the step
+   */
+  private void run(Runnable task, Runnable afterwards) {
     if (node == null) {
       return;
     }
@@ -405,6 +455,7 @@ final class SimNode implements Outbox {
             wake();
             task.run();
             afterStep();
+            afterwards.run();
           }
         });
   }
@@ -432,7 +483,8 @@ final class SimNode implements Outbox {
                   node().hasLiveLeader(nowNanos() + 2 * Plan.TICK_NANOS), leaderContactSinceNanos);
           LimitCheck.check(world, this, links);
           world.oracle.readLeases.check(this);
-        });
+        },
+        () -> world.tell(observer -> observer.onTick(this)));
     ticks++;
     if (node != null && ticks % RECEIPT_CHECK_INTERVAL_TICKS == 0) {
       world.oracle.checkReceipts(this);
@@ -487,7 +539,7 @@ final class SimNode implements Outbox {
   public void open(List<String> urls) {
     links.forEach(SimLink::close);
     List<SimLink> opened = new ArrayList<>();
-    peers = urls.stream().map(url -> world.nodes.get(URLS.indexOf(url))).toList();
+    peers = urls.stream().map(world::nodeAt).toList();
     for (SimNode target : peers) {
       opened.add(new SimLink(this, world, target, opened.size()));
     }

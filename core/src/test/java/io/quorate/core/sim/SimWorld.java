@@ -5,6 +5,7 @@ import io.quorate.mutant.SeedVariants;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class SimWorld {
 
   private final long seed;
+  final Scenario scenario;
   final Plan plan;
   final ZonePlan zones;
   final Timeline timeline = new Timeline();
@@ -24,6 +26,7 @@ final class SimWorld {
   final GraceClients graceClients;
   final ListClients listClients;
   final List<SimNode> nodes = new ArrayList<>();
+  private final List<Observer> observers = new ArrayList<>();
   private final boolean traced;
   private long requests;
 
@@ -33,21 +36,37 @@ final class SimWorld {
   /** Whether nodes run their timers only when they need to, as the server does. */
   final boolean skipsIdleTicks;
 
-  SimWorld(long seed, EventCounts tally, boolean traced) {
+  /** What a starting process is told about the read leases of its predecessor. */
+  final long priorReadLeaseNanos;
+
+  SimWorld(long seed, Scenario scenario, EventCounts tally, boolean traced) {
     this.seed = SeedVariants.original(seed);
-    this.plan = Plan.draw(randomFor("plan"), randomFor("size"));
-    this.zones = ZonePlan.draw(plan, randomFor("zones"));
+    this.scenario = scenario;
+    if (scenario.isSwarm()) {
+      this.plan = Plan.drawForSwarm(randomFor("plan"));
+      this.zones = ZonePlan.drawForSwarm(plan, randomFor("zones"));
+      this.priorReadLeaseNanos =
+          plan.readLeaseNanos() * (randomFor("prior lease").nextInt(6) == 0 ? 2 : 1);
+    } else {
+      this.plan = Plan.draw(randomFor("plan"), randomFor("size"));
+      this.zones = ZonePlan.draw(plan, randomFor("zones"));
+      this.priorReadLeaseNanos = plan.durable() ? plan.readLeaseNanos() : 0;
+    }
     this.events = tally;
     this.traced = traced;
     this.clusterHeaders = randomFor("cluster headers").nextBoolean();
-    this.skipsIdleTicks = randomFor("idle ticks").nextInt(6) == 0;
+    this.skipsIdleTicks = hasFeature(randomFor("idle ticks"), 6);
     this.network = new SimNetwork(timeline, randomFor(seed, "network"), plan, tally);
-    this.sequenceClients = new SequenceClients(randomFor("sequences"));
+    this.sequenceClients = new SequenceClients(this);
     this.oracle = new Oracle(this);
     this.transactionClients = new TransactionClients(this);
     this.leaseClients = new LeaseClients(this);
     this.graceClients = new GraceClients(this);
     this.listClients = new ListClients(this);
+    if (scenario.checksRules()) {
+      observers.addAll(Rules.all(this));
+    }
+    trace(scenario::toString);
     trace(plan::toString);
     trace(zones::toString);
     for (int index = 0; index < plan.totalNodes(); index++) {
@@ -64,8 +83,29 @@ final class SimWorld {
     return randomFor(seed, kind);
   }
 
-  private static SplittableRandom randomFor(long seed, String kind) {
-    return new SplittableRandom(seed ^ ((long) kind.hashCode() << 32));
+  private SplittableRandom randomFor(long variant, String kind) {
+    String stream = scenario.isSwarm() ? "swarm: " + kind : kind;
+    return new SplittableRandom(variant ^ ((long) stream.hashCode() << 32));
+  }
+
+  /** Draws whether the run has a feature that one seed in so many has. Swarms have each often. */
+  boolean hasFeature(SplittableRandom random, int oneIn) {
+    return random.nextInt(scenario.isSwarm() ? (oneIn + 1) / 2 : oneIn) == 0;
+  }
+
+  void addObserver(Observer observer) {
+    observers.add(observer);
+  }
+
+  /** Passes an event to each observer. */
+  void tell(Consumer<Observer> event) {
+    for (int i = 0; i < observers.size(); i++) {
+      event.accept(observers.get(i));
+    }
+  }
+
+  SimNode nodeAt(String url) {
+    return nodes.get(SimNode.indexOf(url));
   }
 
   /** A node that serves, the one with the latest epoch if there are several; null if none does. */

@@ -14,10 +14,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs one seed: a storm of writes and faults, sometimes the loss of a zone, a calm phase until all
- * nodes have caught up, and mostly an {@link Outage}, a check of {@link Liveness}, a {@link
- * LaggingQuorum} or {@link SlowParts}. The invariants that an event affects are checked after that
- * event, and all of them at the end.
+ * Runs one {@link Scenario} of a seed: a storm of writes and faults, sometimes the loss of a zone,
+ * a calm phase until all nodes have caught up, and, except in a swarm, mostly an {@link Outage}, a
+ * check of {@link Liveness}, a {@link LaggingQuorum} or {@link SlowParts}. The invariants that an
+ * event affects are checked after that event, and all of them at the end.
  */
 final class Simulation {
 
@@ -42,12 +42,12 @@ final class Simulation {
   private final Faults faults;
   private final WatchCheck watches;
 
-  Simulation(long seed, EventCounts events, boolean traced) {
-    this.world = new SimWorld(seed, events, traced);
+  Simulation(long seed, Scenario scenario, EventCounts events, boolean traced) {
+    this.world = new SimWorld(seed, scenario, events, traced);
     this.clients = new Clients(world);
     this.watches = new WatchCheck(world);
     this.operator = new Operator(world);
-    this.faults = new Faults(world, operator);
+    this.faults = new Faults(world, operator, clients);
     this.waiters = new WaitWorkload(world);
   }
 
@@ -58,6 +58,7 @@ final class Simulation {
    * @throws InvariantViolation if an invariant is violated
    */
   long run() {
+
     storm();
     clients.stop();
     waiters.stop();
@@ -66,7 +67,14 @@ final class Simulation {
     world.oracle.zones.destroyZone(AFTERMATH_NANOS);
     long quietNanos = world.timeline.nowNanos() + AFTERMATH_NANOS;
     calm();
+    if (!world.scenario.isSwarm()) {
+      runLastPhase(quietNanos);
+    }
+    world.oracle.serial.onRunEnded();
+    return world.timeline.eventsRun();
+  }
 
+  private void runLastPhase(long quietNanos) {
     if (SlowParts.suits(world.plan) && world.randomFor("with slow parts").nextInt(3) == 0) {
       SimNode leader = awaitQuiet(quietNanos);
       new SlowParts(world, clients, operator, leader, votersOf(leader)).run();
@@ -81,8 +89,6 @@ final class Simulation {
       operator.leave();
       new LaggingQuorum(world, clients, leader, votersOf(leader)).run();
     }
-    world.oracle.serial.onRunEnded();
-    return world.timeline.eventsRun();
   }
 
   /** Prepares a last phase, and returns the leader of the converged cluster. */

@@ -31,6 +31,8 @@ final class SimulationTest {
 
   private static final long MIN_EVENTS = 2_000;
 
+  private static final String SWARM_PINS = "swarm-mutants.txt";
+
   private final EventCounts total = new EventCounts();
   private final List<String> failures = Collections.synchronizedList(new ArrayList<>());
 
@@ -38,12 +40,12 @@ final class SimulationTest {
   void promisesHoldInEverySeed() throws IOException {
     Long only = Long.getLong("quorate.seed");
     if (only != null) {
-      run(only);
+      runSeed(only);
     } else {
       long first = Long.getLong("quorate.firstSeed", 1);
       LongStream.range(first, first + Long.getLong("quorate.seeds", SEEDS))
           .parallel()
-          .forEach(this::run);
+          .forEach(this::runSeed);
       assertThat(failures).isEmpty();
       runSeedsOfMissingEvents();
       assertThat(total.missing()).as("never happened").isEmpty();
@@ -58,18 +60,27 @@ final class SimulationTest {
     PinnedSeeds pins = PinnedSeeds.load("core-events.txt", names);
     for (SimEvent event : total.missing()) {
       pins.find(
-          event.name(), MAX_SEARCHED_SEEDS, SeedVariants::near, seed -> run(seed).of(event) > 0);
+          event.name(),
+          MAX_SEARCHED_SEEDS,
+          SeedVariants::near,
+          seed -> run(seed, Scenario.BROAD).of(event) > 0);
     }
   }
 
-  private EventCounts run(long seed) {
+  private void runSeed(long seed) {
+    Scenario.OF_EACH_SEED.forEach(scenario -> run(seed, scenario));
+  }
+
+  private EventCounts run(long seed, Scenario scenario) {
     EventCounts counts = new EventCounts();
     long events = MIN_EVENTS;
     try {
-      events = new Simulation(seed, counts, Boolean.getBoolean("quorate.trace")).run();
+      events = new Simulation(seed, scenario, counts, Boolean.getBoolean("quorate.trace")).run();
     } catch (RuntimeException | AssertionError failure) {
       failures.add(
           failure
+              + " in "
+              + scenario
               + " (again: ./mvnw -pl core test -Dtest=SimulationTest#promisesHoldInEverySeed"
               + " -Dquorate.trace=true -Dquorate.seed="
               + seed
@@ -89,11 +100,39 @@ final class SimulationTest {
   }
 
   @Test
+  @Tag("slow")
+  void mutantsAreCaughtByTheExpectedInvariantsInSwarms() throws IOException {
+    swarmMutants().assertSelectedAreCaught();
+  }
+
+  @Test
+  @Tag("slow")
+  void mutantsAreCaughtByTheExpectedRules() throws IOException {
+    ruleMutants().assertSelectedAreCaught();
+  }
+
+  @Test
   void allMutantsApplyToTheSources() throws IOException {
     mutants().assertAllApply();
+    swarmMutants().assertAllApply();
+    ruleMutants().assertAllApply();
+  }
+
+  private static MutantSuite ruleMutants() throws IOException {
+    return new MutantSuite("core", "rule-mutants.txt", new SeedRun(), RuleMutants.all());
   }
 
   private static MutantSuite mutants() throws IOException {
+    return new MutantSuite("core", new DamageSeedRun(), damageMutants(/* inSwarms= */ false));
+  }
+
+  private static MutantSuite swarmMutants() throws IOException {
+    return new MutantSuite(
+        "core", SWARM_PINS, new SwarmDamageSeedRun(), damageMutants(/* inSwarms= */ true));
+  }
+
+  /** A mutant runs in swarms if its pin is in {@link #SWARM_PINS}. */
+  private static List<Mutant> damageMutants(boolean inSwarms) throws IOException {
     List<Mutant> all =
         Stream.of(
                 ReplicationMutants.all(),
@@ -114,6 +153,7 @@ final class SimulationTest {
                 ZoneMutants.all())
             .flatMap(List::stream)
             .toList();
-    return new MutantSuite("core", new SeedRun(), all);
+    PinnedSeeds pins = PinnedSeeds.load(SWARM_PINS, all.stream().map(Mutant::name).toList());
+    return all.stream().filter(mutant -> pins.has(mutant.name()) == inSwarms).toList();
   }
 }

@@ -4,6 +4,7 @@ import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.store.Entry;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +30,6 @@ final class StateChanges {
   }
 
   /** Whether the state has changed since the last call. The first call returns true. */
-  @SuppressWarnings("ReferenceEquality") // a new value or revision is always a new entry
   boolean poll() {
     Summary current =
         new Summary(
@@ -42,11 +42,27 @@ final class StateChanges {
     summary = current;
     for (int key = 0; key < entries.length; key++) {
       Entry entry = state.store().newest(keys.get(key));
-      if (entry != entries[key]) {
+      if (!isSame(entry, entries[key])) {
         entries[key] = entry;
         changed = true;
       }
     }
     return changed;
+  }
+
+  /** The store unpacks a new object for each read. */
+  private static boolean isSame(@Nullable Entry one, @Nullable Entry other) {
+    if (one == null || other == null) {
+      return one == null && other == null;
+    }
+    return one.version() == other.version()
+        && one.epoch() == other.epoch()
+        && one.expiresAtMillis() == other.expiresAtMillis()
+        && Arrays.equals(one.value(), other.value());
+  }
+
+  /** The key's newest entry at the last {@link #poll}. */
+  @Nullable Entry newest(int key) {
+    return entries[key];
   }
 }

@@ -10,7 +10,9 @@ import io.quorate.core.store.KeyPage;
 import io.quorate.core.store.KeyRange;
 import io.quorate.core.store.Store;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +43,9 @@ final class StoreMonitor {
   /** Per key: how many of its writes in the ledger are at or below the applied version. */
   private final int[] passed;
 
+  /** Two bits per key: whether it has an entry, and whether that is a tombstone. */
+  private final BitSet kinds = new BitSet();
+
   StoreMonitor(SimWorld world, NodeState state, String name) {
     this.world = world;
     this.state = state;
@@ -60,8 +65,11 @@ final class StoreMonitor {
     applied = 0;
   }
 
-  void check() {
-    checkListed();
+  /**
+   * @param entries the store's newest entry of each key
+   */
+  void check(IntFunction<@Nullable Entry> entries) {
+    checkListed(entries);
     enterLedger();
     if (state.epochState().isAbandoned() && state.isIntact()) {
       throw new InvariantViolation(
@@ -80,7 +88,20 @@ final class StoreMonitor {
     applied = nowApplied;
     boolean exact = state.votedFor().equals(present.leadership);
     for (int key = 0; key < keys.size(); key++) {
-      check(key, present, exact);
+      check(key, entries.apply(key), present, exact);
+    }
+  }
+
+  /** Lists the keys whenever one has come or gone. */
+  private void checkListed(IntFunction<@Nullable Entry> entries) {
+    BitSet before = (BitSet) kinds.clone();
+    for (int key = 0; key < keys.size(); key++) {
+      Entry entry = entries.apply(key);
+      kinds.set(2 * key, entry != null);
+      kinds.set(2 * key + 1, entry != null && entry.isTombstone());
+    }
+    if (!kinds.equals(before)) {
+      checkListed();
     }
   }
 
@@ -132,7 +153,7 @@ final class StoreMonitor {
     }
   }
 
-  private void check(int key, Ledger present, boolean exact) {
+  private void check(int key, @Nullable Entry held, Ledger present, boolean exact) {
     List<ClientWrite> writes = present.ofKey(key);
     while (passed[key] < writes.size() && writes.get(passed[key]).revision.version() <= applied) {
       passed[key]++;
@@ -143,7 +164,7 @@ final class StoreMonitor {
         own != null ? own.revision : inherited != null ? inherited.revision() : Revision.NONE;
     boolean expectedPresent =
         own != null ? !own.isDelete() : inherited != null && !inherited.isTombstone();
-    Entry held = state.store().newest(keys.get(key));
+
     if (held == null) {
       checkAbsent(key, expected, expectedPresent, present);
     } else {

@@ -20,7 +20,7 @@ final class ValueClients {
 
   ValueClients(SimWorld world) {
     this.random = world.randomFor("values");
-    this.active = random.nextInt(8) == 0 && !world.transactionClients.runsApplications;
+    this.active = world.hasFeature(random, 8) && !world.transactionClients.runsApplications;
   }
 
   /** The changes to send instead of these. */

@@ -1,7 +1,9 @@
 package io.quorate.core.sim;
 
 import io.quorate.core.data.Leadership;
+import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.data.Revision;
+import io.quorate.core.data.VersionRanges;
 import io.quorate.core.store.Entry;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -12,16 +14,20 @@ import org.jspecify.annotations.Nullable;
  * @param process the incarnation that voted
  * @param entered the leadership whose epoch the node had entered
  * @param applied the node had all writes of that leadership through this version
+ * @param appliedAbove the versions that it had beyond a gap
  * @param intact false if the node was installing a snapshot in place
  * @param unclean the flag that the node reported
+ * @param policy the policy that the node had stored
  * @param entries the node's newest entry of each key
  */
 record Vote(
     NodeMonitor process,
     Leadership entered,
     long applied,
+    VersionRanges appliedAbove,
     boolean intact,
     boolean unclean,
+    QuorumPolicy policy,
     List<@Nullable Entry> entries) {
 
   boolean isEmpty() {

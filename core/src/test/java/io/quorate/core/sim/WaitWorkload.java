@@ -44,7 +44,7 @@ final class WaitWorkload {
     this.patience = world.randomFor("long timeouts of waiters");
     this.values = world.randomFor("values of waiters");
     this.awaitsValues = values.nextInt(3) == 0;
-    if (random.nextInt(5) == 0 && !world.transactionClients.runsApplications) {
+    if (world.hasFeature(random, 5) && !world.transactionClients.runsApplications) {
       world.timeline.after(Plan.MILLI, this::next);
     }
   }

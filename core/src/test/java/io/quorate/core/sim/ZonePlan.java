@@ -21,8 +21,21 @@ record ZonePlan(List<String> labels, int count, ZoneSettings settings, String de
         !plan.durable() || plan.wipes() || plan.forcedPromotions() || plan.spares() > 0;
     boolean destroys = !losesCopies && random.nextInt(3) == 0;
     if (plan.followers() == 0 || (!destroys && random.nextInt(10) > 0)) {
-      return new ZonePlan(Collections.nCopies(plan.totalNodes(), ""), 0, ZoneSettings.NONE, "");
+      return none(plan);
     }
+    return drawLabelled(plan, random, destroys);
+  }
+
+  /** A swarm destroys no zone. */
+  static ZonePlan drawForSwarm(Plan plan, SplittableRandom random) {
+    return random.nextInt(3) == 0 ? drawLabelled(plan, random, /* destroys= */ false) : none(plan);
+  }
+
+  private static ZonePlan none(Plan plan) {
+    return new ZonePlan(Collections.nCopies(plan.totalNodes(), ""), 0, ZoneSettings.NONE, "");
+  }
+
+  private static ZonePlan drawLabelled(Plan plan, SplittableRandom random, boolean destroys) {
     int count = random.nextInt(2, 4);
     List<String> labels = new ArrayList<>(List.of("z0", "z1"));
     while (labels.size() < plan.totalNodes()) {

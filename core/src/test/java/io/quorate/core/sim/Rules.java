@@ -1,0 +1,30 @@
+package io.quorate.core.sim;
+
+import java.util.List;
+
+/**
+ * The checks of the rules on which the promises rest; see docs/internals/rules.md. They fail where
+ * a rule is broken, whether or not a client could have noticed.
+ */
+final class Rules {
+  private Rules() {}
+
+  static List<Observer> all(SimWorld world) {
+    var replies = new DeliveredReplies(world);
+    return List.of(
+        replies,
+        new PromiseRules(world),
+        new ElectionRules(world),
+        new EpochRules(world),
+        new AcknowledgementRules(world, replies),
+        new ReadLeaseRules(world, replies),
+        new CommitRules(world, replies),
+        new SourceRules(world, replies),
+        new RetentionRules(world, replies),
+        new AnnouncementRules(world),
+        new FollowerRules(world),
+        new JournalRules(world),
+        new ClockRules(world),
+        new DeadlineRules());
+  }
+}
