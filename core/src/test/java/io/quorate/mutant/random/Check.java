@@ -1,4 +1,4 @@
-package io.quorate.mutant.negation;
+package io.quorate.mutant.random;
 
 import java.util.function.BooleanSupplier;
 

@@ -1,4 +1,4 @@
-package io.quorate.mutant.negation;
+package io.quorate.mutant.random;
 
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;

@@ -1,19 +1,15 @@
-package io.quorate.mutant.negation;
+package io.quorate.mutant.random;
 
 import com.sun.source.tree.AssertTree;
 import com.sun.source.tree.BlockTree;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;
-import com.sun.source.tree.ConditionalExpressionTree;
-import com.sun.source.tree.DoWhileLoopTree;
-import com.sun.source.tree.ForLoopTree;
+import com.sun.source.tree.ExpressionStatementTree;
 import com.sun.source.tree.IfTree;
-import com.sun.source.tree.InstanceOfTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.ThrowTree;
 import com.sun.source.tree.Tree;
-import com.sun.source.tree.WhileLoopTree;
 import com.sun.source.util.JavacTask;
 import com.sun.source.util.SourcePositions;
 import com.sun.source.util.TreePath;
@@ -33,22 +29,19 @@ import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the conditions of a source file: each comparison, each operand of {@code &&}, {@code ||}
- * and {@code !}, and whatever else an {@code if}, a loop or {@code ?:} tests.
- *
- * <p>Assertions are left out, because negating one only shows that it runs. So is an {@code
- * instanceof} that binds a variable, because its negation does not compile.
+ * Finds the {@link Conditions} and {@link Statements} of a source file. Assertions are left out:
+ * negating one only shows that it runs, and deleting one changes no correct run.
  */
-final class ConditionFinder {
+final class SiteFinder {
 
   private final String file;
   private final String source;
   private final CompilationUnitTree unit;
   private final SourcePositions positions;
   private final Map<String, Integer> occurrences = new HashMap<>();
-  private final List<Condition> found = new ArrayList<>();
+  private final List<Site> found = new ArrayList<>();
 
-  private ConditionFinder(String file, String source) throws IOException {
+  private SiteFinder(String file, String source) throws IOException {
     this.file = file;
     this.source = source;
     var input =
@@ -66,9 +59,9 @@ final class ConditionFinder {
     this.positions = Trees.instance(task).getSourcePositions();
   }
 
-  /** Returns the conditions in the order of the text, an enclosing one before its parts. */
-  static List<Condition> find(String file, String source) throws IOException {
-    var finder = new ConditionFinder(file, source);
+  /** Returns the sites in the order of the text, an enclosing one before its parts. */
+  static List<Site> find(String file, String source) throws IOException {
+    var finder = new SiteFinder(file, source);
     finder.new Walk().scan(finder.unit.getTypeDecls(), new TreePath(finder.unit));
     return finder.found;
   }
@@ -81,16 +74,22 @@ final class ConditionFinder {
         return null;
       }
       var path = new TreePath(parent, tree);
-      if (isCondition(path)) {
-        add(path);
+      if (Conditions.isNegatable(path)) {
+        add(Site.Kind.NEGATION, path);
+      } else if (Statements.isDeletable(path)) {
+        add(Site.Kind.DELETION, path);
       }
       return super.scan(tree, path);
     }
   }
 
   private static boolean isAssertion(Tree tree, Tree parent) {
+    if (tree instanceof ExpressionStatementTree statement) {
+      return isAssertion(statement.getExpression(), tree);
+    }
     if (tree instanceof MethodInvocationTree call) {
-      return call.getMethodSelect().toString().matches("(Invariants\\.)?check");
+      String method = call.getMethodSelect().toString();
+      return method.equals("Invariants.check") || method.endsWith("checkInvariants");
     }
     if (parent instanceof IfTree guard && tree.equals(guard.getCondition())) {
       return guard.getThenStatement() instanceof BlockTree block
@@ -100,35 +99,7 @@ final class ConditionFinder {
     return tree instanceof AssertTree;
   }
 
-  private static boolean isCondition(TreePath path) {
-    Tree tree = path.getLeaf();
-    return switch (tree.getKind()) {
-      case CONDITIONAL_AND, CONDITIONAL_OR, LOGICAL_COMPLEMENT, PARENTHESIZED, BOOLEAN_LITERAL ->
-          false;
-      case EQUAL_TO, NOT_EQUAL_TO, LESS_THAN, LESS_THAN_EQUAL, GREATER_THAN, GREATER_THAN_EQUAL ->
-          true;
-      case INSTANCE_OF -> ((InstanceOfTree) tree).getPattern() == null;
-      default -> isTested(path);
-    };
-  }
-
-  private static boolean isTested(TreePath path) {
-    Tree tree = path.getLeaf();
-    Tree parent = path.getParentPath().getLeaf();
-    return switch (parent.getKind()) {
-      case CONDITIONAL_AND, CONDITIONAL_OR, LOGICAL_COMPLEMENT -> true;
-      case PARENTHESIZED -> isTested(path.getParentPath());
-      case IF -> tree.equals(((IfTree) parent).getCondition());
-      case WHILE_LOOP -> tree.equals(((WhileLoopTree) parent).getCondition());
-      case DO_WHILE_LOOP -> tree.equals(((DoWhileLoopTree) parent).getCondition());
-      case FOR_LOOP -> tree.equals(((ForLoopTree) parent).getCondition());
-      case CONDITIONAL_EXPRESSION ->
-          tree.equals(((ConditionalExpressionTree) parent).getCondition());
-      default -> false;
-    };
-  }
-
-  private void add(TreePath path) {
+  private void add(Site.Kind kind, TreePath path) {
     int start = (int) positions.getStartPosition(unit, path.getLeaf());
     int end = (int) positions.getEndPosition(unit, path.getLeaf());
     String text = source.substring(start, end).replaceAll("\\s+", " ").replace(" .", ".");
@@ -136,7 +107,7 @@ final class ConditionFinder {
     int occurrence = occurrences.merge(name, 1, Integer::sum);
     long line = unit.getLineMap().getLineNumber(start);
     found.add(
-        new Condition(occurrence == 1 ? name : name + " #" + occurrence, file, line, start, end));
+        new Site(kind, occurrence == 1 ? name : name + " #" + occurrence, file, line, start, end));
   }
 
   /** The enclosing classes and methods, such as {@code Election.decideVote}. */
