@@ -88,4 +88,14 @@ final class InterruptedSnapshotTest {
     assertThat(recovered.appliedVersion()).isZero();
     assertThat(recovered.applied().last()).isEqualTo(2);
   }
+
+  @Test
+  void evictedWritesAreNotReplacedByLateAppendsAfterTheSnapshotStartsOver() {
+    var full = new SnapshotHead(FIRST, 1, 9, 0, 8, LED);
+    state.incoming().begin(full);
+    state.incoming().receive(chunk(full, 0, "v", 5));
+    state.capacity().check(chunk(full, 1, "x".repeat(1_000), 6));
+    state.incoming().startOver();
+    assertThat(state.incoming().supersedes(2)).isTrue();
+  }
 }

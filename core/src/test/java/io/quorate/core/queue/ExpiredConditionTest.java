@@ -48,6 +48,8 @@ final class ExpiredConditionTest {
    */
   private boolean nextRecordFillsLog;
 
+  private boolean nextRecordFillsDisk;
+
   ExpiredConditionTest() {
     LeaderLimits limits = new TestLimits().make();
     var state = new NodeState(limits.backlogBytes());
@@ -76,16 +78,23 @@ final class ExpiredConditionTest {
 
   private final class CatchingUpLog extends Disk.None {
     private boolean busy;
+    private boolean full;
 
     @Override
     public void stored(Mutation mutation) {
+      full |= nextRecordFillsDisk;
       busy = nextRecordFillsLog;
       nextRecordFillsLog = false;
     }
 
     @Override
+    public boolean isFull() {
+      return full;
+    }
+
+    @Override
     public long freeBytes() {
-      long bytes = busy ? 0 : Long.MAX_VALUE;
+      long bytes = busy || full ? 0 : Long.MAX_VALUE;
       busy = false;
       return bytes;
     }
@@ -120,6 +129,17 @@ final class ExpiredConditionTest {
     nextRecordFillsLog = true;
     write(delete("lock"));
     assertStillWaits();
+  }
+
+  @Test
+  void waiterIsRefusedIfAFullDiskKeepsTheExpiredValueFromBeingDeleted() {
+    write(put("lock"));
+    enqueue();
+    nowNanos = 2 * TTL_MILLIS * MILLI;
+    nextRecordFillsDisk = true;
+    write(delete("lock"));
+    assertThat(waiter.refusals).hasSize(1);
+    assertThat(waiter.outcomes).isEmpty();
   }
 
   private void write(Change change) {

@@ -1,0 +1,28 @@
+package io.quorate.core.store;
+
+import static io.quorate.core.Writes.mutation;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.core.data.Key;
+import io.quorate.core.data.Mutation;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+
+final class ConfirmedBatchTest {
+
+  /** An entry that is not its own confirmed one keeps the replaced value on the heap. */
+  @Test
+  void confirmedBatchRetainsNoReplacedValue() {
+    var store = new Store(HeapRegions.NONE);
+    Mutation old = mutation("a", "old", 1, 1);
+    store.putUnconfirmed(old);
+    store.confirm(old);
+    List<Mutation> batch = List.of(mutation("a", "new", 1, 2), mutation("b", "new", 1, 3));
+    store.putUnconfirmed(batch);
+
+    store.confirmBatch(batch);
+
+    assertThat(Objects.requireNonNull(store.newest(Key.of("a"))).isConfirmed()).isTrue();
+  }
+}
