@@ -67,6 +67,11 @@ public final class IncomingSnapshot {
     if (arriving.isInPlace()) {
       state.setIntact(false);
     }
+    if (arriving.replacesAll() && !head.leadership().equals(state.votedFor())) {
+      // A candidate takes over the tombstone floor of its voter. If it collected the voter's
+      // tombstones by its own floor meanwhile, its incremental snapshots would lack those deletes.
+      state.stopCollection();
+    }
     // The leader repeats a snapshot whose last reply was lost, which begins before the applied
     // version.
     long through = state.applied().through();

@@ -394,6 +394,11 @@ public final class NodeState {
     collectable = Math.max(collectable, floor);
   }
 
+  /** Withdraws {@link #allowCollection}, because another state replaces this one. */
+  void stopCollection() {
+    collectable = 0;
+  }
+
   /** Removes a bounded number of collectable tombstones, so that the event loop does not stall. */
   public void collectTombstones() {
     if (collectThrough(collectable, MAX_COLLECTED_PER_CALL) && collectable > tombstoneFloor) {

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.Cores;
 import io.quorate.core.NoOpOutbox;
 import io.quorate.core.data.EpochState;
+import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
+import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.SnapshotHead;
 import io.quorate.core.follower.Follower;
@@ -86,6 +88,34 @@ final class StatePullTest {
 
     assertThat(pull.isDone()).isFalse();
     assertThat(pull.reason()).isEqualTo("pulling the state of n1");
+  }
+
+  @Test
+  void candidateKeepsThePulledTombstonesThatItsOwnEpochHadCollected() {
+    var delete = new Mutation(Key.of("key"), null, OLD.epoch(), 1);
+    self.onHeartbeat(Cores.heartbeat(OLD, PROCESS), 0);
+    state.apply(delete);
+    state.allowCollection(1);
+    state.collectTombstones();
+    var later = new EpochState(new Leadership(2, 7), 1, false, false, List.of());
+    Leadership proposed = new Leadership(3, 33);
+    state.voteFor(proposed);
+    StatePull pull =
+        new StatePull(
+            state,
+            self,
+            proposed,
+            List.of(voter(0, later.leadership(), 1)),
+            null,
+            new NoOpOutbox());
+
+    SnapshotHead head = new SnapshotHead(later.leadership(), 1, 1, 0, 0, later);
+    pull.onChunk(new SnapshotChunk(head, PROCESS, 0, false, List.of(delete)));
+    state.collectTombstones();
+    pull.onChunk(new SnapshotChunk(head, PROCESS, 1, true, List.of()));
+
+    assertThat(state.tombstoneFloor()).isZero();
+    assertThat(state.store().tombstones()).isOne();
   }
 
   private Peer voter(int index, Leadership entered, long version) {
