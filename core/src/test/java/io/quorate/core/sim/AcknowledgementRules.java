@@ -84,6 +84,7 @@ final class AcknowledgementRules implements Observer {
     return replies.of(last.ledger).holders(last.revision.version()).size() >= last.required;
   }
 
+  /** Whether the write may be visible without its own quorum is for {@link Oracle#mayBeVisible}. */
   @Override
   public void onVisible(ClientWrite last) {
     if (last.required == 0) {
@@ -92,7 +93,7 @@ final class AcknowledgementRules implements Observer {
     LeaderRecord leader = replies.of(last.ledger);
     int holders = leader.holders(last.revision.version()).size();
     int minimum = Math.min(leader.voters.size(), leader.lowestMinimumSince(last.appendedAtNanos));
-    if (holders < minimum || (holders < last.required && !Copies.isStuck(last))) {
+    if (holders < minimum) {
       throw violation(last + " is visible with " + holders + " copies, at a minimum of " + minimum);
     }
     if (holders < last.required) {

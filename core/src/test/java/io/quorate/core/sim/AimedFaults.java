@@ -136,10 +136,11 @@ final class AimedFaults {
     }
     SimNode wiped = others.remove(random.nextInt(others.size()));
     world.trace(() -> wiped + " is to be wiped while writes wait");
-    long waitNanos = random.nextLong(10 * Plan.MILLI, 25 * Plan.MILLI);
-    long lagNanos = waitNanos + random.nextLong(15 * Plan.MILLI, 40 * Plan.MILLI);
+    long waitNanos =
+        world.plan.maxInjectedDelayNanos() + world.plan.persistNanos() + 2 * Plan.MILLI;
+    long lagNanos = waitNanos + random.nextLong(25 * Plan.MILLI, 40 * Plan.MILLI);
     Collections.rotate(others, random.nextInt(others.size()));
-    for (SimNode node : others.subList(0, random.nextInt(others.size()) + 1)) {
+    for (SimNode node : random.nextBoolean() ? others : others.subList(0, 1)) {
       faults.lag(node, lagNanos, lagNanos);
     }
     for (int i = 0; i < 3; i++) {

@@ -90,6 +90,9 @@ final class ClockRules implements Observer {
       throw violation(node + "'s time has jumped from " + process.latest + " to " + now);
     }
     process.latest = now;
+    if (node.node().role().isLeader()) {
+      process.followed = Leadership.NONE;
+    }
   }
 
   @Override

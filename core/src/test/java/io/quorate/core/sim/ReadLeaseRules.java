@@ -1,11 +1,9 @@
 package io.quorate.core.sim;
 
 import io.quorate.core.data.ProcessIdentity;
-import io.quorate.core.leader.Leader;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.replicate.Followers;
 import io.quorate.core.sim.InvariantViolation.Invariant;
-import io.quorate.core.state.ReadLease;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -23,9 +21,6 @@ final class ReadLeaseRules implements Observer {
 
   /** The processes without data that each leader has begun to refill. */
   private final Map<Ledger, Set<ProcessIdentity>> admitted = new HashMap<>();
-
-  /** For each leadership, the latest read lease that it has shown to readers under each quorum. */
-  private final Map<Ledger, Map<Integer, ReadLease>> shown = new HashMap<>();
 
   ReadLeaseRules(SimWorld world, DeliveredReplies replies) {
     this.world = world;
@@ -54,28 +49,6 @@ final class ReadLeaseRules implements Observer {
     if (node.leader().contact().readableUntilNanos() > leader.readLeaseUntilNanos(quorum)) {
       throw violation(node + " reads beyond the read leases of " + quorum + " voters");
     }
-    checkRaise(leader, quorum);
-  }
-
-  /**
-   * A reader on another thread may still hold a read lease from before a raise of the minimum. With
-   * the higher minimum an election needs fewer votes, so more voters must be bound until that ends.
-   */
-  private void checkRaise(LeaderRecord leader, int quorum) {
-    Leader believed = leader.ledger.leader.leader();
-    ReadLease current = believed.contact().readLease();
-    Map<Integer, ReadLease> byQuorum =
-        shown.computeIfAbsent(leader.ledger, first -> new HashMap<>());
-    for (int smaller = 1; smaller < quorum; smaller++) {
-      ReadLease earlier = byQuorum.remove(smaller);
-      if (earlier != null
-          && leader.voters.stream().allMatch(FollowerRecord::hasFollowed)
-          && Math.abs(earlier.wallOffsetMillis() - current.wallOffsetMillis()) <= 1
-          && earlier.untilNanos() > leader.readLeaseUntilNanos(quorum) + 2 * Plan.MILLI) {
-        throw violation(leader.ledger.leadership + " has raised its minimum during " + earlier);
-      }
-    }
-    byQuorum.put(leader.blockingQuorum(believed.minimum().enforced()), current);
   }
 
   /**

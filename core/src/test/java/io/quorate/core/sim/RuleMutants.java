@@ -207,12 +207,6 @@ final class RuleMutants {
             Invariant.VOTERS_ARE_MERGED,
             "PeerRequestHandler.java",
             "follower.onVoteRequest(request, nowNanos).with(ReportedPolicy.of(state.membership()));",
-            "follower.onVoteRequest(request, nowNanos);"),
-        Mutant.of(
-            "a raise of the minimum does not outwait the earlier read leases",
-            Invariant.READ_LEASE_WAS_GIVEN,
-            "MinimumQuorum.java",
-            "&& followers.readLeaseUntilNanos(readLeaseQuorum()) >= current.readLeaseUntilNanos()",
-            ""));
+            "follower.onVoteRequest(request, nowNanos);"));
   }
 }

@@ -223,7 +223,7 @@ final class Simulation {
       }
     }
     String expired = world.oracle.expiries.overdue(node, ledger);
-    WatchClient behind = watches.behind(ledger.appended());
+    WatchClient behind = watches.behind(ledger);
     if (expired != null || behind != null) {
       return expired == null ? behind + " is not caught up" : expired;
     }

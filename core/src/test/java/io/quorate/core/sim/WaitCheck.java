@@ -276,7 +276,9 @@ final class WaitCheck {
     }
     observeLines(ledger);
     client.mayYield =
-        isBehindWaiter(client.request, ledger) || isBehindWriteInLine(client.request, node);
+        isBehindWaiter(client.request, ledger)
+            || endedBehindReservation(client, ledger)
+            || isBehindWriteInLine(client.request, node);
   }
 
   /**
@@ -291,6 +293,16 @@ final class WaitCheck {
               || isBehindWaiter(request, ledger)
               || isBehindWriteInLine(request, ledger.leader);
     }
+  }
+
+  /** One tick may end a wait, and then a reservation that lasted a little longer. */
+  private boolean endedBehindReservation(WaitingClient client, Ledger ledger) {
+    return at(ledger.leader).stream()
+        .anyMatch(
+            other ->
+                other.reservedBy != null
+                    && other.reservedUntilNanos >= client.options.endNanos()
+                    && isAhead(other, client.request, ledger));
   }
 
   private boolean isBehindWaiter(ClientRequest request, Ledger ledger) {

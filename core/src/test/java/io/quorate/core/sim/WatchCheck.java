@@ -35,10 +35,10 @@ final class WatchCheck {
     watches.add(new WatchClient(world, random, this, random.nextInt(world.plan.keys())));
   }
 
-  /** A watch that has not seen everything through this version; null if all have. */
-  @Nullable WatchClient behind(long newest) {
+  /** A watch that has not seen every write of this leadership; null if all have. */
+  @Nullable WatchClient behind(Ledger ledger) {
     for (WatchClient watch : watches) {
-      if (!watch.hasReached(newest)) {
+      if (!watch.hasReached(ledger)) {
         return watch;
       }
     }

@@ -147,10 +147,10 @@ final class WatchClient {
   }
 
   /**
-   * Whether the client has received everything through this version. A waiting client must have no
+   * Whether the client has received every write of this leadership. A waiting client must have no
    * undelivered events.
    */
-  boolean hasReached(long newest) {
+  boolean hasReached(Ledger ledger) {
     FeedWaits.Waiter present = waiter;
     if (present != null && present.isWaiting() && isConnected()) {
       Feed feed = node.node().feed();
@@ -162,7 +162,11 @@ final class WatchClient {
       }
     }
     // Not promised: "In memory, revisions can repeat". A position may then be ahead of the feed.
-    return after.version() >= newest || world.oracle.hasDuplicateEpochs();
+    // So may a position in another branch: "The missing nodes may have a leader of their own".
+    boolean isInLostBranch = after.epoch() > ledger.leadership.epoch() && ledger.hasRival();
+    return after.version() >= ledger.appended()
+        || isInLostBranch
+        || world.oracle.hasDuplicateEpochs();
   }
 
   @Override
