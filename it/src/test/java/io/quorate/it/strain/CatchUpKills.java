@@ -1,6 +1,5 @@
 package io.quorate.it.strain;
 
-import io.quorate.it.support.util.Eventually;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -15,6 +14,9 @@ final class CatchUpKills implements Strain {
   private static final int BYTES_PER_SECOND = 8_000_000;
   private static final int MIN_INTERRUPTIONS = 2;
   private static final Duration POLL = Duration.ofMillis(100);
+
+  /** If the overwrites take longer, other strains have taken their place in the history. */
+  private static final Duration MAX_DOWNTIME = Duration.ofSeconds(20);
 
   private final Round round;
   private final NodeMonitor victim;
@@ -49,7 +51,8 @@ final class CatchUpKills implements Strain {
 
   private void overwriteAllValues() {
     long goal = values.confirmed() + values.count();
-    while (values.confirmed() < goal && !round.isEnding()) {
+    long end = System.nanoTime() + MAX_DOWNTIME.toNanos();
+    while (values.confirmed() < goal && !round.isEnding() && System.nanoTime() - end < 0) {
       try {
         round.succeeded(values.overwrite(""));
       } catch (UncheckedIOException noResponse) {
@@ -58,14 +61,22 @@ final class CatchUpKills implements Strain {
     }
   }
 
+  /** The node first replays its log, which takes long beside other strains. */
   private void awaitTransfer(BooleanSupplier transferring) {
-    long end = System.nanoTime() + Eventually.LIMIT.toNanos();
-    while (!transferring.getAsBoolean() && !round.isEnding() && System.nanoTime() - end < 0) {
+    while (!transferring.getAsBoolean() && !round.isEnding() && !isReady()) {
       round.pause(POLL);
     }
     round.pause(transferTime);
-    if (transferring.getAsBoolean() && victim.node().client().readiness().status() != 200) {
+    if (transferring.getAsBoolean() && !isReady()) {
       interruptions.incrementAndGet();
+    }
+  }
+
+  private boolean isReady() {
+    try {
+      return victim.node().client().readiness().status() == 200;
+    } catch (UncheckedIOException noResponse) {
+      return false;
     }
   }
 

@@ -53,7 +53,7 @@ final class Round implements AutoCloseable {
     WriteLoad.Shape shape =
         new WriteLoad.Shape(
             prefix("history"), HISTORY_KEYS, 1, Long.MAX_VALUE, List.of(), 0, random.nextLong());
-    long largeBefore = cluster.largeValues().confirmed();
+
     List<Strain> strains = new ArrayList<>();
     try (WriteLoad writer = WriteLoad.start(cluster.client(), shape, history);
         ReadLoad readers = ReadLoad.ofAnyLeader(cluster.nodes(), shape, history)) {
@@ -67,10 +67,7 @@ final class Round implements AutoCloseable {
           hold.plus(StrainedCluster.LIMIT),
           () -> System.nanoTime() - end > 0);
       endStrains();
-      log(
-          "strains have ended, after "
-              + (cluster.largeValues().confirmed() - largeBefore)
-              + " large writes");
+      log("strains have ended; statuses of large writes: " + cluster.largeValues().takeStatuses());
       cluster.awaitServing(StrainedCluster.LIMIT);
       writer.stop();
       readers.stop();

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.it.support.client.WriteResult;
 import io.quorate.it.support.util.Eventually;
 import io.quorate.it.support.workload.ClusterClient;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -20,6 +23,7 @@ final class Values {
   private final Ledger ledger;
   private final AtomicLong sent = new AtomicLong();
   private final AtomicLong confirmed = new AtomicLong();
+  private final Map<Integer, Integer> statuses = new ConcurrentSkipListMap<>();
 
   Values(String prefix, int count, int valueBytes, ClusterClient client, Ledger ledger) {
     this.prefix = prefix;
@@ -48,6 +52,7 @@ final class Values {
     String stamp = number + " ";
     String value = stamp + "v".repeat(valueBytes - stamp.length());
     WriteResult result = client.put(key, value, query);
+    statuses.merge(result.status(), 1, Integer::sum);
     if (result.status() == 200 && !query.equals("w=0")) {
       ledger.recordOverwrite(key, value, result);
       confirmed.incrementAndGet();
@@ -66,5 +71,12 @@ final class Values {
   /** The number of confirmed writes so far. */
   long confirmed() {
     return confirmed.get();
+  }
+
+  /** How often each status was the response since the last call. No write may be under way. */
+  Map<Integer, Integer> takeStatuses() {
+    Map<Integer, Integer> taken = new TreeMap<>(statuses);
+    statuses.clear();
+    return taken;
   }
 }
