@@ -24,9 +24,13 @@ public record Mutant(String name, String caughtBy, List<Edit> edits) {
 
   /** A mutant with two replacements in one file: text, replacement, text, replacement. */
   public static Mutant of(String name, Enum<?> caughtBy, String file, List<String> texts) {
+    return of(name, caughtBy.name(), file, texts);
+  }
+
+  static Mutant of(String name, String caughtBy, String file, List<String> texts) {
     return new Mutant(
         name,
-        caughtBy.name(),
+        caughtBy,
         List.of(
             new Edit(file, texts.get(0), texts.get(1)),
             new Edit(file, texts.get(2), texts.get(3))));

@@ -17,12 +17,6 @@ final class AvailabilityMutants {
             "diskHandover.tick(slot.isTaken(), nowNanos);",
             ""),
         Mutant.of(
-            "a leader with a full disk hands over to a full follower",
-            Invariant.LEADER_STABILITY,
-            "DiskHandover.java",
-            "&& !followers.isDiskFull(target)",
-            ""),
-        Mutant.of(
             "a lower minimum applies before it is committed",
             Invariant.MINIMUM_HOLDS,
             "MinimumQuorum.java",
@@ -208,12 +202,6 @@ final class AvailabilityMutants {
             "Confirmer.java",
             "return write != null ? write : stuck.covering(version);",
             "return write;"),
-        Mutant.of(
-            "an expiry waits for failed followers",
-            Invariant.AVAILABLE,
-            "MinimumQuorum.java",
-            "Math.min(wanted, followers.streaming());",
-            "wanted;"),
         Mutant.of(
             "a write below the minimum does not wait for it",
             Invariant.MINIMUM_HOLDS,

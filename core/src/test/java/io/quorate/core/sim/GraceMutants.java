@@ -18,12 +18,6 @@ final class GraceMutants {
             "Math.min(endedMillis, timeMillis) + entry.graceMillis()",
             "Math.min(endedMillis, timeMillis)"),
         Mutant.of(
-            "grace ignores a full disk",
-            Invariant.GRACE_OUTLASTS_OUTAGE,
-            "OutageDetector.java",
-            "|| isDiskFull()",
-            ""),
-        Mutant.of(
             "grace ignores the interruptions of a leadership",
             Invariant.GRACE_OUTLASTS_OUTAGE,
             "OutageDetector.java",

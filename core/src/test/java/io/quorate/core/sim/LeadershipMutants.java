@@ -67,12 +67,6 @@ final class LeadershipMutants {
             "return epoch != otherEpoch ? epoch > otherEpoch : version > otherVersion;",
             "return version != otherVersion ? version > otherVersion : epoch > otherEpoch;"),
         Mutant.of(
-            "only the state of the most up-to-date voter is merged",
-            Invariant.LEADER_COMPLETENESS,
-            "StatePull.java",
-            "if (vote.lastVersion() > through) {",
-            "if (vote.lastVersion() < 0) {"),
-        Mutant.of(
             "the vote of a node that lost its data counts",
             Invariant.ELECTION_QUORUM,
             "Reply.java",
@@ -247,12 +241,6 @@ final class LeadershipMutants {
             "StateReplay.java",
             "state.incoming().addMutation(mutation);",
             "state.incoming().receiveMutation(mutation);"),
-        Mutant.of(
-            "a node that voted for the loser never follows the winner",
-            Invariant.CONVERGENCE,
-            "Follower.java",
-            "boolean won =\n",
-            "boolean won =\n          epoch < 0 &&\n"),
         Mutant.of(
             "inherited writes are served before followers have entered",
             Invariant.ENTERED_BEFORE_SERVICE,

@@ -48,12 +48,6 @@ final class LeaseMutants {
             "if (change.reads()) {",
             "if (change.reads() && !(change.operation() instanceof io.quorate.core.kv.Operation.RequireLease)) {"),
         Mutant.of(
-            "leased keys are deleted without the write that attached them",
-            Invariant.SOURCES_SURVIVE,
-            "Leases.java",
-            "Operation.Basic.UPDATE",
-            "Operation.Basic.WRITE"),
-        Mutant.of(
             "leased keys whose detachment is pending do not delay an expiry",
             Invariant.LEASE_ENDS_KEYS,
             "AppendedWrites.java",

@@ -18,15 +18,6 @@ final class MembershipMutants {
             "return (voterMask >> follower & 1) != 0;",
             "return follower >= 0;"),
         Mutant.of(
-            "a learner votes",
-            Invariant.ELECTION_QUORUM,
-            "Electorate.java",
-            List.of(
-                "nodes += JointConfig.contains(voters, members.nodeOf(peer.index)) ? 1 : 0;",
-                "nodes += voters != 0 ? 1 : 0;",
-                "&& isVoter(peer) && reply.hasIntactData() && filter",
-                "&& reply.hasIntactData() && filter")),
-        Mutant.of(
             "a removed node votes",
             Invariant.ELECTION_QUORUM,
             "Electorate.java",

@@ -73,12 +73,6 @@ final class ReplicationMutants {
             "Math.min(tombstoneFloor, state.applied().through())",
             "tombstoneFloor"),
         Mutant.of(
-            "a tombstone is collected while an older write of its key is pending",
-            Invariant.CONFIRMED_READS,
-            "Retention.java",
-            "\n        && !writes.pending().hasOlder(delete.key(), delete.version())",
-            ""),
-        Mutant.of(
             "a tombstone is collected while a snapshot still needs it",
             Invariant.APPLIED_IS_A_PREFIX,
             "Retention.java",

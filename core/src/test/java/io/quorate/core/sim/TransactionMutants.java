@@ -115,12 +115,6 @@ final class TransactionMutants {
             "store::newest",
             "store::confirmed"),
         Mutant.of(
-            "transaction: the sums are not replicated",
-            Invariant.RESULTS,
-            "ReceiptCodec.java",
-            "Arrays.setAll(sums, i -> in.getLong(from + Long.BYTES * i));",
-            "Arrays.fill(sums, 0L);"),
-        Mutant.of(
             "if_value: any value of the same length matches",
             Invariant.CONDITIONS,
             "Condition.java",

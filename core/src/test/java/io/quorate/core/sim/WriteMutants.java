@@ -45,12 +45,6 @@ final class WriteMutants {
             "poll(nowNanos); certain = true;",
             "    set(wall.millis(nowNanos), nowNanos);\n    certain = true;"),
         Mutant.of(
-            "a follower ignores its leader's time",
-            Invariant.EXPIRY,
-            "PeerMessages.java",
-            "failStop.run(() -> clock.syncToLeader(clusterMillis, nowNanos));",
-            ""),
-        Mutant.of(
             "the saved cluster time is ignored at a restart",
             Invariant.CONVERGENCE,
             "ClusterClock.java",

@@ -8,6 +8,16 @@ import org.junit.jupiter.api.Test;
 final class ExpiryOnAFullDiskTest extends StoryFixture {
 
   @Test
+  void outageBeginsAtOnce() throws ReflectiveOperationException {
+    execute("start n0 n1 n2");
+    assertThat(node("n0").store().outages().isOngoing()).isFalse();
+
+    execute("fill the disk of n0", "run 20 ms");
+
+    assertThat(node("n0").store().outages().isOngoing()).isTrue();
+  }
+
+  @Test
   void deleteWaitsUntilTheDiskHasSpace() throws ReflectiveOperationException {
     execute("start n0 n1 n2", "put ttl=100 a=1 at n0", "deliver");
 

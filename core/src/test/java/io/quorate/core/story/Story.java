@@ -71,6 +71,7 @@ import java.util.function.Predicate;
  * slow the disk of n1 to 900 ms     each fsync takes that long; until repaired
  * exhaust the log of n1             no capacity, though the disk is not full; until repaired
  * fill the disk of n1               no capacity; until repaired
+ * nearly fill the disk of n1        refuses space, but the log has capacity; until repaired
  * lose the files of n1              deletes them under the running node
  * begin a snapshot at n1            on disk; "finish the snapshot at n1" writes the entries
  * </pre>
@@ -209,6 +210,7 @@ final class Story {
       case "slow" -> node(rest.get(3)).slowDisk(Long.parseLong(rest.get(5)) * MILLI);
       case "exhaust" -> node(last).exhaustLog();
       case "fill" -> node(last).fillDisk();
+      case "nearly" -> node(last).nearlyFillDisk();
       case "repair" -> node(last).stallDisk(false);
       default -> throw new IllegalArgumentException("no such command: " + command);
     }

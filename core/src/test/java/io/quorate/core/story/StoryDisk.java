@@ -45,6 +45,9 @@ final class StoryDisk {
   /** Whether the disk takes no more mutations. */
   boolean full;
 
+  /** Whether the disk has refused space, although the log still has capacity. */
+  boolean nearlyFull;
+
   /** Whether the files were deleted under the running node. */
   boolean lost;
 
@@ -119,7 +122,7 @@ final class StoryDisk {
       case "position" -> (long) calls.size();
       case "persisted" -> persisted();
       case "freeBytes" -> lost || busy || full ? 0L : Long.MAX_VALUE;
-      case "isFull" -> lost || full;
+      case "isFull" -> lost || full || nearlyFull;
       case "isLost" -> lost;
 
       default -> {

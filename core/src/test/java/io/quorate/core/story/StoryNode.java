@@ -97,6 +97,7 @@ final class StoryNode implements Waiter {
     disk.fsyncNanos = 0;
     disk.busy &= stalled;
     disk.full &= stalled;
+    disk.nearlyFull &= stalled;
     run(() -> {});
   }
 
@@ -111,6 +112,10 @@ final class StoryNode implements Waiter {
 
   void fillDisk() {
     disk.full = true;
+  }
+
+  void nearlyFillDisk() {
+    disk.nearlyFull = true;
   }
 
   void deleteFiles() {
