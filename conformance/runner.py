@@ -1,0 +1,62 @@
+"""Plays scenarios against a driver, several at a time."""
+
+from __future__ import annotations
+
+import time
+import traceback
+from collections.abc import Iterator, Sequence
+from concurrent.futures import ThreadPoolExecutor, as_completed
+from contextlib import closing, suppress
+from dataclasses import dataclass
+from enum import Enum
+
+from .checks import ScenarioError
+from .driver import Driver, DriverError
+from .real_node import RealNode
+from .stage import Scenario, Stage
+
+
+class Verdict(Enum):
+    PASSED = "ok"
+    FAILED = "FAILED"  # the client has not met the demand
+    BROKEN = "ERROR"  # the driver, the real node or the scenario itself has failed
+
+
+@dataclass(frozen=True)
+class Outcome:
+    scenario: Scenario
+    verdict: Verdict
+    reason: str
+    seconds: float
+    trace: list[str]
+
+
+def play(scenario: Scenario, real: RealNode, driver: Driver, patience: float) -> Outcome:
+    started, stage = time.monotonic(), Stage(real, driver, patience)
+    try:
+        scenario.play(stage)
+        verdict, reason = Verdict.PASSED, ""
+    except ScenarioError as error:
+        verdict, reason = Verdict.FAILED, f"{error} ({_place(error)})"
+    except DriverError as error:
+        verdict, reason = Verdict.BROKEN, str(error)
+    except Exception:
+        verdict, reason = Verdict.BROKEN, traceback.format_exc()
+    outcome = Outcome(scenario, verdict, reason, time.monotonic() - started, stage.trace.copy())
+    with suppress(DriverError):
+        stage.close()
+    return outcome
+
+
+def play_all(
+    scenarios: Sequence[Scenario], real: RealNode, command: Sequence[str], patience: float, jobs: int
+) -> Iterator[Outcome]:
+    """Yields the outcomes as the scenarios end."""
+    with closing(Driver(command)) as driver, ThreadPoolExecutor(jobs) as threads:
+        for ended in as_completed([threads.submit(play, each, real, driver, patience) for each in scenarios]):
+            yield ended.result()
+
+
+def _place(error: ScenarioError) -> str:
+    frames = traceback.extract_tb(error.__traceback__)
+    return f"{frames[1].filename}:{frames[1].lineno}"  # the frame below `play`

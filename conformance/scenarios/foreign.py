@@ -1,0 +1,104 @@
+"""Responses that come from a proxy or an older node, and requests that such a server changes."""
+
+from __future__ import annotations
+
+import posixpath
+from dataclasses import replace
+
+from .. import responses
+from ..checks import expect, expect_equal
+from ..messages import Response
+from ..rules import ALWAYS, DisconnectError, Exchange, is_listing, is_read, is_status, is_write
+from ..stage import Stage, scenario
+
+
+@scenario
+def proxy_page_replaces_a_value(s: Stage) -> None:
+    """A 200 that is not a node's is retried, and never returned as the value."""
+    s.store.put("k", "v")
+    s.a.on(is_read, responses.proxy_page(200))
+    s.a.on(is_read, responses.PROXY_JSON)
+    expect_equal(s.client().value_of("k"), "v")
+
+
+@scenario
+def proxy_page_replaces_a_confirmation(s: Stage) -> None:
+    """A 200 that is not a node's does not count as a successful write."""
+    s.a.on(is_write, responses.proxy_page(200))
+    s.a.on(is_write, responses.PROXY_JSON)
+    s.client().put("k", "v").succeeds()
+    expect_equal(s.store.get("k"), "v")
+
+
+@scenario
+def proxy_page_replaces_the_status(s: Stage) -> None:
+    """Once a URL has worked, the search goes on after a proxy's page, whatever its status."""
+    client = s.connected_client()
+    s.b.stop()
+    s.c.stop()
+    s.a.on(is_write, responses.proxy_page(502))
+    for status in (502, 200, 404):
+        s.a.on(is_status, responses.proxy_page(status))
+    client.put("k", "v").succeeds()
+
+
+@scenario
+def proxy_finds_no_route(s: Stage) -> None:
+    """A 404 that is not a node's never means an absent key."""
+    s.store.put("k", "v")
+    client = s.client()
+    for not_found in (responses.proxy_page(404), responses.GATEWAY_NOT_FOUND):
+        s.a.on(is_read, not_found)
+        reply = client.get("k").reply()
+        expect(
+            reply.get("error") == "rejected" or reply.get("result", {}).get("value") == "v",
+            f"the key is found, or the call is rejected: {reply}",
+        )
+
+
+@scenario
+def proxy_forbids_a_read(s: Stage) -> None:
+    """A proxy's 403 rejects the call without waiting for its timeout."""
+    s.a.on(is_read, responses.proxy_page(403), ALWAYS)
+    s.client().get("k").fails_with("rejected")
+
+
+@scenario
+def proxy_truncates_a_response(s: Stage) -> None:
+    """A response that breaks off is retried."""
+
+    def truncate(exchange: Exchange) -> Response:
+        response = exchange.apply()
+        raise DisconnectError(response.head() + response.body[:-5])
+
+    s.store.put("k", "a long value")
+    s.a.on(is_read, truncate)
+    expect_equal(s.client().value_of("k"), "a long value")
+
+
+@scenario
+def proxy_normalizes_paths(s: Stage) -> None:
+    """Keys with dots and double slashes arrive unchanged."""
+
+    def normalize(exchange: Exchange) -> Response:
+        return exchange.serve(replace(exchange.request, path=posixpath.normpath(exchange.request.path)))
+
+    s.a.on(is_write, normalize, ALWAYS)
+    client = s.client()
+    for key in ("a/../b", "a/./b", "a//b", "a b+c%2F?#é"):
+        client.put(key, "v").succeeds()
+        expect_equal((key, s.store.get(key)), (key, "v"))
+
+
+@scenario
+def older_node_would_ignore_an_option(s: Stage) -> None:
+    """A descending listing is rejected by a node of release 1.1, and never returned in ascending order."""
+
+    def as_release_1_1(exchange: Exchange) -> Response:
+        if exchange.request.query.get("limit", "").startswith("ranged:"):
+            return responses.OLD_LISTING
+        return exchange.serve(exchange.request.with_query(reverse=None))
+
+    s.store.write({"a": "1", "b": "2"})
+    s.a.on(is_listing, as_release_1_1, ALWAYS)
+    s.client().list("", reverse=True).fails_with("rejected")

@@ -1,0 +1,91 @@
+"""What a scenario works with, and the registry of scenarios."""
+
+from __future__ import annotations
+
+import inspect
+import secrets
+import tempfile
+import time
+from contextlib import ExitStack
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Callable, TypeVar
+
+from .calls import Channel
+from .checks import wait_for
+from .cluster import Cluster
+from .driver import Driver
+from .handles import Client
+from .node import Node
+from .real_node import RealNode, Store
+
+T = TypeVar("T")
+
+LONG_TIMEOUT_MS = 600_000  # beyond any patience, so that a call that should fail at once cannot pass by timing out
+SHORT_TIMEOUT_MS = 2_000
+
+
+class Stage:
+    """A cluster of the leader `a` and the followers `b` and `c`, with keys that no other scenario uses."""
+
+    def __init__(self, real: RealNode, driver: Driver, patience: float) -> None:
+        self.trace: list[str] = []
+        self._started = time.monotonic()
+        self._real = real
+        self._cleanups = ExitStack()
+        self._channel = Channel(driver, f"conformance/{secrets.token_hex(4)}/", patience, self._log)
+        self.one_cancellable_call = driver.cancellable
+        self.store = Store(real, self._channel.prefix)
+        self.cluster = self.new_cluster(3)
+        self.a, self.b, self.c = self.cluster.nodes
+
+    def new_cluster(self, size: int, tls: bool = False) -> Cluster:
+        cluster = Cluster(self._real, self._log, size, tls)
+        self._cleanups.callback(cluster.close)
+        return cluster
+
+    def client(self, *nodes: Node, timeout_ms: int = LONG_TIMEOUT_MS, **settings: str) -> Client:
+        """Opens a client with the URLs of these nodes, or else of `a`."""
+        urls = [node.url for node in nodes or [self.a]]
+        client = Client(self._channel, "open", urls=urls, timeout_ms=timeout_ms, **settings).opened()
+        self._cleanups.callback(lambda: client.close().ends_within(1))
+        return client
+
+    def connected_client(self, *nodes: Node, timeout_ms: int = LONG_TIMEOUT_MS, **settings: str) -> Client:
+        """Opens a client that has found its way to the leader."""
+        client = self.client(*nodes, timeout_ms=timeout_ms, **settings)
+        self.wait_for(lambda: "result" in client.get("absent").reply(), "the client connects")
+        return client
+
+    def file(self, content: str) -> Path:
+        path = Path(self._cleanups.enter_context(tempfile.TemporaryDirectory()), "file")
+        path.write_text(content, encoding="utf-8")
+        return path
+
+    def wait_for(self, condition: Callable[[], T | None], demand: str) -> T:
+        return wait_for(condition, demand, self._channel.patience)
+
+    def close(self) -> None:
+        self._cleanups.close()
+
+    def _log(self, line: str) -> None:
+        self.trace.append(f"{time.monotonic() - self._started:7.3f} {line}")
+
+
+@dataclass(frozen=True)
+class Scenario:
+    name: str
+    demand: str
+    play: Callable[[Stage], None]
+
+
+SCENARIOS: dict[str, Scenario] = {}
+
+
+def scenario(play: Callable[[Stage], None]) -> Callable[[Stage], None]:
+    """Registers a function under its name. The first line of its docstring is the outcome that it demands."""
+    name = play.__name__.replace("_", "-")
+    if name in SCENARIOS:
+        raise ValueError(f"two scenarios have the name {name}")
+    SCENARIOS[name] = Scenario(name, (inspect.getdoc(play) or "").splitlines()[0], play)
+    return play
