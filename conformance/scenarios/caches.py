@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import threading
 import time
 
 from ..checks import expect, expect_equal
@@ -92,7 +93,17 @@ def cache_loads_a_page_that_is_ahead_of_its_revision(s: Stage) -> None:
     s.store.write({"a": "2", "b": "deleted"})
     s.store.write({"a": "3", "b": None})
     s.a.on(is_load, lambda exchange: exchange.apply().with_fields(revision=start))
+    opened = threading.Event()
+
+    def delay(block: str) -> str:
+        if "event: " in block:
+            opened.wait(2)  # for the driver to add its listener, unless the client first waits for these events
+        return block
+
+    for node in s.cluster.nodes:
+        node.edit_event = delay
     cache = s.client().cache("").opened()
+    opened.set()
     s.store.put("c", "1")
     cache.becomes({"a": "3", "c": "1"})
     cache.never_shows(lambda entries: entries.get("a") != "3" or "b" in entries, "a state from before its page")

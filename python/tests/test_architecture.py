@@ -14,9 +14,9 @@ import quorate
 ROOT = Path(quorate.__file__).parent
 ALLOWED_IN_CORE = {
     *("__future__", "collections", "collections.abc", "contextlib", "dataclasses", "enum", "functools", "json"),
-    *("math", "operator", "re", "typing", "urllib.parse"),
+    *("abc", "datetime", "math", "operator", "re", "typing", "urllib.parse"),
     *("logging", "ssl", "uuid"),  # for a type, for TLS in memory, and for a format
-    *("quorate._errors", "quorate._operations", "quorate._signals", "quorate._values"),
+    *("quorate._errors", "quorate._operations", "quorate._reports", "quorate._signals", "quorate._values"),
 }
 
 
@@ -48,5 +48,5 @@ class Architecture(unittest.TestCase):
         graphlib.TopologicalSorter(graph).prepare()
 
     def test_both_clients_have_the_same_calls(self) -> None:
-        for name in ("Client", "Lease", "Lock", "Transaction", "Watch"):
+        for name in ("Cache", "Client", "Election", "Lease", "Lock", "Registration", "Transaction", "Watch"):
             self.assertEqual(public_calls(getattr(quorate, "Async" + name)), public_calls(getattr(quorate, name)))

@@ -143,6 +143,33 @@ class Cancellation(ClusterCase):
 
         self.cancel_at_every_step(scenario)
 
+    def test_a_cache(self) -> None:
+        async def scenario(client: AsyncClient) -> None:
+            async with client.cache(self.prefix) as cache:
+                await cache.add_listener(lambda _: asyncio.sleep(0))
+
+        self.cancel_at_every_step(scenario)
+
+    def test_a_registration(self) -> None:
+        async def scenario(client: AsyncClient) -> None:
+            async with client.register(self.key, 600, {self.key + "2": "v"}):
+                pass
+
+        self.cancel_at_every_step(scenario)
+
+    def test_an_election(self) -> None:
+        async def scenario(client: AsyncClient) -> None:
+            leading = asyncio.Event()
+
+            async def lead(_: object) -> None:
+                leading.set()
+                await asyncio.Event().wait()
+
+            async with client.campaign(self.key, 600, lead):
+                await leading.wait()
+
+        self.cancel_at_every_step(scenario)
+
     def test_reads_and_writes(self) -> None:
         async def scenario(client: AsyncClient) -> None:
             await client.update(self.key + "2", lambda _: "v")

@@ -6,6 +6,7 @@ import asyncio
 import gc
 import socket
 import threading
+from concurrent.futures import ThreadPoolExecutor
 from unittest import mock
 
 from support.cases import PATIENCE, FakeNodeCase, eventually
@@ -83,6 +84,33 @@ class EventLoops(FakeNodeCase):
         with mock.patch.object(threading.Thread, "start", record):
             asyncio.run(main())
         self.assertNotIn(threading.current_thread(), starters)
+
+    def test_a_busy_default_executor_delays_no_lookup(self) -> None:
+        node, finished = FakeNode(self, written()), threading.Event()
+
+        async def main() -> None:
+            asyncio.get_running_loop().set_default_executor(ThreadPoolExecutor(1))
+            asyncio.get_running_loop().run_in_executor(None, finished.wait)
+            try:
+                async with quorate.AsyncClient(node.url.replace("127.0.0.1", "localhost"), timeout=PATIENCE) as client:
+                    await client.put("k", "v")
+            finally:
+                finished.set()
+
+        asyncio.run(main())
+
+    def test_a_search_outlives_its_cancelled_caller(self) -> None:
+        async def main() -> None:
+            async with self.connect_async(written()) as client:
+                impatient = asyncio.create_task(client.put("k", "v"))
+                while not client._sessions.current().calls.router._search:
+                    await asyncio.sleep(0)
+                impatient.cancel()
+                await asyncio.to_thread(eventually, lambda: self.node.probes)
+                await client.put("k", "v")
+
+        asyncio.run(main())
+        self.assertEqual((len(self.node.probes), len(self.node.requests)), (1, 1))
 
     def test_a_burst_shares_one_search_and_few_connections_and_its_queue_does_not_time_out(self) -> None:
         def slow(_: Seen) -> Reply:

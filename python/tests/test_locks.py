@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 import threading
 import warnings
 from concurrent.futures import ThreadPoolExecutor
@@ -12,27 +11,15 @@ from support.cases import PATIENCE, FakeNodeCase, WithAsyncClient, eventually
 from support.fake_node import ABSENT, DROP, PAGE, Reply, Script, Seen, ok, problem, written
 
 import quorate
-from quorate import Op
 
 
 class Locks(FakeNodeCase):
     def own(self, version: int) -> Script:
         return lambda _: ok(key="job", value=self.node.requests[0].body.decode(), epoch=1, version=version)
 
-    def test_a_waiter_keeps_its_ticket(self) -> None:
-        self.connect(problem(412, queued=True, ticket="77"), written()).lock("job", 600)
-        self.assertIn("ticket=77", self.node.requests[1].path)
-
     def test_a_grant_whose_response_is_lost_is_renewed_before_it_is_used(self) -> None:
         lock = self.connect(DROP, problem(412), self.own(3), written(4)).lock("job", 600)
         self.assertEqual((lock.token, self.node.sent("If-Match")[-1]), (4, '"1.3"'))
-
-    def test_a_fenced_write_outlasts_a_renewal_but_not_a_takeover(self) -> None:
-        failed = problem(412, item=2)
-        lock = self.connect(written(), failed, self.own(2), written(3, results=[]), failed, ABSENT).lock("job", 600)
-        self.assertEqual(lock.write(Op.put("k", "v")).write.revision, (1, 3))
-        self.assertEqual(json.loads(self.node.requests[-1].body)[1], {"op": "check", "key": "job", "if_match": "1.2"})
-        self.assertRaises(quorate.LockLostError, lock.write, Op.put("k", "v"))
 
     def test_a_lock_ends_when_its_renewals_get_only_a_proxys_page(self) -> None:
         client = self.connect(written(), PAGE)

@@ -6,7 +6,7 @@ import pickle
 import ssl
 import unittest
 
-from support.cases import PATIENCE, URL, ClusterCase
+from support.cases import PATIENCE, URL, ClusterCase, eventually
 
 import quorate
 from quorate import Op
@@ -33,6 +33,22 @@ class Processes(ClusterCase):
         self.assertEqual(self.client.get(self.key).text, "40")
         lock.write(Op.delete(self.key))
         self.assertEqual([int(watch.next(PATIENCE).entry.text) for _ in range(40)], list(range(1, 41)))
+
+    @unittest.skipUnless(hasattr(os, "fork"), "no fork")
+    def test_a_cache_stays_current_in_the_parent_and_in_a_child(self) -> None:
+        cache = self.client.cache(self.prefix)
+        child = os.fork()
+        if not child:
+            try:
+                self.client.put(self.key, "from the child")
+                eventually(lambda: cache.get(self.key) and cache.is_current)
+                cache.close()
+                os._exit(0)
+            finally:
+                os._exit(1)
+        self.assertEqual(os.waitpid(child, 0)[1], 0)
+        self.client.put(self.key, "from the parent")
+        eventually(lambda: (entry := cache.get(self.key)) and entry.text == "from the parent")
 
     def test_a_pickled_client_has_its_own_sequences_and_no_locks(self) -> None:
         with self.client.lock(self.key + "2", 600) as lock:

@@ -7,6 +7,7 @@ import gc
 import itertools
 import json
 import signal
+import socket
 import sys
 import warnings
 from contextlib import suppress
@@ -19,6 +20,7 @@ from support.fake_node import FakeNode, entry, event, problem, stream, written
 
 import quorate
 from quorate._blocking import driver
+from quorate._core.search import Search
 
 
 def run_traced(call: Callable[[], object], on_function: Callable[[object], None]) -> None:
@@ -89,6 +91,22 @@ class Signals(FakeNodeCase):
         self.during_next_wait(lambda: client.delete("k"))
         client.put("k", "v")
         self.assertEqual([request.method for request in self.node.requests], ["DELETE", "PUT"])
+
+    def test_an_interrupted_search_keeps_the_follower_that_has_responded(self) -> None:
+        follower = FakeNode(self, written(), role="follower", leader="a")
+        silent = socket.create_server(("127.0.0.1", 0))
+        self.addCleanup(silent.close)
+        client = self.open(follower.url, f"http://127.0.0.1:{silent.getsockname()[1]}")
+        on_other_node = Search._on_other_node
+
+        def interrupt_afterwards(*arguments: Any) -> None:
+            on_other_node(*arguments)
+            self.during_next_wait(mock.Mock(side_effect=KeyboardInterrupt))
+
+        with mock.patch.object(Search, "_on_other_node", interrupt_afterwards):
+            self.assertRaises(KeyboardInterrupt, client.put, "k", "v")
+        client.put("k", "v")
+        self.assertEqual(len(follower.probes), 1)
 
     def test_an_interrupted_wait_for_a_lock_deletes_a_late_grant(self) -> None:
         client = self.connect(written())

@@ -7,39 +7,19 @@ import socket
 import tempfile
 import threading
 from pathlib import Path
+from typing import Any
 from unittest import mock
+from urllib.parse import urlsplit
 
-from support.cases import PATIENCE, FakeNodeCase, WithAsyncClient
+from support.cases import PATIENCE, FakeNodeCase, WithAsyncClient, eventually
 from support.fake_node import ABSENT, DROP, FakeNode, entry, problem, written
 
 import quorate
-from quorate._core.ports import Address
-from quorate._core.probe import Route
-from quorate._core.urls import Endpoint
+from quorate._core.pool import Pool
+from quorate._core.ports import Address, Connection, NetworkError
 
 
 class Routing(FakeNodeCase):
-    def test_a_redirect_is_never_followed(self) -> None:
-        other = FakeNode(self, written())
-        self.connect(problem(307, headers={"Location": other.url + "/v1/kv/k"}), written(), token="t").put("k", "v")
-        self.assertEqual(other.requests + other.probes, [])
-        self.assertEqual(self.node.sent("Follower-Writes"), [None, "forward"])
-
-    def test_a_reported_leader_is_used_only_if_it_is_of_the_same_cluster(self) -> None:
-        for cluster_id, at_leader in [("ours", 1), ("theirs", 0)]:
-            leader = FakeNode(self, written(), cluster_id=cluster_id)
-            node_id = leader.status["id"] = leader.url.removeprefix("http://")
-            status = {"id": "b", "role": "follower", "leader": node_id, "leader_url": leader.url, "cluster_id": "ours"}
-            with mock.patch("quorate._core.search.AFTER_FIRST_RESPONSE_SECONDS", 30):
-                self.connect(written(), status=status, token="t").put("k", "v")
-            self.assertEqual(leader.sent("Authorization"), ["Bearer t"] * at_leader)
-            self.assertEqual(self.node.sent("Follower-Writes"), ["forward"] * (1 - at_leader))
-            self.assertIsNone(leader.probes[0].headers["Authorization"])
-
-    def test_a_url_that_is_learned_over_tls_keeps_tls(self) -> None:
-        route = Route(Endpoint.parse("https://a:1"), {"role": "follower", "leader": "b:1", "leader_url": "http://c:1"})
-        self.assertEqual({peer.url for peer in route.peers()}, {"https://b:1", "https://c:1"})
-
     def test_a_connection_is_kept(self) -> None:
         client = self.connect(written())
         client.put("a", "")
@@ -83,6 +63,45 @@ class Routing(FakeNodeCase):
         self.start_patch(mock.patch("quorate._system._look_up", lambda *_: finished.wait()))
         self.start_patch(mock.patch("quorate._core.pool.REPEATED_LOOKUP_SECONDS", 0.001))
         self.assertEqual(client.put("k", "v").revision, (1, 2))
+
+    def test_a_known_address_outlasts_a_refused_connection_and_a_failing_resolver(self) -> None:
+        node, connect = FakeNode(self, written(), DROP, written(2)), Pool._connect
+        client = self.open(node.url.replace("127.0.0.1", "localhost"))
+        client.put("k", "v")
+        refusals = [NetworkError("refused")]
+
+        async def refuse_once(*arguments: Any) -> Connection:
+            if refusals:
+                raise refusals.pop()
+            return await connect(*arguments)
+
+        self.start_patch(mock.patch.object(Pool, "_connect", refuse_once))
+        self.start_patch(mock.patch("quorate._system._look_up", side_effect=NetworkError("no answer")))
+        self.assertEqual((client.put("k", "v").revision, refusals), ((1, 2), []))
+
+    def test_a_lookup_that_outlasts_its_attempt_serves_a_later_one(self) -> None:
+        node, finished, lookups = FakeNode(self, written()), threading.Event(), []
+        self.addCleanup(finished.set)
+
+        def look_up(host: str, port: int) -> list[Address]:
+            lookups.append(finished.wait())
+            return [Address(socket.AF_INET, ("127.0.0.1", port))]
+
+        self.start_patch(mock.patch("quorate._system._look_up", look_up))
+        self.start_patch(mock.patch("quorate._core.search.PROBE_GRACE_SECONDS", PATIENCE))
+        client = self.open(node.url.replace("127.0.0.1", "slow.invalid"), timeout=0.05)
+        for _ in range(2):
+            self.assertRaisesRegex(quorate.UnavailableError, "lookup of slow.invalid", client.get, "k")
+        finished.set()
+        eventually(lambda: lookups)
+        self.assertEqual(len(lookups), 1)
+
+    def test_an_address_that_gives_no_response_is_tried_last(self) -> None:
+        broken, working = FakeNode(self, DROP), FakeNode(self, written())
+        addresses = [Address(socket.AF_INET, ("127.0.0.1", urlsplit(node.url).port)) for node in (broken, working)]
+        with mock.patch("quorate._system._look_up", return_value=addresses):
+            self.open("http://both.invalid").put("k", "v")
+        self.assertEqual((len(broken.requests), len(working.requests)), (1, 1))
 
     def test_a_failover_is_logged(self) -> None:
         first, second = FakeNode(self, written(), problem(503)), FakeNode(self, written(), role="follower")

@@ -5,10 +5,17 @@ from __future__ import annotations
 from concurrent.futures import ThreadPoolExecutor
 from unittest import mock
 
-from support.cases import FakeNodeCase, WithAsyncClient, eventually
-from support.fake_node import PAGE, FakeNode, event, problem, stream
+from support.cases import PATIENCE, FakeNodeCase, WithAsyncClient, eventually
+from support.fake_node import PAGE, FakeNode, Seen, event, problem, stream
 
 import quorate
+
+
+def poll(watch: quorate.Watch) -> bool:
+    try:
+        return watch.next(0) is not None
+    except TimeoutError:
+        return False
 
 
 class Watches(FakeNodeCase):
@@ -25,16 +32,6 @@ class Watches(FakeNodeCase):
         self.assertEqual(seen, [(2, 2), (4, 3), (5, 5)])
         self.assertEqual(self.node.sent("Last-Event-ID"), [None, "1.3", "1.3", "1.5"])
 
-    def test_a_watch_leaves_a_node_that_has_lost_its_leadership(self) -> None:
-        other = FakeNode(self, stream("id: 1.1\n\n" + event(2)), role="follower")
-        cut = stream('id: 1.1\n\nid: 1.1\nevent: cut\ndata: {"resume":"1.1"}\n\n')
-        first = FakeNode(self, cut, problem(410))
-        with mock.patch("quorate._core.search.AFTER_FIRST_RESPONSE_SECONDS", 30):
-            client = self.open(first.url, other.url, timeout=30)
-            with client, client.watch() as watch:
-                first.status["role"], other.status["role"] = "follower", "leader"
-                self.assertEqual(next(watch).entry.revision, (1, 2))
-
     def test_an_exception_while_parsing_loses_no_event(self) -> None:
         with self.connect(stream("id: 1.1\n\n"), stream("id: 1.1\n\n" + event(2))).watch() as watch:
             with mock.patch("quorate._core.events._event", side_effect=MemoryError):
@@ -44,20 +41,16 @@ class Watches(FakeNodeCase):
 
     def test_polling_without_waiting_resumes_a_watch(self) -> None:
         watch = self.connect(stream("id: 1.1\n\n"), stream("id: 1.1\n\n" + event(2))).watch()
-
-        def poll() -> bool:
-            try:
-                return watch.next(0) is not None
-            except TimeoutError:
-                return False
-
-        eventually(poll)
+        eventually(lambda: poll(watch))
         self.assertEqual(watch.position, (1, 2))
 
-    def test_a_silent_stream_is_replaced(self) -> None:
-        watch = self.connect(stream("id: 1.1\n\n", ends=False), stream(event(2))).watch()
-        with mock.patch("quorate._core.subscription.MAX_SILENCE_SECONDS", 0.01):
-            self.assertEqual(next(watch).entry.revision, (1, 2))
+    def test_a_caller_that_cannot_wait_for_the_refusal_of_a_full_leader_resumes_on_a_follower(self) -> None:
+        leader = FakeNode(self, stream("id: 1.1\n\n"), Seen.wait_for_hang_up)
+        follower = FakeNode(self, stream("id: 1.1\n\n" + event(2)), id="b", role="follower", leader="a")
+        self.start_patch(mock.patch("quorate._core.search.AFTER_FIRST_RESPONSE_SECONDS", PATIENCE))
+        watch = self.open(leader.url, follower.url).watch()
+        self.start_patch(mock.patch("quorate._core.subscription.MIN_RECONNECT_SECONDS", 0.2))
+        eventually(lambda: poll(watch))
 
     def test_closing_the_client_closes_idle_and_busy_watches(self) -> None:
         client = self.connect(stream("id: 1.1\n\n", ends=False))

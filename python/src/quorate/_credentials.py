@@ -37,7 +37,7 @@ class Credentials:
         """Reads the token file again, unless it is a pipe."""
         with suppress(ValueError):
             if self._token_file and os.path.isfile(self._token_file):
-                self.token = _read_token(self._token_file)
+                self.token = _read_token(self._token_file) or self.token  # the file is empty while it is rewritten
 
     def load_tls(self) -> ssl.SSLContext:
         self.tls = self.tls or self._create_context()

@@ -1,14 +1,18 @@
-"""The members of locks, leases and transactions that never wait, and so are the same in both clients."""
+"""The members of locks, leases, caches and transactions that never wait, and so are the same in both clients."""
 
 from __future__ import annotations
 
 import sys
 import warnings
+from datetime import datetime, timezone
 from typing import Literal, NoReturn
 
 from ._core.claim import Claim
+from ._core.mirror import Mirror
 from ._core.transactions import Attempt
-from ._operations import Duration, LeaseLike, Op
+from ._errors import QuorateError
+from ._operations import Duration, LeaseLike, Op, checked_key
+from ._values import Entry
 
 
 class ClaimHandle:
@@ -30,9 +34,47 @@ class ClaimHandle:
         raise TypeError(f"cannot pickle {self._claim.key}, which belongs to this process: pass its key instead")
 
     def __del__(self) -> None:
-        if sys is not None and not sys.is_finalizing() and self._claim.is_renewed:
+        if sys is not None and not sys.is_finalizing() and self._claim.is_renewed and not self._claim.has_keeper:
             message = f"{self._claim.key} is unreachable, and is renewed until its client is closed"
             warnings.warn(message, ResourceWarning, stacklevel=2, source=self)
+
+
+class CacheHandle:
+    """Reads never wait, show only whole batches, and still work once the cache is stale or closed."""
+
+    def __init__(self, mirror: Mirror) -> None:
+        self._mirror = mirror
+        self.prefix = mirror.prefix
+
+    def get(self, key: str) -> Entry | None:
+        """Returns the local entry of a whole key, or None if the key is absent or lacks the prefix."""
+        return self._current().contents.get(checked_key(key))
+
+    def entries(self) -> dict[str, Entry]:
+        """Returns all entries at one moment, in the order of their keys."""
+        return self._current().contents.copy()
+
+    @property
+    def is_current(self) -> bool:
+        """Whether the copy has caught up with the leader, and has heard from its node within three seconds."""
+        return self._current().stale_since_ms() is None
+
+    @property
+    def stale_since(self) -> datetime | None:
+        """When the copy was last known to be up to date, or None while it is current."""
+        millis = self._current().stale_since_ms()
+        return None if millis is None else datetime.fromtimestamp(millis / 1000, timezone.utc)
+
+    @property
+    def error(self) -> QuorateError | None:
+        """The latest failure since the copy was last current, if there was one."""
+        return self._current().error
+
+    def _current(self) -> Mirror:
+        return self._mirror
+
+    def __reduce__(self) -> NoReturn:
+        raise TypeError("cannot pickle a cache, which belongs to this process: pass its entries instead")
 
 
 class TransactionHandle:

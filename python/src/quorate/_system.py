@@ -13,6 +13,7 @@ from contextlib import AbstractContextManager
 from typing import Callable, TypeVar
 
 from ._core.ports import Address, NetworkError
+from ._offload import OffloadedCall
 from ._signals import reraise_if_from_handler
 
 T = TypeVar("T")
@@ -22,6 +23,7 @@ class SystemRuntime(ABC):
     def __init__(self) -> None:
         self.log = logging.getLogger("quorate")
         self.pid = os.getpid()
+        self._lookups: dict[tuple[str, int], OffloadedCall[list[Address]]] = {}  # until a caller has got the result
 
     def now(self) -> float:
         return time.monotonic()
@@ -41,10 +43,19 @@ class SystemRuntime(ABC):
     async def resolve(self, host: str, port: int, deadline: float) -> Sequence[Address]:
         if family := _family_of_literal(host):
             return [Address(family, (host, port))]
-        return await self.offload(lambda: _look_up(host, port), deadline)
+        lookup = self._lookups.get((host, port)) or OffloadedCall(lambda: _look_up(host, port))
+        self._lookups[host, port] = lookup
+        try:
+            return await lookup.result(self.sleep, deadline)
+        finally:
+            if lookup.done:
+                self._lookups.pop((host, port), None)
+
+    async def offload(self, function: Callable[[], T], deadline: float) -> T:
+        return await OffloadedCall(function).result(self.sleep, deadline)
 
     @abstractmethod
-    async def offload(self, function: Callable[[], T], deadline: float) -> T: ...
+    async def sleep(self, seconds: float) -> None: ...
 
 
 def reraise_if_foreign(error: OSError) -> None:

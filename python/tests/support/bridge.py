@@ -3,13 +3,17 @@
 from __future__ import annotations
 
 import asyncio
+import inspect
 import threading
 from collections.abc import AsyncIterator, Awaitable
 from typing import Any, Callable, cast
 
 import quorate
 
-WRAPPED = (quorate.AsyncClient, quorate.AsyncLease, quorate.AsyncLock, quorate.AsyncTransaction, AsyncIterator)
+WRAPPED = (
+    *(quorate.AsyncClient, quorate.AsyncLease, quorate.AsyncLock, quorate.AsyncTransaction, AsyncIterator),
+    *(quorate.AsyncCache, quorate.AsyncElection, quorate.AsyncRegistration),
+)
 
 
 class Bridge:
@@ -28,7 +32,11 @@ class Bridge:
             result = function(*map(self._to_async, arguments), **options)
             return await result if isinstance(result, Awaitable) else result
 
-        return self._wrap(asyncio.run_coroutine_threadsafe(on_loop(), self._loop).result())
+        outcome = asyncio.run_coroutine_threadsafe(on_loop(), self._loop)
+        try:
+            return self._wrap(outcome.result())
+        finally:
+            outcome.cancel()  # cancels the task if a signal handler has ended the wait
 
     def close(self) -> None:
         self.call(self._loop.shutdown_asyncgens)
@@ -40,8 +48,8 @@ class Bridge:
         return _Blocking(self, value) if isinstance(value, WRAPPED) else value
 
     def _to_async(self, argument: object) -> object:
-        """The function of a transaction makes blocking calls, so it needs another thread."""
-        if callable(argument):
+        """A plain function, such as that of a transaction, makes blocking calls, so it needs another thread."""
+        if callable(argument) and not inspect.iscoroutinefunction(argument):
             return lambda value: asyncio.to_thread(argument, self._wrap(value))
         return argument
 

@@ -7,6 +7,7 @@ import os
 import subprocess
 import sys
 import textwrap
+import threading
 import time
 import unittest
 import uuid
@@ -25,12 +26,16 @@ PATIENCE = 60  # seconds after which a test counts as hanging
 logging.getLogger("quorate").addHandler(logging.NullHandler())
 
 
-def eventually(condition: Callable[[], object]) -> None:
+def eventually(condition: Callable[[], object], pause: float = 0.002) -> None:
     deadline = time.perf_counter() + PATIENCE
     while not condition():
         if time.perf_counter() > deadline:
             raise AssertionError("the condition has not become true")
-        time.sleep(0.002)
+        time.sleep(pause)
+
+
+def client_threads() -> list[threading.Thread]:
+    return [thread for thread in threading.enumerate() if thread.name.startswith("quorate-")]
 
 
 def run_python(program: str, *arguments: str) -> str:
@@ -79,7 +84,7 @@ class FakeNodeCase(Case):
         # On a busy machine, a retry after a timeout would use up a scripted response.
         self.start_patch(mock.patch("quorate._core.calls.FIRST_ATTEMPT_SECONDS", PATIENCE))
         self.start_patch(mock.patch("quorate._core.calls.RESPONSE_GRACE_SECONDS", PATIENCE))
-        self.start_patch(mock.patch("quorate._core.subscription.MAX_SILENCE_SECONDS", PATIENCE))
+        self.start_patch(mock.patch("quorate._core.stream.MAX_SILENCE_SECONDS", PATIENCE))
         self.start_patch(mock.patch("quorate._core.subscription.MIN_RECONNECT_SECONDS", PATIENCE))
         self.start_patch(mock.patch("quorate._core.backoff.FIRST_PAUSE_SECONDS", 0.001))
         self.start_patch(mock.patch("quorate._core.claim.RETRY_SECONDS", 0.005))
@@ -87,6 +92,8 @@ class FakeNodeCase(Case):
         self.start_patch(mock.patch("quorate._core.subscription.RECONNECT_PAUSE_SECONDS", 0.005))
         self._skipped_seconds, monotonic = 0.0, time.monotonic
         self.start_patch(mock.patch("time.monotonic", lambda: monotonic() + self._skipped_seconds))
+        # A thread that outlived the advanced clock would find its deadline far away, and run into later tests.
+        self.addCleanup(eventually, lambda: not client_threads())
 
     def connect(self, *responses: Script, status: dict[str, Any] | None = None, **options: Any) -> quorate.Client:
         self.node = FakeNode(self, *responses, **(status or {}))

@@ -54,7 +54,7 @@ def problem(
 
 
 def stream(text: str, ends: bool = True) -> Reply:
-    framing = {"Connection": "close"} if ends else {"Content-Length": str(len(text) + 1)}
+    framing = {"Connection": "close"} if ends else {"Content-Length": str(1 << 30)}
     return 200, {"Content-Type": "text/event-stream", **framing}, text.encode()
 
 
@@ -88,7 +88,7 @@ class FakeNode:
         test.addCleanup(self._stop)
 
     def respond(self, request: Seen) -> Reply:
-        if request.path == "/v1/status":
+        if request.path.startswith("/v1/status"):
             self.probes.append(request)
             return ok(**self.status)
         response = self.responses.pop(0) if len(self.responses) > 1 else self.responses[0]

@@ -3,16 +3,22 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import AsyncIterator, Awaitable, Iterable
+from collections.abc import AsyncIterator, Awaitable, Iterable, Mapping
+from functools import partial
 from ssl import SSLContext
 from typing import TYPE_CHECKING, Callable, TypeVar
 
 from .._core import pages, transactions
+from .._core.claim_key import published_value
 from .._core.store import Store
 from .._credentials import Credentials, File
 from .._operations import AddOptions, Conditions, Duration, Op, PutOptions, Quorum
+from .._reports import ClientListener
 from .._settings import Settings
 from .._values import BatchResult, Entry, Revision, WriteResult
+from .cache import AsyncCache
+from .functions import resolved
+from .keepers import AsyncElection, AsyncRegistration, lead
 from .listing import Listing
 from .locks import AsyncLease, AsyncLock
 from .opening import Opening
@@ -44,6 +50,7 @@ class AsyncClient:
         token: str | None = None,
         token_file: File = None,
         ssl_context: SSLContext | None = None,
+        listener: ClientListener | None = None,
     ) -> None:
         """Reads the given files. The first call connects.
 
@@ -56,12 +63,13 @@ class AsyncClient:
             token: The token for a secured cluster. Default: QUORATE_TOKEN.
             token_file: A file with the token, which is read again after a 401. Default: QUORATE_TOKEN_FILE.
             ssl_context: The TLS settings, in place of `ca`, `cert` and `key`.
+            listener: Observes the requests, for metrics and traces.
 
         Raises:
             ValueError: A URL or the token is invalid, or a file cannot be used.
         """
         credentials = Credentials(ca, cert, key, token, token_file, ssl_context)
-        self._sessions = LoopSessions(Settings(urls, timeout, credentials))
+        self._sessions = LoopSessions(Settings(urls, timeout, credentials, listener))
 
     async def get(self, key: str) -> Entry | None:
         """Returns the newest confirmed value, or None if the key is absent. The read is linearizable.
@@ -171,7 +179,7 @@ class AsyncClient:
         """
 
         async def call(entry: Entry | None) -> bytes | str:
-            return await _resolved(function(entry))
+            return await resolved(function(entry))
 
         return await transactions.update(self._store(), key, call, w)
 
@@ -190,7 +198,7 @@ class AsyncClient:
         """
 
         async def call(attempt: transactions.Attempt) -> T:
-            return await _resolved(function(AsyncTransaction(attempt)))
+            return await resolved(function(AsyncTransaction(attempt)))
 
         return await transactions.transact(self._store(), call, w)
 
@@ -277,13 +285,31 @@ class AsyncClient:
         Raises:
             HistoryGoneError: The node no longer has the writes since `after`.
             RejectedError: The request is invalid or forbidden.
-            UnavailableError: No leader was found in time.
+            UnavailableError: No leader was found in time, or no node has capacity for a watch.
         """
 
         async def open_watch() -> AsyncWatch:
             return AsyncWatch(self._sessions, await self._sessions.current().watch(prefix, key, after))
 
         return Opening(open_watch())
+
+    def cache(self, prefix: str) -> Opening[AsyncCache]:
+        """Loads all keys with a prefix into a local copy, and keeps that current until it is closed.
+
+        Use the result with `async with`, or await it.
+
+        Args:
+            prefix: The start of the keys.
+
+        Raises:
+            RejectedError: The request is invalid or forbidden.
+            UnavailableError: No leader was found in time, or no node has capacity for a watch.
+        """
+
+        async def open_cache() -> AsyncCache:
+            return AsyncCache(self._sessions, await self._sessions.current().cache(prefix))
+
+        return Opening(open_cache())
 
     def lease(self, key: str, ttl: Duration, *, grace: Duration | None = None, w: Quorum = None) -> Opening[AsyncLease]:
         """Creates a lease, and renews it until it is released.
@@ -306,6 +332,38 @@ class AsyncClient:
             return AsyncLease(await self._sessions.current().lease(key, ttl, grace, w))
 
         return Opening(open_lease())
+
+    def register(
+        self,
+        key: str,
+        ttl: Duration,
+        values: Mapping[str, bytes | str],
+        *,
+        grace: Duration | None = None,
+        w: Quorum = None,
+    ) -> Opening[AsyncRegistration]:
+        """Stores values under a lease, and does so again whenever the lease is lost, until the result is closed.
+
+        Use the result with `async with`, or await it.
+
+        Args:
+            key: The name of the lease.
+            ttl: How long the lease outlives its last renewal: at least a second.
+            values: From 1 to 1,000 keys with their values, which appear and disappear together.
+            grace: How much longer the lease may live through an outage of the cluster.
+            w: The quorum: a number of followers, "auto", "majority" or "all". Default: the cluster's.
+
+        Raises:
+            ConditionFailedError: The lease's key exists.
+            NotAppliedError: A write was refused, no leader or quorum was found in time, or the client was closed.
+            UnknownOutcomeError: The keys may have been created. They are then deleted, or left to expire.
+        """
+
+        async def open_registration() -> AsyncRegistration:
+            keeper = await self._sessions.current().register(key, ttl, values, grace, w)
+            return AsyncRegistration(keeper)
+
+        return Opening(open_registration())
 
     def lock(
         self, key: str, ttl: Duration, *, wait: Duration | None = None, value: str = "", w: Quorum = None
@@ -332,8 +390,51 @@ class AsyncClient:
 
         return Opening(open_lock())
 
+    def campaign(
+        self,
+        key: str,
+        ttl: Duration,
+        task: Callable[[AsyncLock], Awaitable[object]],
+        *,
+        value: str = "",
+        w: Quorum = None,
+    ) -> Opening[AsyncElection]:
+        """Joins a leader election, and returns at once. The candidate waits for the cluster without a deadline.
+
+        Use the result with `async with`, or await it.
+
+        Args:
+            key: The name of the lock that the leader holds.
+            ttl: How long the lock outlives its last renewal: at least a second, and well above a failover.
+            task: Runs for each term, and resigns by returning or raising. It is cancelled if its lock is lost, or the
+                election is closed.
+            value: Text to publish while leading, which `holder` returns.
+            w: The quorum, as for `lock`.
+
+        Raises:
+            UnavailableError: The client is closed.
+        """
+
+        async def open_election() -> AsyncElection:
+            keeper = self._sessions.current().campaign(key, ttl, partial(lead, task), value, w)
+            return AsyncElection(keeper)
+
+        return Opening(open_election())
+
+    async def holder(self, key: str) -> str | None:
+        """Returns the value that the holder of a lock has published, or None if the lock is free.
+
+        Args:
+            key: The name of the lock.
+
+        Raises:
+            RejectedError: The request is invalid or forbidden.
+            UnavailableError: No leader was found in time.
+        """
+        return published_value(await self.get(key))
+
     async def close(self) -> None:
-        """Ends watches and waits for locks, releases locks and leases, and closes the connections.
+        """Ends watches, caches, elections and waits for locks, releases locks and leases, and disconnects.
 
         All releases share one timeout, and a failed one is only logged. A request in flight still gets its response,
         but no retry. Later calls raise UnavailableError.
@@ -348,7 +449,3 @@ class AsyncClient:
 
     def _store(self) -> Store:
         return self._sessions.current().store
-
-
-async def _resolved(result: Awaitable[T] | T) -> T:
-    return await result if isinstance(result, Awaitable) else result

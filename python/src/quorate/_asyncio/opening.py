@@ -11,7 +11,7 @@ R = TypeVar("R", bound=AbstractAsyncContextManager[Any])
 
 
 class Opening(Coroutine[Any, Any, R]):
-    """Opens a lock, a lease or a watch. It is a full coroutine, so that `asyncio.create_task` accepts it."""
+    """Opens a resource, such as a lock. It is a full coroutine, so that `asyncio.create_task` accepts it."""
 
     def __init__(self, coroutine: Coroutine[Any, Any, R]) -> None:
         self._coroutine = coroutine

@@ -5,12 +5,12 @@ from __future__ import annotations
 import asyncio
 import contextvars
 from collections.abc import Coroutine
-from typing import Any, Callable, TypeVar
+from typing import Any, TypeVar
 
-from .._core.ports import Address, Cleanup, NetworkTimeoutError
+from .._core.ports import Address, Cleanup
 from .._system import SystemRuntime
 from .connection import RECEIVE_BYTES, TransportConnection, connect
-from .tasks import BackgroundTask, FutureLatch, TaskGroup, wait_for_any
+from .tasks import BackgroundTask, FutureLatch, TaskGroup, TaskTurn, discard_outcome
 
 T = TypeVar("T")
 
@@ -25,13 +25,16 @@ class AsyncioRuntime(SystemRuntime):
         super().__init__()
         self._loop = loop
         self._buffer = memoryview(bytearray(RECEIVE_BYTES))
-        self._tasks: set[asyncio.Task[None]] = set()  # the loop refers to tasks only weakly
+        self._tasks: set[asyncio.Task[Any]] = set()  # the loop refers to tasks only weakly
 
     def caller(self) -> object:
         return object()  # a task that is suspended in one call cannot make another, so it never waits for itself
 
     def latch(self) -> FutureLatch:
         return FutureLatch(self._loop)
+
+    def turn(self) -> TaskTurn:
+        return TaskTurn()
 
     def group(self) -> TaskGroup[Any]:
         return TaskGroup()
@@ -48,25 +51,21 @@ class AsyncioRuntime(SystemRuntime):
             await self._wait_for_cleanup(task, cleanup, CANCELLED_CLEANUP_SECONDS)
             raise
 
+    async def shield(self, coroutine: Coroutine[Any, Any, T]) -> T:
+        task = self._start(coroutine, "quorate-search")
+        task.add_done_callback(discard_outcome)
+        return await asyncio.shield(task)
+
     async def sleep(self, seconds: float) -> None:
         await asyncio.sleep(seconds)
-
-    async def offload(self, function: Callable[[], T], deadline: float) -> T:
-        future = self._loop.run_in_executor(None, function)
-        try:
-            if not await wait_for_any([future], deadline):
-                raise NetworkTimeoutError
-            return future.result()
-        finally:
-            future.cancel()
 
     async def connect(self, address: Address, deadline: float) -> TransportConnection:
         return await connect(address, self._buffer, deadline)
 
     async def join(self) -> None:
-        """Waits for the cleanups that have outlived their callers, and for the renewers of lost locks."""
-        if self._tasks:
-            await asyncio.wait(self._tasks)
+        """Waits for the cleanups and searches that have outlived their callers, and for the renewers of lost locks."""
+        if others := self._tasks - {asyncio.current_task()}:
+            await asyncio.wait(others)
 
     async def _wait_for_cleanup(self, task: asyncio.Task[None], cleanup: Cleanup, timeout: float | None) -> None:
         await asyncio.wait([task], timeout=timeout)
@@ -75,7 +74,7 @@ class AsyncioRuntime(SystemRuntime):
         elif task.done():
             task.result()
 
-    def _start(self, coroutine: Coroutine[Any, Any, None], name: str) -> asyncio.Task[None]:
+    def _start(self, coroutine: Coroutine[Any, Any, T], name: str) -> asyncio.Task[T]:
         task = self._loop.create_task(coroutine, name=name)
         self._tasks.add(task)
         task.add_done_callback(self._tasks.discard)

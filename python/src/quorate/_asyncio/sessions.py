@@ -83,4 +83,4 @@ async def _disconnect_finally(session: Session) -> AsyncGenerator[None, None]:
 
 def check_loop(owner: asyncio.AbstractEventLoop) -> None:
     if asyncio.get_running_loop() is not owner:
-        raise RuntimeError("a lock, lease or watch works only in the event loop that has created it")
+        raise RuntimeError("a lock, lease, watch, cache or election works only in the event loop that has created it")

@@ -1,4 +1,4 @@
-"""The ports `Latch`, `Group` and `Background` on futures and tasks."""
+"""The ports `Latch`, `Turn`, `Group` and `Background` on futures and tasks."""
 
 from __future__ import annotations
 
@@ -18,10 +18,16 @@ async def wait_for_any(futures: Collection[asyncio.Future[T]], deadline: float) 
     return next(iter(done), None)
 
 
+def discard_outcome(task: asyncio.Future[Any]) -> None:
+    """Keeps the loop from logging an exception that nobody has retrieved."""
+    if not task.cancelled():
+        task.exception()
+
+
 async def cancel_all(tasks: Collection[asyncio.Future[Any]]) -> None:
     """Waits until the tasks have ended, and discards their outcomes."""
     for task in tasks:
-        task.add_done_callback(lambda ended: ended.cancelled() or ended.exception())
+        task.add_done_callback(discard_outcome)
     if running := [task for task in tasks if task.cancel()]:
         await asyncio.wait(running)
 
@@ -36,6 +42,25 @@ class FutureLatch:
 
     async def wait(self, deadline: float) -> bool:
         return await wait_for_any([self._future], deadline) is not None
+
+
+class TaskTurn:
+    def __init__(self) -> None:
+        self._lock = asyncio.Lock()
+        self._holder: asyncio.Task[Any] | None = None
+        self._depth = 0
+
+    async def __aenter__(self) -> None:
+        if self._holder is not asyncio.current_task():
+            await self._lock.acquire()
+            self._holder = asyncio.current_task()
+        self._depth += 1
+
+    async def __aexit__(self, *_: object) -> None:
+        self._depth -= 1
+        if not self._depth:
+            self._holder = None
+            self._lock.release()
 
 
 class TaskGroup(Generic[T]):
@@ -64,4 +89,5 @@ class BackgroundTask:
         self._task = task
 
     async def stop(self) -> None:
-        await cancel_all([self._task])
+        if self._task is not asyncio.current_task():
+            await cancel_all([self._task])

@@ -2,17 +2,23 @@
 
 from __future__ import annotations
 
-from collections.abc import Coroutine, Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from ssl import SSLContext
 from typing import TYPE_CHECKING, Callable, TypeVar
 
 from .._core import pages, transactions
+from .._core.claim import Claim
+from .._core.claim_key import published_value
 from .._core.store import Store
 from .._credentials import Credentials, File
 from .._operations import AddOptions, Conditions, Duration, Op, PutOptions, Quorum
+from .._reports import ClientListener
 from .._settings import Settings
 from .._values import BatchResult, Entry, Revision, WriteResult
+from .cache import Cache
 from .driver import run
+from .functions import not_a_coroutine
+from .keepers import Election, Registration
 from .locks import Lease, Lock
 from .sessions import ProcessSessions
 from .transaction import Transaction
@@ -40,6 +46,7 @@ class Client:
         token: str | None = None,
         token_file: File = None,
         ssl_context: SSLContext | None = None,
+        listener: ClientListener | None = None,
     ) -> None:
         """Reads the given files. The first call connects.
 
@@ -52,12 +59,13 @@ class Client:
             token: The token for a secured cluster. Default: QUORATE_TOKEN.
             token_file: A file with the token, which is read again after a 401. Default: QUORATE_TOKEN_FILE.
             ssl_context: The TLS settings, in place of `ca`, `cert` and `key`.
+            listener: Observes the requests, for metrics and traces.
 
         Raises:
             ValueError: A URL or the token is invalid, or a file cannot be used.
         """
         credentials = Credentials(ca, cert, key, token, token_file, ssl_context)
-        self._sessions = ProcessSessions(Settings(urls, timeout, credentials))
+        self._sessions = ProcessSessions(Settings(urls, timeout, credentials, listener))
 
     def get(self, key: str) -> Entry | None:
         """Returns the newest confirmed value, or None if the key is absent. The read is linearizable.
@@ -162,7 +170,7 @@ class Client:
         """
 
         async def call(entry: Entry | None) -> bytes | str:
-            return _not_a_coroutine(function(entry))
+            return not_a_coroutine(function(entry))
 
         return run(transactions.update(self._store(), key, call, w))
 
@@ -181,7 +189,7 @@ class Client:
         """
 
         async def call(attempt: transactions.Attempt) -> T:
-            return _not_a_coroutine(function(Transaction(attempt)))
+            return not_a_coroutine(function(Transaction(attempt)))
 
         return run(transactions.transact(self._store(), call, w))
 
@@ -264,9 +272,21 @@ class Client:
         Raises:
             HistoryGoneError: The node no longer has the writes since `after`.
             RejectedError: The request is invalid or forbidden.
-            UnavailableError: No leader was found in time.
+            UnavailableError: No leader was found in time, or no node has capacity for a watch.
         """
         return Watch(self._sessions, run(self._sessions.current().watch(prefix, key, after)))
+
+    def cache(self, prefix: str) -> Cache:
+        """Loads all keys with a prefix into a local copy, and keeps that current until it is closed.
+
+        Args:
+            prefix: The start of the keys.
+
+        Raises:
+            RejectedError: The request is invalid or forbidden.
+            UnavailableError: No leader was found in time, or no node has capacity for a watch.
+        """
+        return Cache(self._sessions, run(self._sessions.current().cache(prefix)))
 
     def lease(self, key: str, ttl: Duration, *, grace: Duration | None = None, w: Quorum = None) -> Lease:
         """Creates a lease, and renews it until it is released.
@@ -283,6 +303,31 @@ class Client:
             UnknownOutcomeError: The key may have been created. It is then deleted, or left to expire.
         """
         return Lease(run(self._sessions.current().lease(key, ttl, grace, w)))
+
+    def register(
+        self,
+        key: str,
+        ttl: Duration,
+        values: Mapping[str, bytes | str],
+        *,
+        grace: Duration | None = None,
+        w: Quorum = None,
+    ) -> Registration:
+        """Stores values under a lease, and does so again whenever the lease is lost, until the result is closed.
+
+        Args:
+            key: The name of the lease.
+            ttl: How long the lease outlives its last renewal: at least a second.
+            values: From 1 to 1,000 keys with their values, which appear and disappear together.
+            grace: How much longer the lease may live through an outage of the cluster.
+            w: The quorum: a number of followers, "auto", "majority" or "all". Default: the cluster's.
+
+        Raises:
+            ConditionFailedError: The lease's key exists.
+            NotAppliedError: A write was refused, no leader or quorum was found in time, or the client was closed.
+            UnknownOutcomeError: The keys may have been created. They are then deleted, or left to expire.
+        """
+        return Registration(run(self._sessions.current().register(key, ttl, values, grace, w)))
 
     def lock(self, key: str, ttl: Duration, *, wait: Duration | None = None, value: str = "", w: Quorum = None) -> Lock:
         """Takes a lock in the order of arrival, and renews it until it is released. Locks are not reentrant.
@@ -301,8 +346,42 @@ class Client:
         """
         return Lock(run(self._sessions.current().lock(key, ttl, wait, value, w)))
 
+    def campaign(
+        self, key: str, ttl: Duration, task: Callable[[Lock], object], *, value: str = "", w: Quorum = None
+    ) -> Election:
+        """Joins a leader election, and returns at once. The candidate waits for the cluster without a deadline.
+
+        Args:
+            key: The name of the lock that the leader holds.
+            ttl: How long the lock outlives its last renewal: at least a second, and well above a failover.
+            task: Runs on the candidate's thread for each term, and resigns by returning or raising. It must return
+                once its lock has ended: wait with `wait_ended`, or check `held`.
+            value: Text to publish while leading, which `holder` returns.
+            w: The quorum, as for `lock`.
+
+        Raises:
+            UnavailableError: The client is closed.
+        """
+
+        async def lead(claim: Claim) -> None:
+            not_a_coroutine(task(Lock(claim)))
+
+        return Election(self._sessions.current().campaign(key, ttl, lead, value, w))
+
+    def holder(self, key: str) -> str | None:
+        """Returns the value that the holder of a lock has published, or None if the lock is free.
+
+        Args:
+            key: The name of the lock.
+
+        Raises:
+            RejectedError: The request is invalid or forbidden.
+            UnavailableError: No leader was found in time.
+        """
+        return published_value(self.get(key))
+
     def close(self) -> None:
-        """Ends watches and waits for locks, releases locks and leases, and closes the connections.
+        """Ends watches, caches, elections and waits for locks, releases locks and leases, and disconnects.
 
         All releases share one timeout, and a failed one is only logged. A request in flight still gets its response,
         but no retry. Later calls raise UnavailableError.
@@ -321,11 +400,3 @@ class Client:
     def _iterate(self, cursor: pages.Pages[T]) -> Iterator[T]:
         while not cursor.finished:
             yield from run(cursor.fetch(self._store()))
-
-
-def _not_a_coroutine(result: T) -> T:
-    """Otherwise, a transaction would commit without having run."""
-    if isinstance(result, Coroutine):
-        result.close()
-        raise TypeError("the function is async: give a plain one, or use AsyncClient")
-    return result

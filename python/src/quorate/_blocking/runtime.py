@@ -2,23 +2,19 @@
 
 from __future__ import annotations
 
-import _thread
 import sys
 import threading
 import time
 from collections.abc import Coroutine
 from contextlib import suppress
-from typing import Any, Callable, Generic, TypeVar
+from typing import Any, TypeVar
 
-from .._core.ports import Address, Cleanup, NetworkTimeoutError
+from .._core.ports import Address, Cleanup
 from .._system import SystemRuntime
 from .connection import SocketConnection, connect
 from .driver import MAX_BLOCK_SECONDS, Interrupted, PollingGroup, run, wait
 
 T = TypeVar("T")
-
-FIRST_POLL_SECONDS = 0.0002
-MAX_POLL_SECONDS = 0.01
 
 
 class BlockingRuntime(SystemRuntime):
@@ -31,6 +27,9 @@ class BlockingRuntime(SystemRuntime):
     def latch(self) -> ThreadLatch:
         return ThreadLatch()
 
+    def turn(self) -> ThreadTurn:
+        return ThreadTurn()
+
     def group(self) -> PollingGroup[Any]:
         return PollingGroup()
 
@@ -40,12 +39,11 @@ class BlockingRuntime(SystemRuntime):
     async def clean_up(self, cleanup: Cleanup, *, cancelled: bool = False) -> None:
         await cleanup()  # a further signal, such as a second Ctrl-C, is meant to cut this short
 
+    async def shield(self, coroutine: Coroutine[Any, Any, T]) -> T:
+        return await coroutine
+
     async def sleep(self, seconds: float) -> None:
         await wait((), (), self.now() + seconds)
-
-    async def offload(self, function: Callable[[], T], deadline: float) -> T:
-        call = OffloadedCall(function)
-        return await call.result(deadline) if call.start() else function()
 
     async def connect(self, address: Address, deadline: float) -> SocketConnection:
         return await connect(address, deadline)
@@ -94,43 +92,14 @@ class BackgroundThread:
         """Does not join: the caller may be a finalizer on this thread, or hold a lock that the thread needs to log."""
 
 
-class OffloadedCall(Generic[T]):
-    """A blocking function, such as a name lookup, on a short-lived thread."""
+class ThreadTurn:
+    """Blocks the thread, which is harmless: the holder runs on another one."""
 
-    _value: T
+    def __init__(self) -> None:
+        self._mutex = threading.RLock()
 
-    def __init__(self, function: Callable[[], T]) -> None:
-        self._function = function
-        self._error: Exception | None = None
-        self._done = False
+    async def __aenter__(self) -> None:
+        self._mutex.acquire()
 
-    def start(self) -> bool:
-        """Returns False if the process cannot start a thread."""
-        if sys.is_finalizing():
-            return False
-        try:
-            _thread.start_new_thread(self._run, ())  # `Thread.start` takes locks, and so is not reentrant
-        except RuntimeError as error:
-            if "thread" not in str(error):  # a signal handler's
-                raise
-            return False
-        return True
-
-    async def result(self, deadline: float) -> T:
-        """Polls, because waiting for a lock would stall the other coroutines of a group."""
-        pause = FIRST_POLL_SECONDS
-        while not self._done:
-            if time.monotonic() >= deadline:
-                raise NetworkTimeoutError
-            await wait((), (), time.monotonic() + pause)
-            pause = min(2 * pause, MAX_POLL_SECONDS)
-        if self._error:
-            raise self._error
-        return self._value
-
-    def _run(self) -> None:
-        try:
-            self._value = self._function()
-        except Exception as error:
-            self._error = error
-        self._done = True
+    async def __aexit__(self, *_: object) -> None:
+        self._mutex.release()

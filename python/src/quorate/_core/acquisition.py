@@ -10,11 +10,13 @@ from .._operations import millis
 from .calls import RESPONSE_GRACE_SECONDS
 from .claim_key import ClaimKey, Grant
 from .ports import NetworkError
+from .refusals import is_queue_full
 from .scope import GrantScope, Scope, closed_error
 
 POLL_SECONDS = 2.0
 MAX_WAIT_SECONDS = 3600  # the longest that a node accepts
 RETRY_SECONDS = 0.1
+OUTSIDE_QUEUE_SECONDS = 0.5  # the pause before each attempt while the leader's queue is full
 WITHDRAWAL_SECONDS = POLL_SECONDS + RESPONSE_GRACE_SECONDS  # behind a proxy, a poll may have to run out
 
 
@@ -76,7 +78,13 @@ class Acquisition:
             return await self._key.create(self.scope, {})
         poll = min(left, POLL_SECONDS)
         queue = {"wait": millis("wait", left), "poll": millis("poll", poll), "ticket": self._ticket}
-        return await self._key.create(self.scope, queue, poll)
+        try:
+            return await self._key.create(self.scope, queue, poll)
+        except UnavailableError as error:
+            if not is_queue_full(error):
+                raise
+        await self._runtime.sleep(min(left, OUTSIDE_QUEUE_SECONDS))
+        return await self._key.create(self.scope, {})
 
     def _on_not_granted(self, error: ConditionFailedError | UnknownOutcomeError, left: float) -> None:
         """Raises if the wait is over."""

@@ -8,6 +8,7 @@ from typing import Callable, Generic, TypeVar
 
 from .._errors import ConditionFailedError, QuorateError, RejectedError, UnavailableError, UnknownOutcomeError
 from .._operations import Op
+from .._reports import CallKind, ClientListener
 from .._signals import reraise_if_from_handler
 from .._values import MALFORMED
 from .admission import Admission
@@ -15,7 +16,8 @@ from .backoff import Backoff
 from .http import Request, Response
 from .ports import Credentials, NetworkError, Runtime
 from .probe import Route
-from .refusals import refusal
+from .refusals import is_queue_full, refusal
+from .reporter import Reporter, kind_of
 from .router import FOLLOWER_SECONDS, Router
 from .scope import Scope, closed_error
 from .transport import NotSentError, Transport
@@ -34,49 +36,54 @@ class Calls:
     """What the calls of a session share. A call with a scope, such as a renewal, never queues behind others."""
 
     def __init__(
-        self, runtime: Runtime, endpoints: Sequence[Endpoint], credentials: Credentials, timeout: float
+        self,
+        runtime: Runtime,
+        endpoints: Sequence[Endpoint],
+        credentials: Credentials,
+        timeout: float,
+        listener: ClientListener | None,
     ) -> None:
         self.runtime = runtime
         self.credentials = credentials
         self.timeout = timeout
         self.transport = Transport(runtime, credentials)
-        self.router = Router(runtime, self.transport, endpoints)
+        self._reporter = Reporter(runtime, listener) if listener else None
+        self.router = Router(runtime, self.transport, endpoints, self._reporter)
         self.closed = False
         self._free_slots: list[Slot] = []
         self._reads = Admission(runtime, runtime.max_calls) if runtime.max_calls else None
         self._writes = Admission(runtime, runtime.max_calls) if runtime.max_calls else None
 
     def read(self, request: Request, parse: Parser[T], scope: Scope | None = None) -> Awaitable[T]:
-        return self._admit(None if scope else self._reads, Call(self, request, parse, scope).run)
+        call = Call(self, request, parse, scope)
+        return self.observed(call, self._admit(None if scope else self._reads, call.run))
 
     def read_from(self, follower: Route, request: Request, parse: Parser[T]) -> Awaitable[T]:
         """Makes a single attempt at a follower."""
-        return self._admit(self._reads, lambda _: Call(self, request, parse).attempt(follower, FOLLOWER_SECONDS))
+        call = Call(self, request, parse)
+        return self.observed(call, self._admit(self._reads, lambda _: call.attempt(follower, FOLLOWER_SECONDS)))
 
     def write(
         self, request: Request, operations: Sequence[Op], parse: Parser[T], scope: Scope | None = None
     ) -> Awaitable[T]:
         """Raises UnknownOutcomeError in place of any error that does not prove that the write was not applied."""
+        write = Write(self.runtime, self._free_slots, operations)
+        call = Call(self, request, parse, scope, write)
 
         async def run(start: float) -> T:
-            slot = self._take_slot()
-            write = Write(self.runtime, slot, operations)
             try:
-                return await Call(self, request, parse, scope, write).run(start)
+                return await call.run(start)
             except QuorateError as error:
                 if write.is_settled_by(error):
                     raise
                 raise UnknownOutcomeError(f"the write may or may not be applied: {error}", error.problem) from None
             finally:
-                self._free_slots.append(slot)
+                write.end()
 
-        return self._admit(None if scope else self._writes, run)
+        return self.observed(call, self._admit(None if scope else self._writes, run))
 
-    def _take_slot(self) -> Slot:
-        try:
-            return self._free_slots.pop()
-        except IndexError:
-            return Slot(self.runtime.random_bytes(16).hex())
+    def observed(self, call: Call[T], result: Awaitable[T]) -> Awaitable[T]:
+        return self._reporter.observe(call.kind(), lambda: call.attempts, result) if self._reporter else result
 
     def _admit(self, admission: Admission | None, run: Callable[[float], Awaitable[T]]) -> Awaitable[T]:
         return self._run_in_turn(admission, run) if admission else run(self.runtime.now())
@@ -103,6 +110,7 @@ class Call(Generic[T]):
         self, calls: Calls, request: Request, parse: Parser[T], scope: Scope | None = None, write: Write | None = None
     ) -> None:
         self.route: Route | None = None  # of the latest attempt, unless its search has failed
+        self.attempts = 0
         self._calls = calls
         self._request = request
         self._parse = parse
@@ -111,6 +119,9 @@ class Call(Generic[T]):
         self._attempt_limit = FIRST_ATTEMPT_SECONDS
         self._redirected = False
         self._failure: QuorateError | None = None
+
+    def kind(self) -> CallKind:
+        return kind_of(self._request, self._write.operations if self._write else (), self._scope is not None)
 
     async def run(self, start: float) -> T:
         calls, runtime = self._calls, self._calls.runtime
@@ -126,6 +137,8 @@ class Call(Generic[T]):
                 return await self.attempt(self.route, self._timeout(deadline))
             except UnavailableError as error:
                 self._failure = self._on_unavailable(error, started, deadline)
+                if not self._may_repeat(error):
+                    raise
             except RejectedError as error:
                 if error.problem.get("status") != 401 or not await self._has_new_token(token, deadline):
                     raise
@@ -139,6 +152,7 @@ class Call(Generic[T]):
         if self._is_aborted():
             raise closed_error()
         request = self._request.for_attempt(timeout, self._headers(route))
+        self.attempts += 1
         try:
             response = await self._calls.transport.send(
                 route.endpoint, request, timeout + RESPONSE_GRACE_SECONDS, self._scope
@@ -147,12 +161,20 @@ class Call(Generic[T]):
             if self._write and not isinstance(error, NotSentError):
                 self._write.in_doubt = True
             raise UnavailableError(f"{route.endpoint}: {error}") from None
+        except self._calls.runtime.cancellation:
+            self._calls.router.doubt(route)
+            raise
         if response.status == 200:
             try:
                 return self._parse(response)
             except MALFORMED as error:
                 reraise_if_from_handler(error)
         raise refusal(route.endpoint, response, self._write)
+
+    def _may_repeat(self, error: UnavailableError) -> bool:
+        if self._request.hold and is_queue_full(error):
+            return False  # the waiter has a better way
+        return not self._write or self._write.is_repeatable
 
     def _is_aborted(self) -> bool:
         return self._scope.aborted if self._scope else self._calls.closed
@@ -175,8 +197,8 @@ class Call(Generic[T]):
             self._calls.router.abandon(self.route, error)
         if now - started >= self._attempt_limit:  # the node or the link may only be slow
             self._attempt_limit = min(2 * self._attempt_limit, MAX_ATTEMPT_SECONDS)
-        if self._failure and not self.route and now >= deadline:
-            return self._failure  # says more than a search that the deadline has cut short
+        if self._failure and not status and now >= deadline:
+            return self._failure  # says more than an attempt that the deadline has cut short
         return error
 
     async def _has_new_token(self, refused: str, deadline: float) -> bool:

@@ -40,6 +40,7 @@ class Claim:
     def __init__(self, key: ClaimKey, wait: float, unregister: Callable[[Claim], None]) -> None:
         self.key = key
         self.token = 0
+        self.has_keeper = False  # whether the client itself will release it
         self._unregister = unregister  # called once closing the client has nothing left to do for this claim
         self._calls = key.store.calls
         self._runtime = self._calls.runtime

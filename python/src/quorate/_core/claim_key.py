@@ -9,12 +9,17 @@ from uuid import UUID
 
 from .._errors import ConditionFailedError, RejectedError
 from .._operations import Duration, Op, Quorum, checked_key, seconds
-from .._values import Revision, WriteResult
+from .._values import Entry, Revision, WriteResult
 from .requests import single_request
 from .scope import Scope
 from .store import Store
 
 VALID_SHARE = 0.9  # the rest of the time to live is for the holder to stop, and for clocks that drift
+
+
+def published_value(entry: Entry | None) -> str | None:
+    """What the holder of a lock has published after the first line of its key."""
+    return entry.value.decode(errors="replace").partition("\n")[2] if entry else None
 
 
 class Grant(NamedTuple):

@@ -22,6 +22,7 @@ class EventParser:
 
     def __init__(self) -> None:
         self.cut = False  # whether the node has ended the stream
+        self.held_back = False  # whether the last block has named an unconfirmed write that delays the events
         self._line = bytearray()
         self._block: dict[str, str] = {}
         self._batch: list[Event] = []
@@ -45,6 +46,7 @@ class EventParser:
             return []
         block, self._block = self._block, {}
         self.cut |= block.get("event") == "cut"
+        self.held_back = block.get("", "").startswith("held back")
         return [] if self.cut else self._on_block(block)
 
     def _on_block(self, block: dict[str, str]) -> list[Step]:

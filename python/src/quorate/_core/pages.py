@@ -8,6 +8,7 @@ from typing import Any, Callable, Generic, TypeVar
 from .._operations import Quorum, checked_key
 from .._values import Entry, Revision
 from .http import Request, Response
+from .scope import Scope
 from .store import Store
 from .urls import encode_query
 
@@ -24,6 +25,7 @@ class Pages(Generic[T]):
         self, method: str, query: dict[str, Any], items: Callable[[Any], list[T]], limit: int | None = None
     ) -> None:
         self.finished = limit == 0
+        self.revision: Revision | None = None  # of the latest page of a listing
         self._method = method
         self._query = query
         self._items = items
@@ -34,10 +36,10 @@ class Pages(Generic[T]):
             # A node that would ignore one of these parameters refuses such a limit.
             query["limit"] = f"ranged:{query.get('limit', MAX_PAGE_KEYS)}"
 
-    async def fetch(self, store: Store) -> list[T]:
+    async def fetch(self, store: Store, scope: Scope | None = None) -> list[T]:
         request = Request(self._method, "/v1/kv", encode_query(self._query))
         if self._method == "GET":
-            items, after = await store.calls.read(request, self._parse)
+            items, after = await store.calls.read(request, self._parse, scope)
         else:
             items, after = await store.calls.write(request, [], self._parse)
         if self._left is not None:
@@ -49,6 +51,7 @@ class Pages(Generic[T]):
 
     def _parse(self, response: Response) -> tuple[list[T], str | None]:
         page = response.json()
+        self.revision = Revision.parse(page["revision"]) if "revision" in page else None
         return self._items(page), page.get("next") if "count" in self._query else page["next"]
 
 

@@ -3,9 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from contextlib import suppress
 
-from .ports import Address, Connection, Credentials, NetworkError, NetworkTimeoutError, Runtime
+from .ports import Address, Connection, Credentials, NetworkError, Runtime
 from .tls import TlsConnection
 from .urls import Endpoint
 
@@ -19,7 +18,7 @@ class Pool:
         self._runtime = runtime
         self._credentials = credentials
         self._idle: dict[str, list[tuple[Connection, float]]] = {}  # by URL, with the time of the last use
-        self._addresses: dict[str, Sequence[Address]] = {}  # by URL, from the last lookup
+        self._addresses: dict[str, Sequence[Address]] = {}  # by URL, from the last lookup, the most promising first
         self._closed = False
 
     def take(self, endpoint: Endpoint) -> Connection | None:
@@ -41,11 +40,7 @@ class Pool:
             self.discard(endpoint.url)
 
     async def open(self, endpoint: Endpoint, deadline: float) -> Connection:
-        try:
-            plain = await self._connect(await self._resolve(endpoint, deadline), deadline)
-        except NetworkError:
-            self._addresses.pop(endpoint.url, None)  # the node may have moved, so the next lookup gets its full time
-            raise
+        plain = await self._connect(endpoint.url, await self._resolve(endpoint, deadline), deadline)
         if endpoint.scheme == "http":
             return plain
         try:
@@ -59,6 +54,12 @@ class Pool:
             raise
         return secured
 
+    def on_failure(self, url: str) -> None:
+        """A request has got no response. So its address is tried last, and the idle connections may be dead too."""
+        if addresses := self._addresses.get(url):
+            self._demote(url, addresses[0])
+        self.discard(url)
+
     def discard(self, url: str) -> None:
         """Closes the idle connections to a node."""
         while idle := self._pop(url):
@@ -71,25 +72,32 @@ class Pool:
             self.discard(url)
 
     async def _resolve(self, endpoint: Endpoint, deadline: float) -> Sequence[Address]:
-        """Falls back on the last addresses, so that a silent resolver or a busy executor does not cost a lock."""
-        known = self._addresses.get(endpoint.url)
+        """Falls back on the last addresses, so that a silent or failing resolver does not cost a lock."""
+        known = self._addresses.get(endpoint.url, ())
         if known:
             deadline = min(deadline, self._runtime.now() + REPEATED_LOOKUP_SECONDS)
         try:
-            found = self._addresses[endpoint.url] = await self._runtime.resolve(endpoint.host, endpoint.port, deadline)
-        except NetworkTimeoutError:
-            if not known:
-                raise
-            return known
-        return found
+            found = await self._runtime.resolve(endpoint.host, endpoint.port, deadline)
+        except NetworkError as error:
+            if known:
+                return known
+            raise NetworkError(f"the lookup of {endpoint.host} has failed: {error}") from None
+        ordered = [address for address in known if address in found] + [new for new in found if new not in known]
+        self._addresses[endpoint.url] = ordered
+        return ordered
 
-    async def _connect(self, addresses: Sequence[Address], deadline: float) -> Connection:
+    async def _connect(self, url: str, addresses: Sequence[Address], deadline: float) -> Connection:
         """Gives each address a share of the time, so that one that drops packets does not hide the others."""
         for tried, address in enumerate(addresses[:-1]):
             now = self._runtime.now()
-            with suppress(NetworkError):
+            try:
                 return await self._runtime.connect(address, now + (deadline - now) / (len(addresses) - tried))
+            except NetworkError:
+                self._demote(url, address)
         return await self._runtime.connect(addresses[-1], deadline)
+
+    def _demote(self, url: str, failed: Address) -> None:
+        self._addresses[url] = sorted(self._addresses[url], key=lambda address: address == failed)
 
     def _pop(self, url: str) -> tuple[Connection, float] | None:
         try:

@@ -56,6 +56,14 @@ class Latch(Protocol):
         """Returns whether the latch is set. The deadline may be infinite."""
 
 
+class Turn(Protocol):
+    """Reentrant mutual exclusion that, unlike a mutex, may be held across an `await`."""
+
+    async def __aenter__(self) -> None: ...
+
+    async def __aexit__(self, *_: object) -> None: ...
+
+
 class Group(Protocol[T]):
     """Coroutines that run concurrently while their owner awaits `next`."""
 
@@ -118,6 +126,8 @@ class Runtime(Protocol):
 
     def latch(self) -> Latch: ...
 
+    def turn(self) -> Turn: ...
+
     def group(self) -> Group[Any]: ...
 
     def spawn(self, coroutine: Coroutine[Any, Any, None], name: str) -> Background: ...
@@ -125,12 +135,15 @@ class Runtime(Protocol):
     async def clean_up(self, cleanup: Cleanup, *, cancelled: bool = False) -> None:
         """Runs a cleanup, which should finish even if its caller is cancelled, or has been `cancelled` already."""
 
+    async def shield(self, coroutine: Coroutine[Any, Any, T]) -> T:
+        """Runs a coroutine that others wait for. If the runtime can, it goes on after its caller is cancelled."""
+
     async def sleep(self, seconds: float) -> None: ...
 
     async def offload(self, function: Callable[[], T], deadline: float) -> T:
         """Calls a blocking function without holding up other coroutines. Raises NetworkTimeoutError."""
 
     async def resolve(self, host: str, port: int, deadline: float) -> Sequence[Address]:
-        """Returns at least one address, or raises NetworkError."""
+        """Returns at least one address, or raises NetworkError. A lookup that times out serves the next call."""
 
     async def connect(self, address: Address, deadline: float) -> Connection: ...

@@ -31,6 +31,7 @@ class Route:
         self.status = status
         self.leads = bool(status["role"] == "leader" and status.get("serving", True))
         self.sequenced = bool(status.get("sequenced_writes"))
+        self.epoch: int = status.get("epoch", 0)
 
     def peers(self) -> dict[Endpoint, Identity]:
         """The other nodes that this one reports."""

@@ -28,7 +28,7 @@ def refusal(endpoint: Endpoint, response: Response, write: Write | None) -> Quor
     if not from_node:
         message = f"{endpoint}: status {status} is not a node's response: check the proxy"
         return RejectedError(message) if status in PROXY_REFUSALS else UnavailableError(message)
-    if status in TRANSIENT or (write and write.correct_sequence(problem)):
+    if (write and write.correct_key(problem)) or status in TRANSIENT:
         return UnavailableError(f"{endpoint}: {problem['detail']}", problem)
     if status == 400 and FROM_OLDER_RELEASE.search(problem["detail"]):
         return RejectedError("the node's release is too old for this call: upgrade all nodes", problem)
@@ -38,6 +38,11 @@ def refusal(endpoint: Endpoint, response: Response, write: Write | None) -> Quor
 def is_absent_key(error: QuorateError) -> bool:
     """A gateway or an unknown path also gives 404."""
     return error.problem.get("status") == 404 and "no such key" in str(error)
+
+
+def is_queue_full(error: QuorateError) -> bool:
+    """Whether the leader has had no capacity for a waiting write."""
+    return error.problem.get("status") == 429 and not error.problem.get("too_many_idempotency_keys")
 
 
 def _is_problem(response: Response, problem: dict[str, Any]) -> bool:

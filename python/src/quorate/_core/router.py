@@ -8,12 +8,15 @@ from dataclasses import dataclass
 
 from .._errors import QuorateError, UnavailableError
 from .ports import Latch, Runtime
-from .probe import Identity, Route
+from .probe import Identity, Route, probe
+from .reporter import Reporter
 from .search import Search
 from .transport import Transport
 from .urls import Endpoint
 
-PROVISIONAL_SECONDS = 10.0  # how long a choice stands if a better one may turn up
+REFRESH_SECONDS = 10.0  # how long a choice stands: nodes may join, and a better one may turn up
+DOUBTED_SECONDS = 1.0  # how long it stands if a caller has given up on a response
+CONFIRMATION_SECONDS = 1.0  # how long the leader has to confirm its role before all nodes are probed
 FOLLOWER_SECONDS = 1.0  # how long a read waits for a follower before it turns to the leader
 WARNING_INTERVAL_SECONDS = 5.0
 
@@ -27,17 +30,21 @@ class _SharedSearch:
 
 
 class Router:
-    def __init__(self, runtime: Runtime, transport: Transport, given: Sequence[Endpoint]) -> None:
+    def __init__(
+        self, runtime: Runtime, transport: Transport, given: Sequence[Endpoint], reporter: Reporter | None
+    ) -> None:
         self._runtime = runtime
         self._transport = transport
+        self._reporter = reporter
         self._given = dict.fromkeys(given)
         self._peers: dict[Endpoint, Identity] = {}
         self._search: _SharedSearch | None = None
         self._route: Route | None = None
+        self._route_since = -math.inf
         self._route_until = -math.inf
         self._follower: Route | None = None
         self._follower_until = -math.inf
-        self._logged_leader: Endpoint | None = None
+        self._last_leader: Route | None = None
         self._next_warning = -math.inf
 
     def current(self, now: float) -> Route | None:
@@ -52,7 +59,8 @@ class Router:
             shared = self._search
             # A search makes no progress while a signal handler or a finalizer runs on its thread.
             if not shared or shared.owner == self._runtime.caller() or now >= shared.deadline:
-                return await self._lead_search(deadline)
+                shared = self._search = _SharedSearch(self._runtime.caller(), deadline, self._runtime.latch())
+                return await self._runtime.shield(self._lead_search(shared))
             await shared.done.wait(min(deadline, shared.deadline))
             if shared.failure:
                 raise type(shared.failure)(str(shared.failure), shared.failure.problem)
@@ -61,10 +69,23 @@ class Router:
     async def find_follower(self) -> Route | None:
         """Returns the follower that has responded first. During a search, other callers get the previous one."""
         if self._runtime.now() >= self._follower_until:
-            self._follower_until = self._runtime.now() + PROVISIONAL_SECONDS
+            self._follower_until = self._runtime.now() + REFRESH_SECONDS
             search = Search(self._runtime, self._transport, FOLLOWER_SECONDS)
             self._follower = await search.find({**self._peers, **self._given}, _follows)
         return self._follower
+
+    async def find_others(self, known: Route) -> list[Route]:
+        """Returns the other nodes that respond and know a leader, those with the fewest watches first."""
+        search = Search(self._runtime, self._transport, FOLLOWER_SECONDS)
+        await search.find({**self._peers, **self._given}, lambda _: False)
+        by_id = {node.status.get("id"): node for node in reversed(search.others) if node.status.get("leader")}
+        by_id.pop(known.status.get("id"), None)
+        return sorted(by_id.values(), key=lambda node: node.status.get("watchers", 0))
+
+    def doubt(self, route: Route) -> None:
+        """A caller has given up on a response. If all do so before their attempts time out, the node may be frozen."""
+        if self._route is route:
+            self._route_until = self._route_since + DOUBTED_SECONDS
 
     def abandon(self, route: Route, reason: object) -> None:
         """Stops using a route, unless another caller has already replaced it."""
@@ -78,12 +99,9 @@ class Router:
             self._next_warning = self._runtime.now() + WARNING_INTERVAL_SECONDS
             self._runtime.log.warning("a request to Quorate has failed, searching for another node: %s", str(reason))
 
-    async def _lead_search(self, deadline: float) -> Route:
-        shared = _SharedSearch(self._runtime.caller(), deadline, self._runtime.latch())
+    async def _lead_search(self, shared: _SharedSearch) -> Route:
         try:
-            self._search = shared
-            search = Search(self._runtime, self._transport, deadline - self._runtime.now())
-            route = await search.find({**self._peers, **self._given}, lambda node: node.leads) or search.fallback()
+            route = await self._confirm_leader(shared.deadline) or await self._search_all(shared.deadline)
             self._adopt(route)
             return route
         except QuorateError as error:
@@ -94,13 +112,40 @@ class Router:
                 self._search = None
             shared.done.set()
 
+    async def _confirm_leader(self, deadline: float) -> Route | None:
+        """Refreshes a route with one request on an open connection. If that is cancelled, the route is gone."""
+        old, self._route = self._route, None
+        if not old or not old.leads:
+            return None
+        timeout = min(CONFIRMATION_SECONDS, (deadline - self._runtime.now()) / 2)
+        new = await probe(self._transport, old.endpoint, None, timeout)
+        if isinstance(new, Route) and new.leads and new.status.get("cluster_id") == old.status.get("cluster_id"):
+            return new
+        return None
+
+    async def _search_all(self, deadline: float) -> Route:
+        search = Search(self._runtime, self._transport, deadline - self._runtime.now())
+        try:
+            return await search.find({**self._peers, **self._given}, lambda node: node.leads) or search.fallback()
+        except self._runtime.cancellation:
+            if search.others:  # impatient callers might never wait out a leader that is out of reach
+                self._adopt(search.fallback())
+            raise
+
     def _adopt(self, route: Route) -> None:
         self._peers = route.peers() if route.leads else {**self._peers, **route.peers()}
-        self._route_until = math.inf if route.leads and route.sequenced else self._runtime.now() + PROVISIONAL_SECONDS
+        self._route_since = self._runtime.now()
+        self._route_until = self._route_since + REFRESH_SECONDS
         self._route = route
-        if route.leads and route.endpoint != self._logged_leader:
-            self._logged_leader = route.endpoint
-            self._runtime.log.info("the leader is %s, in epoch %s", route.endpoint.url, route.status.get("epoch"))
+        if route.leads:
+            self._on_leader(route)
+
+    def _on_leader(self, leader: Route) -> None:
+        last, self._last_leader = self._last_leader, leader
+        if not last or last.endpoint != leader.endpoint:
+            self._runtime.log.info("the leader is %s, in epoch %s", leader.endpoint.url, leader.epoch)
+        if self._reporter and last and last.epoch != leader.epoch:
+            self._reporter.on_leader_change(leader.endpoint.url, leader.epoch)
 
 
 def _follows(route: Route) -> bool:

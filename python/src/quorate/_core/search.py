@@ -12,19 +12,20 @@ from .transport import Transport
 from .urls import Endpoint
 
 AFTER_FIRST_RESPONSE_SECONDS = 0.75
+PROBE_GRACE_SECONDS = 0.05  # lets a probe time out by itself, because it knows which step has taken too long
 
 
 class Search:
     """One search, which also probes the nodes that the responses name."""
 
     def __init__(self, runtime: Runtime, transport: Transport, timeout: float) -> None:
+        self.others: list[Route] = []  # the nodes that have responded, but were not wanted
         self._runtime = runtime
         self._transport = transport
         self._timeout = timeout
-        self._deadline = runtime.now() + timeout
+        self._deadline = runtime.now() + timeout + PROBE_GRACE_SECONDS
         self._probes: Group[Route | QuorateError] = runtime.group()
         self._probed: set[Endpoint] = set()
-        self._others: list[Route] = []
         self._failures: list[QuorateError] = []
 
     async def find(self, nodes: Mapping[Endpoint, Identity | None], wanted: Callable[[Route], bool]) -> Route | None:
@@ -43,9 +44,9 @@ class Search:
             await self._probes.close()
 
     def fallback(self) -> Route:
-        """Returns any node that has responded, preferably one that knows a leader. Otherwise raises the reason."""
-        if self._others:
-            return max(self._others, key=lambda other: bool(other.status.get("leader")))
+        """Returns any node that has responded, preferably one that knows the newest leader, or raises the reason."""
+        if self.others:
+            return max(self.others, key=lambda other: (bool(other.status.get("leader")), other.epoch))
         reasons = sorted(map(str, self._failures))
         if len(self._failures) < len(self._probed):
             reasons.append("no response in time from " + " or ".join(sorted(map(str, self._probed))))
@@ -59,6 +60,6 @@ class Search:
             self._probes.start(probe(self._transport, endpoint, nodes[endpoint], self._timeout))
 
     def _on_other_node(self, route: Route) -> None:
-        self._others.append(route)
+        self.others.append(route)
         self._deadline = min(self._deadline, self._runtime.now() + AFTER_FIRST_RESPONSE_SECONDS)
         self._start(route.peers())

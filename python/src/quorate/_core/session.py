@@ -3,14 +3,19 @@
 from __future__ import annotations
 
 import math
+from collections.abc import Awaitable, Mapping
 from functools import partial
+from typing import Callable
 
-from .._operations import Duration, Quorum, checked_revision, seconds
+from .._operations import Duration, Op, Quorum, checked_key, checked_revision, seconds
 from .._values import Revision
 from .calls import Calls
 from .claim import Claim
 from .claim_key import ClaimKey
+from .keeper import Candidate, Keeper, Registrant
+from .mirror import Mirror
 from .ports import Group
+from .scope import closed_error
 from .store import Store
 from .subscription import Subscription
 from .watermark import Watermark
@@ -19,7 +24,7 @@ MAX_CONCURRENT_RELEASES = 32
 
 
 class Session:
-    """A claim or a subscription is registered before it checks `closed`, so `close` cannot miss it."""
+    """Whatever stays open is registered before it checks `closed`, so `close` cannot miss it."""
 
     def __init__(self, calls: Calls, seen: Watermark) -> None:
         self.calls = calls
@@ -27,6 +32,9 @@ class Session:
         self._runtime = calls.runtime
         self._claims: set[Claim] = set()
         self._subscriptions: set[Subscription] = set()
+        self._mirrors: set[Mirror] = set()
+        self._successors: dict[Mirror, Mirror] = {}  # by the mirror of the parent process
+        self._keepers: set[Keeper] = set()
 
     async def lock(self, key: str, ttl: Duration, wait: Duration | None, value: str, w: Quorum) -> Claim:
         limit = math.inf if wait is None else seconds("wait", wait) if wait else 0
@@ -46,6 +54,56 @@ class Session:
             raise
         return subscription
 
+    async def cache(self, prefix: str) -> Mirror:
+        mirror = Mirror(self.store, prefix, self._mirrors.discard)
+        try:
+            self._mirrors.add(mirror)
+            await mirror.open()
+        except BaseException:
+            mirror.close()
+            raise
+        return mirror
+
+    def campaign(
+        self, key: str, ttl: Duration, lead: Callable[[Claim], Awaitable[None]], value: str, w: Quorum
+    ) -> Keeper:
+        new_key = partial(ClaimKey, self.store, "lock", key, ttl, w, value=value)
+        candidate = Candidate(new_key, lead, self._keepers.discard)
+        try:
+            self._keepers.add(candidate)
+            if self.calls.closed:
+                raise closed_error()
+            candidate.start()
+        except BaseException:
+            self._keepers.discard(candidate)
+            raise
+        return candidate
+
+    async def register(
+        self, key: str, ttl: Duration, values: Mapping[str, bytes | str], grace: Duration | None, w: Quorum
+    ) -> Keeper:
+        if not values:
+            raise ValueError("values is empty: give the keys to register, or call lease")
+        new_key = partial(ClaimKey, self.store, "lease", key, ttl, w, grace=grace)
+        puts = [Op.put(name, value, lease=checked_key(key)) for name, value in values.items()]
+        registrant = Registrant(new_key, puts, self._keepers.discard)
+        try:
+            self._keepers.add(registrant)
+            await registrant.open()
+        except BaseException:
+            self._keepers.discard(registrant)
+            raise
+        return registrant
+
+    def inherit(self, parents: Mirror) -> Mirror:
+        """Continues a live copy in a forked child."""
+        created = parents.successor(self.store, self._mirrors.discard)
+        mirror = self._successors.setdefault(parents, created)
+        if mirror is created:
+            self._mirrors.add(mirror)
+            mirror.start()
+        return mirror
+
     def adopt(self, subscription: Subscription) -> None:
         """Takes over a watch that a forked child has inherited."""
         if subscription.calls is not self.calls:
@@ -55,20 +113,29 @@ class Session:
     async def close(self, cancelled: bool = False) -> None:
         """Refuses new calls at once. All releases share one timeout."""
         self.calls.closed = True
-        self._close_subscriptions()
-        claims = self._claims.copy()
+        mirrors, claims, keepers = self._mirrors.copy(), self._claims.copy(), self._keepers.copy()
+        self._close_streams()
         for claim in claims:
             claim.resign()
-        await self._runtime.clean_up(partial(self._finish, claims, self._runtime.caller()), cancelled=cancelled)
+        for keeper in keepers:
+            keeper.stop()
+        finish = partial(self._finish, claims, keepers, self._runtime.caller())
+        try:
+            await self._runtime.clean_up(finish, cancelled=cancelled)
+        finally:
+            for mirror in mirrors:
+                await mirror.finish()
 
     def disconnect(self) -> None:
         """Closes the connections without a request, so claims are left to expire."""
-        self._close_subscriptions()
+        self._close_streams()
         self.calls.transport.pool.close()
 
-    def _close_subscriptions(self) -> None:
+    def _close_streams(self) -> None:
         for subscription in self._subscriptions.copy():
             subscription.close()
+        for mirror in self._mirrors.copy():
+            mirror.close()
 
     async def _claim(self, key: ClaimKey, wait: float) -> Claim:
         claim = Claim(key, wait, self._claims.discard)
@@ -76,12 +143,14 @@ class Session:
         await claim.acquire()
         return claim
 
-    async def _finish(self, claims: set[Claim], caller: object) -> None:
+    async def _finish(self, claims: set[Claim], keepers: set[Keeper], caller: object) -> None:
         deadline = self._runtime.now() + self.calls.timeout
         try:
             await self._release_all(list(claims), deadline)
             for claim in claims:
                 await claim.wait_undone(deadline, caller)
+            for keeper in keepers:
+                await keeper.finish(deadline, caller)
         finally:
             self.disconnect()
 

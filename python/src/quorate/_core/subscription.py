@@ -5,32 +5,19 @@ from __future__ import annotations
 import math
 from collections import deque
 from contextlib import suppress
-from dataclasses import dataclass, field
 from typing import Callable
 
 from .._errors import UnavailableError
 from .._values import Event, Revision
 from .backoff import Backoff
-from .calls import Call, Calls
-from .events import EventParser, Step
-from .http import Request, Response
-from .ports import Connection, NetworkError, NetworkTimeoutError
-from .probe import Route
+from .calls import Calls
+from .events import Step
+from .ports import NetworkError
 from .scope import Scope, closed_error
-from .urls import encode_query
+from .stream import Filter, Stream, open_stream
 
-MAX_SILENCE_SECONDS = 3.0  # three heartbeats
 RECONNECT_PAUSE_SECONDS = 0.1
 MIN_RECONNECT_SECONDS = 1.0  # with less, a caller that polls with short timeouts might never get a new connection
-
-
-@dataclass
-class _Stream:
-    route: Route
-    connection: Connection
-    response: Response
-    last_heard: float
-    parser: EventParser = field(default_factory=EventParser)
 
 
 class Subscription:
@@ -46,12 +33,13 @@ class Subscription:
     ) -> None:
         self.position = after or Revision(0, 0)  # of the last whole batch that the reader has got
         self._has_position = after is not None
-        self._query = encode_query({"prefix": prefix, "key": key, "heartbeat": "1s"})
+        self._keys = Filter(prefix, key)
         self._scope = Scope()
         # Invariant: empty whenever a stream is opened, because that resumes after `position`.
         self._steps: deque[Step] = deque()
-        self._stream: _Stream | None = None
+        self._stream: Stream | None = None
         self._reconnect_at = -math.inf
+        self._others_first = False  # whether the next connection avoids the leader
         self.bind(calls, unregister)
 
     def bind(self, calls: Calls, unregister: Callable[[Subscription], None]) -> None:
@@ -116,37 +104,23 @@ class Subscription:
                 return event
         return None
 
-    async def _receive(self, stream: _Stream, deadline: float) -> bool:
+    async def _receive(self, stream: Stream, deadline: float) -> bool:
         """Returns whether data has arrived. Drops the stream if it has failed."""
         try:
-            return await self._read(stream, deadline)
+            steps = await stream.read(deadline)
+            self._steps.extend(steps or ())
+            return steps is not None
         except NetworkError as error:
             self._disconnect()
             self._reconnect_at = self._runtime.now() + RECONNECT_PAUSE_SECONDS
-            if not self.closed:  # a node that is cut off would accept the watch again
-                self.calls.router.abandon(stream.route, f"{stream.route.endpoint}: {error}")
+            if not self.closed:
+                stream.abandon_node(error)
             return False
         except self._runtime.cancellation:
             raise
         except BaseException:
             self._disconnect()  # a signal handler has raised between two waits, so data may be lost
             raise
-
-    async def _read(self, stream: _Stream, deadline: float) -> bool:
-        body = stream.response.take_body()  # may have arrived with the head
-        if not body:
-            if stream.parser.cut or stream.response.complete:
-                raise NetworkError("the node has ended the watch")
-            silent_at = stream.last_heard + MAX_SILENCE_SECONDS
-            try:
-                stream.response.feed(await stream.connection.receive(min(deadline, silent_at)))
-            except NetworkTimeoutError:
-                if deadline < silent_at:
-                    return False
-                raise
-            body, stream.last_heard = stream.response.take_body(), self._runtime.now()
-        self._steps.extend(stream.parser.feed(body))
-        return True
 
     async def _reconnect(self, deadline: float) -> None:
         await self._runtime.sleep(max(min(self._reconnect_at, deadline) - self._runtime.now(), 0))
@@ -160,18 +134,12 @@ class Subscription:
             raise closed_error()
         self._disconnect()
         self._scope.deadline = deadline
-        headers = f"Last-Event-ID: {self.position}\r\n" if self._has_position else ""
-        call = Call(self.calls, Request("GET", "/v1/watch", self._query, headers, streams=True), _checked, self._scope)
-        response = await call.run(self._runtime.now())
-        if call.route and (connection := self._scope.connection):  # unless closed meanwhile
-            self._stream = _Stream(call.route, connection, response, self._runtime.now())
+        after = self.position if self._has_position else None
+        # A full leader takes a second to refuse, which a caller with short timeouts might never wait for.
+        others_first, self._others_first = self._others_first, not self._others_first
+        self._stream = await open_stream(self.calls, self._keys, after, self._scope, others_first)
+        self._others_first = False
 
     def _disconnect(self) -> None:
         self._stream = None
         self._scope.disconnect()
-
-
-def _checked(response: Response) -> Response:
-    if response.content_type != "text/event-stream":
-        raise ValueError("not an event stream")
-    return response

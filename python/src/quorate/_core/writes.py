@@ -28,29 +28,39 @@ class Slot:
 class Write:
     """What the attempts of one write share."""
 
-    def __init__(self, runtime: Runtime, slot: Slot, operations: Sequence[Op]) -> None:
+    def __init__(self, runtime: Runtime, free_slots: list[Slot], operations: Sequence[Op]) -> None:
         self.in_doubt = False  # whether an attempt has been applied, or may still be
+        self.operations = operations
         self._runtime = runtime
-        self._slot = slot
-        self._operations = operations
+        self._free_slots = free_slots
+        self._slot: Slot | None = None  # taken when a sequence is first needed
         self._key: str | None = None  # Invariant: never changes once in_doubt, or the write could be applied twice.
         self._sequences_refused = False
+        self._keys_refused = False
+
+    @property
+    def is_repeatable(self) -> bool:
+        return not (self.in_doubt and self._keys_refused)
 
     def header(self, route: Route) -> str:
         """The header line for the next attempt. Raises ConditionFailedError if a lease of the write has ended."""
-        for position, operation in enumerate(self._operations):
+        for position, operation in enumerate(self.operations):
             operation._check_lease(position)
+        if self._keys_refused:
+            return ""
         if not self._key:
             if route.sequenced and not self._sequences_refused:
-                self._key = self._slot.next_key(self._runtime.wall_clock_ms())
+                self._key = self._take_slot().next_key(self._runtime.wall_clock_ms())
             else:
                 self._key = self._runtime.random_bytes(16).hex()
         return f"Idempotency-Key: {self._key}\r\n"
 
-    def correct_sequence(self, problem: dict[str, Any]) -> bool:
-        """Returns whether the node has refused only the sequence, so that another attempt may succeed."""
-        if "time_ms" in problem and "sequence" in problem:
-            self._slot.clock_offset_ms = problem["time_ms"] - self._runtime.wall_clock_ms()
+    def correct_key(self, problem: dict[str, Any]) -> bool:
+        """Returns whether the node has refused only the idempotency key, so that another attempt may succeed."""
+        if problem.get("too_many_idempotency_keys"):
+            self._keys_refused = not self.in_doubt
+        elif "time_ms" in problem and "sequence" in problem:
+            self._take_slot().clock_offset_ms = problem["time_ms"] - self._runtime.wall_clock_ms()
         elif problem.get("sequence") == "unsupported" or problem["detail"].startswith("Idempotency-Key:"):
             self._sequences_refused = True
         else:
@@ -63,6 +73,19 @@ class Write:
         """A late copy could still be applied, unless it needs a revision that has passed for good."""
         if not self.in_doubt:
             return True
-        if not isinstance(error, ConditionFailedError) or error.problem.get("no_such_lease") or not self._operations:
+        if not isinstance(error, ConditionFailedError) or error.problem.get("no_such_lease") or not self.operations:
             return False
-        return self._operations[error.index]._needs_revision()
+        return self.operations[error.index]._needs_revision()
+
+    def end(self) -> None:
+        slot, self._slot = self._slot, None
+        if slot:
+            self._free_slots.append(slot)
+
+    def _take_slot(self) -> Slot:
+        if not self._slot:
+            try:
+                self._slot = self._free_slots.pop()
+            except IndexError:
+                self._slot = Slot(self._runtime.random_bytes(16).hex())
+        return self._slot

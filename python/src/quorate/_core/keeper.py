@@ -1,0 +1,201 @@
+"""Takes a lock or a lease again whenever it is lost: for leader election, and for a registration."""
+
+from __future__ import annotations
+
+import math
+from abc import ABC, abstractmethod
+from collections.abc import Awaitable, Sequence
+from typing import Callable
+
+from .._errors import QuorateError, RejectedError
+from .._operations import Op
+from .claim import Claim
+from .claim_key import ClaimKey
+from .ports import Background
+from .scope import closed_error
+
+PAUSE_AFTER_FAILURE_SECONDS = 1.0
+
+
+class Keeper(ABC):
+    """Runs one term after another. The session does not know its claims: a release must wait for the term's end."""
+
+    def __init__(self, new_key: Callable[[], ClaimKey], unregister: Callable[[Keeper], None]) -> None:
+        self.key = new_key()  # of the latest term
+        self.failure: Exception | None = None  # why the keeper has ended by itself
+        self._new_key = new_key
+        self._unregister = unregister
+        self._calls = self.key.store.calls
+        self._runtime = self._calls.runtime
+        self._claim: Claim | None = None
+        self._in_term = False
+        self._stopped = False
+        self._stopping = self._runtime.latch()
+        self._ended = self._runtime.latch()
+        self._background: Background | None = None
+        self._runner: object = None  # the thread or task, once it has started
+
+    def is_held(self) -> bool:
+        claim = self._claim
+        return self._in_term and claim is not None and claim.is_held()
+
+    def start(self, first: Claim | None = None) -> None:
+        self._background = self._runtime.spawn(self._run(first), f"quorate-{self.key.kind}")
+
+    async def wait_ended(self, timeout: float | None) -> bool:
+        deadline = math.inf if timeout is None else self._runtime.now() + timeout
+        ended = self._runtime.is_inherited() or await self._ended.wait(deadline)
+        if self.failure:
+            raise self.failure
+        return ended
+
+    async def close(self, cancelled: bool = False) -> None:
+        if not self._runtime.is_inherited():
+            self.stop()
+            deadline, caller = self._runtime.now() + self._calls.timeout, self._runtime.caller()
+            await self._runtime.clean_up(lambda: self.finish(deadline, caller), cancelled=cancelled)
+
+    def stop(self) -> None:
+        """The first half of `close`, which does not wait: ends the wait for the key, or the term."""
+        self._stopped = True
+        self._stopping.set()
+        if claim := self._claim:
+            claim.resign()
+
+    async def finish(self, deadline: float, caller: object) -> None:
+        """Waits for the release. If the term has not ended by the deadline, its key is left to expire."""
+        if not self._background or caller == self._runner:
+            return
+        if self._runner is not None and not await self._ended.wait(deadline):
+            self._claim = None
+            await self._background.stop()
+            return
+        if claim := self._claim:  # not released yet if the shutdown of an event loop has cancelled the runner
+            await claim.finish(deadline)
+        self._end()
+
+    @abstractmethod
+    async def _acquire(self) -> Claim: ...
+
+    @abstractmethod
+    async def _serve(self, claim: Claim) -> None:
+        """Runs one term."""
+
+    @abstractmethod
+    def _on_refusal(self, error: QuorateError) -> None:
+        """Raises if another attempt is pointless."""
+
+    async def _take(self, wait: float) -> Claim:
+        self.key = self._new_key()
+        claim = self._claim = Claim(self.key, wait, lambda _: None)
+        claim.has_keeper = True
+        if self._stopped:  # checked last, so that a concurrent `stop` cannot miss the claim
+            raise closed_error()
+        await claim.acquire()
+        return claim
+
+    async def _run(self, first: Claim | None) -> None:
+        self._runner = self._runtime.caller()
+        try:
+            if first:
+                await self._run_term(first)
+            while not self._stopped and not self._calls.closed:
+                try:
+                    await self._run_term(await self._acquire())
+                except QuorateError as error:
+                    self._on_refusal(error)
+                    await self._pause()
+        except Exception as error:
+            self.failure = error
+            self._runtime.log.warning("%s is no longer requested: %s", str(self.key), str(error))
+        finally:
+            self.stop()
+            self._end()
+
+    def _end(self) -> None:
+        self._unregister(self)
+        self._ended.set()
+
+    async def _run_term(self, claim: Claim) -> None:
+        failed = False
+        try:
+            self._in_term = True
+            await self._serve(claim)
+        except Exception:
+            if failed := claim.is_held():
+                self._runtime.log.exception("the holder of %s resigns, because its task has failed", str(self.key))
+        finally:
+            self._in_term = False
+        await claim.release()
+        if failed:
+            await self._pause()
+
+    async def _pause(self) -> None:
+        await self._stopping.wait(self._runtime.now() + PAUSE_AFTER_FAILURE_SECONDS)
+
+
+class Candidate(Keeper):
+    """Waits for a lock, runs the application's task, and joins the end of the queue again."""
+
+    def __init__(
+        self,
+        new_key: Callable[[], ClaimKey],
+        lead: Callable[[Claim], Awaitable[None]],
+        unregister: Callable[[Keeper], None],
+    ) -> None:
+        super().__init__(new_key, unregister)
+        self._lead = lead
+
+    async def _acquire(self) -> Claim:
+        return await self._take(math.inf)
+
+    async def _serve(self, claim: Claim) -> None:
+        if claim.is_held():
+            await self._lead(claim)
+
+    def _on_refusal(self, error: QuorateError) -> None:
+        if isinstance(error, RejectedError) and error.problem.get("status") != 507:  # a full store may get capacity
+            raise error
+
+
+class Registrant(Keeper):
+    """Creates a lease with its keys, and waits for its end."""
+
+    def __init__(
+        self, new_key: Callable[[], ClaimKey], puts: Sequence[Op], unregister: Callable[[Keeper], None]
+    ) -> None:
+        super().__init__(new_key, unregister)
+        self._puts = puts
+        self._last_refusal = ""
+
+    async def open(self) -> None:
+        """The first registration, whose errors are the caller's."""
+        claim = await self._acquire()
+        self._in_term = True
+        try:
+            self.start(claim)
+        except BaseException:
+            await claim.release()
+            raise
+
+    async def _acquire(self) -> Claim:
+        claim = await self._take(0)
+        try:
+            await self.key.store.batch(self._puts, self.key.w)
+            if self._stopped:
+                raise closed_error()
+        except GeneratorExit:  # the coroutine is being destroyed, and cannot await
+            raise
+        except BaseException as error:
+            await claim.release(cancelled=isinstance(error, self._runtime.cancellation))
+            raise
+        self._last_refusal = ""
+        return claim
+
+    async def _serve(self, claim: Claim) -> None:
+        await claim.wait_ended(None)
+
+    def _on_refusal(self, error: QuorateError) -> None:
+        if not self._stopped and type(error).__name__ != self._last_refusal:
+            self._last_refusal = type(error).__name__
+            self._runtime.log.warning("cannot create %s again, and will keep trying: %s", str(self.key), str(error))

@@ -1,0 +1,212 @@
+"""The state of a live copy: a listing that a watch keeps current.
+
+Each connection starts with the leader's head. If that does not continue the last one, the keys are loaded again. The
+loaded entries stay in a draft until the watch has reached the head, and then replace the copy as one batch.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Awaitable
+from typing import Callable, NamedTuple
+
+from .._errors import HistoryGoneError, QuorateError, RejectedError, UnavailableError
+from .._signals import reraise_if_from_handler
+from .._values import Event, Revision
+from .contents import Contents, differences
+from .events import Step
+from .ports import Background, NetworkError
+from .scope import Scope, closed_error
+from .snapshot import Head, load, read_head
+from .store import Store
+from .stream import MAX_SILENCE_SECONDS, Filter, Stream, open_stream
+
+Listener = Callable[[list[Event]], Awaitable[None]]
+
+RECONNECT_PAUSE_SECONDS = 0.1
+REFUSED_PAUSE_SECONDS = 1.0
+
+
+class Moment(NamedTuple):
+    monotonic: float
+    wall_clock_ms: int
+
+
+class Mirror:
+    """Only `open`, and after it the background coroutine, changes the copy."""
+
+    def __init__(self, store: Store, prefix: str, unregister: Callable[[Mirror], None]) -> None:
+        self.prefix = prefix
+        self.contents = Contents()
+        self.error: QuorateError | None = None  # why the latest connection has failed, until the copy is current again
+        self.runtime = store.calls.runtime
+        self._store = store
+        self._unregister = unregister
+        self._listeners: list[Listener] = []
+        self._turn = self.runtime.turn()  # held while the copy changes, and while a listener runs
+        self._scope = Scope()
+        self._closing = self.runtime.latch()
+        self._background: Background | None = None
+        self._stream: Stream | None = None
+        self._is_drained = False  # whether the last read of the stream has found nothing
+        self._head: Head | None = None  # None if the keys have to be loaded
+        self._position = Revision(0, 0)  # of the draft if there is one, and otherwise of the copy
+        self._draft: Contents | None = None
+        self._batch: list[Event] = []  # the events that wait for the last one of their batch
+        self._fresh = self._moment(self.runtime.now())  # when the copy was last known to be up to date
+        self._is_unbroken = False  # whether no connection has failed since then
+
+    @property
+    def closed(self) -> bool:
+        return self._scope.aborted or self._store.calls.closed
+
+    def stale_since_ms(self) -> int | None:
+        """Checks the clock itself, because the background coroutine may not have had a chance to run."""
+        is_unbroken, fresh = self._is_unbroken, self._fresh
+        is_recent = self.runtime.now() - fresh.monotonic <= MAX_SILENCE_SECONDS
+        return None if is_unbroken and is_recent and not self.closed else fresh.wall_clock_ms
+
+    async def open(self) -> None:
+        """Returns once the copy is current. A load may take any time, as long as its requests succeed."""
+        deadline = self.runtime.now() + self._store.calls.timeout
+        while not self._is_unbroken:
+            if self.closed:
+                raise closed_error()
+            try:
+                await self._connect()
+                await self._catch_up()
+            except (UnavailableError, HistoryGoneError, NetworkError) as error:
+                self._on_failure(error)
+                if self.error and self.runtime.now() + RECONNECT_PAUSE_SECONDS >= deadline:
+                    raise self.error from None
+                await self.runtime.sleep(RECONNECT_PAUSE_SECONDS)
+        self.start()
+
+    def start(self) -> None:
+        self._background = self.runtime.spawn(self._keep_current(), "quorate-cache")
+
+    def successor(self, store: Store, unregister: Callable[[Mirror], None]) -> Mirror:
+        """For a forked child, which has neither the thread nor the connection. The copy is stale until it is loaded."""
+        mirror = Mirror(store, self.prefix, unregister)
+        mirror.contents, mirror._listeners, mirror._fresh = Contents(self.contents.copy()), self._listeners, self._fresh
+        return mirror
+
+    async def add_listener(self, listener: Listener) -> None:
+        async with self._turn:
+            await self._notify(listener, differences({}, self.contents.copy(), self._position))
+            self._listeners.append(listener)
+
+    def close(self) -> None:
+        self._scope.abort()
+        self._closing.set()
+        self._unregister(self)
+
+    async def finish(self) -> None:
+        if self._background:
+            await self._background.stop()
+
+    async def _keep_current(self) -> None:
+        try:
+            while not self.closed:
+                try:
+                    await (self._receive() if self._stream else self._connect())
+                except (QuorateError, NetworkError) as error:
+                    self._on_failure(error)
+                    await self._pause_or_end(error)
+        finally:
+            self.close()
+
+    async def _catch_up(self) -> None:
+        deadline = self.runtime.now() + self._store.calls.timeout + MAX_SILENCE_SECONDS
+        while not self._is_unbroken and not self.closed:
+            if self.runtime.now() >= deadline:
+                raise UnavailableError("the watch has not caught up: its node lags, or a write is unconfirmed")
+            await self._receive()
+
+    async def _connect(self) -> None:
+        head, loaded = await read_head(self._store, self._scope), None
+        if not self._head or not head.continues(self._head):
+            self._head = None
+            snapshot = await load(self._store, self.prefix, head, self._scope)
+            head, self._position, self._draft = snapshot.head, snapshot.revision, Contents(snapshot.entries)
+            loaded = self.runtime.now() if snapshot.is_one_moment else None
+        self._head = head
+        self._stream = await open_stream(self._store.calls, Filter(self.prefix), self._position, self._scope)
+        if loaded is not None and self._draft:  # a single page need not wait for the watch to reach the head
+            await self._publish(differences(self.contents.copy(), self._draft.copy(), self._position))
+            self._mark_fresh(loaded)
+
+    async def _receive(self) -> None:
+        stream, head = self._stream, self._head
+        assert stream and head
+        steps = await stream.read(math.inf if self._is_drained else self.runtime.now())
+        self._is_drained = steps is None
+        for step in steps or ():
+            await self._on_step(step, head)
+        has_caught_up = self._position.version >= head.last_version and not stream.held_back
+        # A stream with a backlog would keep a copy current whose listeners fall further and further behind.
+        if has_caught_up and (self._is_drained or not self._is_unbroken):
+            self._mark_fresh(stream.last_heard)
+
+    async def _on_step(self, step: Step, head: Head) -> None:
+        if step.event:
+            self._batch.append(step.event)
+        if not step.position or step.position < self._position:
+            return
+        if step.position.epoch > head.epoch:
+            raise HistoryGoneError("a new leader may lack writes that the copy has")
+        batch, self._batch = self._batch, []
+        if self._draft and step.position.version <= head.last_version:
+            self._draft.apply(batch)
+            batch = []
+        if self._draft and step.position.version >= head.last_version:
+            draft, self._draft = self._draft, None
+            await self._publish(differences(self.contents.copy(), draft.copy(), step.position))
+        await self._publish(batch)
+        self._position = step.position
+
+    async def _publish(self, events: list[Event]) -> None:
+        if not events:
+            return
+        async with self._turn:
+            if not self.closed:
+                self.contents.apply(events)
+            for listener in self._listeners.copy():
+                if not self.closed:
+                    await self._notify(listener, events.copy())
+
+    async def _notify(self, listener: Listener, events: list[Event]) -> None:
+        try:
+            await listener(events)
+        except Exception as error:
+            reraise_if_from_handler(error)
+            self.runtime.log.exception("a listener of the cache of %r has failed", self.prefix)
+
+    def _mark_fresh(self, monotonic: float) -> None:
+        self._fresh, self.error = self._moment(monotonic), None
+        self._is_unbroken = True
+
+    def _moment(self, monotonic: float) -> Moment:
+        return Moment(monotonic, self.runtime.wall_clock_ms() - round(1000 * (self.runtime.now() - monotonic)))
+
+    def _on_failure(self, error: QuorateError | NetworkError) -> None:
+        self._is_unbroken = False
+        self._scope.disconnect()
+        stream, self._stream, self._batch = self._stream, None, []
+        if self.closed:
+            return
+        self.error = error if isinstance(error, QuorateError) else UnavailableError(f"the watch has failed: {error}")
+        if isinstance(error, NetworkError) and stream:
+            stream.abandon_node(error)
+        # While the nodes with the history are full, a reload lets the others serve the watch.
+        if isinstance(error, HistoryGoneError) or isinstance(error.__cause__, HistoryGoneError):
+            self._head = None
+
+    async def _pause_or_end(self, error: QuorateError | NetworkError) -> None:
+        if not isinstance(error, RejectedError) or isinstance(error, HistoryGoneError):
+            await self._closing.wait(self.runtime.now() + RECONNECT_PAUSE_SECONDS)
+        elif error.problem.get("status") in (401, 403) and not self._store.calls.credentials.has_token_file:
+            self.runtime.log.warning("the cache of %r has ended: %s", self.prefix, str(error))
+            self.close()
+        else:
+            await self._closing.wait(self.runtime.now() + REFUSED_PAUSE_SECONDS)

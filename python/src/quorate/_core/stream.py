@@ -1,0 +1,144 @@
+"""One connection of a watch, on whichever node can serve it."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import NamedTuple
+
+from .._errors import HistoryGoneError, QuorateError, UnavailableError
+from .._values import Revision
+from .calls import Call, Calls
+from .events import EventParser, Step
+from .http import Request, Response
+from .ports import Connection, NetworkError, NetworkTimeoutError
+from .probe import Route
+from .scope import Scope, closed_error
+from .urls import encode_query
+
+MAX_SILENCE_SECONDS = 3.0  # three heartbeats
+
+
+class Filter(NamedTuple):
+    prefix: str | None
+    key: str | None = None
+
+
+class Stream:
+    def __init__(self, calls: Calls, route: Route, connection: Connection, response: Response) -> None:
+        self.last_heard = calls.runtime.now()
+        self._calls = calls
+        self._route = route
+        self._connection = connection
+        self._response = response
+        self._parser = EventParser()
+
+    @property
+    def held_back(self) -> bool:
+        """Whether the node has last reported that an unconfirmed write delays the events."""
+        return self._parser.held_back
+
+    async def read(self, deadline: float) -> list[Step] | None:
+        """Returns None if no data has arrived by the deadline. Raises NetworkError if the stream has failed."""
+        body = self._response.take_body()  # may have arrived with the head
+        if not body:
+            if self._parser.cut or self._response.complete:
+                raise NetworkError("the node has ended the watch")
+            silent_at = self.last_heard + MAX_SILENCE_SECONDS
+            try:
+                self._response.feed(await self._connection.receive(min(deadline, silent_at)))
+            except NetworkTimeoutError:
+                if deadline < silent_at:
+                    return None
+                raise
+            body, self.last_heard = self._response.take_body(), self._calls.runtime.now()
+        return self._parser.feed(body)
+
+    def abandon_node(self, error: NetworkError) -> None:
+        """Starts a search, because a node that is cut off would accept the watch again."""
+        self._calls.router.abandon(self._route, f"{self._route.endpoint}: {error}")
+
+
+async def open_stream(
+    calls: Calls, keys: Filter, after: Revision | None, scope: Scope, others_first: bool = False
+) -> Stream:
+    """The connection stays in the scope, whose owner closes it."""
+    call = _StreamCall(calls, keys, after, scope, others_first)
+    response = await calls.observed(call, call.run(calls.runtime.now()))
+    if not call.route or not scope.connection:  # the scope was aborted meanwhile
+        raise closed_error()
+    return Stream(calls, call.route, scope.connection, response)
+
+
+class _StreamCall(Call[Response]):
+    """Prefers the leader, whose events are the earliest. Tries the others if it lacks capacity or history."""
+
+    def __init__(self, calls: Calls, keys: Filter, after: Revision | None, scope: Scope, others_first: bool) -> None:
+        query = encode_query({"prefix": keys.prefix, "key": keys.key, "heartbeat": "1s"})
+        super().__init__(calls, Request("GET", "/v1/watch", query, streams=True), _checked, scope)
+        self._keys = keys
+        self._others_first = others_first
+        self._has_start = False
+        self._limit: QuorateError | None = None  # the latest refusal of a node that is full
+        self._gone: QuorateError | None = None  # the latest refusal of a node that lacks the history
+        if after:
+            self._start_after(after)
+
+    async def run(self, start: float) -> Response:
+        try:
+            return await super().run(start)
+        except UnavailableError:
+            if self._limit and not self._is_aborted():
+                advice = "no node has capacity for the watch: close others, add nodes, or raise MAX_WATCHES"
+                raise UnavailableError(f"{advice} ({self._limit})", self._limit.problem) from self._gone
+            raise
+
+    async def attempt(self, route: Route, timeout: float) -> Response:
+        others_first, self._others_first = self._others_first, False
+        if others_first and (response := await self._attempt_others(route, timeout)):
+            return response
+        try:
+            return await super().attempt(route, timeout)
+        except QuorateError as refusal:
+            if not self._note(refusal):
+                raise
+            first = refusal
+        if response := await self._attempt_others(route, timeout):
+            return response
+        raise self._limit or first  # a node that is full may have the history
+
+    async def _attempt_others(self, preferred: Route, timeout: float) -> Response | None:
+        for other in await self._calls.router.find_others(preferred):
+            if not self._has_start:  # a follower that lags would start with writes from before this call
+                self._start_after(await self._leaders_position())
+            try:
+                response = await super().attempt(other, timeout)
+            except QuorateError as refusal:
+                self._note(refusal)
+            else:
+                self.route = other
+                return response
+        return None
+
+    def _note(self, refusal: QuorateError) -> bool:
+        """Returns whether the refusal concerns only that node's watches."""
+        if isinstance(refusal, HistoryGoneError):
+            self._gone = refusal
+        elif refusal.problem.get("status") == 503 and "watches" in refusal.problem["detail"]:
+            self._limit = refusal
+        else:
+            return False
+        return True
+
+    def _start_after(self, revision: Revision) -> None:
+        self._request, self._has_start = replace(self._request, headers=f"Last-Event-ID: {revision}\r\n"), True
+
+    async def _leaders_position(self) -> Revision:
+        query = encode_query({"prefix": self._keys.key or self._keys.prefix, "limit": 1, "consistency": "confirmed"})
+        listing = Request("GET", "/v1/kv", query)
+        return await self._calls.read(listing, lambda page: Revision.parse(page.json()["revision"]), self._scope)
+
+
+def _checked(response: Response) -> Response:
+    if response.content_type != "text/event-stream":
+        raise ValueError("not an event stream")
+    return response

@@ -1,0 +1,214 @@
+"""The driver of the conformance suite: `conformance_driver.py blocking|asyncio`. See docs/build/conformance.md."""
+
+from __future__ import annotations
+
+import asyncio
+import json
+import logging
+import queue
+import signal
+import sys
+import threading
+from concurrent.futures import CancelledError
+from datetime import datetime, timezone
+from typing import Any, Callable
+
+from support.bridge import Bridge
+
+import quorate
+
+Message = dict[str, Any]
+
+ERRORS = {
+    quorate.UnknownOutcomeError: "unknown_outcome",
+    quorate.ConditionFailedError: "condition_failed",
+    quorate.RejectedError: "rejected",
+    quorate.UnavailableError: "unavailable",
+    quorate.HistoryGoneError: "history_gone",
+    quorate.LockLostError: "lock_lost",
+    CancelledError: "cancelled",
+}
+
+printing = threading.Lock()
+
+
+def emit(message: Message) -> None:
+    with printing:
+        print(json.dumps(message), flush=True)
+
+
+def describe(error: BaseException) -> Message:
+    return {"error": ERRORS.get(type(error), "other"), "message": f"{type(error).__name__}: {error}"}
+
+
+def changes(events: list[quorate.Event]) -> list[Message]:
+    return [
+        {"type": event.type, "key": event.entry.key, "value": event.entry.text, "revision": str(event.entry.revision)}
+        for event in events
+    ]
+
+
+class Commands:
+    """One method for each `op`. The bridge gives `AsyncClient` the interface of `Client`."""
+
+    def __init__(self, bridge: Bridge | None) -> None:
+        self._bridge = bridge
+        self._objects: dict[str, Any] = {}
+        self._kinds: dict[str, str] = {}  # the op that has created each object
+
+    def execute(self, command: Message) -> Message:
+        fields = {name: value for name, value in command.items() if name not in ("id", "op", "on", "cancellable")}
+        targets = [self._objects[command["on"]]] if "on" in command else []
+        kind = self._kinds.get(command.get("on", ""))
+        method = getattr(self, f"{command['op']}_of_{kind}", None) or getattr(self, command["op"])
+        result = method(*targets, **fields)
+        if "handle" in command:
+            self._objects[command["handle"]], self._kinds[command["handle"]] = result, command["op"]
+            return {}
+        return result or {}
+
+    def open(self, handle: str, urls: list[str], timeout_ms: int, **settings: str) -> quorate.Client:
+        new_client = self._bridge.client if self._bridge else quorate.Client
+        return new_client(*urls, timeout=timeout_ms / 1000, **settings)
+
+    def close(self, target: Any) -> None:
+        target.close()
+
+    def close_of_lock(self, claim: quorate.Lock | quorate.Lease) -> None:
+        claim.release()
+
+    close_of_lease = close_of_lock
+
+    def get(self, client: quorate.Client, key: str, from_follower: bool = False) -> Message:
+        entry = client.get_from_follower(key) if from_follower else client.get(key)
+        return {"value": entry and entry.text, "revision": entry and str(entry.revision)}
+
+    def put(self, target: quorate.Client | quorate.Lease, key: str, value: str, **conditions: Any) -> Message:
+        return {"revision": str(target.put(key, value, **conditions).revision)}
+
+    def put_of_lock(self, lock: quorate.Lock, key: str, value: str) -> Message:
+        return {"revision": str(lock.write(quorate.Op.put(key, value)).write.revision)}
+
+    def increment(self, client: quorate.Client, key: str, amount: str) -> Message:
+        return {"sum": str(client.increment(key, int(amount)))}
+
+    def append(self, client: quorate.Client, key: str, value: str) -> None:
+        client.transact(lambda transaction: transaction.put(key, transaction.get(key).text + value))
+
+    def take(self, client: quorate.Client, key: str) -> Message:
+        result = client.batch([quorate.Op.get(key), quorate.Op.delete(key)])
+        if result.reads_lost:
+            return {"lost": True}
+        entry = result.entry(0)
+        return {"value": entry and entry.text}
+
+    def list(self, client: quorate.Client, prefix: str, reverse: bool = False) -> Message:
+        return {"keys": [entry.key for entry in client.list(prefix, reverse=reverse)]}
+
+    def watch(self, client: quorate.Client, handle: str, prefix: str, after: str | None = None) -> quorate.Watch:
+        watch = client.watch(prefix, after=quorate.Revision.parse(after) if after else None)
+
+        def relay() -> None:
+            try:
+                for event in watch:
+                    emit({"from": handle, "changes": changes([event])})
+            except Exception as error:
+                emit({"from": handle, **describe(error)})
+
+        threading.Thread(target=relay, daemon=True).start()
+        return watch
+
+    def cache(self, client: quorate.Client, handle: str, prefix: str) -> quorate.Cache:
+        cache = client.cache(prefix)
+        cache.add_listener(lambda events: emit({"from": handle, "changes": changes(events), "entries": texts(cache)}))
+        return cache
+
+    def state_of_cache(self, cache: quorate.Cache) -> Message:
+        since = cache.stale_since
+        stale_ms = since and round((datetime.now(timezone.utc) - since).total_seconds() * 1000)
+        return {"entries": texts(cache), "current": cache.is_current, "stale_ms": stale_ms}
+
+    def lock(self, client: quorate.Client, handle: str, key: str, ttl_ms: int) -> quorate.Lock:
+        return client.lock(key, ttl_ms / 1000)
+
+    def lease(self, client: quorate.Client, handle: str, key: str, ttl_ms: int, grace_ms: int = 0) -> quorate.Lease:
+        return client.lease(key, ttl_ms / 1000, grace=grace_ms / 1000 or None)
+
+    def state(self, claim: quorate.Lock | quorate.Lease) -> Message:
+        return {"held": claim.held, "ended": claim.wait_ended(0)}
+
+    def campaign(self, client: quorate.Client, handle: str, key: str, ttl_ms: int) -> quorate.Election:
+        def lead(lock: quorate.Lock) -> None:
+            emit({"from": handle, "leading": True})
+            lock.wait_ended()
+            emit({"from": handle, "leading": False})
+
+        async def lead_until_cancelled(_: quorate.AsyncLock) -> None:
+            emit({"from": handle, "leading": True})
+            try:
+                await asyncio.Event().wait()
+            finally:
+                emit({"from": handle, "leading": False})
+
+        return client.campaign(key, ttl_ms / 1000, lead_until_cancelled if self._bridge else lead)
+
+
+def texts(cache: quorate.Cache) -> dict[str, str]:
+    return {key: entry.text for key, entry in cache.entries().items()}
+
+
+class Driver:
+    """Runs each command on a thread. Cancellable ones get the main thread, where a signal can interrupt them."""
+
+    def __init__(self, bridge: Bridge | None) -> None:
+        self._commands = Commands(bridge)
+        self._for_main_thread: queue.SimpleQueue[Message | None] = queue.SimpleQueue()
+        self._cancelled: int | None = None
+        self._running: int | None = None  # the cancellable command
+
+    def run(self) -> None:
+        signal.signal(signal.SIGUSR1, self._on_signal)
+        threading.Thread(target=self._read, daemon=True).start()
+        while command := self._for_main_thread.get():
+            self._reply(command, self._execute_cancellably)
+
+    def _read(self) -> None:
+        for line in sys.stdin:
+            command = json.loads(line)
+            if command["op"] == "cancel":
+                self._reply(command, self._cancel)
+            elif command.get("cancellable"):
+                self._for_main_thread.put(command)
+            else:
+                threading.Thread(target=self._reply, args=[command, self._commands.execute], daemon=True).start()
+        self._for_main_thread.put(None)
+
+    def _reply(self, command: Message, execute: Callable[[Message], Message]) -> None:
+        try:
+            outcome = {"result": execute(command)}
+        except Exception as error:
+            outcome = describe(error)
+        emit({"id": command["id"], **outcome})
+
+    def _execute_cancellably(self, command: Message) -> Message:
+        try:
+            self._running = command["id"]
+            self._on_signal()  # the cancellation may have come first
+            return self._commands.execute(command)
+        finally:
+            self._running = None
+
+    def _cancel(self, command: Message) -> Message:
+        self._cancelled = command["call"]
+        signal.pthread_kill(threading.main_thread().ident, signal.SIGUSR1)
+        return {}
+
+    def _on_signal(self, *_: object) -> None:
+        if self._running is not None and self._running == self._cancelled:
+            self._running = None
+            raise CancelledError
+
+
+if __name__ == "__main__":
+    logging.getLogger("quorate").addHandler(logging.NullHandler())
+    Driver(Bridge() if {"blocking": False, "asyncio": True}[sys.argv[1]] else None).run()

@@ -1,0 +1,158 @@
+"""What a live copy does beyond the conformance suite: listeners, closing, and its own clock."""
+
+from __future__ import annotations
+
+import asyncio
+import queue
+import threading
+from datetime import datetime, timezone
+from unittest import mock
+
+from support.cases import PATIENCE, URL, ClusterCase, FakeNodeCase, WithAsyncClient, eventually
+from support.fake_node import Reply, event, ok, problem, stream
+
+import quorate
+from quorate import Event, Op
+
+
+def summary(events: list[Event]) -> list[tuple[str, str, bool]]:
+    return [(each.type, each.entry.key.rpartition("/")[2], each.more) for each in events]
+
+
+class Caches(ClusterCase):
+    def listen(self, cache: quorate.Cache) -> queue.SimpleQueue[list[Event]]:
+        calls: queue.SimpleQueue[list[Event]] = queue.SimpleQueue()
+        cache.add_listener(calls.put)
+        return calls
+
+    def test_each_listener_starts_with_the_keys_of_that_moment(self) -> None:
+        with self.client.cache(self.prefix) as cache:
+            first = self.listen(cache)
+            self.assertEqual(first.get_nowait(), [])
+            self.client.batch([Op.put(self.prefix + "b", "1"), Op.put(self.prefix + "a", "2")])
+            self.assertEqual(summary(first.get(timeout=PATIENCE)), [("put", "b", True), ("put", "a", False)])
+            self.assertEqual(summary(self.listen(cache).get_nowait()), [("put", "a", True), ("put", "b", False)])
+            self.assertEqual([entry.text for entry in cache.entries().values()], ["2", "1"])
+
+    def test_more_keys_than_fit_on_a_page_are_loaded(self) -> None:
+        for start in (0, 600):
+            self.client.batch(Op.put(f"{self.prefix}{number}", "v") for number in range(start, start + 600))
+        with self.client.cache(self.prefix) as cache:
+            self.assertEqual(len(cache.entries()), 1200)
+
+    def test_a_listener_that_raises_is_logged_and_stays(self) -> None:
+        listener = mock.Mock(side_effect=ZeroDivisionError)
+        with self.client.cache(self.prefix) as cache, self.assertLogs("quorate", "ERROR") as logs:
+            cache.add_listener(listener)
+            later = self.listen(cache)
+            self.client.put(self.key, "v")
+            eventually(lambda: later.qsize() == 2)
+        self.assertEqual((listener.call_count, len(logs.output)), (2, 2))
+
+    def test_a_closed_cache_is_stale_but_readable(self) -> None:
+        self.client.put(self.key, "v")
+        for close in (lambda _, cache: cache.close(), lambda client, _: client.close()):
+            client = self.open(URL)
+            cache = client.cache(self.prefix)
+            close(client, cache)
+            self.assertEqual((cache.is_current, cache.get(self.key).text), (False, "v"))
+            self.assertLessEqual(cache.stale_since, datetime.now(timezone.utc))
+        self.assertRaisesRegex(quorate.UnavailableError, "closed", client.cache, self.prefix)
+
+
+class AsyncCaches(WithAsyncClient, Caches):
+    pass
+
+
+class ListenersThatCallBack(ClusterCase):
+    def test_a_listener_may_add_a_listener_and_close_the_client(self) -> None:
+        client, nested, closed = self.open(URL), mock.Mock(), threading.Event()
+        cache = client.cache(self.prefix)
+
+        def listener(events: list[Event]) -> None:
+            if events:
+                cache.add_listener(nested)
+                client.close()
+                closed.set()
+
+        cache.add_listener(listener)
+        self.client.put(self.key, "v")
+        self.assertTrue(closed.wait(PATIENCE))
+        nested.assert_called_once()
+
+    def test_an_async_listener_may_add_a_listener_and_close_the_client(self) -> None:
+        async def main() -> None:
+            client, nested, closed = quorate.AsyncClient(URL, timeout=PATIENCE), mock.Mock(), asyncio.Event()
+            cache = await client.cache(self.prefix)
+
+            async def listener(events: list[Event]) -> None:
+                if events:
+                    await cache.add_listener(nested)
+                    await client.close()
+                    closed.set()
+
+            await cache.add_listener(listener)
+            self.client.put(self.key, "v")
+            await asyncio.wait_for(closed.wait(), PATIENCE)
+            nested.assert_called_once()
+
+        asyncio.run(main())
+
+    def test_closing_cancels_an_async_listener(self) -> None:
+        async def main() -> None:
+            called = asyncio.Event()
+
+            async def wait_for_ever(events: list[Event]) -> None:
+                if events:
+                    called.set()
+                    await asyncio.Event().wait()
+
+            async with quorate.AsyncClient(URL, timeout=PATIENCE) as client:
+                await (await client.cache(self.prefix)).add_listener(wait_for_ever)
+                self.client.put(self.key, "v")
+                await called.wait()
+            self.assertEqual(asyncio.all_tasks(), {asyncio.current_task()})
+
+        asyncio.run(main())
+
+
+class Currency(FakeNodeCase):
+    def open_cache(self, *streams: Reply, **options: object) -> quorate.Cache:
+        self.start_patch(mock.patch("quorate._core.mirror.MAX_SILENCE_SECONDS", PATIENCE / 2))
+        page, status = ok(keys=[], next=None, revision="1.1"), {"epoch": 1, "last_version": 1, "serving": True}
+        return self.connect(page, *streams, status=status, **options).cache("")
+
+    def test_a_listener_that_blocks_makes_the_copy_stale_but_holds_up_no_read(self) -> None:
+        cache, called, finished = (
+            self.open_cache(stream("id: 1.1\n\n", ends=False)),
+            threading.Event(),
+            threading.Event(),
+        )
+        self.addCleanup(finished.set)
+        cache.add_listener(lambda events: events and (called.set(), finished.wait()))
+        self.node.requests[-1].connection.sendall(event(2).encode())
+        self.assertTrue(called.wait(PATIENCE))
+        self.assertTrue(cache.is_current)
+        self.advance_clock(0.6 * PATIENCE)
+        self.assertEqual((cache.is_current, cache.get("k").text), (False, "v"))
+
+    def test_a_heartbeat_that_names_an_unconfirmed_write_keeps_no_copy_current(self) -> None:
+        cache = self.open_cache(stream(": held back by 1.2, 0 of 1 follower\nid: 1.1\n\n", ends=False))
+        mirror, connection = cache._mirror, self.node.requests[-1].connection
+        self.advance_clock(0.6 * PATIENCE)
+        connection.sendall(b": held back by 1.3, 0 of 1 follower\nid: 1.2\n\n")
+        eventually(lambda: mirror._position == (1, 2) and mirror._is_drained)
+        self.assertFalse(cache.is_current)
+        connection.sendall(b": nothing new\nid: 1.3\n\n")
+        eventually(lambda: cache.is_current)
+
+    def test_a_token_that_cannot_change_is_not_tried_again(self) -> None:
+        with self.assertLogs("quorate", "WARNING") as logs:
+            cache = self.open_cache(stream("id: 1.1\n\n"), problem(401), token="revoked")
+            eventually(lambda: cache._mirror.closed)
+        self.assertIsInstance(cache.error, quorate.RejectedError)
+        self.assertIn("has ended", logs.output[-1])
+
+
+class AsyncCurrency(WithAsyncClient, Currency):
+    pass

@@ -1,0 +1,148 @@
+"""Elections and registrations."""
+
+from __future__ import annotations
+
+import asyncio
+import queue
+import threading
+import warnings
+from unittest import mock
+
+from support.cases import PATIENCE, URL, ClusterCase, FakeNodeCase, WithAsyncClient, eventually
+from support.fake_node import problem
+
+import quorate
+from quorate import Op
+
+
+class KeeperCase(ClusterCase):
+    def setUp(self) -> None:
+        super().setUp()
+        self.start_patch(mock.patch("quorate._core.keeper.PAUSE_AFTER_FAILURE_SECONDS", 0.01))
+        self.start_patch(mock.patch("quorate._core.claim.RENEWAL_SHARE", 1))
+
+
+class Registrations(KeeperCase):
+    def register(self, client: quorate.Client) -> quorate.Registration:
+        return client.register(self.key, 600, {self.prefix + "s/a": "1", self.prefix + "s/b": "2"})
+
+    def registered(self) -> list[str]:
+        return [entry.text for entry in self.client.list(self.prefix + "s/")]
+
+    def test_the_keys_return_after_each_loss_until_the_registration_is_closed(self) -> None:
+        with self.register(self.client) as registration:
+            self.assertEqual((registration.held, self.registered()), (True, ["1", "2"]))
+            for _ in range(2):
+                self.client.delete(self.key)
+                eventually(lambda: self.registered() == ["1", "2"] and registration.held)
+        self.assertEqual((registration.held, registration.wait_ended(0), self.registered()), (False, True, []))
+
+    def test_a_name_that_is_taken_is_an_error_at_first_and_is_waited_for_later(self) -> None:
+        with self.register(self.client) as registration, self.assertLogs("quorate") as logs:
+            self.assertRaises(quorate.ConditionFailedError, self.register, self.client)
+            self.client.batch([Op.delete(self.prefix + "s/a"), Op.delete(self.prefix + "s/b")])
+            self.client.put(self.key, "another process", ttl=600)
+            eventually(lambda: any("will keep trying" in line for line in logs.output))
+            self.assertFalse(registration.held)
+            self.client.delete(self.key)
+            eventually(lambda: self.registered() == ["1", "2"])
+
+    def test_values_that_are_refused_leave_no_lease(self) -> None:
+        self.assertRaises(quorate.RejectedError, self.client.register, self.key, 600, {"k" * 1000: "v"})
+        self.assertIsNone(self.client.get(self.key))
+
+    def test_closing_the_client_deletes_the_keys(self) -> None:
+        with self.open(URL) as client:
+            self.register(client)
+        self.assertEqual(self.registered(), [])
+
+
+class AsyncRegistrations(WithAsyncClient, Registrations):
+    pass
+
+
+class Elections(KeeperCase):
+    def test_the_next_candidate_leads_only_after_the_task_of_a_closed_one_has_returned(self) -> None:
+        steps: queue.SimpleQueue[object] = queue.SimpleQueue()
+
+        def lead(lock: quorate.Lock) -> None:
+            steps.put(("leads", self.client.holder(self.key)))
+            lock.wait_ended()
+            steps.put(("stops", self.client.holder(self.key)))
+
+        with self.open(URL) as client:
+            first = client.campaign(self.key, 600, lead, value="a")
+            self.assertEqual(steps.get(timeout=PATIENCE), ("leads", "a"))
+            second = self.client.campaign(self.key, 600, lead, value="b")
+            self.assertEqual((first.is_leader, second.is_leader), (True, False))
+        self.assertEqual([steps.get(timeout=PATIENCE) for _ in range(2)], [("stops", "a"), ("leads", "b")])
+        second.close()
+        self.assertIsNone(self.client.holder(self.key))
+
+    def test_a_task_resigns_by_raising_or_returning_and_may_close_its_election(self) -> None:
+        tokens, created = [], threading.Event()
+
+        def lead(lock: quorate.Lock) -> None:
+            tokens.append(lock.token)
+            if len(tokens) == 1:
+                raise ZeroDivisionError
+            if len(tokens) == 3 and created.wait():
+                election.close()
+
+        with self.assertLogs("quorate", "ERROR") as logs, warnings.catch_warnings(record=True) as caught:
+            warnings.simplefilter("always", ResourceWarning)
+            election = self.client.campaign(self.key, 600, lead)
+            created.set()
+            self.assertTrue(election.wait_ended(PATIENCE))
+        self.assertEqual((len(set(tokens)), len(logs.output)), (3, 1))
+        self.assertEqual([each for each in caught if self.key in str(each.message)], [])
+
+    def test_a_task_that_ignores_the_close_keeps_its_key_until_it_returns(self) -> None:
+        finished = threading.Event()
+        election = self.client.campaign(self.key, 600, lambda _: finished.wait(), value="a")
+        eventually(lambda: election.is_leader)
+        with mock.patch.object(election._keeper._calls, "timeout", 0.01):
+            election.close()
+        self.assertEqual((election.is_leader, self.client.holder(self.key)), (False, "a"))
+        finished.set()
+        self.assertTrue(election.wait_ended(PATIENCE))
+        self.assertIsNone(self.client.holder(self.key))
+
+    def test_a_waiting_candidate_leaves_the_queue(self) -> None:
+        lead = mock.Mock()
+        with self.client.lock(self.key, 600):
+            self.client.campaign(self.key, 600, lead).close()
+        self.assertIsNone(self.client.get(self.key))
+        lead.assert_not_called()
+
+    def test_an_async_task_is_cancelled_before_its_lock_is_released(self) -> None:
+        async def main() -> list[str | None]:
+            holders, leading = [], asyncio.Event()
+
+            async def lead(_: quorate.AsyncLock) -> None:
+                try:
+                    leading.set()
+                    await asyncio.Event().wait()
+                finally:
+                    holders.append(await client.holder(self.key))
+
+            async with quorate.AsyncClient(URL, timeout=PATIENCE) as client:
+                async with client.campaign(self.key, 600, lead, value="a") as election:
+                    await leading.wait()
+                    self.assertTrue(election.is_leader)
+                return [*holders, await client.holder(self.key)]
+
+        self.assertEqual(asyncio.run(main()), ["a", None])
+
+
+class RefusedElections(FakeNodeCase):
+    def test_a_full_store_is_waited_out_but_a_forbidden_key_ends_the_election(self) -> None:
+        self.start_patch(mock.patch("quorate._core.keeper.PAUSE_AFTER_FAILURE_SECONDS", 0.01))
+        election = self.connect(problem(507), problem(403)).campaign("leader", 600, mock.Mock())
+        with self.assertRaises(quorate.RejectedError) as raised:
+            election.wait_ended(PATIENCE)
+        self.assertEqual(raised.exception.problem["status"], 403)
+
+
+class AsyncRefusedElections(WithAsyncClient, RefusedElections):
+    pass
