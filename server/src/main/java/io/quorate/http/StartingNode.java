@@ -6,7 +6,6 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.core.identity.ClusterHeader;
 import io.quorate.http.access.AccessControl;
-import io.quorate.http.access.BrowserPolicy;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpCounts;
@@ -17,10 +16,12 @@ import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.Routes;
 import io.quorate.http.status.NodeActions;
+import io.quorate.http.text.AcceptHeader;
 import io.quorate.log.recovery.ReadProgress;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -31,8 +32,10 @@ final class StartingNode implements Action.Refusing {
 
   private static final long MEBIBYTE = 1 << 20;
 
-  /** A stream that ends at once. Browsers reconnect after it, but give up after a 503. */
+  /** A stream that ends at once. An EventSource reconnects after it, but not after a 503. */
   private static final String RETRY = ": this node is starting\nretry: 1000\n\n";
+
+  private static final Set<String> STREAMS = Set.of(Paths.WATCH, Paths.FIGURES);
 
   private final ReadProgress progress;
 
@@ -93,7 +96,7 @@ final class StartingNode implements Action.Refusing {
 
   private static boolean isEventSource(Exchange exchange) {
     return exchange.method().equals(HttpMethod.GET)
-        && exchange.headers().get(HttpHeaderNames.ACCEPT, "").equals("text/event-stream")
-        && BrowserPolicy.isBrowser(exchange.headers());
+        && STREAMS.contains(exchange.target().path())
+        && AcceptHeader.prefersEvents(exchange.headers().getAll(HttpHeaderNames.ACCEPT));
   }
 }

@@ -66,14 +66,23 @@ final class StartingNodeTest {
     assertThat(routes.find(HttpMethod.POST, path).permission()).isEqualTo(Permission.NODE);
   }
 
-  @Test
-  void browserIsToldToReconnectItsWatch() {
-    String accept = "Accept: text/event-stream";
-    assertThat(wire.call("GET", "/v1/watch", accept).status()).isEqualTo(503);
-    ReceivedResponse response =
-        wire.call("GET", "/v1/watch", accept, "Sec-Fetch-Site: same-origin");
+  @ParameterizedTest
+  @CsvSource({
+    "/v1/watch?prefix=a, text/event-stream",
+    "/v1/watch, 'text/event-stream, */*;q=0.5'",
+    "/v1/figures, text/event-stream",
+  })
+  void everyEventSourceIsToldToReconnect(String target, String accept) {
+    ReceivedResponse response = wire.call("GET", target, "Accept: " + accept);
     assertThat(response.status()).isEqualTo(200);
     assertThat(response.header("Content-Type")).startsWith("text/event-stream");
     assertThat(response.text()).contains("retry: 1000\n\n").doesNotContain("id:");
+  }
+
+  @Test
+  void onlyAnEventSourceAtAStreamGetsASuccess() {
+    wire.call("GET", "/v1/watch").assertUnavailable();
+    wire.call("GET", "/v1/watch", "Accept: */*").assertUnavailable();
+    wire.call("GET", "/readyz", "Accept: text/event-stream").assertUnavailable();
   }
 }

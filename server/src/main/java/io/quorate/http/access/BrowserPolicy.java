@@ -40,7 +40,7 @@ public final class BrowserPolicy {
   }
 
   /** Whether a browser sent the request. Some other clients send one of its headers, too. */
-  public static boolean isBrowser(HttpHeaders headers) {
+  private static boolean isBrowser(HttpHeaders headers) {
     return headers.contains(HttpHeaderNames.ORIGIN)
         || headers.contains(FETCH_SITE)
         || (headers.get(HttpHeaderNames.USER_AGENT, "").startsWith("Mozilla/")

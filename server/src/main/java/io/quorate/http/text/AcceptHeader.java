@@ -32,6 +32,11 @@ public final class AcceptHeader {
     };
   }
 
+  /** Whether the client names the type of an event stream, as every {@code EventSource} does. */
+  public static boolean prefersEvents(List<String> lines) {
+    return prefers(lines, "text/event-stream", JSON);
+  }
+
   /**
    * Whether the client prefers type {@code one} to {@code other}, the default: it names {@code one}
    * with a weight above 0, and does not name {@code other} with a greater one. Ranges such as

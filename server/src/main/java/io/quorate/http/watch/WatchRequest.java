@@ -51,11 +51,7 @@ record WatchRequest(
         start,
         heartbeatNanos(query, errors),
         listed && Parameters.flag(query, QueryParameter.DRY_RUN, errors),
-        !listed
-            && AcceptHeader.prefers(
-                exchange.headers().getAll(HttpHeaderNames.ACCEPT),
-                "text/event-stream",
-                AcceptHeader.JSON));
+        !listed && AcceptHeader.prefersEvents(exchange.headers().getAll(HttpHeaderNames.ACCEPT)));
   }
 
   private static WatchedKeys listedKeys(Exchange exchange, ValidationErrors errors) {
