@@ -2,6 +2,7 @@ package io.quorate.client;
 
 import io.quorate.client.http.Credentials;
 import io.quorate.client.http.NodeUrl;
+import io.quorate.client.thread.ClientThreads;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -68,6 +69,7 @@ public final class ClientBuilder {
 
   /** The client's threads get the context class loader of the calling thread. */
   public QuorateClient build() {
-    return new QuorateClient(nodes, credentials, timeout, idempotent, listener);
+    return new QuorateClient(
+        nodes, credentials, timeout, idempotent, listener, new ClientThreads());
   }
 }

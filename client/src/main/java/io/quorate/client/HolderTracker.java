@@ -1,72 +1,71 @@
 package io.quorate.client;
 
-import io.quorate.client.watch.Subscription;
+import io.quorate.client.watch.CopyEntries;
+import io.quorate.client.watch.WatchFilter;
+import io.quorate.client.watch.Watches;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports the changes of a lock's holder, and hides its renewals. Its {@link Subscription} makes
- * one call at a time.
+ * Reports the changes of a lock's holder, and hides its renewals. Listens to a live copy of the
+ * lock's key, which makes one call at a time.
  */
 final class HolderTracker {
-
-  private final QuorateClient client;
-  private final String name;
   private final Consumer<Optional<String>> listener;
 
-  private final Thread creator = Thread.currentThread();
+  /** The text of the key; null while the lock is free. */
+  private @Nullable String current;
 
-  /** Null while the lock is free. */
-  private @Nullable KeyValue current;
-
-  /** The last load's result, which counts if {@link #loadUnreported}. */
-  private @Nullable KeyValue loaded;
-
-  private boolean loadUnreported;
   private boolean reported;
 
-  HolderTracker(QuorateClient client, String name, Consumer<Optional<String>> listener) {
-    this.client = client;
-    this.name = name;
+  private HolderTracker(Consumer<Optional<String>> listener) {
     this.listener = listener;
   }
 
-  /**
-   * Reads the holder with a listing, which names a revision to watch after even if there is none.
-   */
-  Revision load() {
-    Page page = client.page(name, "", 1, true);
-    loaded = page.entries().stream().filter(each -> each.key().equals(name)).findAny().orElse(null);
-    loadUnreported = true;
-    // A later load runs on a thread that all caches share, and is followed by a call of apply.
-    if (Thread.currentThread().equals(creator)) {
-      apply(List.of());
+  static Watch watch(
+      QuorateClient client, Watches watches, String name, Consumer<Optional<String>> listener) {
+    CopyEntries entries = new CopyEntries();
+    Watch watch =
+        new Watch(
+            watches.openCopy(
+                WatchFilter.key(name),
+                after -> read(client, name),
+                entries,
+                /* outlastsRefusedToken= */ false));
+    try {
+      entries.addListener(new HolderTracker(listener)::onChange);
+      return watch;
+    } catch (RuntimeException | Error failure) {
+      watch.close();
+      throw failure;
     }
-    return page.revision();
   }
 
-  void apply(List<Event> events) {
-    if (loadUnreported) {
-      loadUnreported = false;
-      update(loaded);
+  /** Reads the key with a listing, which names a revision to watch after even if there is none. */
+  private static Page read(QuorateClient client, String name) {
+    Page page = client.page(name, "", 1, true);
+    List<KeyValue> own = page.entries().stream().filter(each -> each.key().equals(name)).toList();
+    return new Page(own, Optional.empty(), page.revision());
+  }
+
+  private void onChange(List<Event> events) {
+    if (events.isEmpty()) {
+      update(null);
     }
     for (Event event : events) {
-      if (current == null || event.entry().revision().isAfter(current.revision())) {
-        update(event.type() == Event.Type.PUT ? event.entry() : null);
-      }
+      update(event.type() == Event.Type.PUT ? event.entry() : null);
     }
   }
 
   private void update(@Nullable KeyValue entry) {
-    Optional<KeyValue> next = Optional.ofNullable(entry);
-    boolean same =
-        next.map(KeyValue::text).equals(Optional.ofNullable(current).map(KeyValue::text));
-    current = entry;
-    if (!same || !reported) {
+    String next = entry == null ? null : entry.text();
+    if (!reported || !Objects.equals(next, current)) {
       reported = true;
-      listener.accept(next.map(LockClaim::valueOf));
+      current = next;
+      listener.accept(Optional.ofNullable(entry).map(LockClaim::valueOf));
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.quorate.client;
 
+import io.quorate.client.call.Failures;
 import io.quorate.client.call.Retries;
 import io.quorate.client.thread.ClientThreads;
 import io.quorate.client.thread.Completion;
@@ -82,7 +83,11 @@ public final class LeaderElection implements AutoCloseable {
   }
 
   void start() {
-    thread.start();
+    try {
+      thread.start();
+    } catch (OutOfMemoryError noThread) {
+      throw Failures.noThread();
+    }
   }
 
   /** Whether this candidate leads now, as {@link FencedLock#isHeld}. */

@@ -1,6 +1,7 @@
 package io.quorate.client;
 
 import io.quorate.client.call.Failures;
+import io.quorate.client.thread.ClientThreads;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -47,6 +48,7 @@ final class Locks {
     }
   }
 
+  private final ClientThreads threads;
   private final Set<Releaser> held = ConcurrentHashMap.newKeySet();
   private final Set<LeaderElection> elections = ConcurrentHashMap.newKeySet();
 
@@ -54,6 +56,10 @@ final class Locks {
   private final Set<Waiter> waiting = new HashSet<>();
 
   private boolean closed;
+
+  Locks(ClientThreads threads) {
+    this.threads = threads;
+  }
 
   Optional<FencedLock> acquire(String name, LockWait wait) throws InterruptedException {
     Waiter waiter = enter(Waiter.State.WAITING);
@@ -97,9 +103,16 @@ final class Locks {
 
   private synchronized Waiter enter(Waiter.State state) {
     checkOpen();
+    reserveThreads();
     Waiter waiter = new Waiter(state);
     waiting.add(waiter);
     return waiter;
+  }
+
+  private void reserveThreads() {
+    if (!threads.reserve()) {
+      throw Failures.noThread();
+    }
   }
 
   private synchronized void leave(Waiter waiter) {
@@ -114,9 +127,10 @@ final class Locks {
 
   synchronized LeaderElection start(LeaderElection election) {
     checkOpen();
+    reserveThreads();
+    election.start();
     elections.add(election);
     election.done().whenComplete((result, failure) -> elections.remove(election));
-    election.start();
     return election;
   }
 

@@ -1,94 +1,93 @@
 package io.quorate.client;
 
+import io.quorate.client.call.Calls;
+import io.quorate.client.watch.CopyEntries;
+import io.quorate.client.watch.Subscription;
 import io.quorate.client.watch.WatchFilter;
 import io.quorate.client.watch.Watches;
-import java.util.HashMap;
+import java.lang.System.Logger.Level;
+import java.time.Instant;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
  * A local copy of all keys with a prefix, which a watch keeps current. Reads never wait for the
- * network, and may be stale. Thread-safe.
+ * network or for a listener, and may be {@linkplain #staleSince stale}. Thread-safe.
  *
- * <p>If the cluster no longer has the writes that the cache has missed, or has a new leader, the
- * cache loads all keys again. A batch becomes visible at once, except while the cache catches up
- * with the writes made during a load.
+ * <p>The cache never shows part of a batch. It never goes back in time, unless the cluster itself
+ * has lost writes, as in a restore. If the cluster no longer has the writes that the cache has
+ * missed, or has a new leader, the cache loads all keys again, and shows the old ones meanwhile.
  */
 public final class PrefixCache implements AutoCloseable {
-  /** The entries, without the watch that feeds them. */
-  private static final class Entries {
-    private final QuorateClient client;
-    private final Listing listing;
-    private Map<String, KeyValue> byKey = new HashMap<>();
-
-    Entries(QuorateClient client, Listing listing) {
-      this.client = client;
-      this.listing = listing;
-    }
-
-    /** Replaces all entries, and returns the revision after which to watch. */
-    Revision load() {
-      ListingPage first = client.page(listing);
-      Map<String, KeyValue> loaded = new HashMap<>();
-      Consumer<KeyValue> keep = entry -> loaded.put(entry.key(), entry);
-      first.entries().forEach(keep);
-      first.next().ifPresent(rest -> client.list(rest).forEach(keep));
-      synchronized (this) {
-        byKey = loaded;
-      }
-      return first.revision();
-    }
-
-    synchronized void apply(List<Event> events) {
-      for (Event event : events) {
-        KeyValue written = event.entry();
-        KeyValue held = byKey.get(written.key());
-        if (held != null && !written.revision().isAfter(held.revision())) {
-          continue;
-        }
-        if (event.type() == Event.Type.PUT) {
-          byKey.put(written.key(), written);
-        } else {
-          byKey.remove(written.key());
-        }
-      }
-    }
-
-    synchronized Optional<KeyValue> get(String key) {
-      return Optional.ofNullable(byKey.get(key));
-    }
-
-    synchronized SortedMap<String, KeyValue> copy() {
-      return new TreeMap<>(byKey);
-    }
-  }
-
-  private final Entries entries;
+  private final String prefix;
+  private final CopyEntries entries = new CopyEntries();
+  private final Subscription subscription;
   private final Watch watch;
 
   PrefixCache(QuorateClient client, Watches watches, String prefix) {
-    entries = new Entries(client, Listing.of(prefix));
-    watch =
-        new Watch(watches.loadAndOpen(WatchFilter.prefix(prefix), entries::load, entries::apply));
+    this.prefix = prefix;
+    this.subscription =
+        watches.openCopy(
+            WatchFilter.prefix(prefix),
+            after -> client.page(prefix, after, Calls.MAX_PAGE, /* values= */ true),
+            entries,
+            /* outlastsRefusedToken= */ true);
+    this.watch = new Watch(subscription);
   }
 
   /** The local entry for a whole key; empty if the key is absent, or lacks the prefix. */
   public Optional<KeyValue> get(String key) {
-    return entries.get(key);
+    return Optional.ofNullable(entries.get(key));
   }
 
   /** A copy of all entries at one moment. */
   public SortedMap<String, KeyValue> entries() {
-    return entries.copy();
+    return entries.toSortedMap();
   }
 
   /**
-   * The watch that feeds the cache. It tells how current the cache is, and whether it has failed.
+   * Calls the listener before this method returns, with a put for each current key, even if there
+   * is none. From then on, the listener gets each write or batch in one call, in order, after the
+   * cache has changed. After a reload, it gets the differences in one call: a put for each key that
+   * has changed, and a delete with the cache's position for each that is gone.
+   *
+   * <p>Calls never overlap, and the cache does not change during one. A listener may call the
+   * client and the cache. While it blocks, this cache falls behind. If it throws, the exception is
+   * logged, and the listener still gets the later changes.
    */
+  public void addListener(Consumer<List<Event>> listener) {
+    Objects.requireNonNull(listener, "listener");
+    entries.addListener(events -> call(listener, events));
+  }
+
+  private void call(Consumer<List<Event>> listener, List<Event> events) {
+    try {
+      listener.accept(events);
+    } catch (Throwable failure) {
+      System.getLogger("io.quorate.client")
+          .log(Level.WARNING, "a listener of the cache of '" + prefix + "' has failed", failure);
+    }
+  }
+
+  /** Whether {@link #staleSince} is empty. */
+  public boolean isCurrent() {
+    return staleSince().isEmpty();
+  }
+
+  /**
+   * Empty while the cache follows the cluster, and otherwise when it was last known to do so. The
+   * cache is stale from the loss of its stream until it has caught up with a leader. It is also
+   * stale while its token is refused, while it is held up for more than four seconds by a listener
+   * or an unconfirmed write, and once it is closed.
+   */
+  public Optional<Instant> staleSince() {
+    return subscription.staleSince();
+  }
+
+  /** The watch that feeds the cache. It has the cache's position, and why the cache has failed. */
   public Watch watch() {
     return watch;
   }

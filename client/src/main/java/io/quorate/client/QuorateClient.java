@@ -63,7 +63,7 @@ public final class QuorateClient implements AutoCloseable {
   private final Watches watches;
 
   /** What {@link #close} has to close. */
-  private final Locks locks = new Locks();
+  private final Locks locks;
 
   private final Shutdown shutdown;
 
@@ -72,8 +72,8 @@ public final class QuorateClient implements AutoCloseable {
       Credentials credentials,
       Duration timeout,
       boolean idempotent,
-      @Nullable ClientListener listener) {
-    ClientThreads threads = new ClientThreads();
+      @Nullable ClientListener listener,
+      ClientThreads threads) {
     Transport transport = new Transport(credentials, null, threads);
     Reporter reporter = listener == null ? null : new Reporter(listener, threads);
     Router router =
@@ -84,6 +84,7 @@ public final class QuorateClient implements AutoCloseable {
     this.dispatcher = new Dispatcher(transport, router, caller, calls, timeout);
     this.cluster = new ClusterReader(transport, router, caller, timeout);
     this.watches = new Watches(caller, timeout);
+    this.locks = new Locks(threads);
     this.async = new AsyncClient(this, calls, dispatcher);
     this.shutdown = new Shutdown(threads, transport, dispatcher);
   }
@@ -398,7 +399,7 @@ public final class QuorateClient implements AutoCloseable {
 
   /** Watches the writes to keys with this prefix that are confirmed from now on. */
   public Watch watch(String prefix, Consumer<List<Event>> listener) {
-    return new Watch(watches.open(WatchFilter.prefix(prefix), null, listener, null));
+    return new Watch(watches.open(WatchFilter.prefix(prefix), null, listener));
   }
 
   /**
@@ -408,20 +409,23 @@ public final class QuorateClient implements AutoCloseable {
    * @throws HistoryGoneException if the nodes no longer have all writes after the revision
    */
   public Watch watch(String prefix, Revision after, Consumer<List<Event>> listener) {
-    return new Watch(watches.open(WatchFilter.prefix(prefix), after, listener, null));
+    return new Watch(watches.open(WatchFilter.prefix(prefix), after, listener));
   }
 
   /** Watches exactly one key from now on. */
   public Watch watchKey(String key, Consumer<List<Event>> listener) {
-    return new Watch(watches.open(WatchFilter.key(key), null, listener, null));
+    return new Watch(watches.open(WatchFilter.key(key), null, listener));
   }
 
   /** As {@link #watch(String, Revision, Consumer)}, for exactly one key. */
   public Watch watchKey(String key, Revision after, Consumer<List<Event>> listener) {
-    return new Watch(watches.open(WatchFilter.key(key), after, listener, null));
+    return new Watch(watches.open(WatchFilter.key(key), after, listener));
   }
 
-  /** Loads the keys with this prefix, and keeps them current until the cache is closed. */
+  /**
+   * Loads the keys with this prefix, and keeps them current until the cache is closed. To act on
+   * changes, use {@link PrefixCache#addListener}: a separate watch may be ahead of the cache.
+   */
   public PrefixCache cache(String prefix) {
     return new PrefixCache(this, watches, prefix);
   }
@@ -512,8 +516,7 @@ public final class QuorateClient implements AutoCloseable {
    * PrefixCache}, the watch skips to the current holder after a gap.
    */
   public Watch watchHolder(String name, Consumer<Optional<String>> listener) {
-    HolderTracker tracker = new HolderTracker(this, name, listener);
-    return new Watch(watches.loadAndOpen(WatchFilter.key(name), tracker::load, tracker::apply));
+    return HolderTracker.watch(this, watches, name, listener);
   }
 
   /**

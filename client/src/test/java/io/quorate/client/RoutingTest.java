@@ -2,6 +2,7 @@ package io.quorate.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.quorate.client.http.Credentials;
 import java.io.IOException;
@@ -129,6 +130,36 @@ final class RoutingTest {
     } finally {
       logger.setFilter(null);
     }
+  }
+
+  @Test
+  void foreignPageInPlaceOfTheStatusPassesOnlyWhereANodeHasResponded() {
+    seed.statusCode = 404;
+    assertThatThrownBy(() -> client.put("k", "v")).hasMessageContaining("not a Quorate node");
+    assertThat(seed.all).hasSize(1);
+
+    seed.statusCode = 200;
+    seed.then(200, FakeNode.WRITTEN).thenProblem(503, "not_applied").then(200, FakeNode.WRITTEN);
+    client.put("k", "v");
+    seed.statusCode = 404;
+    int before = seed.all.size();
+    var put = client.async().put("k", "v");
+    await().until(() -> seed.all.size() > before + 2);
+    seed.statusCode = 200;
+    put.join();
+  }
+
+  @Test
+  void leaderThatOnlyAFollowerHasNamedIsRemembered() {
+    seedFollowsOther();
+    other.statusCode = 503;
+    seed.then(200, FakeNode.WRITTEN);
+    other.then(200, FakeNode.WRITTEN);
+    client.put("k", "v");
+    seed.close();
+    other.statusCode = 200;
+    client.put("k", "v");
+    assertThat(other.requests()).hasSize(1);
   }
 
   @Test

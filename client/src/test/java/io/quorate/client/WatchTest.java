@@ -12,7 +12,7 @@ import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Watches, listings and the cache, against scripted streams. */
+/** Watches and listings, against scripted streams. */
 final class WatchTest {
   private static final Logger LOG = Logger.getLogger("io.quorate.client");
 
@@ -113,30 +113,12 @@ final class WatchTest {
   }
 
   @Test
-  void cacheReloadsWhenTheHistoryIsGoneAndNeverGoesBack() {
-    node.then(200, page("old", 1, "null", 1))
-        .then(200, start(1))
-        .then(410, "{'detail':'gone'}")
-        .then(410, "{'detail':'gone'}")
-        .then(200, page("a", 5, "'a'", 6))
-        .then(200, page("b", 8, "null", 8))
-        .then(200, start(6) + event("delete", "b", 7, false) + event("put", "c", 9, false))
-        .then(200, start(9));
-    PrefixCache cache = client.cache("");
-
-    await().until(() -> cache.get("c").isPresent());
-    assertThat(cache.entries()).containsOnlyKeys("a", "b", "c");
-    assertThat(node.requests().get(6).header("Last-Event-ID")).isEqualTo("1.6");
-  }
-
-  @Test
-  void cacheForgetsAWriteThatWasLostWithItsLeader() {
-    node.then(200, page("lost", 1, "null", 1))
-        .then(200, start(1) + ": nothing new\nid: 2.1\n\n")
-        .then(200, "{'keys':[],'next':null,'revision':'2.1'}")
-        .then(200, ": watching\nid: 2.1\n\n");
-    PrefixCache cache = client.cache("");
-    await().until(() -> cache.entries().isEmpty());
+  void fieldsNeedNoSpaceAfterTheColon() {
+    node.then(200, start(0) + event("put", "a", 1, false).replace(": ", ":"));
+    List<Event> seen = new CopyOnWriteArrayList<>();
+    client.watch("", seen::addAll);
+    await().until(() -> !seen.isEmpty());
+    assertThat(seen.get(0).entry().text()).isEqualTo("v1");
   }
 
   @Test

@@ -216,8 +216,31 @@ final class CallTask<T> extends Task<T> implements Exchange.Listener {
     if (attempts != null) {
       attemptCount += attempts.count();
       attempts = null;
-      call.end();
-      scheduler.finish(this, value, failure);
+      try {
+        call.end();
+        scheduler.finish(this, value, failure);
+      } catch (RuntimeException | Error unexpected) {
+        scheduler.onFailure(unexpected);
+      }
     }
+  }
+
+  @Override
+  boolean isOverdue(long nowNanos) {
+    return attempts != null && nowNanos - attempts.retries().cutoffNanos() > 0;
+  }
+
+  @Override
+  void stop() {
+    if (attempts != null) {
+      attemptCount += attempts.count();
+      attempts = null;
+      call.end();
+    }
+  }
+
+  @Override
+  boolean writes() {
+    return call instanceof WriteCall;
   }
 }

@@ -3,7 +3,6 @@ package io.quorate.client.call;
 import io.quorate.client.CallReport;
 import io.quorate.client.HistoryGoneException;
 import io.quorate.client.QuorateException;
-import io.quorate.client.UnavailableException;
 import io.quorate.client.cluster.Router;
 import io.quorate.client.cluster.Router.Route;
 import io.quorate.client.http.Request;
@@ -14,6 +13,7 @@ import io.quorate.client.thread.ClientThreads;
 import io.quorate.client.thread.FailureLog;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +40,14 @@ public final class Caller {
     /** Sends a repeatable request. Returns its response if that is final, or else null. */
     public @Nullable DecodedResponse send(Request request, ResponseShape shape) throws IOException {
       DecodedResponse response = shape.decode(exchange(request, true, Duration.ZERO, attempts));
-      return attempts.accept(response) ? response : null;
+      return isFinal(response) ? response : null;
+    }
+
+    private boolean isFinal(DecodedResponse response) throws WatchLimitException {
+      if (response.isWatchLimit()) {
+        throw new WatchLimitException(route.url() + ": " + response.describe());
+      }
+      return attempts.accept(response);
     }
 
     /** Opens a stream. Returns null if another attempt may succeed. */
@@ -57,7 +64,7 @@ public final class Caller {
         // A foreign body with status 200 may be endless.
         Response response = stream.head().status() == 200 ? stream.head() : stream.readAll();
         DecodedResponse refusal = ResponseShape.STREAM.decode(response);
-        if (!attempts.accept(refusal)) {
+        if (!isFinal(refusal)) {
           return null;
         }
         throw refusal.status() == 410
@@ -72,6 +79,18 @@ public final class Caller {
 
     public long epoch() {
       return route.epoch();
+    }
+
+    /** The nodes to try with a watch that this attempt's node has refused. */
+    public List<Route> otherWatchHosts() {
+      try {
+        List<Route> others = router.otherWatchHosts(route);
+        // The only URL may be that of a load balancer, which chooses again.
+        return others.isEmpty() ? List.of(route) : others;
+      } catch (InterruptedException interrupted) {
+        Thread.currentThread().interrupt();
+        throw Failures.interrupted();
+      }
     }
 
     /** Makes the next call search for a node. */
@@ -172,7 +191,8 @@ public final class Caller {
     return transport.send(
         attempts.route().url(),
         attempts.prepare(request, timeout),
-        attempts.retries().responseTimeout(timeout.plus(maxWait)));
+        attempts.retries().responseTimeout(timeout.plus(maxWait)),
+        attempts.retries().cutoffNanos() - System.nanoTime());
   }
 
   /** Makes attempts at the leader until one has a result. */
@@ -192,13 +212,13 @@ public final class Caller {
     }
   }
 
-  /** Makes one attempt at a follower. Null if it has no result. */
-  public <T> @Nullable T tryFollower(Duration timeout, Sender<T> sender) {
-    try {
-      return attempt(newAttempts(new Retries(timeout), true), sender);
-    } catch (UnavailableException noFollower) {
-      return null;
-    }
+  /** Makes one attempt at this node, which forwards nothing. Null if it has no result. */
+  public <T> @Nullable T attemptAt(Route node, Duration timeout, Sender<T> sender)
+      throws IOException {
+    checkOpen();
+    Attempts attempts = newAttempts(new Retries(timeout), true);
+    attempts.begin(node);
+    return sender.send(new Attempt(attempts));
   }
 
   private <T> T repeat(Attempts attempts, Sender<T> sender) {
@@ -235,7 +255,12 @@ public final class Caller {
     }
   }
 
-  boolean isClosed() {
+  /** Whether the token can change. */
+  public boolean hasTokenSource() {
+    return transport.credentials().hasTokenSource();
+  }
+
+  public boolean isClosed() {
     return closed;
   }
 

@@ -38,8 +38,13 @@ public record DecodedResponse(Response raw, JsonObject json, boolean fromNode) {
     return fromNode ? !TRANSIENT.contains(status()) : PROXY_REFUSALS.contains(status());
   }
 
+  /** Only the detail tells this 503 from others. All releases word it so. */
+  boolean isWatchLimit() {
+    return fromNode && status() == 503 && raw.describe().contains("watches are open");
+  }
+
   /** The body of a final response, unless that is a refusal. */
-  JsonObject result() {
+  public JsonObject result() {
     if (status() != 200) {
       throw rejected();
     }

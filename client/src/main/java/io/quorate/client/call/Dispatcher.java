@@ -311,13 +311,16 @@ public final class Dispatcher {
 
   private synchronized Scheduler startLoop() {
     try {
+      if (!threads().reserve()) {
+        throw Failures.noThread();
+      }
       if (scheduler == null) {
         scheduler =
             new Scheduler(
                 transport, router, caller, calls, timeout, this::isPipelined, this::onCallEnded);
       }
       return scheduler;
-    } catch (LinkageError | IllegalStateException failed) {
+    } catch (LinkageError | OutOfMemoryError | IllegalStateException failed) {
       throw new UnavailableException("cannot start the event loop: " + failed);
     }
   }

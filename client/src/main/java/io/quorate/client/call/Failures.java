@@ -14,6 +14,10 @@ public final class Failures {
     return new UnavailableException("the call was interrupted");
   }
 
+  public static UnavailableException noThread() {
+    return new UnavailableException("the process is at its limit of threads");
+  }
+
   static UnavailableException waitedTooLong() {
     return new UnavailableException(
         "the call has timed out behind others that the cluster has not served");

@@ -30,6 +30,8 @@ final class JobTask<T> extends Task<T> {
   /** Null unless the job is running. Guarded by this. */
   private @Nullable Thread thread;
 
+  private volatile boolean returned;
+
   JobTask(Scheduler scheduler, Callable<T> job, boolean hasFunction, Origin origin) {
     super(scheduler, Lane.ofJob(callerDepth()), origin);
     this.job = job;
@@ -60,31 +62,55 @@ final class JobTask<T> extends Task<T> {
     try {
       scheduler.jobThreads.execute(this::run);
     } catch (OutOfMemoryError noThread) {
-      scheduler.finish(this, null, noThread);
+      scheduler.finish(this, null, Failures.noThread());
       return;
     }
     if (hasFunction && origin == Origin.NESTED) {
       long nanos = scheduler.timeout.toNanos();
       watchdog =
           scheduler.loop.scheduleWithFixedDelay(
-              () -> scheduler.expireWaitersOf(this), nanos, nanos, TimeUnit.NANOSECONDS);
+              scheduler.guarded(() -> scheduler.expireWaitersOf(this)),
+              nanos,
+              nanos,
+              TimeUnit.NANOSECONDS);
     }
   }
 
-  private void finish(@Nullable T value, @Nullable Throwable failure) {
+  @Override
+  boolean isOverdue(long nowNanos) {
+    return returned;
+  }
+
+  @Override
+  void stop() {
     if (watchdog != null) {
       watchdog.cancel(false);
     }
-    scheduler.finish(this, value, failure);
+  }
+
+  @Override
+  boolean writes() {
+    return order != null;
+  }
+
+  private void finish(@Nullable T value, @Nullable Throwable failure) {
+    stop();
+    if (aborted) {
+      scheduler.callbacks.execute(() -> discard(value));
+    } else {
+      scheduler.finish(this, value, failure);
+    }
   }
 
   private void run() {
     DEPTH.set(depth + 1);
     try {
       T value = callUnlessCancelled();
-      scheduler.loop.execute(() -> finish(value, null));
+      scheduler.loop.execute(scheduler.guarded(() -> finish(value, null)));
     } catch (Throwable failure) {
-      scheduler.loop.execute(() -> finish(null, failure));
+      scheduler.loop.execute(scheduler.guarded(() -> finish(null, failure)));
+    } finally {
+      returned = true;
     }
   }
 

@@ -18,6 +18,7 @@ public enum ResponseShape {
   COUNT,
   WRITE_STATUS,
   WATCH_START,
+  STATUS,
   /** A watch or a snapshot. Their readers check a successful response. */
   STREAM;
 
@@ -49,6 +50,7 @@ public enum ResponseShape {
           json.getLong("count", -1) >= 0 && Results.isRevision(json.getString("revision", ""));
       case WRITE_STATUS -> isAcknowledged(json) && json.has("key") && json.has("confirmed");
       case WATCH_START -> Results.isRevision(json.getString("after", ""));
+      case STATUS -> json.has("role") && json.has("incarnation") && json.has("last_version");
       case STREAM -> false;
     };
   }
@@ -64,7 +66,7 @@ public enum ResponseShape {
       case WRITE, PREFIX_DELETE -> OUTCOMES.contains(json.getString("outcome", ""));
       case VALUE -> response.status() != 404 || detail.contains("no such key");
       case WRITE_STATUS -> response.status() != 404 || detail.contains(" was never ");
-      case BATCH_READ, KEY_PAGE, VALUE_PAGE, COUNT, WATCH_START, STREAM -> true;
+      case BATCH_READ, KEY_PAGE, VALUE_PAGE, COUNT, WATCH_START, STATUS, STREAM -> true;
     };
   }
 

@@ -22,10 +22,20 @@ final class RouteSearches {
   private final Executor loop;
   private final ClientThreads threads;
 
-  /** Invariant: a search is running exactly if its list is not empty. */
-  private final List<Listener> awaitingLeader = new ArrayList<>();
+  private final SharedSearch forLeader = new SharedSearch();
+  private final SharedSearch forFollower = new SharedSearch();
 
-  private final List<Listener> awaitingFollower = new ArrayList<>();
+  /** The latest search of one kind, and the calls that wait for one. */
+  private static final class SharedSearch {
+    final List<Listener> waiting = new ArrayList<>();
+    CompletableFuture<?> latest = CompletableFuture.completedFuture(null);
+
+    void onEnded(@Nullable Route route, @Nullable Throwable failure) {
+      List<Listener> listeners = List.copyOf(waiting);
+      waiting.clear();
+      listeners.forEach(each -> each.onSearched(route, failure));
+    }
+  }
 
   RouteSearches(Router router, Executor loop, ClientThreads threads) {
     this.threads = threads;
@@ -39,19 +49,15 @@ final class RouteSearches {
   }
 
   void search(boolean follower, Duration timeout, Listener listener) {
-    List<Listener> waiting = follower ? awaitingFollower : awaitingLeader;
-    if (waiting.isEmpty()) {
+    SharedSearch shared = follower ? forFollower : forLeader;
+    // Not whether a call waits: an error may have kept the last result from the loop.
+    if (shared.latest.isDone()) {
       CompletableFuture<Route> search = new CompletableFuture<>();
-      search.whenCompleteAsync(
-          (route, failure) -> {
-            List<Listener> listeners = List.copyOf(waiting);
-            waiting.clear();
-            listeners.forEach(each -> each.onSearched(route, failure));
-          },
-          loop);
-      threads.create("search", () -> run(follower, timeout, search)).start();
+      search.whenCompleteAsync(shared::onEnded, loop);
+      threads.start("search", () -> run(follower, timeout, search));
+      shared.latest = search;
     }
-    waiting.add(listener);
+    shared.waiting.add(listener);
   }
 
   private void run(boolean follower, Duration timeout, CompletableFuture<Route> search) {

@@ -1,5 +1,6 @@
 package io.quorate.client.call;
 
+import io.quorate.client.QuorateException;
 import io.quorate.client.RejectedException;
 import io.quorate.client.UnavailableException;
 import io.quorate.client.UnknownOutcomeException;
@@ -8,6 +9,7 @@ import io.quorate.client.http.Pipelines;
 import io.quorate.client.http.Transport;
 import io.quorate.client.thread.Callbacks;
 import io.quorate.client.thread.ClientThreads;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -19,6 +21,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -30,9 +33,13 @@ import org.jspecify.annotations.Nullable;
  * <p>A waiting task needs no timer: it waits only for tasks that either time out before it, or
  * succeed and so defer its timeout. The application's functions are the exception, see {@link
  * #expireWaitersOf}.
+ *
+ * <p>An {@link Error} can strike between any two statements, so the scheduler does not try to go on
+ * from there. It fails all {@link OpenTasks}, and starts again with empty queues.
  */
 final class Scheduler {
   private static final int DRAIN_LIMIT = 256;
+  private static final long AUDIT_SECONDS = 1;
 
   /** The asynchronous tasks of one lane. */
   private static final class LaneState {
@@ -53,6 +60,11 @@ final class Scheduler {
   /** The capacity of the lanes bounds the number of its threads. */
   final Executor jobThreads;
 
+  final OpenTasks open = new OpenTasks();
+
+  private final Runnable drainTask = guarded(this::drain);
+  private final Runnable deliverTask = guarded(this::deliver);
+  private final Runnable recoverTask = guarded(this::recover);
   private final Router router;
   private final WriteGatherer gatherer;
   private final Predicate<Lane> isPipelined;
@@ -67,9 +79,12 @@ final class Scheduler {
   private final Map<Lane, LaneState> lanes = new HashMap<>();
 
   /** Tasks whose turn has come. A task can end as it starts, so recursion would be unbounded. */
-  private final Queue<Task<?>> ready = new ArrayDeque<>();
+  private Queue<Task<?>> ready = new ArrayDeque<>();
 
   private boolean starting;
+
+  /** Why the queues cannot be trusted; null while they can. */
+  private @Nullable Throwable fault;
 
   /** The results of this iteration, which wake the callback thread only once. */
   private final List<Runnable> completions = new ArrayList<>();
@@ -97,6 +112,8 @@ final class Scheduler {
     this.routes = new RouteSearches(router, loop, threads);
     this.router = router;
     this.gatherer = new WriteGatherer(this, calls);
+    loop.scheduleWithFixedDelay(
+        guarded(this::audit), AUDIT_SECONDS, AUDIT_SECONDS, TimeUnit.SECONDS);
   }
 
   /** Any thread may call this. */
@@ -108,14 +125,18 @@ final class Scheduler {
 
   private void scheduleDrain() {
     if (!drainScheduled.get() && drainScheduled.compareAndSet(false, true)) {
-      loop.execute(this::drain);
+      loop.execute(drainTask);
     }
   }
 
   private void drain() {
+    if (fault != null) {
+      return;
+    }
     // The limit keeps a fast producer from starving the connections.
     for (int i = 0; i < DRAIN_LIMIT && !submitted.isEmpty(); i++) {
       Task<?> task = submitted.remove();
+      open.add(task);
       if (task.order == null || task.order.enter()) {
         admit(task);
         startReady();
@@ -185,7 +206,7 @@ final class Scheduler {
     }
     starting = true;
     try {
-      while (!ready.isEmpty()) {
+      while (fault == null && !ready.isEmpty()) {
         Task<?> task = ready.remove();
         if (task.expired) {
           finish(task, null, Failures.waitedForFunction());
@@ -222,13 +243,17 @@ final class Scheduler {
   /** Ends a task with a value or a failure, and starts those that have waited for it. */
   <T> void finish(Task<T> task, @Nullable T value, @Nullable Throwable failure) {
     if (task.origin == Task.Origin.LIST) {
+      open.remove(task);
       task.complete(value, failure);
       return;
     }
     task.report(failure);
     if (task.fallback != null && failure instanceof RejectedException) {
       leaveLane(task, true, System.nanoTime());
-      admit(task.fallback.get());
+      Task<T> replacement = task.fallback.get();
+      open.remove(task);
+      open.add(replacement);
+      admit(replacement);
       startReady();
       return;
     }
@@ -243,13 +268,13 @@ final class Scheduler {
       // While a drain is scheduled, the caller's next call need not wake the loop.
       scheduleDrain();
     }
-    onTaskEnded.run();
+    countAsEnded(task);
     switch (task.origin) {
       case BLOCKING, LIST -> task.complete(value, failure);
       case NESTED -> callbacks.executeFirst(() -> task.complete(value, failure));
       case ASYNC -> {
         if (completions.isEmpty() && awaitedCompletions.isEmpty()) {
-          loop.execute(this::deliver);
+          loop.execute(deliverTask);
         }
         Runnable completion = () -> task.complete(value, failure);
         // Futures without a waiter go first, so a thread that joins many in turn wakes up only
@@ -261,7 +286,15 @@ final class Scheduler {
         }
       }
     }
+    open.remove(task);
     startReady();
+  }
+
+  private void countAsEnded(Task<?> task) {
+    if (task.counted) {
+      task.counted = false;
+      onTaskEnded.run();
+    }
   }
 
   private void leaveLane(Task<?> task, boolean served, long progressNanos) {
@@ -278,7 +311,80 @@ final class Scheduler {
   private void deliver() {
     completions.addAll(awaitedCompletions);
     awaitedCompletions.clear();
-    callbacks.executeAll(completions);
-    completions.clear();
+    callbacks.takeAll(completions);
+  }
+
+  /** Wraps an action that changes the state of tasks. The result never throws. */
+  Runnable guarded(Runnable action) {
+    return () -> {
+      try {
+        action.run();
+      } catch (RuntimeException | Error unexpected) {
+        onFailure(unexpected);
+      }
+    };
+  }
+
+  /** Starts no further task, and recovers once the stack has unwound. Never throws. */
+  void onFailure(Throwable cause) {
+    if (fault == null) {
+      fault = cause;
+      try {
+        loop.execute(recoverTask);
+      } catch (RuntimeException | Error again) {
+        // The next audit recovers.
+      }
+    }
+  }
+
+  /** Makes up for errors that Netty has caught, or that have kept an action from the loop. */
+  private void audit() {
+    if (fault == null && open.hasLostTask()) {
+      fault = new IllegalStateException("a call has not ended by its deadline");
+    }
+    recover();
+    drain();
+  }
+
+  /** If this fails as well, the next audit continues with the tasks that are left. */
+  private void recover() {
+    Throwable cause = fault;
+    if (cause == null) {
+      return;
+    }
+    lanes.clear();
+    ready = new ArrayDeque<>();
+    gatherer.clear();
+    for (Task<?> task = open.newest(); task != null; task = open.newest()) {
+      abort(task, cause);
+      open.remove(task);
+    }
+    pipelines.closeConnections();
+    deliver();
+    fault = null;
+    drain();
+    callbacks.execute(
+        () ->
+            System.getLogger("io.quorate.client")
+                .log(
+                    Level.ERROR, "the event loop has failed, and has ended its open calls", cause));
+  }
+
+  private void abort(Task<?> task, Throwable cause) {
+    task.aborted = true;
+    task.stop();
+    if (task.origin == Task.Origin.LIST) {
+      return; // its members are open, too
+    }
+    if (task.order != null) {
+      task.order.abort();
+    }
+    // The error may have struck just after a confirmation, so every write is in doubt.
+    String problem = "the client's event loop has failed: " + cause;
+    QuorateException reason =
+        task.writes() ? WriteCall.unknown(problem) : new UnavailableException(problem);
+    reason.initCause(cause);
+    countAsEnded(task);
+    task.expire(reason);
   }
 }

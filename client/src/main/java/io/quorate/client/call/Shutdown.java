@@ -33,7 +33,7 @@ public final class Shutdown implements Runnable {
     if (!threads.exemptCurrent()) {
       run();
     } else if (first) {
-      threads.create("shutdown", this).start();
+      threads.start("shutdown", this);
     }
   }
 

@@ -1,6 +1,6 @@
 package io.quorate.client.call;
 
-import io.quorate.client.UnavailableException;
+import io.quorate.client.QuorateException;
 import io.quorate.client.Watch;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -52,6 +52,18 @@ abstract sealed class Task<T> permits CallTask, JobTask {
   /** Whether the task has failed while it waited. It keeps its place, and is never started. */
   boolean expired;
 
+  /** Whether the task has ended through a failure of the scheduler, which now ignores it. */
+  boolean aborted;
+
+  /** Whether the {@link Dispatcher} still counts the task as open. */
+  boolean counted = true;
+
+  /** This field and the next two belong to {@link OpenTasks}. */
+  @Nullable Task<?> older;
+
+  @Nullable Task<?> newer;
+  boolean wasOverdue;
+
   /** When the timeout began to run. */
   long startNanos;
 
@@ -76,6 +88,15 @@ abstract sealed class Task<T> permits CallTask, JobTask {
   /** Starts the task, which eventually calls {@link Scheduler#finish} once. */
   abstract void start();
 
+  /** Whether the task has started, and should have called {@link Scheduler#finish} by now. */
+  abstract boolean isOverdue(long nowNanos);
+
+  /** Releases what an {@link #aborted} task holds, whether or not it has started. */
+  abstract void stop();
+
+  /** Whether the task may change the store. */
+  abstract boolean writes();
+
   /** Whether the task counts towards the capacity of its lane while it runs. */
   final boolean isLimited() {
     return origin == Origin.ASYNC || origin == Origin.NESTED;
@@ -95,8 +116,8 @@ abstract sealed class Task<T> permits CallTask, JobTask {
     }
   }
 
-  /** Fails a task that has not started. */
-  final void expire(UnavailableException reason) {
+  /** Fails a task that has not started, or that is aborted. */
+  final void expire(QuorateException reason) {
     expired = true;
     report(reason);
     release.run();
@@ -108,7 +129,14 @@ abstract sealed class Task<T> permits CallTask, JobTask {
     release.run();
     if (failure != null) {
       result.completeExceptionally(failure);
-    } else if (!result.complete(value) && value instanceof Watch unwanted) {
+    } else if (!result.complete(value)) {
+      discard(value);
+    }
+  }
+
+  /** Closes a result that nobody will get. */
+  final void discard(@Nullable T value) {
+    if (value instanceof Watch unwanted) {
       unwanted.close();
     }
   }

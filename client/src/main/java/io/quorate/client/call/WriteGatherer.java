@@ -27,6 +27,7 @@ final class WriteGatherer {
   private final Scheduler scheduler;
   private final Calls calls;
   private final long staleNanos;
+  private final Runnable flushTask;
   private Map<Lane, List<CallTask<?>>> gathered = new LinkedHashMap<>();
 
   private final ListSize size = new ListSize();
@@ -35,6 +36,7 @@ final class WriteGatherer {
     this.scheduler = scheduler;
     this.calls = calls;
     this.staleNanos = scheduler.timeout.toNanos() / STALE_DIVISOR;
+    this.flushTask = scheduler.guarded(this::flush);
   }
 
   /** Takes a task whose turn has come, unless it has to start by itself. */
@@ -43,10 +45,15 @@ final class WriteGatherer {
       return false;
     }
     if (gathered.isEmpty()) {
-      scheduler.loop.execute(this::flush);
+      scheduler.loop.execute(flushTask);
     }
     gathered.computeIfAbsent(task.lane, first -> new ArrayList<>()).add(write);
     return true;
+  }
+
+  /** Forgets the tasks, which have been aborted. */
+  void clear() {
+    gathered.clear();
   }
 
   private void flush() {
@@ -127,9 +134,14 @@ final class WriteGatherer {
       long sentNanos = System.nanoTime();
       carrier.result.whenComplete(
           (response, failure) -> {
-            size.onEnded(bytes, System.nanoTime() - sentNanos);
-            distribute(carrier, response, failure);
+            try {
+              size.onEnded(bytes, System.nanoTime() - sentNanos);
+              distribute(carrier, response, failure);
+            } catch (RuntimeException | Error unexpected) {
+              scheduler.onFailure(unexpected);
+            }
           });
+      scheduler.open.add(carrier);
       carrier.start();
     }
 

@@ -28,6 +28,7 @@ final class WriteOrder {
 
     private final List<Entry> successors = new ArrayList<>();
     private int predecessors;
+    private boolean left;
 
     private Entry(Task<?> task, @Nullable List<String> keys) {
       this.task = task;
@@ -90,7 +91,7 @@ final class WriteOrder {
       } else if (equals(lastBarrier)) {
         lastBarrier = null;
       }
-      open.decrementAndGet();
+      countAsEnded();
       for (Entry successor : successors) {
         successor.task.deferTimeout(progressNanos);
         if (--successor.predecessors == 0) {
@@ -98,6 +99,20 @@ final class WriteOrder {
         }
       }
       successors.clear();
+    }
+
+    /** Ends the write along with all others that have entered. Nothing is passed on. */
+    void abort() {
+      lastOfKey.clear();
+      lastBarrier = null;
+      countAsEnded();
+    }
+
+    private void countAsEnded() {
+      if (!left) {
+        left = true;
+        open.decrementAndGet();
+      }
     }
   }
 

@@ -138,8 +138,12 @@ public final class LeaderSearch {
   }
 
   private void start(Candidate candidate) {
-    if (probed.add(candidate.url())) {
-      threads.create("search", () -> outcomes.add(Probe.of(candidate, transport, timeout))).start();
+    if (probed.add(candidate.url())
+        && !threads.tryStart(
+            "search", () -> outcomes.add(Probe.of(candidate, transport, timeout)))) {
+      outcomes.add(
+          new Probe.Failed(
+              "no thread is free to probe " + candidate.url(), Diagnosis.OTHER, false));
     }
   }
 

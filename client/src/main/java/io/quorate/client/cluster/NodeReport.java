@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A node's own status, and the URL at which the client has reached the node. */
 public record NodeReport(NodeUrl url, Response response, JsonObject status) {
@@ -41,6 +42,14 @@ public record NodeReport(NodeUrl url, Response response, JsonObject status) {
     return leader == null || leader.equals(id())
         ? List.of()
         : candidates(leader, Stream.of(status.getString("leader_url", ""), url.scheme() + leader));
+  }
+
+  /** What a leader reports about this follower; null if it reports nothing. */
+  @Nullable JsonObject follower(String id) {
+    return status.getObjects("followers").stream()
+        .filter(follower -> id.equals(follower.getString("id")))
+        .findFirst()
+        .orElse(null);
   }
 
   /** The nodes that a leader reports. */

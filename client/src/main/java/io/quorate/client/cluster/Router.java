@@ -79,6 +79,12 @@ public final class Router {
   /** The nodes that the latest leader has reported, and that leader. */
   private volatile List<Candidate> reported = List.of();
 
+  /** The leaders that other nodes have named since then, and that were out of reach. */
+  private volatile List<Candidate> named = List.of();
+
+  /** Whether a node has ever responded. */
+  private volatile boolean reached;
+
   /** The age at which the route to the leader is refreshed. Written under this. */
   private volatile long refreshNanos = REFRESH.toNanos();
 
@@ -165,7 +171,10 @@ public final class Router {
           search(Duration.ofNanos(Math.max(0, deadlineNanos - System.nanoTime())).plusMillis(1));
       NodeReport best = result.best();
       if (best == null) {
-        throw new NoRouteException(result.describe(), result.diagnosis(), result.permanent());
+        // Where a node has responded before, a foreign page is a proxy's, and will pass.
+        boolean passing = reached && result.diagnosis() == Diagnosis.NOT_A_NODE;
+        throw new NoRouteException(
+            result.describe(), result.diagnosis(), result.permanent() && !passing);
       }
       return remember(best);
     } finally {
@@ -173,13 +182,14 @@ public final class Router {
     }
   }
 
+  static Route routeTo(NodeReport node) {
+    return new Route(
+        node.url(), node.isServingLeader(), node.status().getLong("epoch", 0), System.nanoTime());
+  }
+
   private synchronized Route remember(NodeReport node) {
-    Route route =
-        new Route(
-            node.url(),
-            node.isServingLeader(),
-            node.status().getLong("epoch", 0),
-            System.nanoTime());
+    Route route = routeTo(node);
+    reached = true;
     // A follower that has just started does not know yet.
     acceptsSequences =
         node.status().getBoolean("sequenced_writes", false)
@@ -232,7 +242,7 @@ public final class Router {
                             first.complete(candidate.url());
                           }
                         },
-                        task -> threads.create("search", task).start()))
+                        task -> threads.tryStart("search", task)))
             .toArray(CompletableFuture<?>[]::new);
     CompletableFuture.allOf(probes).thenRun(() -> first.complete(leader.url()));
     NodeUrl found;
@@ -260,8 +270,17 @@ public final class Router {
       Candidate itself =
           new Candidate(leader.url(), leader.id(), leader.status().getString("cluster_id"));
       reported = Stream.concat(Stream.of(itself), leader.followerCandidates().stream()).toList();
+      named = List.of();
+    } else if (!result.others().isEmpty()) {
+      named = result.others().stream().flatMap(node -> node.leaderCandidates().stream()).toList();
     }
     return result;
+  }
+
+  /** The nodes to try, in this order, with a watch that this one has refused. */
+  public List<Route> otherWatchHosts(Route refused) throws InterruptedException {
+    return WatchHosts.rank(
+        LeaderSearch.probeAll(transport, threads, candidates(), PROBE_TIMEOUT), refused);
   }
 
   /** The reports of those followers that respond within a second. */
@@ -271,7 +290,8 @@ public final class Router {
 
   private List<Candidate> candidates() {
     Set<NodeUrl> seen = new HashSet<>();
-    return Stream.concat(given.stream(), reported.stream())
+    return Stream.of(given, reported, named)
+        .flatMap(List::stream)
         .filter(candidate -> seen.add(candidate.url()))
         .toList();
   }
@@ -282,9 +302,15 @@ public final class Router {
 
   private void refreshIfOld(Route route) {
     if (System.nanoTime() - route.foundNanos() > refreshNanos
-        && refreshing.compareAndSet(false, true)) {
-      threads.create("search", this::refresh).start();
+        && refreshing.compareAndSet(false, true)
+        && !threads.tryStart("search", this::refresh)) {
+      postponeRefresh(route);
     }
+  }
+
+  private synchronized void postponeRefresh(Route route) {
+    refreshNanos = System.nanoTime() - route.foundNanos() + FIRST_REFRESH.toNanos();
+    refreshing.set(false);
   }
 
   private void refresh() {

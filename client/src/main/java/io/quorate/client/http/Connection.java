@@ -23,6 +23,7 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.apache.hc.core5.http.ClassicHttpRequest;
 import org.apache.hc.core5.http.ClassicHttpResponse;
+import org.apache.hc.core5.http.EndpointDetails;
 import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpEntity;
 import org.apache.hc.core5.http.HttpException;
@@ -33,6 +34,7 @@ import org.apache.hc.core5.http.io.entity.EntityTemplate;
 import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
 import org.apache.hc.core5.http.message.MessageSupport;
 import org.apache.hc.core5.http.protocol.HttpCoreContext;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A blocking HTTP/1.1 connection, used by one thread at a time. An interrupt closes it, and any
@@ -71,6 +73,10 @@ final class Connection implements Closeable {
   private final SocketChannel channel;
   private final DefaultBHttpClientConnection http = new DefaultBHttpClientConnection(LIMITS);
   private final Watchdog watchdog;
+
+  /** Null before the handshake. The watchdog's thread reads it, too. */
+  private volatile @Nullable EndpointDetails traffic;
+
   private boolean keepAlive;
   private long responses;
   private long lastRequestNanos;
@@ -83,7 +89,7 @@ final class Connection implements Closeable {
     this.peer = peer;
     this.proxied = !peer.url().equals(node);
     this.channel = SocketChannel.open();
-    this.watchdog = new Watchdog(timer, this::close);
+    this.watchdog = new Watchdog(timer, this::receivedBytes, this::close);
   }
 
   /**
@@ -115,12 +121,19 @@ final class Connection implements Closeable {
   }
 
   private static List<InetAddress> resolve(Endpoint peer, long deadlineNanos) throws IOException {
+    List<InetAddress> known = peer.knownAddresses();
+    long leftNanos = deadlineNanos - System.nanoTime();
+    long waitNanos =
+        known.isEmpty() ? leftNanos : Math.min(leftNanos, Endpoint.REPEATED_LOOK_UP_NANOS);
     try {
-      return peer.addresses().get(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+      return peer.addresses().get(waitNanos, TimeUnit.NANOSECONDS);
     } catch (ExecutionException unknown) {
       throw new IOException(unknown);
     } catch (TimeoutException late) {
-      throw new UnknownHostException("the look-up of the host name has timed out");
+      if (known.isEmpty()) {
+        throw new UnknownHostException("the look-up of the host name has timed out");
+      }
+      return known;
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted");
@@ -159,6 +172,12 @@ final class Connection implements Closeable {
       socket = encrypted;
     }
     http.bind(socket);
+    traffic = http.getEndpointDetails();
+  }
+
+  private long receivedBytes() {
+    EndpointDetails counted = traffic;
+    return counted == null ? 0 : counted.getReceivedBytesCount();
   }
 
   private void openTunnel(Socket socket) throws IOException {

@@ -13,14 +13,14 @@ import java.net.SocketTimeoutException;
 import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /** Opens non-blocking channels to one node. */
 record Connector(EventLoop loop, Endpoint endpoint, Credentials credentials) {
   /** Tries each address in turn. Completes on the loop, after any TLS handshake. */
   CompletableFuture<Channel> connect(long deadlineNanos) {
     CompletableFuture<Channel> result = new CompletableFuture<>();
-    endpoint
-        .addresses()
+    lookUp()
         .whenCompleteAsync(
             (addresses, unknown) -> {
               if (unknown == null) {
@@ -31,6 +31,16 @@ record Connector(EventLoop loop, Endpoint endpoint, Credentials credentials) {
             },
             loop);
     return result;
+  }
+
+  private CompletableFuture<List<InetAddress>> lookUp() {
+    List<InetAddress> known = endpoint.knownAddresses();
+    CompletableFuture<List<InetAddress>> found = endpoint.addresses().copy();
+    if (!found.isDone() && !known.isEmpty()) {
+      loop.schedule(
+          () -> found.complete(known), Endpoint.REPEATED_LOOK_UP_NANOS, TimeUnit.NANOSECONDS);
+    }
+    return found;
   }
 
   private void connect(

@@ -87,6 +87,11 @@ public final class Credentials {
     return token.current();
   }
 
+  /** Whether the token comes from a file or another source, and so can change. */
+  public boolean hasTokenSource() {
+    return token.hasSource();
+  }
+
   /** Makes the next request read the token's source. Returns false if the token is fixed. */
   public boolean expireToken() {
     return token.expire();

@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 final class Endpoint {
   private static final int MAX_IDLE = 64;
 
+  /** After this time, a connection does without a look-up, if an earlier one has had a result. */
+  static final long REPEATED_LOOK_UP_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
   /** Looks up a host name, which can neither be interrupted nor be given a timeout. */
   interface Resolver {
     InetAddress[] resolve(String host) throws UnknownHostException;
@@ -39,6 +42,9 @@ final class Endpoint {
   /** The latest look-up. Guarded by this. */
   private @Nullable CompletableFuture<List<InetAddress>> lookUp;
 
+  /** The result of the last look-up that had one. Guarded by this. */
+  private List<InetAddress> known = List.of();
+
   Endpoint(NodeUrl url, Resolver resolver) {
     this.url = url;
     this.resolver = resolver;
@@ -55,22 +61,44 @@ final class Endpoint {
       if (url.isAddress()) {
         resolve(result);
       } else {
-        Threads.daemon("resolver", () -> resolve(result)).start();
+        resolveInBackground(result);
       }
       lookUp = result;
     }
     return lookUp;
   }
 
+  /** What stands in for a look-up that is slow. Empty if none has had a result. */
+  synchronized List<InetAddress> knownAddresses() {
+    return suspectsLast(known);
+  }
+
+  private void resolveInBackground(CompletableFuture<List<InetAddress>> result) {
+    try {
+      Threads.daemon("resolver", () -> resolve(result)).start();
+    } catch (OutOfMemoryError noThread) {
+      if (known.isEmpty()) {
+        result.completeExceptionally(new UnknownHostException("no thread is free for the look-up"));
+      } else {
+        result.complete(knownAddresses());
+      }
+    }
+  }
+
   private void resolve(CompletableFuture<List<InetAddress>> result) {
     try {
-      result.complete(suspectsLast(List.of(resolver.resolve(url.socketHost()))));
-    } catch (UnknownHostException | RuntimeException unknown) {
+      result.complete(remember(List.of(resolver.resolve(url.socketHost()))));
+    } catch (UnknownHostException | RuntimeException | Error unknown) {
       result.completeExceptionally(new UnknownHostException("the host name is unknown"));
     }
   }
 
-  private synchronized List<InetAddress> suspectsLast(List<InetAddress> addresses) {
+  private synchronized List<InetAddress> remember(List<InetAddress> addresses) {
+    known = addresses;
+    return knownAddresses();
+  }
+
+  private List<InetAddress> suspectsLast(List<InetAddress> addresses) {
     suspects.retainAll(addresses);
     List<InetAddress> ordered = new ArrayList<>(addresses);
     ordered.removeAll(suspects);

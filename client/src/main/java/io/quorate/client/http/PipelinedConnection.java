@@ -214,7 +214,7 @@ final class PipelinedConnection implements ResponseReader.Listener {
       return;
     }
     long now = System.nanoTime();
-    if (now - waitingSinceNanos >= first.timeoutNanos) {
+    if (now - waitingSinceNanos >= first.timeoutNanos && !extendWait(first, now)) {
       onFailure(
           new SocketTimeoutException(
               "no response within " + TimeUnit.NANOSECONDS.toMillis(first.timeoutNanos) + " ms"));
@@ -228,6 +228,17 @@ final class PipelinedConnection implements ResponseReader.Listener {
         wakeBy(exchange.deadlineNanos);
       }
     }
+  }
+
+  /** Returns whether the late response is still arriving, and so gets more time. */
+  private boolean extendWait(Exchange late, long now) {
+    ResponseReader reader = channel == null ? null : channel.pipeline().get(ResponseReader.class);
+    long nanos = reader == null ? 0 : SlowResponses.extensionNanos(reader.takeProgress());
+    if (nanos == 0 || now - late.deadlineNanos >= 0) {
+      return false;
+    }
+    waitingSinceNanos = now + nanos - late.timeoutNanos;
+    return true;
   }
 
   @Override

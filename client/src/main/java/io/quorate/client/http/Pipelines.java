@@ -1,15 +1,11 @@
 package io.quorate.client.http;
 
 import io.netty.channel.EventLoop;
-import io.netty.channel.SingleThreadIoEventLoop;
-import io.netty.channel.nio.NioIoHandler;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.internal.PlatformDependent;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -50,9 +46,7 @@ public final class Pipelines {
   /** Shares the transport's credentials, and what it knows about each node. */
   public Pipelines(Transport transport) {
     this.transport = transport;
-    ThreadFactory threads = new DefaultThreadFactory("quorate-io", /* daemon= */ true);
-    // A group would report the loop's end on Netty's global thread, which is no daemon.
-    this.loop = new SingleThreadIoEventLoop(null, threads, NioIoHandler.newFactory());
+    this.loop = SturdyEventLoop.start();
   }
 
   /** The event loop that owns the connections. */

@@ -44,8 +44,18 @@ final class ResponseReader extends SimpleChannelInboundHandler<HttpObject> {
   private byte[] body = EMPTY;
   private int length;
 
+  /** The part of the length that {@link #takeProgress} has reported. */
+  private int reportedLength;
+
   void start(Listener receiver) {
     listener = receiver;
+  }
+
+  /** The bytes of an unfinished response that have arrived since the last call. */
+  int takeProgress() {
+    int added = length - reportedLength;
+    reportedLength = length;
+    return added;
   }
 
   @Override
@@ -99,6 +109,7 @@ final class ResponseReader extends SimpleChannelInboundHandler<HttpObject> {
     head = null;
     body = EMPTY;
     length = 0;
+    reportedLength = 0;
     int status = complete.status().code();
     if (status >= 200 && listener != null) {
       listener.onResponse(

@@ -36,6 +36,10 @@ final class Token {
     return text.strip();
   }
 
+  boolean hasSource() {
+    return source != null;
+  }
+
   /** The token that was read last. Never blocks. */
   String cached() {
     return value;

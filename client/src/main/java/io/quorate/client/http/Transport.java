@@ -118,23 +118,44 @@ public final class Transport implements AutoCloseable {
    * @throws IOException if it may have
    */
   public Response send(NodeUrl node, Request request, Duration timeout) throws IOException {
-    return send(node, request, credentials.token(), timeout);
+    return send(node, request, credentials.token(), timeout, 0);
+  }
+
+  /**
+   * As {@link #send(NodeUrl, Request, Duration)}, but waits longer for a response that keeps
+   * arriving at a kibibyte per second or more.
+   *
+   * @param maxNanos the limit for such a response, counted like the timeout
+   */
+  public Response send(NodeUrl node, Request request, Duration timeout, long maxNanos)
+      throws IOException {
+    return send(node, request, credentials.token(), timeout, maxNanos);
   }
 
   /** As {@link #send(NodeUrl, Request, Duration)}, without the token. */
   public Response sendAnonymously(NodeUrl node, Request request, Duration timeout)
       throws IOException {
-    return send(node, request, "", timeout);
+    return send(node, request, "", timeout, 0);
   }
 
-  private Response send(NodeUrl node, Request request, String token, Duration timeout)
+  private Response send(
+      NodeUrl node, Request request, String token, Duration timeout, long maxNanos)
       throws IOException {
     Endpoint endpoint = endpoint(node);
-    long deadlineNanos = System.nanoTime() + nanos(timeout);
+    long startNanos = System.nanoTime();
+    long deadlineNanos = startNanos + nanos(timeout);
+    long cutoffNanos = startNanos + Math.min(maxNanos, MAX_TIMEOUT_NANOS);
     Connection idle = endpoint.acquire();
     Connection connection = idle != null ? idle : open(node, deadlineNanos);
     Response response =
-        exchange(connection, deadlineNanos, request, token, timeout, StreamedResponse::readAll);
+        exchange(
+            connection,
+            deadlineNanos,
+            cutoffNanos,
+            request,
+            token,
+            timeout,
+            StreamedResponse::readAll);
     endpoint.onResponse(response);
     endpoint.release(connection);
     if (closed) {
@@ -163,6 +184,7 @@ public final class Transport implements AutoCloseable {
     Connection connection = open(node, deadlineNanos);
     return exchange(
         connection,
+        deadlineNanos,
         deadlineNanos,
         request,
         token,
@@ -199,6 +221,7 @@ public final class Transport implements AutoCloseable {
   private <T> T exchange(
       Connection connection,
       long deadlineNanos,
+      long cutoffNanos,
       Request request,
       String token,
       Duration timeout,
@@ -207,7 +230,7 @@ public final class Transport implements AutoCloseable {
     Watchdog watchdog = connection.watchdog();
     boolean connected = false;
     try {
-      watchdog.arm(deadlineNanos);
+      arm(watchdog, deadlineNanos, cutoffNanos);
       connection.handshake(credentials);
       connected = true;
       return receiver.receive(connection.exchange(request, token));
@@ -227,6 +250,15 @@ public final class Transport implements AutoCloseable {
       throw failed;
     } finally {
       watchdog.disarm();
+    }
+  }
+
+  private static void arm(Watchdog watchdog, long deadlineNanos, long cutoffNanos)
+      throws IOException {
+    try {
+      watchdog.arm(deadlineNanos, cutoffNanos);
+    } catch (OutOfMemoryError noThread) {
+      throw new IOException("the client cannot start its timer", noThread);
     }
   }
 

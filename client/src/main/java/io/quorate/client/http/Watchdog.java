@@ -1,6 +1,7 @@
 package io.quorate.client.http;
 
 import java.util.concurrent.Future;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,7 @@ final class Watchdog {
   }
 
   private final Timer timer;
+  private final LongSupplier receivedBytes;
   private final Runnable onExpired;
 
   /** Invariant: while a request is open, the check is due no later than its deadline. */
@@ -24,15 +26,28 @@ final class Watchdog {
 
   private long checkNanos;
   private long deadlineNanos;
+  private long cutoffNanos;
+
+  /** The received bytes when the deadline was set. */
+  private long creditedBytes;
+
   private boolean armed;
   private boolean expired;
 
-  Watchdog(Timer timer, Runnable onExpired) {
+  Watchdog(Timer timer, LongSupplier receivedBytes, Runnable onExpired) {
     this.timer = timer;
+    this.receivedBytes = receivedBytes;
     this.onExpired = onExpired;
   }
 
-  synchronized void arm(long nanos) {
+  /** A response that keeps arriving moves the deadline, but not beyond the cutoff. */
+  synchronized void arm(long nanos, long cutoff) {
+    cutoffNanos = cutoff;
+    creditedBytes = receivedBytes.getAsLong();
+    setDeadline(nanos);
+  }
+
+  private void setDeadline(long nanos) {
     deadlineNanos = nanos;
     if (check == null || nanos - checkNanos < 0) {
       cancel();
@@ -71,10 +86,20 @@ final class Watchdog {
     }
     check = null;
     if (armed && deadlineNanos - dueNanos > 0) {
-      arm(deadlineNanos);
+      setDeadline(deadlineNanos);
     } else if (armed) {
-      expired = true;
+      extendOrExpire();
     }
     return expired;
+  }
+
+  private void extendOrExpire() {
+    long earnedNanos = SlowResponses.extensionNanos(receivedBytes.getAsLong() - creditedBytes);
+    long extensionNanos = Math.min(earnedNanos, cutoffNanos - deadlineNanos);
+    if (extensionNanos > 0) {
+      arm(deadlineNanos + extensionNanos, cutoffNanos);
+    } else {
+      expired = true;
+    }
   }
 }

@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -26,12 +27,17 @@ public final class Callbacks implements Executor {
   /** A thread that is blocked in I/O looks runnable, so a task this long counts as blocked. */
   private static final int MAX_SAMPLES_PER_TASK = 10;
 
+  private static final int INITIAL_CAPACITY = 16;
+
   private static final ThreadLocal<Boolean> IN_CALLBACK = ThreadLocal.withInitial(() -> false);
 
   private final ClientThreads owner;
 
   /** Guarded by this, like all fields below. The submitters bound its length. */
-  private final Deque<Runnable> queue = new ArrayDeque<>();
+  private Deque<Runnable> queue = new ArrayDeque<>(INITIAL_CAPACITY);
+
+  /** How many tasks the queue takes without growing. */
+  private int capacity = INITIAL_CAPACITY;
 
   /** Invariant: not null while a task is queued. */
   private @Nullable Worker newest;
@@ -39,8 +45,11 @@ public final class Callbacks implements Executor {
   private int workers;
   private boolean monitored;
 
-  /** Null until the first task. */
-  private @Nullable Executor threads;
+  /** Null until it is needed, like the next field. */
+  private @Nullable ThreadPoolExecutor workerPool;
+
+  /** Apart from the workers, so that the monitor never takes the reserved thread. */
+  private @Nullable Executor monitorPool;
 
   private static final class Worker {
     @Nullable Thread thread;
@@ -66,39 +75,66 @@ public final class Callbacks implements Executor {
 
   @Override
   public synchronized void execute(Runnable task) {
+    ensureCapacity(1);
     queue.addLast(task);
     onQueued();
   }
 
-  public synchronized void executeAll(List<Runnable> tasks) {
-    tasks.forEach(this::execute);
+  /** Moves the tasks from the list to the queue: all of them, or after an error possibly none. */
+  public synchronized void takeAll(List<Runnable> tasks) {
+    ensureCapacity(tasks.size());
+    for (int i = 0; i < tasks.size(); i++) {
+      queue.addLast(tasks.get(i));
+    }
+    tasks.clear();
+    if (!queue.isEmpty()) {
+      onQueued();
+    }
+    if (queue.size() > 1) {
+      onQueued(); // a new worker may block in its first task, and so needs the monitor
+    }
   }
 
   /** Runs a task ahead of the queued ones, because a running callback may be waiting for it. */
   public synchronized void executeFirst(Runnable task) {
+    ensureCapacity(1);
     queue.addFirst(task);
     onQueued();
+  }
+
+  /** An {@link ArrayDeque} loses all of its elements if the heap is too full for it to grow. */
+  private void ensureCapacity(int added) {
+    int needed = queue.size() + added;
+    if (needed > capacity) {
+      Deque<Runnable> larger = new ArrayDeque<>(2 * needed);
+      larger.addAll(queue);
+      queue = larger;
+      capacity = 2 * needed;
+    }
   }
 
   private void onQueued() {
     if (newest == null) {
       addWorker();
     } else if (!monitored) {
-      threads().execute(this::monitor);
+      if (monitorPool == null) {
+        monitorPool = owner.newPool("callback-monitor");
+      }
+      owner.execute(monitorPool, this::monitor);
       monitored = true;
     }
   }
 
-  private Executor threads() {
-    if (threads == null) {
-      threads = owner.newPool("callback");
+  synchronized ThreadPoolExecutor workerPool() {
+    if (workerPool == null) {
+      workerPool = owner.newPool("callback");
     }
-    return threads;
+    return workerPool;
   }
 
   private void addWorker() {
     Worker worker = new Worker();
-    threads().execute(() -> work(worker));
+    owner.execute(workerPool(), () -> work(worker));
     newest = worker;
     workers++;
   }

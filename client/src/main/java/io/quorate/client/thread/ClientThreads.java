@@ -2,9 +2,11 @@ package io.quorate.client.thread;
 
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -21,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Creates and ends all threads of one client. They are daemons, have the context class loader of
  * the thread that has built the client, and inherit no thread-local values. Thread-safe.
+ *
+ * <p>The process may be at its limit of threads at any moment. Work that someone waits for then
+ * starts late, and is never dropped: see {@link #start} and {@link #reserve}.
  */
 public final class ClientThreads implements ThreadFactory {
   private static final String PREFIX = "quorate-";
@@ -35,8 +40,15 @@ public final class ClientThreads implements ThreadFactory {
   private final @Nullable ClassLoader loader = Thread.currentThread().getContextClassLoader();
   private final Callbacks callbacks = new Callbacks(this);
 
-  /** May include threads that have ended. Guarded by this, like all fields below. */
-  private final Set<Thread> owned = new HashSet<>();
+  private final DeferredStarts starts = new DeferredStarts(this::timer);
+  private final ThreadFactory source;
+  private volatile boolean reserved;
+
+  /**
+   * May include threads that have ended. Weak, because some never start. Guarded by this, like all
+   * fields below.
+   */
+  private final Set<Thread> owned = Collections.newSetFromMap(new WeakHashMap<>());
 
   /** The owned threads that close the client. They are neither awaited nor interrupted. */
   private final Set<Thread> closing = new HashSet<>();
@@ -60,8 +72,17 @@ public final class ClientThreads implements ThreadFactory {
 
     @Override
     public void rejectedExecution(Runnable task, ThreadPoolExecutor pool) {
-      create(purpose, task).start();
+      start(purpose, task);
     }
+  }
+
+  public ClientThreads() {
+    this(task -> new Thread(null, task, PREFIX, 0, /* inheritThreadLocals= */ false));
+  }
+
+  /** Takes the threads from this factory. */
+  public ClientThreads(ThreadFactory source) {
+    this.source = source;
   }
 
   public Callbacks callbacks() {
@@ -76,10 +97,54 @@ public final class ClientThreads implements ThreadFactory {
 
   /** A new thread that has not been started. */
   public Thread create(String purpose, Runnable task) {
-    Thread thread = new Thread(null, task, PREFIX + purpose, 0, /* inheritThreadLocals= */ false);
+    Thread thread = source.newThread(task);
+    thread.setName(PREFIX + purpose);
     thread.setDaemon(true);
     adopt(thread);
     return thread;
+  }
+
+  /** Runs a task on a new thread, as soon as there is one. The callers must bound their number. */
+  public void start(String purpose, Runnable task) {
+    starts.run(() -> create(purpose, task).start());
+  }
+
+  /** Runs a task on a new thread now. Returns false if there is none to be had. */
+  public boolean tryStart(String purpose, Runnable task) {
+    boolean started = DeferredStarts.tryOnce(() -> create(purpose, task).start());
+    if (started) {
+      starts.wakeTimer();
+    }
+    return started;
+  }
+
+  /** Gives a task to a pool of {@link #newPool(String)}, as soon as that has a thread for it. */
+  void execute(Executor pool, Runnable task) {
+    try {
+      pool.execute(task);
+    } catch (OutOfMemoryError noThread) {
+      starts.run(() -> pool.execute(task));
+    }
+  }
+
+  /**
+   * Keeps the timer's thread and one for callbacks until the client is closed. This must precede
+   * all work in the background: the first thread repeats failed starts, and the second completes
+   * futures meanwhile. Returns false if the threads are not to be had.
+   */
+  public boolean reserve() {
+    if (!reserved
+        && DeferredStarts.tryOnce(() -> keepOneThread(timer()))
+        && DeferredStarts.tryOnce(() -> keepOneThread(callbacks.workerPool()))) {
+      reserved = true;
+    }
+    return reserved;
+  }
+
+  private static void keepOneThread(ThreadPoolExecutor pool) {
+    pool.allowCoreThreadTimeOut(false);
+    pool.setCorePoolSize(1);
+    pool.prestartCoreThread();
   }
 
   /** Takes over a thread that a library has created. */
@@ -99,17 +164,31 @@ public final class ClientThreads implements ThreadFactory {
     Thread.currentThread().setContextClassLoader(loader);
   }
 
-  /** A pool with a thread for each running task. */
-  public Executor newPool(String purpose) {
+  /**
+   * A pool with a thread for each running task. It refuses a task with an {@link OutOfMemoryError}
+   * if no thread is to be had.
+   */
+  public ThreadPoolExecutor newPool(String purpose) {
     return newPool(purpose, 0, Integer.MAX_VALUE, new SynchronousQueue<>());
   }
 
-  /** A pool of up to this many threads. The submitters must bound its queue. */
+  /** A pool of up to this many threads, which takes every task. The submitters bound its queue. */
   public Executor newPool(String purpose, int size) {
-    return newPool(purpose, size, size, new LinkedBlockingQueue<>());
+    ThreadPoolExecutor pool = newPool(purpose, size, size, new LinkedBlockingQueue<>());
+    Runnable addThread = pool::prestartCoreThread;
+    return task -> {
+      // After a failure of execute(), nobody could tell whether the task is queued.
+      pool.getQueue().add(task);
+      if (pool.isShutdown() && pool.remove(task)) {
+        start(purpose, task);
+      } else {
+        starts.run(addThread);
+      }
+    };
   }
 
-  private Executor newPool(String purpose, int core, int max, BlockingQueue<Runnable> queue) {
+  private ThreadPoolExecutor newPool(
+      String purpose, int core, int max, BlockingQueue<Runnable> queue) {
     PoolThreads threads = new PoolThreads(purpose);
     return register(
         new ThreadPoolExecutor(core, max, IDLE_SECONDS, TimeUnit.SECONDS, queue, threads, threads));
@@ -161,6 +240,7 @@ public final class ClientThreads implements ThreadFactory {
 
   /** Ends the pools, waits for all threads, and interrupts those that outlast the deadline. */
   public void close(long deadlineNanos) {
+    starts.close();
     synchronized (this) {
       closed = true;
       for (ExecutorService pool : pools) {

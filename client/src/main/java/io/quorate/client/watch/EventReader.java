@@ -24,8 +24,12 @@ final class EventReader {
    *
    * @param events one event or those of a batch; none for a heartbeat
    * @param position the revision to resume after
+   * @param flowing false if the node ends the stream, or has newer writes that it cannot send yet
    */
-  record Step(List<Event> events, Revision position) {}
+  record Step(List<Event> events, Revision position, boolean flowing) {}
+
+  /** A comment is a field without a name. */
+  private static final String COMMENT = "";
 
   private final BufferedReader lines;
 
@@ -53,14 +57,15 @@ final class EventReader {
         KeyValue entry = Results.entry(data);
         events.add(new Event(name.equals("put") ? Event.Type.PUT : deletion, entry));
         if (!data.getBoolean("more", false)) {
-          return new Step(List.copyOf(events), entry.revision());
+          return new Step(List.copyOf(events), entry.revision(), /* flowing= */ true);
         }
       } else if (events.isEmpty() && fields.containsKey("id")) {
         String id = fields.getOrDefault("id", "");
         if (!Results.isRevision(id)) {
           throw new IOException("the watch has a malformed event ID");
         }
-        return new Step(List.of(), Revision.parse(id));
+        boolean heldBack = fields.getOrDefault(COMMENT, "").startsWith("held back");
+        return new Step(List.of(), Revision.parse(id), !heldBack && !name.equals("cut"));
       }
     }
   }
@@ -72,9 +77,10 @@ final class EventReader {
       if (line.isEmpty()) {
         return fields;
       }
-      int colon = line.indexOf(": ");
-      if (colon > 0) {
-        fields.put(line.substring(0, colon), line.substring(colon + 2));
+      int colon = line.indexOf(':');
+      if (colon >= 0) {
+        int value = line.startsWith(": ", colon) ? colon + 2 : colon + 1;
+        fields.put(line.substring(0, colon), line.substring(value));
       }
     }
     throw new EOFException("the watch has ended");

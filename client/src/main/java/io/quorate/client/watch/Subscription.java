@@ -2,45 +2,52 @@ package io.quorate.client.watch;
 
 import io.quorate.client.Event;
 import io.quorate.client.HistoryGoneException;
+import io.quorate.client.RejectedException;
 import io.quorate.client.Revision;
 import io.quorate.client.UnavailableException;
 import io.quorate.client.call.Access;
 import io.quorate.client.thread.Completion;
 import java.lang.System.Logger.Level;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The inside of a {@code Watch}: its cursor, and the events that wait for its listener. It can move
  * to any stream that is not past its cursor, and skips what it already has.
  *
- * <p>Guarded by the lock of its {@link Watches}. Only {@link #position}, {@link #isConnected},
- * {@link #end} and its tasks take that themselves. The application's code runs without it.
+ * <p>Guarded by the lock of its {@link Watches}. Only its public methods and its tasks take that
+ * themselves. The application's code runs without it.
  */
 public final class Subscription {
   private static final long MAX_QUEUED_BYTES = 4 << 20;
+  private static final long NEW_TOKEN_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private enum State {
     /** On a stream, or waiting for one. */
     ACTIVE,
     /** Without a stream until the listener has caught up. */
     PAUSED,
-    /** A cache that must load its keys again. */
+    /** A live copy that must consult the leader, and perhaps load its keys again. */
     STALE,
     /** Fails once the listener has caught up. */
     FAILING,
     ENDED
   }
 
-  /** One call of the listener, which has then seen everything through {@code before}. */
-  private record Delivery(Revision before, List<Event> events, long bytes) {}
+  /**
+   * One call of the listener, which has then seen everything through {@code before}.
+   *
+   * @param freshNanos when {@code before} was last known to be up to date
+   */
+  private record Delivery(Revision before, long freshNanos, List<Event> events, long bytes) {}
 
   final WatchFilter filter;
   final int weight;
@@ -49,8 +56,10 @@ public final class Subscription {
   private final Watches watches;
   private final Consumer<List<Event>> listener;
 
-  /** Loads a cache again, and returns where to resume; null for a plain watch. */
-  private final @Nullable Supplier<Revision> reload;
+  /** Null for a plain watch. */
+  private final @Nullable LiveCopy copy;
+
+  private final Freshness freshness;
 
   private final Deque<Delivery> queue = new ArrayDeque<>(1);
   private long queuedBytes;
@@ -59,11 +68,13 @@ public final class Subscription {
   /** Whether a task is queued or running. Invariant: there is at most one. */
   private boolean scheduled;
 
-  /** Whether the listener has yet to learn of a reload. */
-  private boolean reloaded;
-
   private State state = State.ACTIVE;
+
+  /** The refusal that has led to {@link State#STALE} or {@link State#FAILING}, if any. */
   private @Nullable Throwable failure;
+
+  /** Since when the state is {@link State#STALE}. */
+  private long staleNanos;
 
   /** Invariant: null unless {@link State#ACTIVE}. */
   private @Nullable WatchStream stream;
@@ -73,23 +84,24 @@ public final class Subscription {
   /** See {@link #cursor}. Writes of other keys advance only the stream's position. */
   private Revision received;
 
-  /** The newest epoch seen. */
-  private long epoch;
+  /** When {@link #received} was last known to be up to date. Matters only for a copy. */
+  private long receivedNanos;
 
   Subscription(
       Watches watches,
       WatchFilter filter,
-      WatchConnector.Start start,
+      Revision after,
       Consumer<List<Event>> listener,
-      @Nullable Supplier<Revision> reload) {
+      @Nullable LiveCopy copy) {
     this.watches = watches;
     this.done = new Completion(watches.threads.callbacks());
     this.filter = filter;
     this.weight = filter.weight();
     this.listener = listener;
-    this.reload = reload;
-    this.received = start.after();
-    this.epoch = start.epoch();
+    this.copy = copy;
+    this.received = after;
+    this.receivedNanos = copy == null ? 0 : copy.leader().requestedNanos();
+    this.freshness = new Freshness(receivedNanos);
   }
 
   /** Every matching write through this revision is delivered or queued. */
@@ -99,9 +111,30 @@ public final class Subscription {
 
   public Revision position() {
     synchronized (watches) {
-      Delivery oldest = running != null ? running : queue.peek();
-      return oldest == null ? cursor() : oldest.before();
+      Delivery oldest = oldestDelivery();
+      Revision delivered = oldest == null ? cursor() : oldest.before();
+      return copy == null ? delivered : copy.position(delivered);
     }
+  }
+
+  /** When a live copy was last known to be up to date; empty while it counts as current. */
+  public Optional<Instant> staleSince() {
+    synchronized (watches) {
+      Delivery oldest = oldestDelivery();
+      return freshness.staleSince(oldest == null ? cursorNanos() : oldest.freshNanos());
+    }
+  }
+
+  private @Nullable Delivery oldestDelivery() {
+    return running != null ? running : queue.peek();
+  }
+
+  /** When the {@link #cursor} was last known to be up to date. */
+  private long cursorNanos() {
+    if (stream == null || copy == null || !copy.isCaughtUpAt(stream.position())) {
+      return receivedNanos;
+    }
+    return stream.flowingNanos() - receivedNanos > 0 ? stream.flowingNanos() : receivedNanos;
   }
 
   public boolean isConnected() {
@@ -121,11 +154,22 @@ public final class Subscription {
       stream = next;
       connected = true;
       next.add(this);
+      if (copy != null && copy.awaitedVersion() >= 0) {
+        next.wakeAt(copy.awaitedVersion(), this);
+      }
     }
   }
 
   /** Waits for another stream. */
   void disconnect() {
+    if (copy == null) {
+      awaitStream();
+    } else {
+      interrupt();
+    }
+  }
+
+  private void awaitStream() {
     detach();
     connected = false;
     watches.addPending(this);
@@ -133,6 +177,7 @@ public final class Subscription {
 
   private void detach() {
     received = cursor();
+    receivedNanos = cursorNanos();
     watches.removePending(this);
     if (stream != null) {
       stream.remove(this);
@@ -140,13 +185,10 @@ public final class Subscription {
     }
   }
 
-  /** A new leader may lack writes that a cache has, such as those with w=0. */
+  /** A new leader may lack writes that a copy has, such as those with w=0. */
   void onEpoch(long seen) {
-    if (seen > epoch && state == State.ACTIVE) {
-      epoch = seen;
-      if (reload != null) {
-        suspend(State.STALE);
-      }
+    if (state == State.ACTIVE && copy != null && seen > copy.leader().epoch()) {
+      interrupt();
     }
   }
 
@@ -155,18 +197,33 @@ public final class Subscription {
     if (state != State.ACTIVE) {
       return;
     }
-    if (reload != null && cause instanceof HistoryGoneException) {
-      suspend(State.STALE);
+    failure = cause;
+    if (copy != null && (cause instanceof HistoryGoneException || awaitsNewToken(cause))) {
+      interrupt();
     } else {
-      failure = cause;
+      freshness.onInterrupted();
       suspend(State.FAILING);
     }
+  }
+
+  private boolean awaitsNewToken(@Nullable Throwable refusal) {
+    return copy != null
+        && copy.awaitsNewToken
+        && refusal instanceof RejectedException rejected
+        && (rejected.status() == 401 || rejected.status() == 403);
+  }
+
+  /** A stream alone cannot make a copy current again, because its node may have no leader. */
+  private void interrupt() {
+    freshness.onInterrupted();
+    staleNanos = System.nanoTime();
+    suspend(State.STALE);
   }
 
   /** Queues the matching events of one write, which are all after the cursor. */
   void offer(List<Event> events) {
     long bytes = events.stream().mapToLong(event -> Access.get().sizeBytes(event.entry())).sum();
-    queue.add(new Delivery(cursor(), List.copyOf(events), bytes));
+    queue.add(new Delivery(cursor(), cursorNanos(), List.copyOf(events), bytes));
     account(bytes);
     received = events.get(events.size() - 1).entry().revision();
     if (queuedBytes - bytes > MAX_QUEUED_BYTES) {
@@ -188,6 +245,7 @@ public final class Subscription {
       Delivery dropped = queue.removeLast();
       account(-dropped.bytes());
       received = dropped.before();
+      receivedNanos = dropped.freshNanos();
     }
   }
 
@@ -203,25 +261,29 @@ public final class Subscription {
   }
 
   /** Starts the next task, if there is none. One call per task lets the watches take turns. */
-  private void schedule() {
-    if (scheduled) {
-      return;
-    }
-    if (reloaded && state != State.ENDED) {
-      reloaded = false;
-      start(watches.threads.callbacks(), () -> listener.accept(List.of()));
+  void schedule() {
+    if (scheduled || state == State.ENDED) {
       return;
     }
     if (!queue.isEmpty()) {
       start(watches.threads.callbacks(), this::deliver);
       return;
     }
+    Revision delivered = cursor();
+    if (copy != null && copy.canAdvance(delivered)) {
+      start(watches.threads.callbacks(), () -> copy.advance(delivered));
+      return;
+    }
     switch (state) {
       case PAUSED -> {
         state = State.ACTIVE;
-        watches.addPending(this);
+        if (copy == null) {
+          watches.addPending(this);
+        } else {
+          interrupt();
+        }
       }
-      case STALE -> start(watches.reloads, this::reloadCache);
+      case STALE -> start(watches.reloads, this::resumeCopy);
       case FAILING -> start(watches.threads.callbacks(), () -> end(failure));
       case ACTIVE, ENDED -> {}
     }
@@ -258,23 +320,47 @@ public final class Subscription {
     listener.accept(next.events());
   }
 
-  private void reloadCache() {
-    if (done.isDone()) {
-      return;
+  /** Unless this succeeds, the state stays {@link State#STALE}, and the task is scheduled again. */
+  private void resumeCopy() {
+    Revision delivered;
+    long sinceNanos;
+    Throwable refusal;
+    synchronized (watches) {
+      if (state != State.STALE || copy == null) {
+        return;
+      }
+      delivered = received;
+      sinceNanos = staleNanos;
+      refusal = failure;
+    }
+    if (awaitsNewToken(refusal)) {
+      awaitNewToken(refusal);
     }
     try {
-      Revision loaded = Objects.requireNonNull(reload).get();
-      synchronized (watches) {
-        if (state == State.STALE) {
-          received = loaded;
-          reloaded = true;
-          state = State.ACTIVE;
-          disconnect();
-        }
-      }
+      onResumed(copy.resume(delivered, sinceNanos, refusal instanceof HistoryGoneException));
     } catch (UnavailableException notYet) {
-      // The cache stays stale, so this task is scheduled again.
       LockSupport.parkNanos(WatchScheduler.RETRY_NANOS);
+    } catch (RejectedException refused) {
+      if (!awaitsNewToken(refused)) {
+        throw refused;
+      }
+      awaitNewToken(refused);
+    }
+  }
+
+  private void awaitNewToken(@Nullable Throwable refusal) {
+    watches.lostStreams.add("the cache of '" + filter.text() + "' needs a new token: " + refusal);
+    LockSupport.parkNanos(NEW_TOKEN_NANOS);
+  }
+
+  private void onResumed(Revision after) {
+    synchronized (watches) {
+      if (state == State.STALE) {
+        received = after;
+        failure = null;
+        state = State.ACTIVE;
+        awaitStream();
+      }
     }
   }
 
@@ -284,6 +370,7 @@ public final class Subscription {
       detach();
       truncate(0);
       state = State.ENDED;
+      freshness.onInterrupted();
       watches.remove(this);
     }
     if (cause == null) {

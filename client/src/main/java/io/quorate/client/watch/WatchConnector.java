@@ -1,6 +1,5 @@
 package io.quorate.client.watch;
 
-import io.quorate.client.CallReport;
 import io.quorate.client.HistoryGoneException;
 import io.quorate.client.RejectedException;
 import io.quorate.client.Revision;
@@ -14,12 +13,12 @@ import java.time.Duration;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Sends the requests of watches to a node that has their history. Blocking and thread-safe. */
+/** Sends the requests of watches, in a form that the node accepts. Blocking and thread-safe. */
 final class WatchConnector {
   private static final String HEARTBEAT = "1s";
 
   /** A node that misses this many seconds of heartbeats counts as failed. */
-  private static final Duration MAX_SILENCE = Duration.ofSeconds(4);
+  static final Duration MAX_SILENCE = Duration.ofSeconds(4);
 
   /**
    * Where a watch starts.
@@ -44,13 +43,11 @@ final class WatchConnector {
       Start start,
       boolean widened) {}
 
-  private final Caller caller;
-  private final Duration timeout;
+  private final WatchPlacement placement;
   private volatile boolean listsRefused;
 
   WatchConnector(Caller caller, Duration timeout) {
-    this.caller = caller;
-    this.timeout = timeout;
+    this.placement = new WatchPlacement(caller, timeout);
   }
 
   /** Whether the last list of filters was refused as such: by release 1.0, or by a proxy. */
@@ -60,50 +57,46 @@ final class WatchConnector {
 
   /** Opens a stream of at least these keys; with {@code after} null, of their new writes. */
   Source open(Set<WatchFilter> filters, @Nullable Revision after) {
-    return call(
-        attempt ->
+    WatchFilter first = filters.iterator().next();
+    return placement.place(
+        first,
+        after,
+        (attempt, start) ->
             filters.size() == 1
-                ? stream(attempt, filters.iterator().next().toGet(), after, false)
-                : streamList(attempt, filters, after));
+                ? stream(attempt, first.toGet(), start, false)
+                : streamList(attempt, filters, start));
   }
 
   /** Fails as {@link #open} would, but leaves no stream open. */
   Start check(WatchFilter filter, @Nullable Revision after) {
-    Request single = filter.toGet();
-    Request dryRun =
-        resuming(WatchFilter.toPost(Set.of(filter)).withParameter("dry_run", "true"), after);
-    return call(
-        attempt -> {
-          DecodedResponse response = attempt.send(dryRun, ResponseShape.WATCH_START);
-          if (response != null && response.status() == 200) {
-            listsRefused = false;
-            return new Start(
-                Revision.parse(response.json().getString("after", "")), attempt.epoch());
-          }
-          if (response != null && response.status() == 410) {
-            throw new HistoryGoneException(response.describe());
-          }
-          Source source = stream(attempt, single, after, false);
-          if (source == null) {
-            return null;
-          }
-          source.response().close();
-          listsRefused = response != null;
-          return source.start();
-        });
+    return placement.place(filter, after, (attempt, start) -> dryRun(attempt, filter, start));
   }
 
-  private <T> T call(Caller.Sender<T> sender) {
-    try {
-      return caller.call(timeout, caller.observeInBackground(CallReport.Kind.WATCH), sender);
-    } catch (HistoryGoneException gone) {
-      // A restarted leader has less history than its followers.
-      T other = caller.tryFollower(MAX_SILENCE, sender);
-      if (other == null) {
-        throw gone;
-      }
-      return other;
+  /** Makes the next request choose its node afresh. */
+  void onLost(Source source) {
+    source.attempt().abandonNode();
+    placement.onStreamLost();
+  }
+
+  private @Nullable Start dryRun(
+      Caller.Attempt attempt, WatchFilter filter, @Nullable Revision after) throws IOException {
+    Request dryRun =
+        resuming(WatchFilter.toPost(Set.of(filter)).withParameter("dry_run", "true"), after);
+    DecodedResponse response = attempt.send(dryRun, ResponseShape.WATCH_START);
+    if (response != null && response.status() == 200) {
+      listsRefused = false;
+      return new Start(Revision.parse(response.json().getString("after", "")), attempt.epoch());
     }
+    if (response != null && response.status() == 410) {
+      throw new HistoryGoneException(response.describe());
+    }
+    Source source = stream(attempt, filter.toGet(), after, false);
+    if (source == null) {
+      return null;
+    }
+    source.response().close();
+    listsRefused = response != null;
+    return source.start();
   }
 
   private @Nullable Source streamList(

@@ -29,7 +29,6 @@ record WatchReader(Watches watches, WatchConnector connector, WatchStream stream
       }
     } catch (IOException | QuorateException ended) {
       if (watches.onStreamLost(stream)) {
-        stream.source.attempt().abandonNode();
         watches.lostStreams.add("watches have lost their stream, and will resume: " + ended);
       }
     } catch (RuntimeException | Error bug) {

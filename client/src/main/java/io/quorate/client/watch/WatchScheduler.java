@@ -62,7 +62,7 @@ final class WatchScheduler {
   void wake() {
     woken = true;
     if (!running) {
-      watches.threads.create("watch-scheduler", this::run).start();
+      watches.threads.start("watch-scheduler", this::run);
       running = true;
     }
   }

@@ -4,6 +4,7 @@ import io.quorate.client.Event;
 import io.quorate.client.Revision;
 import io.quorate.client.call.Access;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -11,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
@@ -26,12 +29,20 @@ final class WatchStream {
   /** How soon a widened stream is worth another attempt at a precise one. */
   private static final long WIDENED_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+  /** A member that needs a turn once the stream has reached a version, even without an event. */
+  private record Alarm(long version, Subscription member) {}
+
   final WatchConnector.Source source;
 
   private final Watches watches;
   private final long openedNanos = System.nanoTime();
   private final Map<WatchFilter, Set<Subscription>> members = new HashMap<>();
   private final NavigableSet<Integer> prefixLengths = new TreeSet<>();
+
+  private final Queue<Alarm> alarms = new PriorityQueue<>(Comparator.comparingLong(Alarm::version));
+
+  /** When the node last showed that it passes on writes. */
+  private long flowingNanos = openedNanos;
 
   /** The members have been offered every write through this revision. */
   private Revision position;
@@ -53,6 +64,15 @@ final class WatchStream {
 
   Revision position() {
     return position;
+  }
+
+  long flowingNanos() {
+    return flowingNanos;
+  }
+
+  /** Calls {@link Subscription#schedule} once the position has reached this version. */
+  void wakeAt(long version, Subscription member) {
+    alarms.add(new Alarm(version, member));
   }
 
   long weight() {
@@ -118,6 +138,12 @@ final class WatchStream {
     position = step.position();
     if (step.events().isEmpty()) {
       replayEnd = Revision.NONE;
+    }
+    if (step.flowing()) {
+      flowingNanos = System.nanoTime();
+    }
+    while (!alarms.isEmpty() && alarms.element().version() <= position.version()) {
+      alarms.remove().member().schedule();
     }
   }
 

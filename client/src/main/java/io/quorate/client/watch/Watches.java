@@ -2,9 +2,12 @@ package io.quorate.client.watch;
 
 import io.quorate.client.Event;
 import io.quorate.client.HistoryGoneException;
+import io.quorate.client.Page;
+import io.quorate.client.QuorateException;
 import io.quorate.client.Revision;
 import io.quorate.client.UnavailableException;
 import io.quorate.client.call.Caller;
+import io.quorate.client.call.Failures;
 import io.quorate.client.thread.ClientThreads;
 import io.quorate.client.thread.FailureLog;
 import java.time.Duration;
@@ -16,9 +19,12 @@ import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,11 +43,14 @@ public final class Watches {
 
   private static final int RELOAD_THREADS = 4;
 
-  /** Loads caches. Its queue has at most one task for each. */
+  /** Resumes live copies. Its queue has at most one task for each. */
   final Executor reloads;
 
   final ClientThreads threads;
   final FailureLog lostStreams;
+  private final Caller caller;
+  private final Duration timeout;
+  private final LeaderPositions leaders;
   private final WatchConnector connector;
   private final WatchScheduler scheduler;
   private final Set<Subscription> all = new HashSet<>();
@@ -59,7 +68,10 @@ public final class Watches {
   private boolean closed;
 
   public Watches(Caller caller, Duration timeout) {
+    this.caller = caller;
+    this.timeout = timeout;
     threads = caller.threads();
+    leaders = new LeaderPositions(caller, timeout);
     reloads = threads.newPool("cache", RELOAD_THREADS);
     lostStreams = new FailureLog(threads.callbacks(), "a request has failed: ");
     connector = new WatchConnector(caller, timeout);
@@ -75,11 +87,18 @@ public final class Watches {
    * watches get a stream at once, and the others with the scheduler's next round.
    */
   public Subscription open(
+      WatchFilter filter, @Nullable Revision after, Consumer<List<Event>> listener) {
+    return open(filter, after, Objects.requireNonNull(listener, "listener"), null);
+  }
+
+  private Subscription open(
       WatchFilter filter,
       @Nullable Revision after,
       Consumer<List<Event>> listener,
-      @Nullable Supplier<Revision> reload) {
-    Objects.requireNonNull(listener, "listener");
+      @Nullable LiveCopy copy) {
+    if (!threads.reserve()) {
+      throw Failures.noThread();
+    }
     boolean ownStream;
     synchronized (this) {
       ownStream = all.size() + opening++ < WatchScheduler.UNMERGED_STREAMS;
@@ -87,7 +106,7 @@ public final class Watches {
     try {
       WatchConnector.Source source = ownStream ? connector.open(Set.of(filter), after) : null;
       WatchConnector.Start start = source != null ? source.start() : connector.check(filter, after);
-      return register(new Subscription(this, filter, start, listener, reload), source);
+      return register(new Subscription(this, filter, start.after(), listener, copy), source);
     } finally {
       synchronized (this) {
         opening--;
@@ -96,20 +115,61 @@ public final class Watches {
   }
 
   /**
-   * Watches after the revision that {@code load} returns, and loads again if it cannot go on. The
-   * listener then gets an empty list.
+   * Fills the entries with the keys of the filter, and keeps them current.
+   *
+   * @param pages returns the page of those keys that follows a key
+   * @param outlastsRefusedToken whether to wait for a new token, if the client can get one
    */
-  public Subscription loadAndOpen(
-      WatchFilter filter, Supplier<Revision> load, Consumer<List<Event>> listener) {
+  public Subscription openCopy(
+      WatchFilter filter,
+      Function<String, Page> pages,
+      CopyEntries entries,
+      boolean outlastsRefusedToken) {
+    boolean awaitsNewToken = outlastsRefusedToken && caller.hasTokenSource();
     for (int attempt = 0; attempt < 2; attempt++) {
+      Load load = Load.read(pages, leaders);
+      LiveCopy copy = new LiveCopy(entries, pages, leaders, load, awaitsNewToken);
+      copy.advance(load.start());
       try {
-        return open(filter, load.get(), listener, load);
+        return awaitLoaded(copy, open(filter, load.start(), copy::apply, copy));
       } catch (HistoryGoneException overtaken) {
         // The history has moved on during the load.
       }
     }
     throw new UnavailableException(
         "writes arrive faster than the keys can be loaded; raise BACKLOG_BYTES");
+  }
+
+  /** Without a matching write, the watch learns its position only from a heartbeat. */
+  private Subscription awaitLoaded(LiveCopy copy, Subscription subscription) {
+    if (copy.loaded.isDone()) {
+      return subscription;
+    }
+    subscription
+        .done
+        .newFuture()
+        .whenComplete(
+            (ignored, cause) ->
+                copy.loaded.completeExceptionally(cause == null ? Failures.closed() : cause));
+    QuorateException failure;
+    try {
+      copy.loaded.get(timeout.plus(WatchConnector.MAX_SILENCE).toNanos(), TimeUnit.NANOSECONDS);
+      return subscription;
+    } catch (ExecutionException ended) {
+      if (ended.getCause() instanceof QuorateException refusal) {
+        throw refusal;
+      }
+      throw new IllegalStateException(ended);
+    } catch (TimeoutException late) {
+      failure =
+          new UnavailableException(
+              "the watch has not caught up in time with the writes made while the keys were loaded");
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      failure = Failures.interrupted();
+    }
+    subscription.end(null);
+    throw failure;
   }
 
   private synchronized Subscription register(
@@ -173,7 +233,7 @@ public final class Watches {
       closeStream(stream);
     } else {
       streams.add(stream);
-      threads.create("watch", new WatchReader(this, connector, stream)).start();
+      threads.start("watch", new WatchReader(this, connector, stream));
     }
   }
 
@@ -187,6 +247,7 @@ public final class Watches {
     if (stream.isEmpty()) {
       return false;
     }
+    connector.onLost(stream.source);
     scheduler.backOff();
     stream.members().forEach(Subscription::disconnect);
     return true;

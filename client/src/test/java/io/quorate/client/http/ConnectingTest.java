@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -106,6 +107,25 @@ final class ConnectingTest {
     assertThatThrownBy(() -> send(host -> never.join(), blocking, Duration.ofMillis(50)))
         .isInstanceOf(NotSentException.class);
     never.cancel(false);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void knownAddressStandsInForALookUpThatHangs(boolean blocking) throws Exception {
+    CompletableFuture<InetAddress[]> never = new CompletableFuture<>();
+    AtomicBoolean first = new AtomicBoolean(true);
+    Endpoint.Resolver resolver =
+        host -> first.getAndSet(false) ? new InetAddress[] {LOOPBACK} : never.join();
+    try (Transport transport = new Transport(Credentials.NONE, null, Thread::new, resolver)) {
+      transport.endpoint(node).addresses().get();
+      Response response =
+          blocking
+              ? transport.send(node, Request.get("/a"), TIMEOUT)
+              : sendOn(new Pipelines(transport), TIMEOUT);
+      assertThat(response.status()).isEqualTo(200);
+    } finally {
+      never.cancel(false);
+    }
   }
 
   @Test

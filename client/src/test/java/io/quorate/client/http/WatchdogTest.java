@@ -10,9 +10,17 @@ import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 
 final class WatchdogTest {
+  private static final long SECOND = 1_000_000_000;
+
   private final Map<Long, FutureTask<?>> checks = new TreeMap<>();
   private int expiries;
-  private final Watchdog watchdog = new Watchdog(this::schedule, () -> expiries++);
+  private long receivedBytes;
+  private final Watchdog watchdog =
+      new Watchdog(this::schedule, () -> receivedBytes, () -> expiries++);
+
+  private void arm(long deadlineNanos) {
+    watchdog.arm(deadlineNanos, deadlineNanos);
+  }
 
   private Future<?> schedule(Runnable task, long dueNanos) {
     var check = new FutureTask<>(task, true);
@@ -27,7 +35,7 @@ final class WatchdogTest {
   @Test
   void requestsThatEndInTimeShareOneCheck() {
     for (long deadline = 100; deadline < 200; deadline++) {
-      watchdog.arm(deadline);
+      arm(deadline);
       watchdog.disarm();
     }
     checkAt(100).run();
@@ -37,9 +45,9 @@ final class WatchdogTest {
 
   @Test
   void laterRequestExpiresAtItsOwnDeadline() {
-    watchdog.arm(100);
+    arm(100);
     watchdog.disarm();
-    watchdog.arm(150);
+    arm(150);
     checkAt(100).run();
     assertThat(watchdog.hasExpired()).isFalse();
     checkAt(150).run();
@@ -49,9 +57,9 @@ final class WatchdogTest {
 
   @Test
   void shorterTimeoutReplacesTheCheck() {
-    watchdog.arm(100);
+    arm(100);
     watchdog.disarm();
-    watchdog.arm(50);
+    arm(50);
     assertThat(checkAt(100).isCancelled()).isTrue();
     checkAt(50).run();
     assertThat(expiries).isOne();
@@ -59,17 +67,37 @@ final class WatchdogTest {
 
   @Test
   void requestAfterAnIdleCheckGetsANewOne() {
-    watchdog.arm(100);
+    arm(100);
     watchdog.disarm();
     checkAt(100).run();
-    watchdog.arm(300);
+    arm(300);
     checkAt(300).run();
     assertThat(expiries).isOne();
   }
 
   @Test
+  void responseThatKeepsArrivingGetsTimeUntilTheCutoff() {
+    watchdog.arm(SECOND, 3 * SECOND);
+    for (long due = SECOND; due <= 3 * SECOND; due += SECOND) {
+      assertThat(expiries).isZero();
+      receivedBytes += 1024;
+      checkAt(due).run();
+    }
+    assertThat(expiries).isOne();
+  }
+
+  @Test
+  void trickleAndEarlierResponsesEarnNoTime() {
+    receivedBytes = 1 << 20;
+    watchdog.arm(SECOND, 10 * SECOND);
+    receivedBytes += 1023;
+    checkAt(SECOND).run();
+    assertThat(expiries).isOne();
+  }
+
+  @Test
   void cancelLeavesNoTask() {
-    watchdog.arm(100);
+    arm(100);
     watchdog.cancel();
     assertThat(checkAt(100).isCancelled()).isTrue();
   }

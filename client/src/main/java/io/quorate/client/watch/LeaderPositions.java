@@ -1,0 +1,79 @@
+package io.quorate.client.watch;
+
+import io.quorate.client.call.Caller;
+import io.quorate.client.call.DecodedResponse;
+import io.quorate.client.call.ResponseShape;
+import io.quorate.client.http.JsonObject;
+import io.quorate.client.http.Request;
+import java.io.IOException;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells the live copies of a client who leads, and how far the writes go. Copies that lose a stream
+ * together share a request. Blocking and thread-safe.
+ */
+final class LeaderPositions {
+  private static final Request STATUS = Request.get("/v1/status?leader=true");
+
+  /**
+   * What a serving leader has reported.
+   *
+   * @param incarnation changes if the leader has lost its data; a cluster in memory may then use
+   *     the epoch again
+   * @param lastVersion no reader has seen a later write before {@code requestedNanos}
+   */
+  record Position(long epoch, String incarnation, long lastVersion, long requestedNanos) {
+    boolean hasSameLeader(Position other) {
+      return epoch == other.epoch && incarnation.equals(other.incarnation);
+    }
+  }
+
+  private final Caller caller;
+  private final Duration timeout;
+  private volatile @Nullable Position latest;
+
+  LeaderPositions(Caller caller, Duration timeout) {
+    this.caller = caller;
+    this.timeout = timeout;
+  }
+
+  /** A position of any age. */
+  Position earlier() {
+    Position known = latest;
+    return known != null ? known : now();
+  }
+
+  /** A position that was requested after this time. */
+  Position since(long nanos) {
+    Position known = latest;
+    return known != null && known.requestedNanos() - nanos > 0 ? known : now();
+  }
+
+  Position now() {
+    Position found = caller.call(timeout, null, LeaderPositions::request);
+    latest = found;
+    return found;
+  }
+
+  private static @Nullable Position request(Caller.Attempt attempt) throws IOException {
+    long nanos = System.nanoTime();
+    DecodedResponse response = attempt.send(STATUS, ResponseShape.STATUS);
+    if (response == null) {
+      return null;
+    }
+    JsonObject status = response.result();
+    long epoch = status.getLong("epoch", 0);
+    long lastVersion = status.getLong("last_version", 0);
+    if (status.getString("role", "").equals("leader")) {
+      if (status.getBoolean("serving", true)) {
+        return new Position(epoch, status.getString("incarnation", ""), lastVersion, nanos);
+      }
+    } else if (status.has("leader") && !status.has("sequenced_writes")) {
+      // A follower of release 1.0 does not forward the request. Its own view is all there is.
+      return new Position(epoch, "", lastVersion, nanos);
+    }
+    attempt.abandonNode();
+    return null;
+  }
+}

@@ -1,0 +1,33 @@
+package io.quorate.client.watch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What counts as a sign that a live copy is up to date, and for how long. */
+final class FreshnessTest {
+  @Test
+  void copyWithoutARecentSignIsStaleSinceTheLastOne() {
+    long hourAgoNanos = System.nanoTime() - Duration.ofHours(1).toNanos();
+    Instant since = new Freshness(hourAgoNanos).staleSince(hourAgoNanos).orElseThrow();
+    assertThat(Duration.between(since, Instant.now()).plusMinutes(1).toHours()).isOne();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "': nothing new', true",
+    "': held back by 1.3, 1 of 2 followers', false",
+    "'event: cut', false"
+  })
+  void onlyAPlainHeartbeatIsASign(String line, boolean flowing) throws IOException {
+    byte[] text = (line + "\nid: 1.2\n\n").getBytes(StandardCharsets.UTF_8);
+    assertThat(new EventReader(new ByteArrayInputStream(text)).next().flowing()).isEqualTo(flowing);
+  }
+}
