@@ -3,6 +3,8 @@ package example;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quorate.client.PrefixCache;
 import io.quorate.client.QuorateClient;
+import java.time.Duration;
+import java.time.Instant;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.actuate.health.Health;
@@ -14,6 +16,9 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 @SpringBootApplication
 @EnableScheduling
 public class Application {
+  /** Longer than a failover. */
+  private static final Duration MAX_STALENESS = Duration.ofSeconds(30);
+
   public static void main(String[] args) {
     SpringApplication.run(Application.class, args);
   }
@@ -30,9 +35,14 @@ public class Application {
     return quorate.cache("config/");
   }
 
-  /** An exception of status() counts as down, too. */
+  /** Down if the settings may be outdated, as in an outage or with a revoked token. */
   @Bean
-  HealthIndicator clusterHealthIndicator(QuorateClient quorate) {
-    return () -> (quorate.status().hasLeader() ? Health.up() : Health.down()).build();
+  HealthIndicator settingsHealthIndicator(PrefixCache settings) {
+    return () -> settings.staleSince().map(Application::staleHealth).orElse(Health.up().build());
+  }
+
+  private static Health staleHealth(Instant since) {
+    boolean tolerable = since.isAfter(Instant.now().minus(MAX_STALENESS));
+    return (tolerable ? Health.up() : Health.down()).withDetail("staleSince", since).build();
   }
 }

@@ -3,14 +3,15 @@ package example;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.quorate.client.PrefixCache;
 import io.quorate.client.QuorateClient;
 import io.quorate.testkit.QuorateExtension;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.actuate.health.Health;
 import org.springframework.boot.actuate.health.HealthIndicator;
-import org.springframework.boot.actuate.health.Status;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.DynamicPropertyRegistry;
@@ -48,7 +49,11 @@ class ApplicationTest {
   }
 
   @Test
-  void clusterIsHealthy(@Autowired HealthIndicator clusterHealthIndicator) {
-    assertThat(clusterHealthIndicator.health().getStatus()).isEqualTo(Status.UP);
+  void healthSaysSinceWhenTheSettingsAreStale() {
+    PrefixCache settings = QUORATE.client().cache("config/");
+    HealthIndicator indicator = new Application().settingsHealthIndicator(settings);
+    await().atMost(MAX_WAIT).until(() -> indicator.health().equals(Health.up().build()));
+    settings.close();
+    assertThat(indicator.health().getDetails()).containsKey("staleSince");
   }
 }

@@ -85,15 +85,21 @@ final class RecipesIT {
   }
 
   @Test
-  void firstJavaProgramPrintsWhatThePageShows() throws IOException {
-    Block first = blocks("java-client.md", "java").get(0);
-    Path source = Files.writeString(nodes.directory().resolve("Hello.java"), first.code());
-    assertOutput(
-        List.of(first),
-        Jars.java(),
-        "-cp",
-        System.getProperty("java.class.path"),
-        source.toString());
+  void javaProgramsPrintWhatThePageShows() throws IOException {
+    List<Block> programs =
+        blocks("java-client.md", "java").stream()
+            .filter(block -> block.code().contains(" void main("))
+            .toList();
+    assertThat(programs).isNotEmpty();
+    for (Block program : programs) {
+      Path source = Files.writeString(nodes.directory().resolve("Program.java"), program.code());
+      assertOutput(
+          List.of(program),
+          Jars.java(),
+          "-cp",
+          System.getProperty("java.class.path"),
+          source.toString());
+    }
   }
 
   @Test
