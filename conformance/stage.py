@@ -21,7 +21,7 @@ from .real_node import RealNode, Store
 
 T = TypeVar("T")
 
-LONG_TIMEOUT_MS = 600_000  # beyond any patience, so that a call that should fail at once cannot pass by timing out
+LONG_TIMEOUT_MS = 300_000  # beyond any patience, so that a call that should fail at once cannot pass by timing out
 SHORT_TIMEOUT_MS = 2_000
 
 
