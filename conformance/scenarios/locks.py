@@ -17,6 +17,10 @@ def is_waiting(request: Request) -> bool:
     return "wait" in request.query
 
 
+def is_creation(request: Request) -> bool:
+    return "if-none-match" in request.headers
+
+
 def is_fenced_write(request: Request) -> bool:
     return request.path == "/v1/batch" and b'"check"' in request.body
 
@@ -25,7 +29,7 @@ def is_fenced_write(request: Request) -> bool:
 def lock_is_granted_but_the_response_is_lost(s: Stage) -> None:
     """After an unknown outcome, the client finds that the key is its own, and does not wait for itself."""
     s.a.on(is_write, lose_response)
-    s.a.on(is_write, responses.STORE_FULL)
+    s.a.on(is_creation, responses.STORE_FULL)  # a retry, if the client makes one
     lock = s.client().lock("lock", LONG_TTL_MS).opened()
     lock.put("k", "v").succeeds()
 
