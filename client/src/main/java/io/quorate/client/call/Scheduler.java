@@ -337,13 +337,15 @@ final class Scheduler {
     }
   }
 
-  /** Makes up for errors that Netty has caught, or that have kept an action from the loop. */
+  /** Makes up for errors that Netty has caught, or that have kept an action from its thread. */
   private void audit() {
     if (fault == null && open.hasLostTask()) {
       fault = new IllegalStateException("a call has not ended by its deadline");
     }
     recover();
     drain();
+    deliver();
+    caller.threads().retryStarts();
   }
 
   /** If this fails as well, the next audit continues with the tasks that are left. */

@@ -3,6 +3,8 @@ package io.quorate.client.call;
 import io.quorate.client.QuorateException;
 import io.quorate.client.Watch;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * #result} is shared, and the rest is confined to the event loop.
  */
 abstract sealed class Task<T> permits CallTask, JobTask {
+  private static final long FULL_HEAP_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
   /** Who gets the result. */
   enum Origin {
     /** A thread that waits. No code of the application depends on the future. */
@@ -122,15 +126,26 @@ abstract sealed class Task<T> permits CallTask, JobTask {
     report(reason);
     release.run();
     release = () -> {};
-    scheduler.callbacks.executeFirst(() -> result.completeExceptionally(reason));
+    scheduler.callbacks.executeFirst(() -> fail(reason));
   }
 
   final void complete(@Nullable T value, @Nullable Throwable failure) {
     release.run();
     if (failure != null) {
-      result.completeExceptionally(failure);
+      fail(failure);
     } else if (!result.complete(value)) {
       discard(value);
+    }
+  }
+
+  /** Unlike a value, a failure takes memory to store, and nothing else would end the call. */
+  private void fail(Throwable failure) {
+    while (!result.isDone()) {
+      try {
+        result.completeExceptionally(failure);
+      } catch (OutOfMemoryError fullHeap) {
+        LockSupport.parkNanos(FULL_HEAP_PAUSE_NANOS);
+      }
     }
   }
 

@@ -140,6 +140,8 @@ public final class Callbacks implements Executor {
   }
 
   private void work(Worker worker) {
+    // First, so that the monitor replaces a worker that an error ends at any later point.
+    assignThread(worker);
     IN_CALLBACK.set(true);
     for (Runnable task = next(worker); task != null; task = next(worker)) {
       try {
@@ -151,8 +153,11 @@ public final class Callbacks implements Executor {
     }
   }
 
-  private synchronized @Nullable Runnable next(Worker worker) {
+  private synchronized void assignThread(Worker worker) {
     worker.thread = Thread.currentThread();
+  }
+
+  private synchronized @Nullable Runnable next(Worker worker) {
     worker.samplesOfTask = 0;
     if (queue.isEmpty()) {
       workers--;

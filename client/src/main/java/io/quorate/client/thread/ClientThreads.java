@@ -113,9 +113,14 @@ public final class ClientThreads implements ThreadFactory {
   public boolean tryStart(String purpose, Runnable task) {
     boolean started = DeferredStarts.tryOnce(() -> create(purpose, task).start());
     if (started) {
-      starts.wakeTimer();
+      retryStarts();
     }
     return started;
+  }
+
+  /** Repeats failed starts now. The timer does so by itself, unless an error has struck it, too. */
+  public void retryStarts() {
+    starts.retry();
   }
 
   /** Gives a task to a pool of {@link #newPool(String)}, as soon as that has a thread for it. */

@@ -1,7 +1,8 @@
 package io.quorate.client.thread;
 
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -16,8 +17,10 @@ final class DeferredStarts {
 
   private final Supplier<ScheduledThreadPoolExecutor> timer;
 
-  /** Whoever removes a start repeats it. The callers bound the size. */
-  private final Set<Runnable> waiting = ConcurrentHashMap.newKeySet();
+  /** Guarded by this, like the next field. The callers bound the size. */
+  private final Set<Runnable> waiting = new LinkedHashSet<>();
+
+  private boolean scheduled;
 
   /** Once set, the timer takes no further tasks. */
   private volatile boolean closed;
@@ -38,41 +41,58 @@ final class DeferredStarts {
 
   /** Runs a start now, or as soon as it succeeds. Blocks only after {@link #close}. */
   void run(Runnable start) {
-    while (!tryOnce(start) && !defer(start)) {
+    if (!tryOnce(start)) {
+      defer(start);
+      if (closed) {
+        drain();
+      }
+    }
+  }
+
+  private synchronized void defer(Runnable start) {
+    waiting.add(start);
+    schedule();
+  }
+
+  private synchronized void schedule() {
+    if (!scheduled) {
+      scheduled = true;
+      // If the timer lacks a thread as well, the starts wait for another caller of retry.
+      tryOnce(() -> timer.get().schedule(this::onTimer, RETRY_NANOS, TimeUnit.NANOSECONDS));
+    }
+  }
+
+  private synchronized void onTimer() {
+    scheduled = false;
+    if (!retry()) {
+      schedule();
+    }
+  }
+
+  /** Repeats each start once. Returns whether all have succeeded. */
+  synchronized boolean retry() {
+    for (Runnable start : List.copyOf(waiting)) {
+      if (tryOnce(start)) {
+        waiting.remove(start);
+      }
+    }
+    if (waiting.isEmpty()) {
+      scheduled = false;
+    }
+    return waiting.isEmpty();
+  }
+
+  private void drain() {
+    while (!retry()) {
       LockSupport.parkNanos(RETRY_NANOS);
-    }
-  }
-
-  private boolean defer(Runnable start) {
-    if (waiting.add(start)) {
-      // If the timer cannot get a thread either, it keeps the task until wakeTimer.
-      tryOnce(() -> schedule(start));
-    }
-    return !closed || !waiting.remove(start);
-  }
-
-  private void schedule(Runnable start) {
-    timer.get().schedule(() -> resume(start), RETRY_NANOS, TimeUnit.NANOSECONDS);
-  }
-
-  private void resume(Runnable start) {
-    if (waiting.remove(start)) {
-      run(start);
-    }
-  }
-
-  /** Gives the timer a thread, if a start waits for that. */
-  void wakeTimer() {
-    if (!waiting.isEmpty()) {
-      tryOnce(timer.get()::prestartCoreThread);
     }
   }
 
   /** Precedes the timer's shutdown, which drops delayed tasks, but not those that are due. */
   void close() {
     closed = true;
-    if (!waiting.isEmpty()) {
-      tryOnce(() -> timer.get().execute(() -> waiting.forEach(this::resume)));
+    if (!retry()) {
+      tryOnce(() -> timer.get().execute(this::drain));
     }
   }
 }

@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -81,7 +82,7 @@ public final class CopyEntries {
       Map<String, KeyValue> before, Map<String, KeyValue> after, Revision position) {
     List<Event> events = new ArrayList<>();
     for (KeyValue entry : after.values()) {
-      if (!entry.equals(before.get(entry.key()))) {
+      if (!Objects.equals(entry, before.get(entry.key()))) {
         events.add(new Event(Event.Type.PUT, entry));
       }
     }
