@@ -8,31 +8,38 @@ from __future__ import annotations
 
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
+from typing import Annotated
 
-from fastapi import FastAPI, Request
+from fastapi import Depends, FastAPI, Request
 from fastapi.responses import JSONResponse
 
 import quorate
 
-client = quorate.AsyncClient(timeout=30)
-
 
 @asynccontextmanager
-async def lifespan(_: FastAPI) -> AsyncIterator[None]:
-    async with client:
+async def lifespan(app: FastAPI) -> AsyncIterator[None]:
+    """Each start gets its own client, because a closed one stays closed. Tests start an application many times."""
+    async with quorate.AsyncClient(timeout=30) as client:
+        app.state.quorate = client
         yield
 
+
+async def current_client(request: Request) -> quorate.AsyncClient:
+    return request.app.state.quorate
+
+
+Client = Annotated[quorate.AsyncClient, Depends(current_client)]
 
 app = FastAPI(lifespan=lifespan)
 
 
 @app.post("/counters/{name}")
-async def increment(name: str) -> int:
+async def increment(name: str, client: Client) -> int:
     return await client.increment(f"counters/{name}")
 
 
 @app.get("/counters/{name}")
-async def read(name: str) -> int:
+async def read(name: str, client: Client) -> int:
     entry = await client.get(f"counters/{name}")
     return int(entry.text) if entry else 0
 

@@ -66,12 +66,28 @@ final class PythonPackageIT {
   void clientWorksUnderGeventAndEventlet() {
     install("wheel");
     Command.output(python("-m", "pip", "install", "gevent", "eventlet"));
-    String tests = Python.PROJECT.resolve("tests").toString();
 
-    Command result =
-        Command.run(
-            python("-B", "-m", "unittest", "discover", "-s", tests, "-p", "soak_*.py")
-                .redirectErrorStream(true));
+    assertPasses(unitTests("soak_green_threads.py"));
+  }
+
+  @Test
+  void fastApiExampleWorksAfterEachStart() {
+    install("wheel");
+    Command.output(python("-m", "pip", "install", "fastapi", "httpx"));
+    ProcessBuilder tests = unitTests("soak_fastapi.py");
+    tests.environment().putAll(Access.commandEnvironment());
+    tests.environment().put("QUORATE_URL", nodes.processes(ClusterPlan.of(0)).leader().url());
+
+    assertPasses(tests);
+  }
+
+  private ProcessBuilder unitTests(String file) {
+    String tests = Python.PROJECT.resolve("tests").toString();
+    return python("-B", "-m", "unittest", "discover", "-s", tests, "-p", file);
+  }
+
+  private static void assertPasses(ProcessBuilder tests) {
+    Command result = Command.run(tests.redirectErrorStream(true));
 
     assertThat(result.status()).as(result.printed()).isZero();
     assertThat(result.printed()).doesNotContain("Ran 0 tests");
