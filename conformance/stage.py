@@ -12,9 +12,9 @@ from pathlib import Path
 from typing import Callable, TypeVar
 
 from .calls import Channel
-from .checks import wait_for
+from .checks import ScenarioError, wait_for
 from .cluster import Cluster
-from .driver import Driver
+from .driver import Driver, DriverError
 from .handles import Client
 from .node import Node
 from .real_node import RealNode, Store
@@ -47,7 +47,11 @@ class Stage:
     def client(self, *nodes: Node, timeout_ms: int = LONG_TIMEOUT_MS, **settings: str) -> Client:
         """Opens a client with the URLs of these nodes, or else of `a`."""
         urls = [node.url for node in nodes or [self.a]]
-        client = Client(self._channel, "open", urls=urls, timeout_ms=timeout_ms, **settings).opened()
+        client = Client(self._channel, "open", urls=urls, timeout_ms=timeout_ms, **settings)
+        try:
+            client.opened()
+        except ScenarioError as error:
+            raise DriverError(f"the driver has created no client: {error}") from None
         self._cleanups.callback(lambda: client.close().ends_within(1))
         return client
 

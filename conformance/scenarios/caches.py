@@ -6,6 +6,7 @@ import threading
 import time
 
 from ..checks import expect, expect_equal
+from ..handles import Cache
 from ..messages import Request, Response
 from ..rules import ALWAYS, Exchange, is_listing
 from ..stage import Stage, scenario
@@ -24,6 +25,23 @@ def write_between_pages(s: Stage, values: dict[str, str | None]) -> None:
 
     s.a.on(is_later_page, write_first)
     s.a.on(is_load, one_key_per_page, ALWAYS)
+
+
+def open_before_its_events(s: Stage) -> Cache:
+    """Holds the first event back until the driver has added its listener, or for a second if the client awaits it."""
+    released = threading.Event()
+
+    def delay(block: str) -> str:
+        if "event: " in block:
+            released.wait(1)
+            released.set()
+        return block
+
+    for node in s.cluster.nodes:
+        node.edit_event = delay
+    cache = s.client().cache("").opened()
+    released.set()
+    return cache
 
 
 def is_half_a_batch(entries: dict[str, str]) -> bool:
@@ -69,7 +87,7 @@ def cache_loads_during_a_batch(s: Stage) -> None:
     """A batch between two pages of the first load is never half visible."""
     s.store.write({"a": "1", "b": "1"})
     write_between_pages(s, {"a": "2", "b": "2"})
-    cache = s.client().cache("").opened()
+    cache = open_before_its_events(s)
     expect(not is_half_a_batch(cache.state()["entries"]), "the copy is returned with whole batches")
     cache.becomes({"a": "2", "b": "2"})
     cache.never_shows(is_half_a_batch, "half a batch")
@@ -93,17 +111,7 @@ def cache_loads_a_page_that_is_ahead_of_its_revision(s: Stage) -> None:
     s.store.write({"a": "2", "b": "deleted"})
     s.store.write({"a": "3", "b": None})
     s.a.on(is_load, lambda exchange: exchange.apply().with_fields(revision=start))
-    opened = threading.Event()
-
-    def delay(block: str) -> str:
-        if "event: " in block:
-            opened.wait(2)  # for the driver to add its listener, unless the client first waits for these events
-        return block
-
-    for node in s.cluster.nodes:
-        node.edit_event = delay
-    cache = s.client().cache("").opened()
-    opened.set()
+    cache = open_before_its_events(s)
     s.store.put("c", "1")
     cache.becomes({"a": "3", "c": "1"})
     cache.never_shows(lambda entries: entries.get("a") != "3" or "b" in entries, "a state from before its page")

@@ -86,9 +86,10 @@ def leader_is_not_elected_yet(s: Stage) -> None:
 
 @scenario
 def leader_is_deposed_but_does_not_know(s: Stage) -> None:
-    """A leader that does not serve is passed over for the one among its followers that does."""
+    """A leader that does not serve is passed over for the one that does, even if that responds later."""
     s.a.status = {"role": "leader", "serving": False, "followers": s.cluster.followers_of(s.a)}
     s.a.on(is_call, responses.not_applied(responses.NO_LEADER), ALWAYS)
+    s.b.on(is_status, before(lambda: time.sleep(0.2)), ALWAYS)
     s.cluster.elect(s.b)
     s.client(s.a).put("k", "v").succeeds()
 
