@@ -64,9 +64,8 @@ def _list(_: argparse.Namespace, scenarios: list[Scenario]) -> bool:
 def _run(options: argparse.Namespace, scenarios: list[Scenario]) -> bool:
     passed = 0
     for outcome in play_all(scenarios, _connect(options.node), options.driver, options.patience, options.jobs):
-        is_expected = outcome.verdict is Verdict.PASSED
-        _report(outcome, outcome.verdict.value, is_expected, options.trace)
-        passed += is_expected
+        _report(outcome, outcome.verdict.value, outcome.verdict in (Verdict.PASSED, Verdict.DISTURBED), options.trace)
+        passed += outcome.verdict is Verdict.PASSED
     print(f"{passed} of {len(scenarios)} scenarios have passed")
     return passed == len(scenarios)
 

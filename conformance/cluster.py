@@ -40,7 +40,7 @@ class Cluster:
         return self._epochs.current
 
     def add_node(self, tls: bool = False) -> Node:
-        self.nodes.append(Node(self._serve, self._log, tls))
+        self.nodes.append(Node(self, self._log, tls))
         return self.nodes[-1]
 
     def elect(self, node: Node) -> None:
@@ -55,7 +55,13 @@ class Cluster:
         for node in self.nodes:
             node.close()
 
-    def _serve(self, node: Node, request: Request) -> Response:
+    def forwarding_target(self, node: Node, request: Request) -> Node | None:
+        wants_leader = request.query.get("leader") == "true" or request.headers.get("follower-writes") == "forward"
+        if wants_leader and node is not self.leader and not _is_served_by_followers(request):
+            return self.leader
+        return None
+
+    def serve(self, node: Node, request: Request) -> Response:
         leader = self.leader
         if self.token and request.headers.get("authorization") != f"Bearer {self.token}":
             return _refuse(request, responses.UNAUTHORIZED)
@@ -65,8 +71,8 @@ class Cluster:
             return self._status(node) if is_status(request) else self._pass_on(request)
         if not leader:
             return _refuse(request, responses.NO_LEADER)
-        if is_status(request) or request.headers.get("follower-writes") == "forward":
-            return self._serve(leader, request)
+        if self.forwarding_target(node, request):
+            return self.serve(leader, request)
         return _refuse(request, responses.redirect(leader.url + request.target))
 
     def _status(self, node: Node) -> Response:

@@ -19,7 +19,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 from .real_node import RealNode
-from .runner import Outcome, play_all
+from .runner import Outcome, Verdict, play_all
 from .stage import Scenario
 
 SOURCE_PLACEHOLDER = "{source}"
@@ -75,4 +75,5 @@ def play_mutant(
         for file, text in mutant.edited_files(source).items():
             (copy / file).write_text(text, encoding="utf-8")
         planted = [word.replace(SOURCE_PLACEHOLDER, str(copy)) for word in command]
-        return list(play_all(scenarios, real, planted, patience, len(scenarios)))
+        outcomes = play_all(scenarios, real, planted, patience, len(scenarios))
+        return [outcome for outcome in outcomes if outcome.verdict is not Verdict.DISTURBED]

@@ -8,7 +8,7 @@ from collections.abc import Generator
 from contextlib import closing
 from functools import partial
 from http.client import HTTPException
-from typing import Callable
+from typing import Callable, Protocol
 
 from . import responses
 from .listener import Listener
@@ -16,14 +16,21 @@ from .messages import Request, Response, chunk
 from .rules import Action, DisconnectError, Exchange, Matcher, Rule
 
 
+class Roles(Protocol):
+    def serve(self, node: Node, request: Request) -> Response:
+        """What the node does without a rule."""
+
+    def forwarding_target(self, node: Node, request: Request) -> Node | None: ...
+
+
 class Node:
-    def __init__(self, serve: Callable[[Node, Request], Response], log: Callable[[str], None], tls: bool) -> None:
+    def __init__(self, roles: Roles, log: Callable[[str], None], tls: bool) -> None:
         self._listener = Listener(self._serve_connection, tls)
         self.id = f"127.0.0.1:{self._listener.port}"
         self.url = f"{'https' if tls else 'http'}://{self.id}"
         self.status: dict[str, object] = {}  # fields that replace those of the node's status
         self.edit_event: Callable[[str], str] = str  # gets each block of a watch, and returns what to send instead
-        self._serve = partial(serve, self)
+        self._roles = roles
         self._log = log
         self._rules: list[Rule] = []
         self._rules_mutex = threading.Lock()
@@ -34,7 +41,7 @@ class Node:
         self._listener.start()
 
     def on(self, matches: Matcher, action: Action, times: float = 1) -> Rule:
-        """Adds a rule for the next matching requests. A request goes to the oldest rule that has times left."""
+        """Adds a rule for the next matching requests, also forwarded ones. The oldest rule with times left wins."""
         rule = Rule(matches, action, times)
         self._rules.append(rule)
         return rule
@@ -84,8 +91,8 @@ class Node:
         self._requests.append(request)
         self._thawed.wait()
         cuts = len(self._cuts)
-        action = self._action_for(request)
-        response = action if isinstance(action, Response) else action(Exchange(request, self._serve, connection))
+        action, serve = self._action_for(request), partial(self._roles.serve, self)
+        response = action if isinstance(action, Response) else action(Exchange(request, serve, connection))
         self._thawed.wait()
         self._log(f"{self.id} sends {response.status} {response.body[:200].decode(errors='replace')}")
         connection.sendall(response.head() + response.body)
@@ -99,7 +106,8 @@ class Node:
                 if len(rule.requests) < rule.times and rule.matches(request):
                     rule.requests.append(request)
                     return rule.action
-        return Exchange.apply
+        leader = self._roles.forwarding_target(self, request)
+        return leader._action_for(request) if leader else Exchange.apply
 
     def _stream(self, events: Generator[str, None, None], connection: socket.socket, earlier_cuts: int) -> None:
         position = None

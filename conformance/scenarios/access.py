@@ -32,9 +32,11 @@ def reported_url_is_of_another_cluster(s: Stage) -> None:
 def reported_url_is_not_a_node(s: Stage) -> None:
     """A reported URL at which another server responds never gets the token."""
     s.cluster.token = "secret"
-    s.a.on(lambda _: True, responses.proxy_page(401), ALWAYS)
+    stranger = s.new_cluster(1).nodes[0]
+    stranger.on(lambda _: True, responses.proxy_page(401), ALWAYS)
+    s.b.status = {"leader": stranger.id, "leader_url": stranger.url}
     s.client(s.b, token="secret").put("k", "v").succeeds()
-    expect(not any("authorization" in request.headers for request in s.a.requests()), "the server gets no token")
+    expect(not any("authorization" in request.headers for request in stranger.requests()), "it gets no token")
 
 
 @scenario

@@ -115,7 +115,8 @@ def watch_falls_silent(s: Stage) -> None:
 @scenario
 def watch_outlasts_an_outage(s: Stage) -> None:
     """An open watch waits for the cluster for longer than the client's timeout."""
-    watch = s.connected_client(timeout_ms=SHORT_TIMEOUT_MS).watch("").opened()
+    client = s.connected_client(timeout_ms=SHORT_TIMEOUT_MS)
+    watch = client.watch("").opened()
     for node in s.cluster.nodes:
         node.stop()
     s.store.put("a", "1")

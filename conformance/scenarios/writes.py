@@ -31,6 +31,11 @@ def put_until_sent(s: Stage, client: Client, rule: Rule) -> Call:
     return s.wait_for(put, "the client sends the write")
 
 
+def turn_sequences_off(s: Stage) -> None:
+    for node in s.cluster.nodes:
+        node.status = {"sequenced_writes": False}
+
+
 def has_key(request: Request) -> bool:
     return "idempotency-key" in request.headers
 
@@ -177,9 +182,9 @@ def clock_is_ahead_for_a_write_in_doubt(s: Stage) -> None:
 @scenario
 def sequences_are_not_offered(s: Stage) -> None:
     """If the status lacks `sequenced_writes`, a write has a random key."""
-    s.a.status = {"sequenced_writes": False}
+    turn_sequences_off(s)
     s.client().put("k", "v").succeeds()
-    expect_equal({(has_key(write), has_sequence(write)) for write in s.a.requests(is_write)}, {(True, False)})
+    expect_equal({(has_key(write), has_sequence(write)) for write in s.cluster.requests(is_write)}, {(True, False)})
 
 
 @scenario
@@ -187,13 +192,13 @@ def sequences_are_refused(s: Stage) -> None:
     """The write is sent again with a random key."""
     s.a.on(has_sequence, responses.NO_SEQUENCES, ALWAYS)
     s.client().put("k", "v").succeeds()
-    expect(has_key(s.a.requests(is_write)[-1]), "the write has an Idempotency-Key")
+    expect(all(map(has_key, s.cluster.requests(is_write))), "each attempt has an Idempotency-Key")
 
 
 @scenario
 def random_keys_are_exhausted(s: Stage) -> None:
     """The write is sent again without a key."""
-    s.a.status = {"sequenced_writes": False}
+    turn_sequences_off(s)
     s.a.on(has_key, responses.KEYS_EXHAUSTED, ALWAYS)
     s.client().put("k", "v").succeeds()
 
@@ -201,7 +206,7 @@ def random_keys_are_exhausted(s: Stage) -> None:
 @scenario
 def write_without_a_key_loses_its_response(s: Stage) -> None:
     """The write is not repeated, and its outcome is unknown."""
-    s.a.status = {"sequenced_writes": False}
+    turn_sequences_off(s)
     s.a.on(has_key, responses.KEYS_EXHAUSTED, ALWAYS)
     s.a.on(is_write, lose_response)
     s.client().put("k", "v").fails_with("unknown_outcome")
