@@ -1,0 +1,98 @@
+package io.quorate.it.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import io.quorate.it.Nodes;
+import io.quorate.it.client.conformance.JavaDriver;
+import io.quorate.it.support.cluster.ClusterPlan;
+import io.quorate.it.support.util.Command;
+import io.quorate.it.support.util.Jars;
+import io.quorate.it.support.util.Python;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Runs the suite of docs/build/conformance.md. */
+final class ConformanceIT {
+  private static final String PYTHON_DRIVER = "python/tests/conformance_driver.py";
+
+  @RegisterExtension private final Nodes nodes = new Nodes();
+
+  /** The forms run at once, because most of a scenario's time is spent waiting. */
+  @TestFactory
+  List<DynamicTest> everyClientPassesEveryScenario() {
+    String node = startNode();
+    return List.of(
+        start("Java, blocking", node, javaDriver("blocking")),
+        start("Java, asynchronous", node, javaDriver("async")),
+        start("Python, blocking", node, List.of("python3", "-B", PYTHON_DRIVER, "blocking")),
+        start("Python, asyncio", node, List.of("python3", "-B", PYTHON_DRIVER, "asyncio")));
+  }
+
+  @Test
+  void scriptedResponsesAreThoseOfRealNodesAndRulesNameTheScenarios() {
+    ProcessBuilder tests =
+        python("-m", "unittest", "discover", "-s", "conformance/tests", "-t", ".");
+    tests.environment().put("TEST_JAVA", Jars.java());
+    tests.environment().put("TEST_SERVER_JAR", Jars.SERVER.toAbsolutePath().toString());
+
+    Command result = Command.run(tests);
+
+    assertSucceeded(result);
+    assertThat(result.printed()).doesNotContain("skipped", "Ran 0 tests");
+  }
+
+  @Test
+  @Tag("soak")
+  @Timeout(1200)
+  void everyScenarioFailsWithoutItsRecovery() {
+    ProcessBuilder mutate = python("-m", "conformance", "mutate", "--node", startNode());
+    mutate.command().addAll(List.of("--patience", "20", "--source", "python/src/quorate"));
+    mutate.command().addAll(List.of("--table", "python/tests/conformance_mutants.txt", "--"));
+    mutate.command().addAll(List.of("env", "PYTHONPATH={source}/.."));
+    mutate.command().addAll(List.of("python3", "-B", PYTHON_DRIVER, "blocking"));
+
+    assertSucceeded(Command.run(mutate));
+  }
+
+  private String startNode() {
+    return nodes.processes(ClusterPlan.of(0)).leader().url();
+  }
+
+  private static DynamicTest start(String form, String node, List<String> driver) {
+    ProcessBuilder run = python("-m", "conformance", "run", "--node", node, "--jobs", "8", "--");
+    run.command().addAll(driver);
+    CompletableFuture<Command> result =
+        CompletableFuture.supplyAsync(() -> Command.run(run), task -> new Thread(task).start());
+    return dynamicTest(form, () -> assertSucceeded(result.join()));
+  }
+
+  private static List<String> javaDriver(String form) {
+    return List.of(
+        Jars.java(),
+        "-Xmx256m",
+        "-XX:TieredStopAtLevel=1",
+        "-XX:+UseSerialGC",
+        "-cp",
+        System.getProperty("java.class.path"),
+        JavaDriver.class.getName(),
+        form);
+  }
+
+  /** Runs in the root of the checkout. */
+  private static ProcessBuilder python(String... arguments) {
+    return Python.command(arguments)
+        .directory(Python.PROJECT.resolve("..").toFile())
+        .redirectErrorStream(true);
+  }
+
+  private static void assertSucceeded(Command result) {
+    assertThat(result.status()).as(result.printed()).isZero();
+  }
+}
