@@ -13,6 +13,7 @@ from support.fake_node import Reply, event, ok, problem, stream
 
 import quorate
 from quorate import Event, Op
+from quorate._core.stream import Stream
 
 
 def summary(events: list[Event]) -> list[tuple[str, str, bool]]:
@@ -145,6 +146,25 @@ class Currency(FakeNodeCase):
         self.assertFalse(cache.is_current)
         connection.sendall(b": nothing new\nid: 1.3\n\n")
         eventually(lambda: cache.is_current)
+
+    def test_a_copy_of_several_pages_is_complete_even_if_the_stream_starts_late(self) -> None:
+        item, status = {"value": "v", "epoch": 1, "version": 1}, {"epoch": 1, "last_version": 1, "serving": True}
+        pages = [
+            ok(keys=[{"key": key, **item}], next=after, revision="1.1") for key, after in [("a", "a"), ("b", None)]
+        ]
+        client, read = self.connect(*pages, stream("", ends=False), status=status), Stream.read
+
+        async def start_after_the_first_read(opened: Stream, deadline: float) -> object:
+            steps = await read(opened, deadline)
+            if steps is None:
+                self.node.requests[-1].connection.sendall(b"id: 1.1\n\n")
+                patch.stop()
+            return steps
+
+        self.start_patch(mock.patch("quorate._core.mirror.Mirror.start"))
+        patch = mock.patch.object(Stream, "read", start_after_the_first_read)
+        self.start_patch(patch)
+        self.assertEqual(list(client.cache("").entries()), ["a", "b"])
 
     def test_a_token_that_cannot_change_is_not_tried_again(self) -> None:
         with self.assertLogs("quorate", "WARNING") as logs:

@@ -143,7 +143,7 @@ class Mirror:
         self._is_drained = steps is None
         for step in steps or ():
             await self._on_step(step, head)
-        has_caught_up = self._position.version >= head.last_version and not stream.held_back
+        has_caught_up = not self._draft and self._position.version >= head.last_version and not stream.held_back
         # A stream with a backlog would keep a copy current whose listeners fall further and further behind.
         if has_caught_up and (self._is_drained or not self._is_unbroken):
             self._mark_fresh(stream.last_heard)
