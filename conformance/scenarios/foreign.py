@@ -34,11 +34,10 @@ def proxy_page_replaces_a_confirmation(s: Stage) -> None:
 def proxy_page_replaces_the_status(s: Stage) -> None:
     """Once a URL has worked, the search goes on after a proxy's page, whatever its status."""
     client = s.connected_client()
-    s.b.stop()
-    s.c.stop()
     s.a.on(is_write, responses.proxy_page(502))
-    for status in (502, 200, 404):
-        s.a.on(is_status, responses.proxy_page(status))
+    for node in s.cluster.nodes:  # a node that is merely down would be reason enough to search again
+        for status in (502, 200, 404):
+            node.on(is_status, responses.proxy_page(status))
     client.put("k", "v").succeeds()
 
 

@@ -9,7 +9,7 @@ from ..checks import expect, expect_equal
 from ..handles import Client
 from ..messages import Response
 from ..node import Node
-from ..rules import ALWAYS, DisconnectError, Exchange, before, is_call, is_read, is_status, is_write, lose_request
+from ..rules import ALWAYS, DisconnectError, Exchange, before, is_call, is_read, is_status, is_write
 from ..stage import SHORT_TIMEOUT_MS, Stage, scenario
 
 
@@ -116,11 +116,11 @@ def leader_is_out_of_reach_and_a_follower_is_outdated(s: Stage) -> None:
 @scenario
 def leader_outlives_the_given_nodes(s: Stage) -> None:
     """The client remembers a leader that only a follower has named."""
-    client = s.client(s.b)
-    expect_calls_to_reach(s, client, s.a)
+    s.a.stop()
+    client = s.connected_client(s.b)
     s.b.stop()
     s.c.stop()
-    s.a.on(is_write, lose_request)
+    s.a.start()
     client.put("k", "v").succeeds()
 
 

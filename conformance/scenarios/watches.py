@@ -10,7 +10,7 @@ from .. import responses
 from ..checks import expect
 from ..messages import Request, Response, chunk
 from ..node import Node
-from ..rules import ALWAYS, DisconnectError, Exchange, is_watch, start_of, version_of
+from ..rules import ALWAYS, DisconnectError, Exchange, before, is_status, is_watch, start_of, version_of
 from ..stage import SHORT_TIMEOUT_MS, Stage, scenario
 
 
@@ -189,14 +189,15 @@ def watch_finds_its_history_on_one_node(s: Stage) -> None:
     """After a 410, the watch tries every other node."""
     for keeper in (s.b, s.c):
         key = f"kept-by-{keeper.id}"
-        before = s.store.put("other", "v")
+        start = s.store.put("other", "v")
         s.store.put(key, "v")
         refusals = [node.on(is_watch, responses.HISTORY_GONE, ALWAYS) for node in s.cluster.nodes if node is not keeper]
+        delay = keeper.on(is_status, before(lambda: time.sleep(0.1)), ALWAYS)  # the fastest follower is the wrong one
         client = s.client()
-        client.watch(key, after=before).opened().delivers((key, "v"))
+        client.watch(key, after=start).opened().delivers((key, "v"))
         client.close().succeeds()
-        for refusal in refusals:
-            refusal.end()
+        for rule in (*refusals, delay):
+            rule.end()
 
 
 @scenario
