@@ -76,7 +76,7 @@ class Routing(FakeNodeCase):
             return await connect(*arguments)
 
         self.start_patch(mock.patch.object(Pool, "_connect", refuse_once))
-        self.start_patch(mock.patch("quorate._system._look_up", side_effect=NetworkError("no answer")))
+        self.start_patch(mock.patch("quorate._system._look_up", side_effect=NetworkError("no response")))
         self.assertEqual((client.put("k", "v").revision, refusals), ((1, 2), []))
 
     def test_a_lookup_that_outlasts_its_attempt_serves_a_later_one(self) -> None:
