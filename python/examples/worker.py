@@ -46,15 +46,18 @@ def pick(client: quorate.Client) -> Entry | None:
 
 def run(client: quorate.Client, lease: quorate.Lease, job: Entry, work: Work) -> None:
     claim = "claims/" + job.key
-    with suppress(quorate.ConditionFailedError):  # another worker has the job, or the lease has ended
+    try:
         claimed = client.batch(
             [Op.check(job.key, if_match=job.revision), Op.put(claim, lease.key, lease=lease, if_absent=True)]
         )
-        result = work(job)
+    except quorate.ConditionFailedError:
+        return  # another worker has the job, or the lease has ended
+    result = work(job)  # an exception ends the lease, which frees the job
+    with suppress(quorate.ConditionFailedError):  # the lease has ended, so the job will run again
         client.batch(
             [
                 Op.delete(claim, if_match=claimed.write.revision),
-                Op.delete(job.key),
+                Op.delete(job.key),  # the keys of jobs are never reused
                 Op.put("results/" + job.key, result, ttl=86400),
             ]
         )

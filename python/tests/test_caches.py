@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import queue
+import sys
 import threading
 from datetime import datetime, timezone
 from unittest import mock
@@ -98,6 +99,30 @@ class ListenersThatCallBack(ClusterCase):
             nested.assert_called_once()
 
         asyncio.run(main())
+
+    def test_a_listener_that_exits_does_not_end_the_cache(self) -> None:
+        with self.client.cache(self.prefix) as cache, self.assertLogs("quorate", "ERROR"):
+            cache.add_listener(lambda events: events and sys.exit())
+            for key in (self.key, self.key + "2"):
+                self.client.put(key, "v")
+            eventually(lambda: len(cache.entries()) == 2)
+
+    def test_a_listener_that_awaits_a_cancelled_future_is_logged(self) -> None:
+        async def listener(events: list[Event]) -> None:
+            if events:
+                future = asyncio.get_running_loop().create_future()
+                future.cancel()
+                await future
+
+        async def main() -> bool:
+            async with quorate.AsyncClient(URL, timeout=PATIENCE) as client, client.cache(self.prefix) as cache:
+                await cache.add_listener(listener)
+                await client.put(self.key, "v")
+                await asyncio.to_thread(eventually, lambda: logs.output)
+                return cache.error is None
+
+        with self.assertLogs("quorate", "WARNING") as logs:
+            self.assertEqual(asyncio.run(main()), sys.version_info >= (3, 11))
 
     def test_closing_cancels_an_async_listener(self) -> None:
         async def main() -> None:

@@ -6,6 +6,7 @@ import asyncio
 import queue
 import threading
 import warnings
+from typing import Any
 from unittest import mock
 
 from support.cases import PATIENCE, URL, ClusterCase, FakeNodeCase, WithAsyncClient, eventually
@@ -13,6 +14,7 @@ from support.fake_node import problem
 
 import quorate
 from quorate import Op
+from quorate._blocking.runtime import BlockingRuntime
 
 
 class KeeperCase(ClusterCase):
@@ -85,7 +87,7 @@ class Elections(KeeperCase):
         def lead(lock: quorate.Lock) -> None:
             tokens.append(lock.token)
             if len(tokens) == 1:
-                raise ZeroDivisionError
+                raise SystemExit
             if len(tokens) == 3 and created.wait():
                 election.close()
 
@@ -107,6 +109,20 @@ class Elections(KeeperCase):
         finished.set()
         self.assertTrue(election.wait_ended(PATIENCE))
         self.assertIsNone(self.client.holder(self.key))
+
+    def test_a_candidate_outlasts_a_moment_without_a_free_thread(self) -> None:
+        spawn, failures = BlockingRuntime.spawn, [RuntimeError("can't start new thread")]
+
+        def fail_once(runtime: BlockingRuntime, coroutine: Any, name: str) -> object:
+            if name == "quorate-renew" and failures:
+                coroutine.close()
+                raise failures.pop()
+            return spawn(runtime, coroutine, name)
+
+        self.start_patch(mock.patch.object(BlockingRuntime, "spawn", fail_once))
+        with self.client.campaign(self.key, 600, quorate.Lock.wait_ended) as election:
+            eventually(lambda: election.is_leader)
+        self.assertEqual(failures, [])
 
     def test_a_waiting_candidate_leaves_the_queue(self) -> None:
         lead = mock.Mock()

@@ -6,6 +6,7 @@ import os
 import socket
 import tempfile
 import threading
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
 from unittest import mock
@@ -16,7 +17,7 @@ from support.fake_node import ABSENT, DROP, FakeNode, entry, problem, written
 
 import quorate
 from quorate._core.pool import Pool
-from quorate._core.ports import Address, Connection, NetworkError
+from quorate._core.ports import Address, NetworkError
 
 
 class Routing(FakeNodeCase):
@@ -70,7 +71,7 @@ class Routing(FakeNodeCase):
         client.put("k", "v")
         refusals = [NetworkError("refused")]
 
-        async def refuse_once(*arguments: Any) -> Connection:
+        async def refuse_once(*arguments: Any) -> object:
             if refusals:
                 raise refusals.pop()
             return await connect(*arguments)
@@ -102,6 +103,19 @@ class Routing(FakeNodeCase):
         with mock.patch("quorate._system._look_up", return_value=addresses):
             self.open("http://both.invalid").put("k", "v")
         self.assertEqual((len(broken.requests), len(working.requests)), (1, 1))
+
+    def test_two_failures_at_one_address_do_not_put_it_first_again(self) -> None:
+        together = threading.Barrier(2, timeout=PATIENCE)
+
+        def drop_together(_: object) -> None:
+            together.wait()
+
+        broken, working = FakeNode(self, drop_together), FakeNode(self, written())
+        addresses = [Address(socket.AF_INET, ("127.0.0.1", urlsplit(node.url).port)) for node in (broken, working)]
+        self.start_patch(mock.patch("quorate._core.backoff.FIRST_PAUSE_SECONDS", 0.2))
+        with mock.patch("quorate._system._look_up", return_value=addresses), ThreadPoolExecutor() as threads:
+            list(threads.map(self.open("http://both.invalid").put, "ab", "12"))
+        self.assertEqual((len(broken.requests), len(working.requests)), (2, 2))
 
     def test_a_failover_is_logged(self) -> None:
         first, second = FakeNode(self, written(), problem(503)), FakeNode(self, written(), role="follower")

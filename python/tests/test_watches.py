@@ -6,7 +6,7 @@ from concurrent.futures import ThreadPoolExecutor
 from unittest import mock
 
 from support.cases import PATIENCE, FakeNodeCase, WithAsyncClient, eventually
-from support.fake_node import PAGE, FakeNode, Seen, event, problem, stream
+from support.fake_node import PAGE, FakeNode, Seen, event, problem, stream, written
 
 import quorate
 
@@ -51,6 +51,14 @@ class Watches(FakeNodeCase):
         watch = self.open(leader.url, follower.url).watch()
         self.start_patch(mock.patch("quorate._core.subscription.MIN_RECONNECT_SECONDS", 0.2))
         eventually(lambda: poll(watch))
+
+    def test_a_broken_stream_starts_a_search_although_its_route_was_refreshed(self) -> None:
+        client = self.connect(stream("id: 1.1\n\n"), written(), stream("id: 1.1\n\n" + event(2)))
+        watch = client.watch()
+        self.advance_clock(11)
+        client.put("k", "v")
+        next(watch)
+        self.assertEqual(len(self.node.probes), 3)
 
     def test_closing_the_client_closes_idle_and_busy_watches(self) -> None:
         client = self.connect(stream("id: 1.1\n\n", ends=False))

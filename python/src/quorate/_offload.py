@@ -6,6 +6,7 @@ An event loop's default executor will not do: the application may keep it busy f
 from __future__ import annotations
 
 import _thread
+import math
 import sys
 import time
 from collections.abc import Awaitable
@@ -25,6 +26,7 @@ class OffloadedCall(Generic[T]):
     def __init__(self, function: Callable[[], T]) -> None:
         """Starts the function, or calls it if the process cannot start a thread."""
         self.done = False
+        self.ended = math.inf  # when the thread has finished
         self._function = function
         self._error: Exception | None = None
         if not self._start_thread():
@@ -58,4 +60,4 @@ class OffloadedCall(Generic[T]):
             self._value = self._function()
         except Exception as error:
             self._error = error
-        self.done = True
+        self.ended, self.done = time.monotonic(), True

@@ -36,8 +36,8 @@ class CallReport:
 class ClientListener:
     """Observes a client, for metrics and traces. Override what you need.
 
-    The methods run in the thread or task that has made the request, so they see its context variables. They must not
-    block, or call the client. An exception is logged, and has no effect on the call.
+    `on_call` runs in the thread or task that has made the request, so it sees its context variables. Neither method
+    may block, or call the client. An exception is logged, and has no effect on the call.
     """
 
     def on_call(self, report: CallReport) -> None:

@@ -18,6 +18,8 @@ from ._signals import reraise_if_from_handler
 
 T = TypeVar("T")
 
+LATE_LOOKUP_SECONDS = 60.0  # how long the result of a lookup that has timed out waits for the next attempt
+
 
 class SystemRuntime(ABC):
     def __init__(self) -> None:
@@ -43,8 +45,9 @@ class SystemRuntime(ABC):
     async def resolve(self, host: str, port: int, deadline: float) -> Sequence[Address]:
         if family := _family_of_literal(host):
             return [Address(family, (host, port))]
-        lookup = self._lookups.get((host, port)) or OffloadedCall(lambda: _look_up(host, port))
-        self._lookups[host, port] = lookup
+        lookup = self._lookups.get((host, port))
+        if not lookup or self.now() - lookup.ended > LATE_LOOKUP_SECONDS:
+            lookup = self._lookups[host, port] = OffloadedCall(lambda: _look_up(host, port))
         try:
             return await lookup.result(self.sleep, deadline)
         finally:

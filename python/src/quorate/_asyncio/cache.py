@@ -10,6 +10,7 @@ from .._handles import CacheHandle
 from .._values import Event
 from .functions import resolved
 from .sessions import LoopSessions, check_loop
+from .tasks import is_cancelling
 
 
 class AsyncCache(CacheHandle):
@@ -29,7 +30,12 @@ class AsyncCache(CacheHandle):
         """
 
         async def notify(events: list[Event]) -> None:
-            await resolved(listener(events))
+            try:
+                await resolved(listener(events))
+            except asyncio.CancelledError as error:
+                if is_cancelling():
+                    raise
+                raise RuntimeError("the listener has awaited something that was cancelled") from error
 
         check_loop(self._loop)
         await self._mirror.add_listener(notify)

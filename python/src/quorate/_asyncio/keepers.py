@@ -66,7 +66,7 @@ class AsyncRegistration(AsyncKeeper):
 
     @property
     def held(self) -> bool:
-        """Whether the keys are stored, and their lease cannot have expired yet."""
+        """Whether the keys have been stored, and their lease cannot have expired yet."""
         return self._keeper.is_held()
 
 
@@ -80,3 +80,5 @@ async def lead(task: Callable[[AsyncLock], Awaitable[object]], claim: Claim) -> 
         await cancel_all(both)
     if not running.cancelled():
         running.result()
+    elif claim.is_held():
+        raise RuntimeError("the task was cancelled during its term")

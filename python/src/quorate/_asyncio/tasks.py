@@ -18,6 +18,11 @@ async def wait_for_any(futures: Collection[asyncio.Future[T]], deadline: float) 
     return next(iter(done), None)
 
 
+def is_cancelling() -> bool:
+    """Whether the current task itself was cancelled. Before Python 3.11, that cannot be ruled out."""
+    return bool(getattr(asyncio.current_task(), "cancelling", lambda: True)())
+
+
 def discard_outcome(task: asyncio.Future[Any]) -> None:
     """Keeps the loop from logging an exception that nobody has retrieved."""
     if not task.cancelled():

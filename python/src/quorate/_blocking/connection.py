@@ -12,6 +12,7 @@ from .driver import wait
 
 RECEIVE_BYTES = 64 * 1024
 CONNECTING = (errno.EINPROGRESS, errno.EWOULDBLOCK, errno.EINTR)
+INHERITED = "the connection belongs to the parent process"  # a greenlet, unlike a thread, goes on in a forked child
 
 
 async def connect(address: Address, deadline: float) -> SocketConnection:
@@ -50,6 +51,8 @@ class SocketConnection:
         self._in_use = False
 
     async def send(self, data: bytes, deadline: float) -> None:
+        if self._pid != os.getpid():
+            raise NetworkError(INHERITED)
         unsent = memoryview(data)
         try:
             self._in_use = True
@@ -68,6 +71,8 @@ class SocketConnection:
             while not self._closed:
                 if not await wait(self._descriptor, (), deadline):
                     raise NetworkTimeoutError
+                if self._pid != os.getpid():
+                    raise NetworkError(INHERITED)
                 if (data := self._receive_some()) is not None:
                     return data
             return b""

@@ -53,5 +53,5 @@ class Registration(BlockingKeeper):
 
     @property
     def held(self) -> bool:
-        """Whether the keys are stored, and their lease cannot have expired yet."""
+        """Whether the keys have been stored, and their lease cannot have expired yet."""
         return self._keeper.is_held()

@@ -90,7 +90,7 @@ class Acquisition:
         """Raises if the wait is over."""
         self._in_doubt |= isinstance(error, UnknownOutcomeError)
         self._ticket = error.problem.get("ticket", self._ticket)
-        if self.scope.aborted:
+        if self.scope.aborted or self._runtime.is_inherited():
             raise closed_error() from None
         if left <= 0 and isinstance(error, UnknownOutcomeError):
             raise error

@@ -172,6 +172,8 @@ class Call(Generic[T]):
         raise refusal(route.endpoint, response, self._write)
 
     def _may_repeat(self, error: UnavailableError) -> bool:
+        if self._calls.runtime.is_inherited():
+            return False
         if self._request.hold and is_queue_full(error):
             return False  # the waiter has a better way
         return not self._write or self._write.is_repeatable

@@ -156,7 +156,7 @@ class Claim:
     async def _undo(self, cause: BaseException) -> None:
         in_outage = isinstance(cause, UnavailableError) and not self._calls.closed  # has taken one timeout already
         try:
-            if self._acquisition.may_have_created_key(cause):
+            if self._acquisition.may_have_created_key(cause) and not self._runtime.is_inherited():
                 await self._delete_or_warn(
                     self._acquisition.undo(UNDO_IN_OUTAGE_SECONDS if in_outage else self._calls.timeout)
                 )

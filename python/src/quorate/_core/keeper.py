@@ -7,7 +7,7 @@ from abc import ABC, abstractmethod
 from collections.abc import Awaitable, Sequence
 from typing import Callable
 
-from .._errors import QuorateError, RejectedError
+from .._errors import LockLostError, QuorateError, RejectedError
 from .._operations import Op
 from .claim import Claim
 from .claim_key import ClaimKey
@@ -99,17 +99,22 @@ class Keeper(ABC):
         try:
             if first:
                 await self._run_term(first)
-            while not self._stopped and not self._calls.closed:
+            while not self._stopped and not self._calls.closed and not self._runtime.is_inherited():
                 try:
                     await self._run_term(await self._acquire())
                 except QuorateError as error:
                     self._on_refusal(error)
                     await self._pause()
+                except RuntimeError as error:
+                    if "thread" not in str(error):  # otherwise there was none for the renewals, which may pass
+                        raise
+                    await self._pause()
         except Exception as error:
             self.failure = error
             self._runtime.log.warning("%s is no longer requested: %s", str(self.key), str(error))
         finally:
-            self.stop()
+            if not self._runtime.is_inherited():
+                self.stop()
             self._end()
 
     def _end(self) -> None:
@@ -121,9 +126,12 @@ class Keeper(ABC):
         try:
             self._in_term = True
             await self._serve(claim)
-        except Exception:
-            if failed := claim.is_held():
-                self._runtime.log.exception("the holder of %s resigns, because its task has failed", str(self.key))
+        except (self._runtime.cancellation, GeneratorExit):
+            raise
+        except BaseException as error:
+            failed = claim.is_held()
+            if failed or not isinstance(error, LockLostError):
+                self._runtime.log.exception("the task of %s has failed, which ends its term", str(self.key))
         finally:
             self._in_term = False
         await claim.release()
@@ -154,7 +162,9 @@ class Candidate(Keeper):
             await self._lead(claim)
 
     def _on_refusal(self, error: QuorateError) -> None:
-        if isinstance(error, RejectedError) and error.problem.get("status") != 507:  # a full store may get capacity
+        status = error.problem.get("status")
+        may_pass = status == 507 or (status == 401 and self._calls.credentials.has_token_file)
+        if isinstance(error, RejectedError) and not may_pass:
             raise error
 
 

@@ -107,14 +107,16 @@ class Mirror:
 
     async def _keep_current(self) -> None:
         try:
-            while not self.closed:
+            while not self.closed and not self.runtime.is_inherited():
                 try:
                     await (self._receive() if self._stream else self._connect())
                 except (QuorateError, NetworkError) as error:
                     self._on_failure(error)
                     await self._pause_or_end(error)
         finally:
-            self.close()
+            if not self.closed and not self.runtime.is_inherited():  # a forked child continues with a successor
+                self.error = UnavailableError("the task that updates the cache was cancelled, or has failed")
+                self.close()
 
     async def _catch_up(self) -> None:
         deadline = self.runtime.now() + self._store.calls.timeout + MAX_SILENCE_SECONDS
@@ -173,13 +175,24 @@ class Mirror:
                 self.contents.apply(events)
             for listener in self._listeners.copy():
                 if not self.closed:
-                    await self._notify(listener, events.copy())
+                    await self._notify_in_background(listener, events.copy())
 
     async def _notify(self, listener: Listener, events: list[Event]) -> None:
         try:
             await listener(events)
         except Exception as error:
             reraise_if_from_handler(error)
+            self.runtime.log.exception("a listener of the cache of %r has failed", self.prefix)
+
+    async def _notify_in_background(self, listener: Listener, events: list[Event]) -> None:
+        """No caller is there to get an exception such as SystemExit, which would only freeze the copy."""
+        try:
+            await self._notify(listener, events)
+        except (self.runtime.cancellation, GeneratorExit):
+            if not self.closed:
+                self.runtime.log.warning("the cache of %r has ended, because a listener was cancelled", self.prefix)
+            raise
+        except BaseException:
             self.runtime.log.exception("a listener of the cache of %r has failed", self.prefix)
 
     def _mark_fresh(self, monotonic: float) -> None:
@@ -193,7 +206,7 @@ class Mirror:
         self._is_unbroken = False
         self._scope.disconnect()
         stream, self._stream, self._batch = self._stream, None, []
-        if self.closed:
+        if self.closed or self.runtime.is_inherited():
             return
         self.error = error if isinstance(error, QuorateError) else UnavailableError(f"the watch has failed: {error}")
         if isinstance(error, NetworkError) and stream:

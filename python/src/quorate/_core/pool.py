@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from weakref import WeakKeyDictionary
 
 from .ports import Address, Connection, Credentials, NetworkError, Runtime
 from .tls import TlsConnection
@@ -19,6 +20,7 @@ class Pool:
         self._credentials = credentials
         self._idle: dict[str, list[tuple[Connection, float]]] = {}  # by URL, with the time of the last use
         self._addresses: dict[str, Sequence[Address]] = {}  # by URL, from the last lookup, the most promising first
+        self._peers: WeakKeyDictionary[Connection, Address] = WeakKeyDictionary()
         self._closed = False
 
     def take(self, endpoint: Endpoint) -> Connection | None:
@@ -40,8 +42,9 @@ class Pool:
             self.discard(endpoint.url)
 
     async def open(self, endpoint: Endpoint, deadline: float) -> Connection:
-        plain = await self._connect(endpoint.url, await self._resolve(endpoint, deadline), deadline)
+        plain, address = await self._connect(endpoint.url, await self._resolve(endpoint, deadline), deadline)
         if endpoint.scheme == "http":
+            self._peers[plain] = address
             return plain
         try:
             context = self._credentials.tls
@@ -52,12 +55,12 @@ class Pool:
         except BaseException:
             plain.close()
             raise
+        self._peers[secured] = address
         return secured
 
-    def on_failure(self, url: str) -> None:
+    def on_failure(self, url: str, connection: Connection) -> None:
         """A request has got no response. So its address is tried last, and the idle connections may be dead too."""
-        if addresses := self._addresses.get(url):
-            self._demote(url, addresses[0])
+        self._demote(url, self._peers[connection])
         self.discard(url)
 
     def discard(self, url: str) -> None:
@@ -86,15 +89,15 @@ class Pool:
         self._addresses[endpoint.url] = ordered
         return ordered
 
-    async def _connect(self, url: str, addresses: Sequence[Address], deadline: float) -> Connection:
+    async def _connect(self, url: str, addresses: Sequence[Address], deadline: float) -> tuple[Connection, Address]:
         """Gives each address a share of the time, so that one that drops packets does not hide the others."""
         for tried, address in enumerate(addresses[:-1]):
             now = self._runtime.now()
             try:
-                return await self._runtime.connect(address, now + (deadline - now) / (len(addresses) - tried))
+                return await self._runtime.connect(address, now + (deadline - now) / (len(addresses) - tried)), address
             except NetworkError:
                 self._demote(url, address)
-        return await self._runtime.connect(addresses[-1], deadline)
+        return await self._runtime.connect(addresses[-1], deadline), addresses[-1]
 
     def _demote(self, url: str, failed: Address) -> None:
         self._addresses[url] = sorted(self._addresses[url], key=lambda address: address == failed)

@@ -87,6 +87,11 @@ class Router:
         if self._route is route:
             self._route_until = self._route_since + DOUBTED_SECONDS
 
+    def abandon_node(self, endpoint: Endpoint, reason: object) -> None:
+        """For a stream, whose route may have been refreshed many times."""
+        if (route := self._route) and route.endpoint == endpoint:
+            self.abandon(route, reason)
+
     def abandon(self, route: Route, reason: object) -> None:
         """Stops using a route, unless another caller has already replaced it."""
         if self._route is route:

@@ -100,8 +100,13 @@ class Session:
         created = parents.successor(self.store, self._mirrors.discard)
         mirror = self._successors.setdefault(parents, created)
         if mirror is created:
-            self._mirrors.add(mirror)
-            mirror.start()
+            try:
+                self._mirrors.add(mirror)
+                mirror.start()
+            except BaseException:
+                del self._successors[parents]
+                mirror.close()
+                raise
         return mirror
 
     def adopt(self, subscription: Subscription) -> None:

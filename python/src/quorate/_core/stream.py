@@ -55,7 +55,7 @@ class Stream:
 
     def abandon_node(self, error: NetworkError) -> None:
         """Starts a search, because a node that is cut off would accept the watch again."""
-        self._calls.router.abandon(self._route, f"{self._route.endpoint}: {error}")
+        self._calls.router.abandon_node(self._route.endpoint, f"{self._route.endpoint}: {error}")
 
 
 async def open_stream(

@@ -34,7 +34,7 @@ class Transport:
             response = await self._receive(connection, request, timeout + request.hold, scope)
         except NetworkError:
             scope.disconnect()
-            self.pool.on_failure(endpoint.url)
+            self.pool.on_failure(endpoint.url, connection)
             raise
         except BaseException:
             scope.interrupt()

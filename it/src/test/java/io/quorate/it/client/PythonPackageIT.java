@@ -68,17 +68,21 @@ final class PythonPackageIT {
     Command.output(python("-m", "pip", "install", "gevent", "eventlet"));
 
     assertPasses(unitTests("soak_green_threads.py"));
+    assertPasses(withNode(unitTests("soak_green_fork.py")));
   }
 
   @Test
   void fastApiExampleWorksAfterEachStart() {
     install("wheel");
     Command.output(python("-m", "pip", "install", "fastapi", "httpx"));
-    ProcessBuilder tests = unitTests("soak_fastapi.py");
+
+    assertPasses(withNode(unitTests("soak_fastapi.py")));
+  }
+
+  private ProcessBuilder withNode(ProcessBuilder tests) {
     tests.environment().putAll(Access.commandEnvironment());
     tests.environment().put("QUORATE_URL", nodes.processes(ClusterPlan.of(0)).leader().url());
-
-    assertPasses(tests);
+    return tests;
   }
 
   private ProcessBuilder unitTests(String file) {
