@@ -35,6 +35,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class LoopFailureTest {
   private enum Step {
     BEGIN,
+    REQUEST,
     END,
     OUTCOME
   }
@@ -58,6 +59,7 @@ final class LoopFailureTest {
 
     @Override
     public Request request(Attempts attempts) {
+      at(Step.REQUEST);
       throw new RejectedException(400, "refused");
     }
 

@@ -82,8 +82,11 @@ final class CallTask<T> extends Task<T> implements Exchange.Listener {
       }
     } catch (QuorateException failure) {
       finish(null, call.outcome(failure));
-    } catch (RuntimeException | Error failure) {
+    } catch (RuntimeException failure) {
       finish(null, failure);
+    } catch (Error failure) {
+      // The error may have struck after a write was applied, and the caller must be told so.
+      scheduler.onFailure(failure);
     }
   }
 
