@@ -41,7 +41,7 @@ public class Application {
     return () -> settings.staleSince().map(Application::staleHealth).orElse(Health.up().build());
   }
 
-  private static Health staleHealth(Instant since) {
+  static Health staleHealth(Instant since) {
     boolean tolerable = since.isAfter(Instant.now().minus(MAX_STALENESS));
     return (tolerable ? Health.up() : Health.down()).withDetail("staleSince", since).build();
   }

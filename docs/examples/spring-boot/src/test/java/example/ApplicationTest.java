@@ -7,11 +7,13 @@ import io.quorate.client.PrefixCache;
 import io.quorate.client.QuorateClient;
 import io.quorate.testkit.QuorateExtension;
 import java.time.Duration;
+import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.actuate.health.Health;
 import org.springframework.boot.actuate.health.HealthIndicator;
+import org.springframework.boot.actuate.health.Status;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.DynamicPropertyRegistry;
@@ -55,5 +57,12 @@ class ApplicationTest {
     await().atMost(MAX_WAIT).until(() -> indicator.health().equals(Health.up().build()));
     settings.close();
     assertThat(indicator.health().getDetails()).containsKey("staleSince");
+  }
+
+  @Test
+  void healthIsDownOnlyOnceTheSettingsHaveBeenStaleForLong() {
+    Instant now = Instant.now();
+    assertThat(Application.staleHealth(now).getStatus()).isEqualTo(Status.UP);
+    assertThat(Application.staleHealth(now.minusSeconds(31)).getStatus()).isEqualTo(Status.DOWN);
   }
 }
