@@ -81,7 +81,7 @@ public final class PrefixCache implements AutoCloseable {
    * Empty while the cache follows the cluster, and otherwise when it was last known to do so. The
    * cache is stale from the loss of its stream until it has caught up with a leader. It is also
    * stale while its token is refused, while it is held up for more than four seconds by a listener
-   * or an unconfirmed write, and once it is closed.
+   * or an unconfirmed write, while it is ten seconds behind the leader, and once it is closed.
    */
   public Optional<Instant> staleSince() {
     return subscription.staleSince();

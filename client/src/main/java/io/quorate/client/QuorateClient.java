@@ -425,6 +425,9 @@ public final class QuorateClient implements AutoCloseable {
   /**
    * Loads the keys with this prefix, and keeps them current until the cache is closed. To act on
    * changes, use {@link PrefixCache#addListener}: a separate watch may be ahead of the cache.
+   *
+   * <p>With more than one page of keys, this waits until the watch has passed the writes that were
+   * made meanwhile. The timeout limits that wait only while the watch has no connection.
    */
   public PrefixCache cache(String prefix) {
     return new PrefixCache(this, watches, prefix);
@@ -513,7 +516,8 @@ public final class QuorateClient implements AutoCloseable {
 
   /**
    * Reports the current {@link #holder} before it returns, and then each change. Like a {@link
-   * PrefixCache}, the watch skips to the current holder after a gap.
+   * PrefixCache}, the watch skips to the current holder after a gap. It may also skip a holder that
+   * comes and goes during this call.
    */
   public Watch watchHolder(String name, Consumer<Optional<String>> listener) {
     return HolderTracker.watch(this, watches, name, listener);

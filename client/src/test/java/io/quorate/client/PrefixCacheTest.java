@@ -76,6 +76,16 @@ final class PrefixCacheTest {
   }
 
   @Test
+  void singlePageIsCurrentBeforeTheWatchHasPassedTheWritesOfOtherKeys() throws Exception {
+    var opening = CompletableFuture.supplyAsync(() -> client.cache(""));
+    status(1);
+    page(1, "null", "a1");
+    status(2);
+    stream(1);
+    await().until(opening.get()::isCurrent);
+  }
+
+  @Test
   void keyWhoseDeleteThePageReflectsDoesNotReturn() throws Exception {
     var opening = CompletableFuture.supplyAsync(() -> client.cache(""));
     status(1);

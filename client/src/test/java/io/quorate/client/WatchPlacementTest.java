@@ -89,6 +89,36 @@ final class WatchPlacementTest {
   }
 
   @Test
+  void nodeThatHasFailedOnceIsTriedAgainForTheHistory() {
+    leader.when(WATCH, 410, GONE);
+    idle.when(WATCH, 410, GONE);
+    busy.when(WATCH.and(request -> busy.requests().size() == 1), 503, "{'detail':'not now'}");
+    assertThat(client.watch("", AFTER, events -> {}).position()).isEqualTo(AFTER);
+  }
+
+  @Test
+  void nodeOutOfReachDoesNotDelayA410UntilTheTimeout() {
+    leader.when(WATCH, 410, GONE);
+    idle.when(WATCH, 410, GONE);
+    busy.close();
+    client.close();
+    client = QuorateClient.builder(leader.url()).timeout(Duration.ofMinutes(5)).build();
+    assertThatThrownBy(() -> client.watch("", AFTER, events -> {}))
+        .isInstanceOf(HistoryGoneException.class);
+  }
+
+  @Test
+  void followersDoNotSpeakForTheHistoryOfAFullLeader() {
+    busy.when(WATCH, 410, GONE);
+    idle.when(WATCH, 410, GONE);
+    client.close();
+    client = QuorateClient.builder(leader.url()).timeout(Duration.ofSeconds(2)).build();
+    assertThatThrownBy(() -> client.watch("", AFTER, events -> {}))
+        .isInstanceOf(UnavailableException.class)
+        .hasMessageContaining("MAX_WATCHES");
+  }
+
+  @Test
   void errorNamesTheLimitIfAllNodesAreFull() {
     busy.when(WATCH, 503, FULL);
     idle.when(WATCH, 503, FULL);

@@ -5,6 +5,7 @@ import io.quorate.client.HistoryGoneException;
 import io.quorate.client.QuorateException;
 import io.quorate.client.cluster.Router;
 import io.quorate.client.cluster.Router.Route;
+import io.quorate.client.cluster.WatchHosts;
 import io.quorate.client.http.Request;
 import io.quorate.client.http.Response;
 import io.quorate.client.http.StreamedResponse;
@@ -82,11 +83,13 @@ public final class Caller {
     }
 
     /** The nodes to try with a watch that this attempt's node has refused. */
-    public List<Route> otherWatchHosts() {
+    public WatchHosts otherWatchHosts() {
       try {
-        List<Route> others = router.otherWatchHosts(route);
+        WatchHosts others = router.otherWatchHosts(route);
         // The only URL may be that of a load balancer, which chooses again.
-        return others.isEmpty() ? List.of(route) : others;
+        return others.routes().isEmpty()
+            ? new WatchHosts(List.of(route), others.complete())
+            : others;
       } catch (InterruptedException interrupted) {
         Thread.currentThread().interrupt();
         throw Failures.interrupted();

@@ -278,7 +278,7 @@ public final class Router {
   }
 
   /** The nodes to try, in this order, with a watch that this one has refused. */
-  public List<Route> otherWatchHosts(Route refused) throws InterruptedException {
+  public WatchHosts otherWatchHosts(Route refused) throws InterruptedException {
     return WatchHosts.rank(
         LeaderSearch.probeAll(transport, threads, candidates(), PROBE_TIMEOUT), refused);
   }

@@ -8,15 +8,18 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Ranks the nodes that could take a watch which one node has refused. */
-final class WatchHosts {
-  private WatchHosts() {}
-
+/**
+ * The nodes that could take a watch which one node has refused.
+ *
+ * @param routes the best first
+ * @param complete false if a node is missing that the leader has not lost
+ */
+public record WatchHosts(List<Route> routes, boolean complete) {
   /**
    * One route to each other node that hears from a leader. A node that is cut off would accept the
    * watch, and deliver nothing. Nodes that are up to date come first, and then the least busy.
    */
-  static List<Route> rank(List<NodeReport> reports, Route refused) {
+  static WatchHosts rank(List<NodeReport> reports, Route refused) {
     NodeReport leader =
         reports.stream().filter(NodeReport::isServingLeader).findFirst().orElse(null);
     Set<String> taken = new HashSet<>();
@@ -25,13 +28,22 @@ final class WatchHosts {
         taken.add(node.id());
       }
     }
-    return reports.stream()
-        .filter(node -> node.isServingLeader() || (node.knowsLeader() && !isLost(node, leader)))
-        .sorted(
-            Comparator.comparing((NodeReport node) -> isBehind(node, leader))
-                .thenComparingLong(node -> node.status().getLong("watchers", 0)))
-        .filter(node -> taken.add(node.id()))
-        .map(Router::routeTo)
+    List<Route> routes =
+        reports.stream()
+            .filter(node -> node.isServingLeader() || (node.knowsLeader() && !isLost(node, leader)))
+            .sorted(
+                Comparator.comparing((NodeReport node) -> isBehind(node, leader))
+                    .thenComparingLong(node -> node.status().getLong("watchers", 0)))
+            .filter(node -> taken.add(node.id()))
+            .map(Router::routeTo)
+            .toList();
+    return new WatchHosts(routes, leader != null && taken.containsAll(reachedFollowers(leader)));
+  }
+
+  private static List<String> reachedFollowers(NodeReport leader) {
+    return leader.status().getObjects("followers").stream()
+        .filter(follower -> !follower.has("down_ms"))
+        .map(follower -> follower.getString("id", ""))
         .toList();
   }
 

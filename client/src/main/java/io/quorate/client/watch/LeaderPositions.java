@@ -27,6 +27,10 @@ final class LeaderPositions {
     boolean hasSameLeader(Position other) {
       return epoch == other.epoch && incarnation.equals(other.incarnation);
     }
+
+    boolean isAfter(Position other) {
+      return requestedNanos - other.requestedNanos > 0;
+    }
   }
 
   private final Caller caller;

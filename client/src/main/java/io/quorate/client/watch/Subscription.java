@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -61,6 +60,9 @@ public final class Subscription {
 
   private final Freshness freshness;
 
+  /** Null for a plain watch. */
+  private @Nullable Lag lag;
+
   private final Deque<Delivery> queue = new ArrayDeque<>(1);
   private long queuedBytes;
   private @Nullable Delivery running;
@@ -75,6 +77,9 @@ public final class Subscription {
 
   /** Since when the state is {@link State#STALE}. */
   private long staleNanos;
+
+  /** The pause before a copy that is {@link State#STALE} next tries to resume. */
+  private long resumeDelayNanos;
 
   /** Invariant: null unless {@link State#ACTIVE}. */
   private @Nullable WatchStream stream;
@@ -102,6 +107,11 @@ public final class Subscription {
     this.received = after;
     this.receivedNanos = copy == null ? 0 : copy.leader().requestedNanos();
     this.freshness = new Freshness(receivedNanos);
+    this.lag = copy == null ? null : new Lag(copy.leader());
+  }
+
+  boolean isCopy() {
+    return copy != null;
   }
 
   /** Every matching write through this revision is delivered or queued. */
@@ -131,10 +141,11 @@ public final class Subscription {
 
   /** When the {@link #cursor} was last known to be up to date. */
   private long cursorNanos() {
-    if (stream == null || copy == null || !copy.isCaughtUpAt(stream.position())) {
+    if (stream == null || copy == null || lag == null || !copy.isCaughtUpAt(stream.position())) {
       return receivedNanos;
     }
-    return stream.flowingNanos() - receivedNanos > 0 ? stream.flowingNanos() : receivedNanos;
+    long freshNanos = lag.freshNanos(stream.position(), stream.flowingNanos());
+    return freshNanos - receivedNanos > 0 ? freshNanos : receivedNanos;
   }
 
   public boolean isConnected() {
@@ -192,13 +203,29 @@ public final class Subscription {
     }
   }
 
+  /** Takes the leader's position, which a copy has to reach soon to stay current. */
+  void onLeader(LeaderPositions.Position leader) {
+    if (state != State.ACTIVE || copy == null || lag == null || !leader.isAfter(copy.leader())) {
+      return;
+    }
+    if (leader.hasSameLeader(copy.leader())) {
+      receivedNanos = cursorNanos();
+      lag.await(leader);
+    } else {
+      interrupt();
+    }
+  }
+
   /** Handles a final refusal to continue at the cursor. */
   void onRefusal(Throwable cause) {
     if (state != State.ACTIVE) {
       return;
     }
     failure = cause;
-    if (copy != null && (cause instanceof HistoryGoneException || awaitsNewToken(cause))) {
+    if (copy != null && cause instanceof HistoryGoneException) {
+      interrupt();
+    } else if (awaitsNewToken(cause)) {
+      awaitNewToken(cause);
       interrupt();
     } else {
       freshness.onInterrupted();
@@ -206,7 +233,7 @@ public final class Subscription {
     }
   }
 
-  private boolean awaitsNewToken(@Nullable Throwable refusal) {
+  private boolean awaitsNewToken(Throwable refusal) {
     return copy != null
         && copy.awaitsNewToken
         && refusal instanceof RejectedException rejected
@@ -283,9 +310,18 @@ public final class Subscription {
           interrupt();
         }
       }
-      case STALE -> start(watches.reloads, this::resumeCopy);
+      case STALE -> start(this::reloadAfterDelay, this::resumeCopy);
       case FAILING -> start(watches.threads.callbacks(), () -> end(failure));
       case ACTIVE, ENDED -> {}
+    }
+  }
+
+  /** Waits on the timer, because all copies share the few threads for reloads. */
+  private void reloadAfterDelay(Runnable task) {
+    if (resumeDelayNanos == 0) {
+      watches.reloads.execute(task);
+    } else {
+      watches.threads.schedule(() -> watches.reloads.execute(task), resumeDelayNanos);
     }
   }
 
@@ -333,31 +369,35 @@ public final class Subscription {
       sinceNanos = staleNanos;
       refusal = failure;
     }
-    if (awaitsNewToken(refusal)) {
-      awaitNewToken(refusal);
-    }
     try {
-      onResumed(copy.resume(delivered, sinceNanos, refusal instanceof HistoryGoneException));
+      Revision after = copy.resume(delivered, sinceNanos, refusal instanceof HistoryGoneException);
+      onResumed(after, copy.leader());
     } catch (UnavailableException notYet) {
-      LockSupport.parkNanos(WatchScheduler.RETRY_NANOS);
+      synchronized (watches) {
+        resumeDelayNanos = WatchScheduler.RETRY_NANOS;
+      }
     } catch (RejectedException refused) {
       if (!awaitsNewToken(refused)) {
         throw refused;
       }
-      awaitNewToken(refused);
+      synchronized (watches) {
+        awaitNewToken(refused);
+      }
     }
   }
 
-  private void awaitNewToken(@Nullable Throwable refusal) {
+  private void awaitNewToken(Throwable refusal) {
     watches.lostStreams.add("the cache of '" + filter.text() + "' needs a new token: " + refusal);
-    LockSupport.parkNanos(NEW_TOKEN_NANOS);
+    resumeDelayNanos = NEW_TOKEN_NANOS;
   }
 
-  private void onResumed(Revision after) {
+  private void onResumed(Revision after, LeaderPositions.Position leader) {
     synchronized (watches) {
       if (state == State.STALE) {
         received = after;
+        lag = new Lag(leader);
         failure = null;
+        resumeDelayNanos = 0;
         state = State.ACTIVE;
         awaitStream();
       }

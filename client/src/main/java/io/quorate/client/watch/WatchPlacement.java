@@ -11,6 +11,7 @@ import io.quorate.client.call.ResponseShape;
 import io.quorate.client.call.Results;
 import io.quorate.client.call.WatchLimitException;
 import io.quorate.client.cluster.Router.Route;
+import io.quorate.client.cluster.WatchHosts;
 import io.quorate.client.http.Request;
 import java.io.IOException;
 import java.time.Duration;
@@ -24,6 +25,12 @@ import org.jspecify.annotations.Nullable;
 final class WatchPlacement {
   /** A full node takes a second to refuse, so it is left alone for a while. */
   private static final long OVERFLOW_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  /**
+   * How long a 410 waits for a node that neither accepts nor refuses. Less than the timeout,
+   * because some clients never reach the followers.
+   */
+  private static final long UNDECIDED_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   /** Makes a watch's request at one node. */
   interface Opener<T> {
@@ -44,7 +51,8 @@ final class WatchPlacement {
   }
 
   /**
-   * Tries the nodes until one accepts, or the timeout has passed.
+   * Tries the nodes until one accepts, or the timeout has passed. If the leader is full, and
+   * another node lacks only the history, that 410 is the cause of the {@link UnavailableException}.
    *
    * @param filter any of the watch's
    * @param after null for new writes only
@@ -54,14 +62,19 @@ final class WatchPlacement {
     try {
       return caller.call(timeout, caller.observeInBackground(CallReport.Kind.WATCH), search);
     } catch (UnavailableException timedOut) {
-      if (search.full == null || caller.isClosed() || Thread.currentThread().isInterrupted()) {
+      if (caller.isClosed() || Thread.currentThread().isInterrupted()) {
         throw timedOut;
-      } else if (search.gone != null) {
+      } else if (search.gone != null && !search.leaderIsFull) {
         throw search.gone;
+      } else if (search.full == null) {
+        throw timedOut;
       }
-      throw new UnavailableException(
-          "no node has capacity for the watch; raise MAX_WATCHES, or add nodes: "
-              + search.full.getMessage());
+      UnavailableException noCapacity =
+          new UnavailableException(
+              "no node has capacity for the watch; raise MAX_WATCHES, or add nodes: "
+                  + search.full.getMessage());
+      noCapacity.initCause(search.gone);
+      throw noCapacity;
     }
   }
 
@@ -80,6 +93,12 @@ final class WatchPlacement {
     private @Nullable WatchLimitException full;
 
     private @Nullable HistoryGoneException gone;
+    private boolean leaderIsFull;
+
+    /** Whether a node has neither accepted nor refused since the leader's last refusal. */
+    private boolean undecided;
+
+    private @Nullable Long undecidedSinceNanos;
 
     Search(WatchFilter filter, @Nullable Revision after, Opener<T> opener) {
       this.filter = filter;
@@ -103,12 +122,24 @@ final class WatchPlacement {
         full = null;
         gone = refusal;
       }
+      leaderIsFull = full != null;
       opened = tryOthers(leader);
-      // A full node may have the history.
-      if (opened == null && gone != null && full == null) {
+      if (opened == null && gone != null && !mayFindHistory()) {
         throw gone;
       }
       return opened;
+    }
+
+    private boolean mayFindHistory() {
+      if (full != null) {
+        return true;
+      } else if (!undecided) {
+        return false;
+      }
+      if (undecidedSinceNanos == null) {
+        undecidedSinceNanos = System.nanoTime();
+      }
+      return System.nanoTime() - undecidedSinceNanos < UNDECIDED_NANOS;
     }
 
     private @Nullable T tryOverflow(Caller.Attempt leader) throws IOException {
@@ -125,12 +156,13 @@ final class WatchPlacement {
     }
 
     private @Nullable T tryOthers(Caller.Attempt leader) throws IOException {
-      boolean leaderIsFull = full != null;
       Revision start = start(leader);
       if (start == null) {
         return null;
       }
-      for (Route host : leader.otherWatchHosts()) {
+      WatchHosts hosts = leader.otherWatchHosts();
+      undecided = !hosts.complete();
+      for (Route host : hosts.routes()) {
         T opened = tryAt(host, start);
         if (opened != null) {
           if (leaderIsFull) {
@@ -144,14 +176,18 @@ final class WatchPlacement {
 
     private @Nullable T tryAt(Route host, Revision start) {
       try {
-        return caller.attemptAt(
-            host, WatchConnector.MAX_SILENCE, attempt -> opener.open(attempt, start));
+        T opened =
+            caller.attemptAt(
+                host, WatchConnector.MAX_SILENCE, attempt -> opener.open(attempt, start));
+        undecided |= opened == null;
+        return opened;
       } catch (WatchLimitException refusal) {
         full = refusal;
       } catch (HistoryGoneException refusal) {
         gone = after == null ? null : refusal; // a watch of new writes can start later
       } catch (IOException | RejectedException unusable) {
         // Only the leader's refusal is final: this node may not have got the token yet.
+        undecided = true;
       }
       return null;
     }

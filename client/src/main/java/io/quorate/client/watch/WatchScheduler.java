@@ -148,6 +148,12 @@ final class WatchScheduler {
         connect(group.subList(0, group.size() / 2));
         connect(group.subList(group.size() / 2, group.size()));
       }
+    } catch (UnavailableException notYet) {
+      if (notYet.getCause() instanceof HistoryGoneException gone) {
+        // A copy need not wait for the full leader: after a reload, a follower can serve it.
+        refuse(group.stream().filter(Subscription::isCopy).toList(), gone);
+      }
+      throw notYet;
     }
   }
 

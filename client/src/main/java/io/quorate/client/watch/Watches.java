@@ -21,6 +21,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
@@ -42,6 +43,7 @@ public final class Watches {
       Math.min(32 << 20, Runtime.getRuntime().maxMemory() / 8);
 
   private static final int RELOAD_THREADS = 4;
+  private static final long LOAD_POLL_MILLIS = 100;
 
   /** Resumes live copies. Its queue has at most one task for each. */
   final Executor reloads;
@@ -51,6 +53,7 @@ public final class Watches {
   private final Caller caller;
   private final Duration timeout;
   private final LeaderPositions leaders;
+  private final LeaderPoller poller;
   private final WatchConnector connector;
   private final WatchScheduler scheduler;
   private final Set<Subscription> all = new HashSet<>();
@@ -72,6 +75,7 @@ public final class Watches {
     this.timeout = timeout;
     threads = caller.threads();
     leaders = new LeaderPositions(caller, timeout);
+    poller = new LeaderPoller(this, leaders);
     reloads = threads.newPool("cache", RELOAD_THREADS);
     lostStreams = new FailureLog(threads.callbacks(), "a request has failed: ");
     connector = new WatchConnector(caller, timeout);
@@ -140,7 +144,10 @@ public final class Watches {
         "writes arrive faster than the keys can be loaded; raise BACKLOG_BYTES");
   }
 
-  /** Without a matching write, the watch learns its position only from a heartbeat. */
+  /**
+   * Without a matching write, the watch learns its position only from a heartbeat. Another client's
+   * unconfirmed write can delay that, so the timeout runs only while the watch has no stream.
+   */
   private Subscription awaitLoaded(LiveCopy copy, Subscription subscription) {
     if (copy.loaded.isDone()) {
       return subscription;
@@ -153,23 +160,38 @@ public final class Watches {
                 copy.loaded.completeExceptionally(cause == null ? Failures.closed() : cause));
     QuorateException failure;
     try {
-      copy.loaded.get(timeout.plus(WatchConnector.MAX_SILENCE).toNanos(), TimeUnit.NANOSECONDS);
-      return subscription;
+      long connectedNanos = System.nanoTime();
+      while (System.nanoTime() - connectedNanos < timeout.toNanos()) {
+        if (completesSoon(copy.loaded)) {
+          return subscription;
+        }
+        if (subscription.isConnected()) {
+          connectedNanos = System.nanoTime();
+        }
+      }
+      failure =
+          new UnavailableException("the watch has lost its stream while the keys were loaded");
     } catch (ExecutionException ended) {
       if (ended.getCause() instanceof QuorateException refusal) {
         throw refusal;
       }
       throw new IllegalStateException(ended);
-    } catch (TimeoutException late) {
-      failure =
-          new UnavailableException(
-              "the watch has not caught up in time with the writes made while the keys were loaded");
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       failure = Failures.interrupted();
     }
     subscription.end(null);
     throw failure;
+  }
+
+  private static boolean completesSoon(Future<?> future)
+      throws ExecutionException, InterruptedException {
+    try {
+      future.get(LOAD_POLL_MILLIS, TimeUnit.MILLISECONDS);
+      return true;
+    } catch (TimeoutException notYet) {
+      return false;
+    }
   }
 
   private synchronized Subscription register(
@@ -181,6 +203,9 @@ public final class Watches {
       throw new UnavailableException("the client is closed");
     }
     all.add(added);
+    if (added.isCopy()) {
+      poller.start();
+    }
     if (source == null) {
       streams.stream()
           .filter(stream -> stream.canServe(added))
@@ -207,6 +232,10 @@ public final class Watches {
 
   synchronized List<Subscription> pending() {
     return List.copyOf(pending);
+  }
+
+  synchronized List<Subscription> copies() {
+    return all.stream().filter(Subscription::isCopy).toList();
   }
 
   synchronized List<WatchStream> streams() {

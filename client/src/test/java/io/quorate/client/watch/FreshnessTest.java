@@ -2,6 +2,7 @@ package io.quorate.client.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.client.Revision;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -18,6 +19,20 @@ final class FreshnessTest {
     long hourAgoNanos = System.nanoTime() - Duration.ofHours(1).toNanos();
     Instant since = new Freshness(hourAgoNanos).staleSince(hourAgoNanos).orElseThrow();
     assertThat(Duration.between(since, Instant.now()).plusMinutes(1).toHours()).isOne();
+  }
+
+  @Test
+  void eventsCountOnlyForAWhileAfterTheNewestPositionOfTheLeaderThatTheCopyHasReached() {
+    long pollNanos = LeaderPoller.INTERVAL_NANOS;
+    Lag lag = new Lag(new LeaderPositions.Position(1, "", 10, 0));
+    lag.await(new LeaderPositions.Position(1, "", 20, pollNanos));
+    lag.await(new LeaderPositions.Position(1, "", 30, 2 * pollNanos));
+    long nowNanos = 3 * pollNanos;
+
+    assertThat(lag.freshNanos(new Revision(1, 19), nowNanos)).isEqualTo(Lag.TRUST_NANOS);
+    assertThat(lag.freshNanos(new Revision(1, 29), nowNanos))
+        .isEqualTo(pollNanos + Lag.TRUST_NANOS);
+    assertThat(lag.freshNanos(new Revision(1, 30), nowNanos)).isEqualTo(nowNanos);
   }
 
   @ParameterizedTest
