@@ -21,10 +21,10 @@ TRACE_LINES = 80  # of a failed scenario
 def main() -> int:
     parser = _parser()
     options = parser.parse_args()
-    patterns = options.only or ["*"]
-    selected = [each for each in SCENARIOS.values() if any(fnmatchcase(each.name, pattern) for pattern in patterns)]
+    wanted = [each for each in SCENARIOS.values() if _matches(each, options.only or ["*"])]
+    selected = [each for each in wanted if not _matches(each, options.skip or [])]
     if not selected:
-        parser.error("no scenario matches --only: see the command list")
+        parser.error("no scenario is selected: see the command list")
     try:
         succeeded: bool = options.command(options, selected)
     except (OSError, ValueError) as error:
@@ -32,9 +32,14 @@ def main() -> int:
     return 0 if succeeded else 1
 
 
+def _matches(scenario: Scenario, patterns: list[str]) -> bool:
+    return any(fnmatchcase(scenario.name, pattern) for pattern in patterns)
+
+
 def _parser() -> argparse.ArgumentParser:
     selection = argparse.ArgumentParser(add_help=False)
     selection.add_argument("--only", action="append", metavar="PATTERN", help="scenarios to select, such as 'watch-*'")
+    selection.add_argument("--skip", action="append", metavar="PATTERN", help="scenarios to leave out")
     playing = argparse.ArgumentParser(add_help=False, parents=[selection])
     playing.add_argument("--node", required=True, metavar="URL", help="a leader without TLS or tokens")
     playing.add_argument("--jobs", type=int, default=16, help="how many scenarios run at once (default: 16)")

@@ -1,17 +1,21 @@
-"""A live copy shows only states that the cluster has had, in order, and knows when it is not current."""
+"""A live copy shows only states that the cluster has had, in order."""
 
 from __future__ import annotations
 
 import threading
-import time
+from typing import Callable
 
+from .. import responses
 from ..checks import expect, expect_equal
 from ..handles import Cache
 from ..messages import Request, Response
-from ..rules import ALWAYS, Exchange, is_listing
-from ..stage import Stage, scenario
+from ..rules import ALWAYS, Exchange, is_listing, is_watch, start_of, version_of
+from ..stage import SHORT_TIMEOUT_MS, Stage, scenario
 from .reads import is_later_page, one_key_per_page
 from .watches import break_once, miss_writes
+
+HELD_BACK = "held back by 1.2, 0 of 1 follower"
+FAR_AHEAD = 10**12  # a version that the real node never reaches
 
 
 def is_load(request: Request) -> bool:
@@ -37,11 +41,36 @@ def open_before_its_events(s: Stage) -> Cache:
             released.set()
         return block
 
-    for node in s.cluster.nodes:
-        node.edit_event = delay
+    edit_streams(s, delay)
     cache = s.client().cache("").opened()
     released.set()
     return cache
+
+
+def edit_streams(s: Stage, edit: Callable[[str], str]) -> None:
+    for node in s.cluster.nodes:
+        node.edit_event = edit
+
+
+def hide_deletes(s: Stage) -> None:
+    """A key that is deleted from now on stands for a write that the cluster has lost."""
+    edit_streams(s, lambda block: "" if "event: delete" in block else block)
+
+
+def position_of(block: str) -> str:
+    return block.partition("id: ")[2].partition("\n")[0]
+
+
+def stop_position(s: Stage, comment: str) -> list[str]:
+    """Makes all heartbeats repeat the position of the next one. Returns the positions that they hide."""
+    positions: list[str] = []
+
+    def repeat(block: str) -> str:
+        positions.append(position_of(block))
+        return f": {comment}\nid: {positions[0]}\n\n"
+
+    edit_streams(s, repeat)
+    return positions
 
 
 def is_half_a_batch(entries: dict[str, str]) -> bool:
@@ -50,12 +79,13 @@ def is_half_a_batch(entries: dict[str, str]) -> bool:
 
 @scenario
 def cache_starts_with_the_current_keys(s: Stage) -> None:
-    """The copy is complete when it is returned, and the listener's first call has all its keys."""
+    """The copy is complete when it is returned, and the listener's first call has all its keys, even none."""
     s.store.write({"in/a": "1", "in/b": "2", "out": "3"})
     cache = s.client().cache("in/").opened()
     expect_equal(cache.state()["entries"], {"in/a": "1", "in/b": "2"})
     cache.becomes({"in/a": "1", "in/b": "2"})
     expect_equal(cache.listener_calls(), [{"in/a": "1", "in/b": "2"}])
+    expect_equal(s.client().cache("empty/").opened().listener_calls(), [{}])
 
 
 @scenario
@@ -105,6 +135,34 @@ def cache_reloads_during_a_batch(s: Stage) -> None:
 
 
 @scenario
+def cache_loads_during_a_failover(s: Stage) -> None:
+    """The keys are listed again, because the new leader may lack a write that a page has shown."""
+    s.store.write({"a": "lost", "b": "1"})
+    hide_deletes(s)
+
+    def fail_over(exchange: Exchange) -> Response:
+        s.store.write({"a": None})
+        s.cluster.elect(s.b)
+        return exchange.apply()
+
+    s.a.on(is_later_page, fail_over)
+    s.a.on(is_load, one_key_per_page, ALWAYS)
+    s.client().cache("").opened().becomes({"b": "1"})
+
+
+@scenario
+def cache_loads_while_its_watch_is_held_back(s: Stage) -> None:
+    """Another client's unconfirmed write may delay the first load beyond the timeout, but does not make it fail."""
+    s.store.write({"in/a": "1", "in/b": "1"})
+    write_between_pages(s, {"out": "1"})
+    heartbeats = stop_position(s, HELD_BACK)
+    cache = s.connected_client(timeout_ms=SHORT_TIMEOUT_MS).cache("in/")
+    s.wait_for(lambda: len(heartbeats) > 8 or cache.opening.ends_within(0), "the watch stays open")
+    edit_streams(s, str)
+    cache.opened().becomes({"in/a": "1", "in/b": "1"})
+
+
+@scenario
 def cache_loads_a_page_that_is_ahead_of_its_revision(s: Stage) -> None:
     """The events that a page already reflects do not take the copy back in time."""
     start = s.store.put("a", "1")
@@ -125,6 +183,15 @@ def cache_loses_its_history(s: Stage) -> None:
     miss_writes(s, {"changed": "2", "deleted": None, "added": "1"}, forgotten_by=s.cluster.nodes)
     cache.becomes({"kept": "1", "changed": "2", "added": "1"})
     expect_equal(cache.listener_calls()[1:], [{"changed": "2", "deleted": None, "added": "1"}])
+
+
+@scenario
+def cache_finds_its_history_on_a_full_leader(s: Stage) -> None:
+    """The copy is loaded again, so that a follower can serve it."""
+    cache = s.connected_client(timeout_ms=SHORT_TIMEOUT_MS).cache("").opened()
+    s.a.on(is_watch, responses.WATCH_LIMIT, ALWAYS)
+    miss_writes(s, {"a": "1"}, forgotten_by=[s.b, s.c])
+    cache.becomes({"a": "1"})
 
 
 @scenario
@@ -151,73 +218,48 @@ def cache_outlasts_a_restore(s: Stage) -> None:
 
 
 @scenario
+def cache_is_ahead_of_a_restored_cluster(s: Stage) -> None:
+    """The copy takes the position of a reload, even if its version is lower."""
+    cache = s.client().cache("").opened()
+    heartbeats: list[str] = []
+
+    def run_ahead(block: str) -> str:
+        heartbeats.append(block)
+        return f": nothing new\nid: {s.cluster.epoch}.{FAR_AHEAD}\n\n"
+
+    def is_lost(request: Request) -> bool:
+        return is_watch(request) and version_of(start_of(request) or "0.0") >= FAR_AHEAD
+
+    edit_streams(s, run_ahead)
+    s.wait_for(lambda: len(heartbeats) > 1, "heartbeats are sent")
+    for node in s.cluster.nodes:
+        node.freeze()
+        node.on(is_lost, responses.HISTORY_GONE, ALWAYS)
+    edit_streams(s, str)
+    s.cluster.elect(s.a)
+    miss_writes(s, {"a": "1"}, forgotten_by=[])
+    cache.becomes({"a": "1"})
+
+
+@scenario
+def cache_has_a_write_that_its_restarted_leader_lacks(s: Stage) -> None:
+    """The copy is loaded again for a new `incarnation`: a leader without a disk may use its epoch again."""
+    s.store.put("lost", "1")
+    cache = s.client().cache("").opened()
+    hide_deletes(s)
+    s.store.write({"lost": None})
+    s.a.status["incarnation"] = "restarted"
+    s.a.drop_connections()
+    cache.becomes({})
+
+
+@scenario
 def cache_has_a_write_that_a_new_leader_lacks(s: Stage) -> None:
     """The copy is loaded again in a new epoch, even if its stream goes on: a write with w=0 may be lost."""
     s.store.put("lost", "1")
     cache = s.client().cache("").opened()
-    for node in s.cluster.nodes:
-        node.edit_event = lambda block: "" if "event: delete" in block else block
+    hide_deletes(s)
     s.store.write({"lost": None})
     s.cluster.elect(s.b)
     s.store.put("a", "1")
     cache.becomes({"a": "1"})
-
-
-@scenario
-def cache_is_cut_off(s: Stage) -> None:
-    """The copy stays readable, reports since when it is not current, and catches up afterwards."""
-    s.store.put("a", "1")
-    cache = s.client().cache("").opened()
-    cache.becomes({"a": "1"})
-    for node in s.cluster.nodes:
-        node.stop()
-    cache.becomes_stale()
-    s.store.put("a", "2")
-    time.sleep(1)
-    state = cache.state()
-    expect_equal((state["entries"], state["current"]), ({"a": "1"}, False))
-    expect((state["stale_ms"] or 0) >= 900, f"the copy has been stale for a second, not {state['stale_ms']} ms")
-    s.a.start()
-    cache.becomes({"a": "2"})
-    s.wait_for(lambda: cache.state()["stale_ms"] is None, "the copy is no longer stale")
-
-
-@scenario
-def cache_falls_silent(s: Stage) -> None:
-    """A copy that gets no heartbeats is not current."""
-    cache = s.client().cache("").opened()
-    for node in s.cluster.nodes:
-        node.freeze()
-    cache.becomes_stale()
-
-
-@scenario
-def cache_reaches_only_nodes_without_a_leader(s: Stage) -> None:
-    """A node that accepts the watch again, but cannot learn of new writes, does not make the copy current."""
-    cache = s.client().cache("").opened()
-    s.cluster.leader = None
-    for node in s.cluster.nodes:
-        node.drop_connections()
-    cache.becomes_stale()
-    for _ in range(15):
-        time.sleep(0.2)
-        expect(not cache.state()["current"], "the copy stays stale")
-
-
-@scenario
-def cache_loses_its_token(s: Stage) -> None:
-    """The copy is not current while its token is revoked, and recovers once the token file is replaced."""
-    s.cluster.token = "old"
-    file = s.file("old")
-    s.store.put("a", "1")
-    cache = s.client(token_file=str(file)).cache("").opened()
-    s.cluster.token = "new"
-    for node in s.cluster.nodes:
-        node.cut_watches("the client's token was revoked")
-    cache.becomes_stale()
-    s.store.put("a", "2")
-    time.sleep(2)
-    state = cache.state()
-    expect_equal((state["entries"], state["current"]), ({"a": "1"}, False))
-    file.write_text("new", encoding="utf-8")
-    cache.becomes({"a": "2"})

@@ -10,7 +10,7 @@ from .. import responses
 from ..checks import expect
 from ..messages import Request, Response, chunk
 from ..node import Node
-from ..rules import ALWAYS, DisconnectError, Exchange, before, is_status, is_watch, start_of, version_of
+from ..rules import ALWAYS, DisconnectError, Exchange, before, is_status, is_watch, lose_request, start_of, version_of
 from ..stage import SHORT_TIMEOUT_MS, Stage, scenario
 
 
@@ -198,6 +198,31 @@ def watch_finds_its_history_on_one_node(s: Stage) -> None:
         client.close().succeeds()
         for rule in (*refusals, delay):
             rule.end()
+
+
+@scenario
+def watch_finds_its_history_on_a_node_that_fails_once(s: Stage) -> None:
+    """A node that has neither accepted nor refused the watch is tried again."""
+    start = s.store.put("other", "v")
+    s.store.put("a", "1")
+    for node in (s.a, s.b):
+        node.on(is_watch, responses.HISTORY_GONE, ALWAYS)
+    for fails in (is_watch, is_status):
+        client = s.connected_client()
+        s.c.on(fails, lose_request)
+        client.watch("a", after=start).opened().delivers(("a", "1"))
+        client.close().succeeds()
+
+
+@scenario
+def watch_finds_its_history_on_a_full_leader(s: Stage) -> None:
+    """The 410 of the followers does not end an open watch, which waits for capacity."""
+    watch = s.connected_client(timeout_ms=SHORT_TIMEOUT_MS).watch("").opened()
+    full = s.a.on(is_watch, responses.WATCH_LIMIT, ALWAYS)
+    miss_writes(s, {"a": "1"}, forgotten_by=[s.b, s.c])
+    time.sleep(2 * SHORT_TIMEOUT_MS / 1000)
+    full.end()
+    watch.delivers(("a", "1"))
 
 
 @scenario

@@ -15,6 +15,7 @@ from .._signals import reraise_if_from_handler
 from .._values import Event, Revision
 from .contents import Contents, differences
 from .events import Step
+from .lag import Lag
 from .ports import Background, NetworkError
 from .scope import Scope, closed_error
 from .snapshot import Head, load, read_head
@@ -45,6 +46,8 @@ class Mirror:
         self._listeners: list[Listener] = []
         self._turn = self.runtime.turn()  # held while the copy changes, and while a listener runs
         self._scope = Scope()
+        self._poll_scope = Scope()  # for requests while the stream is open
+        self._lag = Lag(self.runtime.now())
         self._closing = self.runtime.latch()
         self._background: Background | None = None
         self._stream: Stream | None = None
@@ -98,6 +101,7 @@ class Mirror:
 
     def close(self) -> None:
         self._scope.abort()
+        self._poll_scope.abort()
         self._closing.set()
         self._unregister(self)
 
@@ -119,10 +123,8 @@ class Mirror:
                 self.close()
 
     async def _catch_up(self) -> None:
-        deadline = self.runtime.now() + self._store.calls.timeout + MAX_SILENCE_SECONDS
+        """Has no deadline, because another client's unconfirmed write can hold the watch back."""
         while not self._is_unbroken and not self.closed:
-            if self.runtime.now() >= deadline:
-                raise UnavailableError("the watch has not caught up: its node lags, or a write is unconfirmed")
             await self._receive()
 
     async def _connect(self) -> None:
@@ -132,7 +134,7 @@ class Mirror:
             snapshot = await load(self._store, self.prefix, head, self._scope)
             head, self._position, self._draft = snapshot.head, snapshot.revision, Contents(snapshot.entries)
             loaded = self.runtime.now() if snapshot.is_one_moment else None
-        self._head = head
+        self._head, self._lag = head, Lag(self.runtime.now())
         self._stream = await open_stream(self._store.calls, Filter(self.prefix), self._position, self._scope)
         if loaded is not None and self._draft:  # a single page need not wait for the watch to reach the head
             await self._publish(differences(self.contents.copy(), self._draft.copy(), self._position))
@@ -148,7 +150,16 @@ class Mirror:
         has_caught_up = not self._draft and self._position.version >= head.last_version and not stream.held_back
         # A stream with a backlog would keep a copy current whose listeners fall further and further behind.
         if has_caught_up and (self._is_drained or not self._is_unbroken):
-            self._mark_fresh(stream.last_heard)
+            self._mark_fresh(self._lag.fresh_at(self._position.version, stream.last_heard))
+        if self.runtime.now() >= self._lag.next_poll:
+            await self._poll_leader(head)
+
+    async def _poll_leader(self, head: Head) -> None:
+        requested = self.runtime.now()
+        latest = await read_head(self._store, self._poll_scope)
+        if not latest.continues(head):
+            raise HistoryGoneError("the leader has changed, and may lack writes that the copy has")
+        self._lag.on_poll(latest.last_version, requested)
 
     async def _on_step(self, step: Step, head: Head) -> None:
         if step.event:
@@ -196,7 +207,9 @@ class Mirror:
             self.runtime.log.exception("a listener of the cache of %r has failed", self.prefix)
 
     def _mark_fresh(self, monotonic: float) -> None:
-        self._fresh, self.error = self._moment(monotonic), None
+        if monotonic > self._fresh.monotonic:  # `stale_since` must not jitter with the two clocks
+            self._fresh = self._moment(monotonic)
+        self.error = None
         self._is_unbroken = True
 
     def _moment(self, monotonic: float) -> Moment:

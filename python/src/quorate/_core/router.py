@@ -74,13 +74,20 @@ class Router:
             self._follower = await search.find({**self._peers, **self._given}, _follows)
         return self._follower
 
-    async def find_others(self, known: Route) -> list[Route]:
-        """Returns the other nodes that respond and know a leader, those with the fewest watches first."""
+    async def find_others(self, known: Route) -> tuple[list[Route], bool]:
+        """Returns the other nodes that respond and know a leader, those with the fewest watches first.
+
+        Also returns whether they include every follower that the leader has not lost.
+        """
         search = Search(self._runtime, self._transport, FOLLOWER_SECONDS)
         await search.find({**self._peers, **self._given}, lambda _: False)
         by_id = {node.status.get("id"): node for node in reversed(search.others) if node.status.get("leader")}
+        leader = next((node for node in search.others if node.leads), known)
+        reached = {follower["id"] for follower in leader.status.get("followers", ()) if "down_ms" not in follower}
+        is_complete = reached <= by_id.keys()
         by_id.pop(known.status.get("id"), None)
-        return sorted(by_id.values(), key=lambda node: node.status.get("watchers", 0))
+        others = sorted(by_id.values(), key=lambda node: node.status.get("watchers", 0))
+        return others, is_complete
 
     def doubt(self, route: Route) -> None:
         """A caller has given up on a response. If all do so before their attempts time out, the node may be frozen."""

@@ -16,6 +16,7 @@ from .scope import Scope, closed_error
 from .urls import encode_query
 
 MAX_SILENCE_SECONDS = 3.0  # three heartbeats
+UNDECIDED_SECONDS = 2.0  # how long a 410 waits for a node that fails. Some clients never reach the followers
 
 
 class Filter(NamedTuple):
@@ -80,6 +81,8 @@ class _StreamCall(Call[Response]):
         self._has_start = False
         self._limit: QuorateError | None = None  # the latest refusal of a node that is full
         self._gone: QuorateError | None = None  # the latest refusal of a node that lacks the history
+        self._is_undecided = False  # whether one of the other nodes has neither accepted nor refused
+        self._undecided_since: float | None = None  # when that has first delayed the leader's 410
         if after:
             self._start_after(after)
 
@@ -90,6 +93,8 @@ class _StreamCall(Call[Response]):
             if self._limit and not self._is_aborted():
                 advice = "no node has capacity for the watch: close others, add nodes, or raise MAX_WATCHES"
                 raise UnavailableError(f"{advice} ({self._limit})", self._limit.problem) from self._gone
+            if self._gone and self._undecided_since is not None and not self._is_aborted():
+                raise self._gone from None
             raise
 
     async def attempt(self, route: Route, timeout: float) -> Response:
@@ -104,16 +109,26 @@ class _StreamCall(Call[Response]):
             first = refusal
         if response := await self._attempt_others(route, timeout):
             return response
+        if not self._limit and self._is_undecided and self._may_wait():
+            raise UnavailableError(f"{route.endpoint} lacks the watch's history, and another node has failed")
         raise self._limit or first  # a node that is full may have the history
 
+    def _may_wait(self) -> bool:
+        now = self._calls.runtime.now()
+        if self._undecided_since is None:
+            self._undecided_since = now
+        return now - self._undecided_since < UNDECIDED_SECONDS
+
     async def _attempt_others(self, preferred: Route, timeout: float) -> Response | None:
-        for other in await self._calls.router.find_others(preferred):
+        others, is_complete = await self._calls.router.find_others(preferred)
+        self._is_undecided = not is_complete
+        for other in others:
             if not self._has_start:  # a follower that lags would start with writes from before this call
                 self._start_after(await self._leaders_position())
             try:
                 response = await super().attempt(other, timeout)
             except QuorateError as refusal:
-                self._note(refusal)
+                self._is_undecided |= not self._note(refusal)
             else:
                 self.route = other
                 return response
@@ -123,7 +138,7 @@ class _StreamCall(Call[Response]):
         """Returns whether the refusal concerns only that node's watches."""
         if isinstance(refusal, HistoryGoneError):
             self._gone = refusal
-        elif refusal.problem.get("status") == 503 and "watches" in refusal.problem["detail"]:
+        elif refusal.problem.get("status") == 503 and "watches are open" in refusal.problem["detail"]:
             self._limit = refusal
         else:
             return False

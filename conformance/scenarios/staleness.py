@@ -1,0 +1,101 @@
+"""A live copy knows when it is not current, and since when."""
+
+from __future__ import annotations
+
+import re
+import time
+
+from .. import responses
+from ..checks import expect, expect_equal
+from ..rules import ALWAYS, is_watch
+from ..stage import Stage, scenario
+from .caches import HELD_BACK, edit_streams, stop_position
+
+
+@scenario
+def cache_is_cut_off(s: Stage) -> None:
+    """The copy stays readable, reports since when it is not current, and catches up afterwards."""
+    s.store.put("a", "1")
+    cache = s.client().cache("").opened()
+    cache.becomes({"a": "1"})
+    for node in s.cluster.nodes:
+        node.stop()
+    cache.becomes_stale()
+    s.store.put("a", "2")
+    time.sleep(1)
+    state = cache.state()
+    expect_equal((state["entries"], state["current"]), ({"a": "1"}, False))
+    expect((state["stale_ms"] or 0) >= 900, f"the copy has been stale for a second, not {state['stale_ms']} ms")
+    s.a.start()
+    cache.becomes({"a": "2"})
+    s.wait_for(lambda: cache.state()["stale_ms"] is None, "the copy is no longer stale")
+
+
+@scenario
+def cache_falls_silent(s: Stage) -> None:
+    """A copy that gets no heartbeats has been stale since the last one, and recovers with the nodes."""
+    cache = s.client().cache("").opened()
+    for node in s.cluster.nodes:
+        node.freeze()
+    cache.becomes_stale()
+    stale_ms = cache.state()["stale_ms"]
+    expect((stale_ms or 0) >= 1000, f"the copy has been stale since before a missed heartbeat, not {stale_ms} ms")
+    s.store.put("a", "1")
+    for node in s.cluster.nodes:
+        node.thaw()
+    cache.becomes({"a": "1"})
+
+
+@scenario
+def cache_is_held_back(s: Stage) -> None:
+    """Heartbeats that say `held back` do not keep the copy current."""
+    cache = s.client().cache("").opened()
+    edit_streams(s, lambda block: re.sub("^:.*", f": {HELD_BACK}", block))
+    cache.becomes_stale()
+    edit_streams(s, str)
+    cache.becomes({})
+
+
+@scenario
+def cache_falls_behind_the_leader(s: Stage) -> None:
+    """The heartbeats of a node that lags do not keep the copy current."""
+    s.a.on(is_watch, responses.WATCH_LIMIT, ALWAYS)
+    cache = s.client().cache("in/").opened()
+    heartbeats = stop_position(s, "nothing new")
+    s.wait_for(lambda: heartbeats, "a heartbeat is sent")
+    s.store.put("out", "1")
+    cache.becomes_stale()
+    edit_streams(s, str)
+    cache.becomes({})
+
+
+@scenario
+def cache_reaches_only_nodes_without_a_leader(s: Stage) -> None:
+    """A node that accepts the watch again, but cannot learn of new writes, does not make the copy current."""
+    cache = s.client().cache("").opened()
+    s.cluster.leader = None
+    for node in s.cluster.nodes:
+        node.drop_connections()
+    cache.becomes_stale()
+    for _ in range(15):
+        time.sleep(0.2)
+        expect(not cache.state()["current"], "the copy stays stale")
+
+
+@scenario
+def cache_loses_its_token(s: Stage) -> None:
+    """The copy is not current while its token is revoked, and recovers once the token file is replaced."""
+    s.cluster.token = "old"
+    file = s.file("old")
+    s.store.put("a", "1")
+    cache = s.client(token_file=str(file)).cache("").opened()
+    s.cluster.token = "new"
+    for node in s.cluster.nodes:
+        node.cut_watches("the client's token was revoked")
+    cache.becomes_stale()
+    s.store.put("a", "2")
+    time.sleep(2)
+    state = cache.state()
+    expect_equal((state["entries"], state["current"]), ({"a": "1"}, False))
+    file.write_text("new", encoding="utf-8")
+    cache.becomes({"a": "2"})
