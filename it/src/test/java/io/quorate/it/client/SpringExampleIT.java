@@ -43,7 +43,7 @@ final class SpringExampleIT {
     Command build = Command.run(project.maven("package", "-DargLine=-XX:TieredStopAtLevel=1"));
     assertThat(build.status()).as(build.printed()).isZero();
     assertThat(project.read("target/surefire-reports/example.ApplicationTest.txt"))
-        .contains("Tests run: 3, Failures: 0, Errors: 0, Skipped: 0");
+        .contains("Tests run: 4, Failures: 0, Errors: 0, Skipped: 0");
     String metrics = project.read("src/main/java/example/QuorateMetrics.java");
     assertThat(Files.readString(ExampleProject.ROOT.resolve("docs/build/java-client.md")))
         .contains(metrics.substring(metrics.indexOf("record ")));
