@@ -1,9 +1,10 @@
 package io.quorate.mutant;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
+import java.lang.reflect.Method;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -671,13 +672,16 @@ final class RareMutantsTest {
         .map(mutant -> DynamicTest.dynamicTest(mutant.name(), () -> assertCaught(mutant)));
   }
 
-  private void assertCaught(Mutant mutant) throws ClassNotFoundException {
+  private void assertCaught(Mutant mutant) throws ReflectiveOperationException {
     ClassLoader mutated = compiler.load(mutant);
     String[] test = mutant.caughtBy().split("#", 2);
     if (test.length == 1) {
-      assertThat(failedAssertions(selectClass(mutated.loadClass(CORE + "story.StoriesTest"))))
-          .contains(test[0])
-          .doesNotContain(UNAFFECTED_STORY);
+      Method replay =
+          mutated.loadClass(CORE + "story.StoriesTest").getDeclaredMethod("replay", String.class);
+      replay.setAccessible(true);
+      replay.invoke(null, UNAFFECTED_STORY);
+      assertThatThrownBy(() -> replay.invoke(null, test[0]))
+          .hasCauseInstanceOf(AssertionError.class);
     } else {
       assertThat(failedAssertions(selectMethod(mutated.loadClass(CORE + test[0]), test[1])))
           .containsExactly(test[1] + "()");

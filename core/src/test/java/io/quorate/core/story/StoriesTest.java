@@ -23,13 +23,16 @@ final class StoriesTest {
   List<DynamicTest> stories() throws IOException {
     try (Stream<Path> files = Files.list(FOLDER)) {
       return files
+          .map(file -> file.getFileName().toString())
           .sorted()
-          .map(file -> DynamicTest.dynamicTest(file.getFileName().toString(), () -> replay(file)))
+          .map(name -> DynamicTest.dynamicTest(name, () -> replay(name)))
           .toList();
     }
   }
 
-  private static void replay(Path file) throws Exception {
+  /** {@code RareMutantsTest} also calls this, by reflection. */
+  private static void replay(String name) throws Exception {
+    Path file = FOLDER.resolve(name);
     List<String> script = Files.readAllLines(file);
     List<String> actual = Story.replay(script);
     if (System.getProperty("quorate.stories", "").equals("rewrite")) {
