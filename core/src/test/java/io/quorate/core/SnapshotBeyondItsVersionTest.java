@@ -63,6 +63,22 @@ final class SnapshotBeyondItsVersionTest {
   }
 
   @Test
+  void gapEndsWithAnEpochThatAssignsItsVersionsAgain() {
+    NodeState restarted = new NodeState(1 << 20);
+    restarted.replay().head(state.head());
+    restarted.attach(Disk.NONE);
+    restarted.voteFor(SECOND);
+    var rival = new EpochState(SECOND, 1, false, true, List.of());
+    restarted.incoming().begin(new SnapshotHead(SECOND, 1, 1, 0, 0, rival));
+    restarted.incoming().complete();
+
+    restarted.apply(mutation("c", "early", 2, 3));
+    restarted.apply(mutation("d", "late", 2, 2));
+
+    assertThat(restarted.history().holdsAllAfter(1)).isTrue();
+  }
+
+  @Test
   void historyHasAGapAfterARestartFromACheckpoint() {
     NodeState restarted = new NodeState(1 << 20);
     restarted.replay().head(state.head());

@@ -191,6 +191,14 @@ public final class History {
     gapThrough = Math.max(gapThrough, through);
   }
 
+  /**
+   * The node enters another epoch at this version. Higher versions are assigned anew in that epoch,
+   * so the writes that it missed under those numbers leave no gap.
+   */
+  void forgetGapAfter(long version) {
+    gapThrough = Math.min(gapThrough, version);
+  }
+
   /** All versions through this one are applied, in this epoch. */
   void advance(long epoch, long through) {
     if (gapThrough > backlog.last()) {

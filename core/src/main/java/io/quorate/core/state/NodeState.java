@@ -336,6 +336,7 @@ public final class NodeState {
       applied.clear();
       collectable = 0;
       lastVersion = version;
+      history.forgetGapAfter(version);
     }
     epochState = entered;
     applied.addThrough(version);

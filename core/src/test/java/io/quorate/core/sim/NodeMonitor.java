@@ -98,7 +98,7 @@ final class NodeMonitor {
   /** Starts monitoring a new process that has recovered this incarnation's data. */
   void begin(NodeState recovered) {
     state = recovered;
-    missedThrough = Math.max(missedThrough, recovered.lastVersion()); // a replay has the same gaps
+    missedThrough = recovered.lastVersion();
     resentBytes = 0;
     changes = new StateChanges(recovered, world.oracle.keys);
     store = new StoreMonitor(world, recovered, toString());
