@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -75,10 +76,10 @@ public final class Receipts {
     Mutation held = byId.put(receipt.id(), kept);
     if (held != null) {
       oldestFirst.remove(new Position(held, receipt));
-      count(receipt, held, -1);
+      count(held, -1);
     }
     oldestFirst.put(new Position(kept, receipt), kept);
-    count(receipt, kept, 1);
+    count(kept, 1);
     Invariants.check(byId.size() == oldestFirst.size(), "both maps have the same receipts");
     hadResults |= kept.attributes().hasResults();
     hadItemDigests |= kept.attributes().hasItemDigests();
@@ -113,13 +114,15 @@ public final class Receipts {
     if (receipt != null) {
       oldestFirst.remove(new Position(kept, receipt));
       byId.remove(receipt.id());
-      count(receipt, kept, -1);
+      count(kept, -1);
     }
   }
 
   @SuppressWarnings("NonAtomicVolatileUpdate") // one writer
-  private void count(Receipt receipt, Mutation kept, int change) {
+  private void count(Mutation kept, int change) {
+    Receipt receipt = Objects.requireNonNull(kept.attributes().receipt());
     sizeBytes += change * sizeBytes(receipt.id(), kept.key(), receipt.itemBytes());
+    Invariants.check(!byId.isEmpty() || sizeBytes == 0, "without receipts, none is counted");
   }
 
   /**

@@ -10,6 +10,7 @@ import io.quorate.core.data.Receipt;
 import io.quorate.core.data.RequestId;
 import io.quorate.core.data.RequestId.Text;
 import io.quorate.core.data.Revision;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -53,6 +54,20 @@ final class ReceiptsTest {
     assertThat(receipts.sizeBytes()).isGreaterThan(2 * one);
     receipts.forgetThrough(3);
     assertThat(receipts.sizeBytes()).isZero();
+  }
+
+  @Test
+  void replacedReceiptIsSubtractedWithItsOwnSize() {
+    Receipt plain = new Receipt(new Text("id"), new Receipt.Fingerprint(1, 2), 1, 100);
+    Receipt withSum =
+        new Receipt(plain.id(), plain.fingerprint(), 1, 100, List.of(7L), List.of(), null);
+    receipts.add(write(plain, 1, 1));
+    long plainBytes = receipts.sizeBytes();
+
+    receipts.add(write(withSum, 1, 2));
+    assertThat(receipts.sizeBytes()).isEqualTo(plainBytes + withSum.itemBytes());
+    receipts.add(write(plain, 1, 3));
+    assertThat(receipts.sizeBytes()).isEqualTo(plainBytes);
   }
 
   @Test
@@ -144,6 +159,10 @@ final class ReceiptsTest {
   private static Mutation appended(String id, long epoch, long version, long appendedMillis) {
     Receipt receipt =
         new Receipt(new RequestId.Text(id), new Receipt.Fingerprint(1, 2), 1, appendedMillis);
+    return write(receipt, epoch, version);
+  }
+
+  private static Mutation write(Receipt receipt, long epoch, long version) {
     Attributes attributes = new Attributes(1, 0, false, 0, receipt, false);
     return new Mutation(Key.of("k"), new byte[] {1}, epoch, version, attributes);
   }
