@@ -69,6 +69,24 @@ final class RareMutantsTest {
               "return raise == null ? ceiling : Math.max(ceiling, raise.minimum());",
               "return ceiling;"),
           Mutant.of(
+              "a raise of the minimum does not outwait the earlier read leases",
+              "story.MinimumRaiseTest#higherMinimumIsIssuedOnlyOnceMoreFollowersOutlastTheEarlierReadLease",
+              "MinimumQuorum.java",
+              "&& followers.readLeaseUntilNanos(readLeaseQuorum()) >= current.readLeaseUntilNanos()",
+              ""),
+          Mutant.of(
+              "a late vote request lets a wiped node enter the first epoch",
+              "story.LateFoundingVoteTest#wipedNodeStillWaitsUntilItsForgottenVotesHaveExpired",
+              "Follower.java",
+              "&& heartbeat.process().equals(process) && heartbeat.progress()",
+              "&& heartbeat.progress()"),
+          Mutant.of(
+              "a founder names a wiped node before it may enter",
+              "story.LateFoundingVoteTest#wipedNodeStillWaitsUntilItsForgottenVotesHaveExpired",
+              "Replicator.java",
+              "couldEnterAtOnce && !settings.containsDataOf(process) ? ProcessIdentity.NONE : process;",
+              "process;"),
+          Mutant.of(
               "an acknowledgement of a dead incarnation counts",
               "late-acknowledgement.txt",
               "Replicator.java",

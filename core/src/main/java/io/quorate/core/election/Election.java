@@ -1,9 +1,12 @@
 package io.quorate.core.election;
 
+import static java.util.stream.Collectors.toSet;
+
 import io.quorate.core.data.Disk;
 import io.quorate.core.data.Invariants;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
+import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.SettingsOverride;
 import io.quorate.core.follower.Follower;
 import io.quorate.core.message.HeartbeatReply;
@@ -20,6 +23,7 @@ import io.quorate.core.state.RequestNumbers;
 import io.quorate.core.state.Tally;
 import io.quorate.core.view.PreVoteStatus;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -531,6 +535,7 @@ public final class Election {
   /** The settings of the leadership that this election has won. */
   public LeaderSettings leaderSettings() {
     StatePull pull = statePull;
+    Map<String, ProcessIdentity> founders = newCluster ? electorate.votedProcesses() : Map.of();
     return new LeaderSettings(
         localVoter.process(),
         state.epochState().startVersion(),
@@ -541,7 +546,8 @@ public final class Election {
         settings.availability(),
         isWithoutQuorum(),
         newCluster
-            ? electorate.votedIncarnations()
-            : pull == null ? Set.of() : pull.mergedIncarnations());
+            ? founders.values().stream().map(ProcessIdentity::incarnation).collect(toSet())
+            : pull == null ? Set.of() : pull.mergedIncarnations(),
+        founders);
   }
 }

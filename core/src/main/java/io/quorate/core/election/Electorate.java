@@ -16,8 +16,10 @@ import io.quorate.core.state.RequestNumbers;
 import io.quorate.core.state.Tally;
 import io.quorate.core.view.PreVoteStatus;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -425,15 +427,15 @@ final class Electorate {
     return newest;
   }
 
-  /** The incarnations of the peers that have replied to a vote request. */
-  Set<Long> votedIncarnations() {
-    Set<Long> incarnations = new HashSet<>();
+  /** The processes that have replied to a vote request, by their peer's name. */
+  Map<String, ProcessIdentity> votedProcesses() {
+    Map<String, ProcessIdentity> processes = new HashMap<>();
     for (Peer peer : peers) {
       if (peer.voteReply != null) {
-        incarnations.add(peer.voteReply.process().incarnation());
+        processes.put(peer.name, peer.voteReply.process());
       }
     }
-    return incarnations;
+    return processes;
   }
 
   /**

@@ -173,8 +173,9 @@ public final class Follower {
 
   /**
    * An empty node has the state of a leader that began empty, so it can enter the epoch at once.
-   * With disks, an empty node may instead have lost its data, unless this process voted for this
-   * first leadership and no write has a version yet.
+   * With disks, an empty node may instead have lost its data, unless no write has a version yet,
+   * this process voted for this first leadership, and the leader names it. The vote alone proves
+   * nothing, because a late request may have reached the node after it lost its disk.
    */
   private boolean entersAtOnce(LeaderHeartbeat heartbeat) {
     return !state.epochState().leadership().equals(heartbeat.leadership())
@@ -182,6 +183,7 @@ public final class Follower {
         && heartbeat.mandate().startVersion() == 0
         && (state.disk() == Disk.NONE
             || (lastVote.equals(heartbeat.leadership())
+                && heartbeat.process().equals(process)
                 && heartbeat.progress().lastVersion() == 0));
   }
 

@@ -17,11 +17,19 @@ public record LeaderHealth(
   public static final long NO_READ_LEASE_NANOS = 1;
 
   /** Assumed if the sender reports nothing. */
-  public static final LeaderHealth UNREPORTED = new LeaderHealth(0, false, false);
+  public static final LeaderHealth UNREPORTED = requesting(0);
 
-  /** For a receiver that does not lag. */
-  public LeaderHealth(long readLeaseNanos, boolean stalled, boolean shortOfQuorum) {
-    this(readLeaseNanos, stalled, shortOfQuorum, false);
+  /** Requests this read lease, and reports no problem. */
+  public static LeaderHealth requesting(long readLeaseNanos) {
+    return new LeaderHealth(readLeaseNanos, false, false, false);
+  }
+
+  public LeaderHealth withStalled(boolean isStalled) {
+    return new LeaderHealth(readLeaseNanos, isStalled, shortOfQuorum, receiverLags);
+  }
+
+  public LeaderHealth withShortOfQuorum(boolean isShort) {
+    return new LeaderHealth(readLeaseNanos, stalled, isShort, receiverLags);
   }
 
   public LeaderHealth withReceiverLagging(boolean lags) {

@@ -7,7 +7,7 @@ import io.quorate.core.data.ProcessIdentity;
  * Announces a leader and its progress, and requests a read lease.
  *
  * @param process the receiver's process; {@link ProcessIdentity#NONE} if the leader does not know
- *     it yet
+ *     it yet, or must not let it enter the first epoch at once
  * @param health the leader's contact with its followers, and the read lease that it requests
  * @param marks how far each write quorum has been reached
  */
@@ -45,6 +45,15 @@ public record LeaderHeartbeat(
    */
   public record Progress(long lastVersion, long confirmedVersion) {
     public static final Progress NONE = new Progress(0, 0);
+
+    /** With nothing confirmed. */
+    public static Progress assignedThrough(long lastVersion) {
+      return new Progress(lastVersion, 0);
+    }
+
+    public Progress confirmedThrough(long version) {
+      return new Progress(lastVersion, version);
+    }
   }
 
   /**
@@ -55,6 +64,14 @@ public record LeaderHeartbeat(
    */
   public record Floors(long tombstoneFloor, long receiptFloor) {
     public static final Floors NONE = new Floors(0, 0);
+
+    public Floors withTombstoneFloor(long version) {
+      return new Floors(version, receiptFloor);
+    }
+
+    public Floors withReceiptFloor(long version) {
+      return new Floors(tombstoneFloor, version);
+    }
   }
 
   /** The heartbeat of a leader that has no writes, and reports nothing about its followers. */

@@ -89,7 +89,9 @@ public final class QuorumContact implements LeaderStanding {
         shortOfQuorum && !inContact
             ? LeaderHealth.NO_READ_LEASE_NANOS
             : readLeaseNanos(roundTripNanos);
-    return new LeaderHealth(readLeaseNanos, !progress.isServing() || !inContact, shortOfQuorum);
+    return LeaderHealth.requesting(readLeaseNanos)
+        .withStalled(!progress.isServing() || !inContact)
+        .withShortOfQuorum(shortOfQuorum);
   }
 
   private long readLeaseNanos(long roundTripNanos) {

@@ -7,6 +7,7 @@ import io.quorate.core.message.Heartbeat.SharedSettings;
 import io.quorate.core.message.LeaderHeartbeat;
 import io.quorate.core.state.AvailabilitySettings;
 import io.quorate.core.state.ElectionQuorum;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param forced whether the election lacked a quorum
  * @param merged the incarnations whose data, if they had any, is fully contained in the leader's
  *     initial state
+ * @param founders the processes whose votes have founded the cluster in this leadership, by their
+ *     node's name; empty in any later leadership
  */
 public record LeaderSettings(
     ProcessIdentity process,
@@ -33,12 +36,22 @@ public record LeaderSettings(
     long readLeaseNanos,
     AvailabilitySettings availability,
     boolean forced,
-    Set<Long> merged) {
+    Set<Long> merged,
+    Map<String, ProcessIdentity> founders) {
 
   /** For a leader that begins empty, with empty followers. */
   public static LeaderSettings inMemory(ProcessIdentity process, int initialMinimum) {
     return new LeaderSettings(
-        process, 0, false, false, initialMinimum, 0, AvailabilitySettings.FIXED, false, Set.of());
+        process,
+        0,
+        false,
+        false,
+        initialMinimum,
+        0,
+        AvailabilitySettings.FIXED,
+        false,
+        Set.of(),
+        Map.of());
   }
 
   LeaderHeartbeat.Origin origin() {

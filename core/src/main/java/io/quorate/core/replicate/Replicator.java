@@ -170,18 +170,34 @@ public final class Replicator {
   }
 
   private LeaderHeartbeat heartbeat(FollowerProgress follower, long nowNanos) {
-    ProcessIdentity process = follower.process;
     LeaderHealth health =
         standing.health(follower.roundTripNanos, nowNanos).withReceiverLagging(follower.lagging);
     return new LeaderHeartbeat(
         new LeaderHeartbeat.Mandate(claim.leadership(), settings.startVersion(), settings.origin()),
-        process == null ? ProcessIdentity.NONE : process,
-        new LeaderHeartbeat.Progress(
-            state.history().backlog().last(), writes.announcedConfirmedVersion()),
-        new LeaderHeartbeat.Floors(writes.tombstoneFloor(), writes.receiptFloor()),
+        addressee(follower),
+        LeaderHeartbeat.Progress.assignedThrough(state.history().backlog().last())
+            .confirmedThrough(writes.announcedConfirmedVersion()),
+        LeaderHeartbeat.Floors.NONE
+            .withTombstoneFloor(writes.tombstoneFloor())
+            .withReceiptFloor(writes.receiptFloor()),
         settings.shared(),
         health,
         state.quorumEvidence().marks());
+  }
+
+  /**
+   * The process that a heartbeat names. Before a cluster's first write, that allows an empty node
+   * to enter the epoch at once. So the leader then names a founder from the start, and any other
+   * process only after {@link #mayEnter}: that one may have lost a disk.
+   */
+  private ProcessIdentity addressee(FollowerProgress follower) {
+    ProcessIdentity process = follower.process;
+    if (process == null) {
+      return settings.founders().getOrDefault(follower.name, ProcessIdentity.NONE);
+    }
+    boolean couldEnterAtOnce =
+        state.disk() != Disk.NONE && state.history().backlog().last() == 0 && !follower.entered;
+    return couldEnterAtOnce && !settings.containsDataOf(process) ? ProcessIdentity.NONE : process;
   }
 
   /**

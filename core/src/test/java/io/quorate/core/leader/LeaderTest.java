@@ -108,7 +108,8 @@ final class LeaderTest {
                 readLeaseNanos,
                 AvailabilitySettings.FIXED,
                 false,
-                Set.of()),
+                Set.of(),
+                Map.of()),
             nowNanos);
     leader.tick(nowNanos);
     return leader;

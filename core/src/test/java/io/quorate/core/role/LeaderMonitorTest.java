@@ -34,7 +34,7 @@ final class LeaderMonitorTest {
 
   @Test
   void distantLeadersClosedConnectionStartsOneEarlyPreVote() {
-    monitor.onHeartbeat(new LeaderHealth(2 * SHORT_READ_LEASE_NANOS, false, false), 0);
+    monitor.onHeartbeat(LeaderHealth.requesting(2 * SHORT_READ_LEASE_NANOS), 0);
     assertThat(monitor.tryEarlyPreVote()).isFalse();
 
     monitor.onDisconnected();
@@ -44,7 +44,7 @@ final class LeaderMonitorTest {
 
   @Test
   void nearLeadersClosedConnectionStartsNone() {
-    monitor.onHeartbeat(new LeaderHealth(SHORT_READ_LEASE_NANOS, false, false), 0);
+    monitor.onHeartbeat(LeaderHealth.requesting(SHORT_READ_LEASE_NANOS), 0);
     monitor.onDisconnected();
     assertThat(monitor.tryEarlyPreVote()).isFalse();
   }

@@ -30,22 +30,10 @@ final class AdmissionCheck {
     long ageNanos = world.timeline.nowNanos() - process.createdNanos;
     if (mayHaveSuccessor
         && ledger.servingSinceNanos < process.createdNanos
-        && ageNanos < world.plan.readLeaseNanos()
-        && hasForgottenAnything(process, ledger)) {
+        && ageNanos < world.plan.readLeaseNanos()) {
       throw new InvariantViolation(
           Invariant.FORGOTTEN_VOTE,
           process + " entered " + ledger.leadership + " at an age of " + ageNanos + " ns");
     }
-  }
-
-  /**
-   * A late vote request of the cluster's founder can reach a node after its wipe. If the node had
-   * promised nothing but that same vote, it is again what it was before.
-   */
-  private boolean hasForgottenAnything(NodeMonitor process, Ledger entered) {
-    return entered.base > 0
-        || process.voteFor(entered.leadership) == null
-        || entered.persistedThrough[process.node] > 0
-        || world.nodes.get(process.node).newestVotedEpoch() > entered.leadership.epoch();
   }
 }

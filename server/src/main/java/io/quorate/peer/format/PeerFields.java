@@ -178,7 +178,10 @@ record PeerFields(
   private static LeaderHealth readHealth(ByteBuf in) {
     long readLeaseNanos = need(in, Long.BYTES + 1).readLong();
     int flags = in.readByte();
-    return new LeaderHealth(readLeaseNanos, (flags & 1) != 0, (flags & 2) != 0, (flags & 4) != 0);
+    return LeaderHealth.requesting(readLeaseNanos)
+        .withStalled((flags & 1) != 0)
+        .withShortOfQuorum((flags & 2) != 0)
+        .withReceiverLagging((flags & 4) != 0);
   }
 
   private static final class FieldCollector implements Fields.Reader {

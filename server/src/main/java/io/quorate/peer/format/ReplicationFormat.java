@@ -154,7 +154,7 @@ public final class ReplicationFormat {
         Progress.NONE,
         Floors.NONE,
         probe.settings(),
-        new LeaderHealth(0, /* stalled= */ false, /* shortOfQuorum= */ probe.takeover()),
+        LeaderHealth.UNREPORTED.withShortOfQuorum(probe.takeover()),
         QuorumMarks.NONE);
   }
 
@@ -178,10 +178,12 @@ public final class ReplicationFormat {
     int flags = in.readByte();
     var mandate = new Mandate(leadership, base, origin(flags));
     var progress =
-        new Progress(
-            Bytes.readNumber(in, "last version"), Bytes.readNumber(in, "confirmed version"));
+        Progress.assignedThrough(Bytes.readNumber(in, "last version"))
+            .confirmedThrough(Bytes.readNumber(in, "confirmed version"));
     var floors =
-        new Floors(Bytes.readNumber(in, "tombstone floor"), Bytes.readNumber(in, "receipt floor"));
+        Floors.NONE
+            .withTombstoneFloor(Bytes.readNumber(in, "tombstone floor"))
+            .withReceiptFloor(Bytes.readNumber(in, "receipt floor"));
     var shared = new SharedSettings(in.readInt(), in.readLong());
     String id = Bytes.readText(in);
     String url = Bytes.readText(in);

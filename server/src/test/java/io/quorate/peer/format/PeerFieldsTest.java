@@ -72,8 +72,8 @@ final class PeerFieldsTest {
     QuorumPolicy policy = new QuorumPolicy(7, 3, 63, QuorumPolicy.Mode.LOWERED, true);
     for (LeaderHealth health :
         List.of(
-            new LeaderHealth(500, true, false),
-            new LeaderHealth(0, false, true),
+            LeaderHealth.requesting(500).withStalled(true),
+            LeaderHealth.requesting(0).withShortOfQuorum(true),
             LeaderHealth.UNREPORTED.withReceiverLagging(true))) {
       PeerFields fields = basicFields(1, true, 0, false, CONFIG, null, policy, health, NONE);
 
