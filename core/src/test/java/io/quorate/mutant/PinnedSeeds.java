@@ -49,10 +49,6 @@ public final class PinnedSeeds {
     seeds.keySet().retainAll(names);
   }
 
-  public boolean has(String name) {
-    return seeds.containsKey(name);
-  }
-
   /** The pinned seed, or {@link Long#MAX_VALUE} if there is none. */
   long seedOf(String name) {
     return seeds.getOrDefault(name, Long.MAX_VALUE);

@@ -61,13 +61,13 @@ final class AimedFaults {
   }
 
   /**
-   * Has no effect unless {@link Faults#mayStrike}.
+   * Injects a fault, and returns true, if {@link Faults#mayStrike}.
    *
    * @param other the far end, if a link is cut
    */
-  void inject(Kind kind, SimNode victim, SimNode other) {
+  boolean inject(Kind kind, SimNode victim, SimNode other) {
     if (!faults.mayStrike()) {
-      return;
+      return false;
     }
     world.trace(() -> kind + " strikes " + victim);
     switch (kind) {
@@ -84,6 +84,7 @@ final class AimedFaults {
       case SWITCHOVER -> faults.switchOver(random);
       case CHANGE_OF_QUORUMS -> changeQuorums();
     }
+    return true;
   }
 
   /** Mostly the node is back before any other has noticed. */

@@ -4,10 +4,12 @@ import io.quorate.core.data.ClusterSettings;
 import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.data.Revision;
 import io.quorate.core.membership.QuorumChange;
+import io.quorate.core.quorum.MinimumQuorum;
 import io.quorate.core.sim.InvariantViolation.Invariant;
 import java.util.HashMap;
 import java.util.IntSummaryStatistics;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,10 +28,12 @@ final class DefaultQuorums {
   private final Map<Ledger, Revision> latest = new HashMap<>();
 
   private boolean mayHaveBeenAutomatic;
+  private boolean mayHaveHadAutomaticMinimum;
 
   DefaultQuorums(SimWorld world) {
     this.world = world;
     this.mayHaveBeenAutomatic = world.plan.availability().automaticDefault();
+    this.mayHaveHadAutomaticMinimum = world.plan.availability().automaticMinimum();
     requested.put(Revision.NONE, world.plan.defaultQuorum());
   }
 
@@ -45,6 +49,7 @@ final class DefaultQuorums {
 
   void onRequested(QuorumChange change) {
     mayHaveBeenAutomatic |= Boolean.TRUE.equals(change.automaticDefault());
+    mayHaveHadAutomaticMinimum |= Objects.equals(change.minimum(), MinimumQuorum.AUTOMATIC);
   }
 
   /** The fewest followers that a default write of this leadership can need. */
@@ -54,7 +59,8 @@ final class DefaultQuorums {
         policy.automaticDefault() && mayHaveBeenAutomatic
             ? ledger.members.config().size() / 2
             : lowestStored(ledger);
-    boolean isRaised = quorum > 0 && policy.mode() == QuorumPolicy.Mode.FIXED;
+    boolean isFixed = !mayHaveHadAutomaticMinimum || policy.mode() == QuorumPolicy.Mode.FIXED;
+    boolean isRaised = quorum > 0 && isFixed;
     return isRaised ? Math.max(quorum, policy.minimumOr(world.plan.initialMinimum())) : quorum;
   }
 

@@ -2,15 +2,25 @@ package io.quorate.core.sim;
 
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Counts how often each event occurred. */
 final class EventCounts {
 
   private final Map<SimEvent, AtomicLong> counts = new EnumMap<>(SimEvent.class);
+
+  /** The triggers and the kinds of fault that were part of a reaction. */
+  private final Set<Enum<?>> inReactions = new HashSet<>();
+
+  void recordReaction(Reactions.Trigger trigger, AimedFaults.Kind kind) {
+    inReactions.add(trigger);
+    inReactions.add(kind);
+  }
 
   void record(SimEvent event) {
     count(event).incrementAndGet();
@@ -22,6 +32,7 @@ final class EventCounts {
 
   void add(EventCounts other) {
     other.counts.forEach((event, count) -> count(event).addAndGet(count.get()));
+    inReactions.addAll(other.inReactions);
   }
 
   private AtomicLong count(SimEvent event) {
@@ -36,6 +47,14 @@ final class EventCounts {
         missing.add(event);
       }
     }
+    return missing;
+  }
+
+  /** The triggers that no fault has followed, and the kinds of fault that have followed none. */
+  List<Enum<?>> missingReactions() {
+    List<Enum<?>> missing = new ArrayList<>(List.of(Reactions.Trigger.values()));
+    missing.addAll(List.of(AimedFaults.Kind.values()));
+    missing.removeAll(inReactions);
     return missing;
   }
 

@@ -166,6 +166,12 @@ final class Ledger {
         .anyMatch(other -> !sharesBranchWith(other) && !isAfter(other));
   }
 
+  /** Whether a leadership of another branch has this epoch. */
+  boolean hasRivalIn(long epoch) {
+    return leader.world().oracle.ledgers().stream()
+        .anyMatch(other -> other.leadership.epoch() == epoch && !sharesBranchWith(other));
+  }
+
   /** Counts the writes that require this many followers. */
   long appendedWith(int required) {
     return byVersion.stream()

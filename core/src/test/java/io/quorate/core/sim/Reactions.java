@@ -19,7 +19,7 @@ import java.util.SplittableRandom;
  */
 final class Reactions implements Observer {
 
-  private enum Trigger {
+  enum Trigger {
     PROMISE,
     ACKNOWLEDGEMENT,
     CONFIRMATION,
@@ -118,7 +118,7 @@ final class Reactions implements Observer {
           && nowNanos >= reaction.notBeforeNanos
           && random.nextBoolean()) {
         world.trace(() -> trigger + " at " + subject + " is followed by " + reaction.blows);
-        strike(reaction.blows, subject, peer);
+        strike(trigger, reaction.blows, subject, peer);
         reaction.notBeforeNanos =
             nowNanos + random.nextLong((trigger.isConstant() ? 600 : 300) * Plan.MILLI);
         if (reaction.varies) {
@@ -131,7 +131,7 @@ final class Reactions implements Observer {
     }
   }
 
-  private void strike(List<Blow> blows, SimNode subject, SimNode peer) {
+  private void strike(Trigger trigger, List<Blow> blows, SimNode subject, SimNode peer) {
     long delayNanos = random.nextLong(Plan.MILLI / 4);
     for (Blow blow : blows) {
       SimNode victim =
@@ -141,7 +141,13 @@ final class Reactions implements Observer {
             case ANY -> world.anyNode(random);
           };
       SimNode other = victim == subject ? peer : subject;
-      world.timeline.after(delayNanos, () -> faults.inject(blow.kind(), victim, other));
+      world.timeline.after(
+          delayNanos,
+          () -> {
+            if (faults.inject(blow.kind(), victim, other)) {
+              world.events.recordReaction(trigger, blow.kind());
+            }
+          });
       delayNanos += random.nextLong(15 * Plan.MILLI);
     }
   }

@@ -22,6 +22,11 @@ final class ReadLeaseRules implements Observer {
   /** The processes without data that each leader has begun to refill. */
   private final Map<Ledger, Set<ProcessIdentity>> admitted = new HashMap<>();
 
+  /**
+   * The leaderships whose epoch enough voters have entered to end the exception of a forced one.
+   */
+  private final Set<Ledger> quorate = new HashSet<>();
+
   ReadLeaseRules(SimWorld world, DeliveredReplies replies) {
     this.world = world;
     this.replies = replies;
@@ -32,6 +37,9 @@ final class ReadLeaseRules implements Observer {
     LeaderRecord leader = world.plan.durable() ? replies.ofLeader(node) : null;
     if (leader == null) {
       return;
+    }
+    if (leader.countVoters(voter -> voter.entered) >= leader.blockingQuorum(leader.minimum())) {
+      quorate.add(leader.ledger);
     }
     Followers believed = node.leader().followers();
     for (int count = 1; count <= leader.voters.size(); count++) {
@@ -66,7 +74,7 @@ final class ReadLeaseRules implements Observer {
     if (!empty.uninitialised
         || !admitted.computeIfAbsent(ledger, first -> new HashSet<>()).add(chunk.process())
         || isFounder(request.receiver().monitorOf(chunk.process()), ledger)
-        || ledger.ballot.isForced()) {
+        || (ledger.ballot.isForced() && !quorate.contains(ledger))) {
       return;
     }
     long expiryNanos = empty.processSinceNanos + world.plan.readLeaseNanos();

@@ -17,16 +17,13 @@ enum Scenario {
    * A few kinds of fault at a high rate, as in swarm testing, and {@link Reactions}. Writes are
    * fewer, so that they do not soon replace what a fault has left behind.
    */
-  SWARM,
-
-  /** The same run as {@link #SWARM}, without the {@link Rules}. */
-  SWARM_WITHOUT_RULES;
+  SWARM;
 
   /** What a seed runs, in this order. */
   static final List<Scenario> OF_EACH_SEED = List.of(SWARM, BROAD);
 
   boolean isSwarm() {
-    return this == SWARM || this == SWARM_WITHOUT_RULES;
+    return this == SWARM;
   }
 
   boolean checksRules() {

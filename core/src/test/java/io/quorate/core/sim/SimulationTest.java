@@ -31,8 +31,6 @@ final class SimulationTest {
 
   private static final long MIN_EVENTS = 2_000;
 
-  private static final String SWARM_PINS = "swarm-mutants.txt";
-
   private final EventCounts total = new EventCounts();
   private final List<String> failures = Collections.synchronizedList(new ArrayList<>());
 
@@ -43,15 +41,28 @@ final class SimulationTest {
       runSeed(only);
     } else {
       long first = Long.getLong("quorate.firstSeed", 1);
-      LongStream.range(first, first + Long.getLong("quorate.seeds", SEEDS))
-          .parallel()
-          .forEach(this::runSeed);
+      long seeds = Long.getLong("quorate.seeds", SEEDS);
+      LongStream.range(first, first + seeds).parallel().forEach(this::runSeed);
       assertThat(failures).isEmpty();
       runSeedsOfMissingEvents();
       assertThat(total.missing()).as("never happened").isEmpty();
+      if (seeds >= SEEDS) {
+        assertThat(total.missingReactions()).as("never part of a reaction").isEmpty();
+      }
     }
     System.out.print(total.table());
     assertThat(failures).isEmpty();
+  }
+
+  @Test
+  void seedRepeatsExactly() {
+    for (Scenario scenario : Scenario.OF_EACH_SEED) {
+      assertThat(run(1, scenario).table()).isEqualTo(run(1, scenario).table());
+    }
+  }
+
+  private static List<StackTraceElement> origin(Throwable failure) {
+    return Stream.of(failure.getStackTrace()).limit(3).toList();
   }
 
   /** Runs one more seed for each kind of event that is too rare to have occurred so far. */
@@ -79,6 +90,8 @@ final class SimulationTest {
     } catch (RuntimeException | AssertionError failure) {
       failures.add(
           failure
+              + " at "
+              + origin(failure)
               + " in "
               + scenario
               + " (again: ./mvnw -pl core test -Dtest=SimulationTest#promisesHoldInEverySeed"
@@ -101,12 +114,6 @@ final class SimulationTest {
 
   @Test
   @Tag("slow")
-  void mutantsAreCaughtByTheExpectedInvariantsInSwarms() throws IOException {
-    swarmMutants().assertSelectedAreCaught();
-  }
-
-  @Test
-  @Tag("slow")
   void mutantsAreCaughtByTheExpectedRules() throws IOException {
     ruleMutants().assertSelectedAreCaught();
   }
@@ -114,7 +121,7 @@ final class SimulationTest {
   @Test
   void allMutantsApplyToTheSources() throws IOException {
     mutants().assertAllApply();
-    swarmMutants().assertAllApply();
+
     ruleMutants().assertAllApply();
   }
 
@@ -123,37 +130,28 @@ final class SimulationTest {
   }
 
   private static MutantSuite mutants() throws IOException {
-    return new MutantSuite("core", new DamageSeedRun(), damageMutants(/* inSwarms= */ false));
+    return new MutantSuite("core", new DamageSeedRun(), damageMutants());
   }
 
-  private static MutantSuite swarmMutants() throws IOException {
-    return new MutantSuite(
-        "core", SWARM_PINS, new SwarmDamageSeedRun(), damageMutants(/* inSwarms= */ true));
-  }
-
-  /** A mutant runs in swarms if its pin is in {@link #SWARM_PINS}. */
-  private static List<Mutant> damageMutants(boolean inSwarms) throws IOException {
-    List<Mutant> all =
-        Stream.of(
-                ReplicationMutants.all(),
-                LeadershipMutants.all(),
-                MembershipMutants.all(),
-                AvailabilityMutants.all(),
-                FeedMutants.all(),
-                GraceMutants.all(),
-                LagMutants.all(),
-                LeaseMutants.all(),
-                ListMutants.all(),
-                ReadMutants.all(),
-                SequenceMutants.all(),
-                SlowMutants.all(),
-                TransactionMutants.all(),
-                WaitMutants.all(),
-                WriteMutants.all(),
-                ZoneMutants.all())
-            .flatMap(List::stream)
-            .toList();
-    PinnedSeeds pins = PinnedSeeds.load(SWARM_PINS, all.stream().map(Mutant::name).toList());
-    return all.stream().filter(mutant -> pins.has(mutant.name()) == inSwarms).toList();
+  private static List<Mutant> damageMutants() {
+    return Stream.of(
+            ReplicationMutants.all(),
+            LeadershipMutants.all(),
+            MembershipMutants.all(),
+            AvailabilityMutants.all(),
+            FeedMutants.all(),
+            GraceMutants.all(),
+            LagMutants.all(),
+            LeaseMutants.all(),
+            ListMutants.all(),
+            ReadMutants.all(),
+            SequenceMutants.all(),
+            SlowMutants.all(),
+            TransactionMutants.all(),
+            WaitMutants.all(),
+            WriteMutants.all(),
+            ZoneMutants.all())
+        .flatMap(List::stream)
+        .toList();
   }
 }

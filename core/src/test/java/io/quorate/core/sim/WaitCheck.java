@@ -300,7 +300,7 @@ final class WaitCheck {
     return at(ledger.leader).stream()
         .anyMatch(
             other ->
-                other.reservedBy != null
+                other.reservedBy == ledger
                     && other.reservedUntilNanos >= client.options.endNanos()
                     && isAhead(other, client.request, ledger));
   }

@@ -67,7 +67,10 @@ final class WatchCheck {
       leader.monitor().missedThrough = Math.max(leader.monitor().missedThrough, ledger.base);
     }
     Revision beginning = leader.node().state().history().beginning();
-    lost(leader, new Revision(beginning.epoch(), beginning.version() - 1));
+    // A watch stands between two batches, and a history drops a batch that is ahead as a whole.
+    ClientWrite dropped = ledger.inHistory(beginning.version());
+    long first = dropped == null ? beginning.version() : dropped.batch.get(0).revision.version();
+    lost(leader, new Revision(beginning.epoch(), first - 1));
   }
 
   /** Records what a candidate has missed, if its voter could not have sent single writes. */

@@ -163,7 +163,8 @@ final class WatchClient {
     }
     // Not promised: "In memory, revisions can repeat". A position may then be ahead of the feed.
     // So may a position in another branch: "The missing nodes may have a leader of their own".
-    boolean isInLostBranch = after.epoch() > ledger.leadership.epoch() && ledger.hasRival();
+    boolean isInLostBranch =
+        after.epoch() > ledger.leadership.epoch() && ledger.hasRivalIn(after.epoch());
     return after.version() >= ledger.appended()
         || isInLostBranch
         || world.oracle.hasDuplicateEpochs();
