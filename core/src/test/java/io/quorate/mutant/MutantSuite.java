@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * Injects the mutants of one layer, and checks that each violates the expected invariant in the
  * layer's simulator.
  *
- * <p>The default is a sample with one mutant per invariant. {@code -Dquorate.mutant=all} selects
- * all mutants, and {@code -Dquorate.mutant=lease} those with that word in their name.
+ * <p>The default is a sample with at most one mutant per invariant. {@code -Dquorate.mutant=all}
+ * selects all mutants, and {@code -Dquorate.mutant=lease} those with that word in their name.
  */
 public final class MutantSuite {
 
@@ -31,6 +31,9 @@ public final class MutantSuite {
 
   /** The search limit for the sample, whose mutants are caught in early seeds. */
   private static final long MAX_SEARCHED_SEEDS_FOR_SAMPLE = 2_000;
+
+  /** Each mutant is compiled and warms up a simulator of its own, which takes seconds. */
+  private static final int MAX_SAMPLE_SIZE = 12;
 
   private final List<Mutant> mutants;
   private final LongFunction<@Nullable String> original;
@@ -85,13 +88,13 @@ public final class MutantSuite {
         .toList();
   }
 
-  /** For each invariant, the mutant with the lowest pinned seed, which is the quickest to find. */
+  /** The mutants with the lowest pinned seeds, which are the quickest to find again. */
   private List<Mutant> sample() {
-    BinaryOperator<Mutant> quicker =
-        BinaryOperator.minBy(Comparator.comparingLong(mutant -> pins.seedOf(mutant.name())));
+    Comparator<Mutant> bySeed = Comparator.comparingLong(mutant -> pins.seedOf(mutant.name()));
+    BinaryOperator<Mutant> quicker = BinaryOperator.minBy(bySeed);
     Map<String, Mutant> byInvariant = new LinkedHashMap<>();
     mutants.forEach(mutant -> byInvariant.merge(mutant.caughtBy(), mutant, quicker));
-    return List.copyOf(byInvariant.values());
+    return byInvariant.values().stream().sorted(bySeed).limit(MAX_SAMPLE_SIZE).toList();
   }
 
   @SuppressWarnings("unchecked") // the original's own type, of another loader

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -20,6 +21,7 @@ import org.openqa.selenium.Keys;
  * instruction, and commands are taken from the page, so the sheet cannot change without this test.
  */
 @Isolated(Browser.NEEDS_STABLE_NETWORK)
+@Tag("soak")
 final class LabIT {
 
   private static final Path SCREENSHOTS = Path.of("target", "pictures");

@@ -10,6 +10,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -19,6 +20,7 @@ import org.openqa.selenium.Keys;
 
 /** A browser that breaks a playground through the cluster picture. */
 @Isolated(Browser.NEEDS_STABLE_NETWORK)
+@Tag("soak")
 final class PlaygroundIT {
 
   private static final Path SCREENSHOTS = Path.of("target", "pictures");

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,6 +69,7 @@ final class InitIT {
   }
 
   @Test
+  @Tag("soak")
   void clusterStartsRenewsAndReplacesANodeWhichARestoreReports() {
     quorate.output("quorate init ${H}0 ${H}1 ${H}2");
     List.of(0, 1, 2).forEach(this::start);

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * use.
  */
 @Tag("containers")
+@Tag("soak")
 @ExtendWith(EngineCondition.class)
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 final class StudentStoreIT {
@@ -107,7 +108,6 @@ final class StudentStoreIT {
     assertThat(report("ann")).contains("agree? (Advice only)");
   }
 
-  @Tag("soak")
   @Test
   void classIsGradedInOneCommand() throws Exception {
     student("ann", code -> code);
@@ -135,7 +135,6 @@ final class StudentStoreIT {
     assertThat(rows()).as("with those of the first run").hasSize(4);
   }
 
-  @Tag("soak")
   @Test
   void signalEndsTheRun() throws Exception {
     Process run = grade(student("ann", code -> code));
@@ -148,7 +147,6 @@ final class StudentStoreIT {
     assertThat(report("ann")).contains("stopped by the user");
   }
 
-  @Tag("soak")
   @Test
   void storeThatHangsRunsIntoItsLimit() throws Exception {
     assertThat(

@@ -53,6 +53,11 @@ final class Schedule {
     covering.add(EnumSet.copyOf(others.subList(half, others.size())));
   }
 
+  /** Whether a short run goes on. It has the first two rounds, or one of the selected strains. */
+  boolean hasShortRunLeft() {
+    return covering.size() > (selected.isEmpty() ? 1 : 0);
+  }
+
   /** Whether each strain has been in a round. */
   boolean isCovered() {
     return covering.isEmpty();

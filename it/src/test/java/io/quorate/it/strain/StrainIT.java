@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.core.ConditionTimeoutException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -48,7 +49,7 @@ final class StrainIT {
 
     try (StrainedCluster cluster = StrainedCluster.start(nodes)) {
       long end = System.nanoTime() + duration.toNanos();
-      for (int number = 1; !schedule.isCovered() || System.nanoTime() - end < 0; number++) {
+      for (int number = 1; schedule.hasShortRunLeft() || System.nanoTime() - end < 0; number++) {
         Duration hold =
             schedule.isCovered()
                 ? Duration.ofSeconds(random.nextLong(SHORT_HOLD.toSeconds(), MAX_HOLD_SECONDS))
@@ -69,6 +70,7 @@ final class StrainIT {
   }
 
   @Test
+  @Tag("soak")
   void checksFindPlantedFaults() {
     try (StrainedCluster cluster = StrainedCluster.start(nodes)) {
       cluster.assertNoViolation();

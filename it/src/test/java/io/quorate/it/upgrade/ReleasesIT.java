@@ -128,6 +128,7 @@ final class ReleasesIT {
 
   /** The earlier release's default is a majority of the followers, which is both of them. */
   @Test
+  @Tag("soak")
   void upgradedClusterKeepsItsQuorumsUntilAnOperatorMakesThemAutomatic() {
     Cluster cluster =
         Releases.start(nodes, Release.V0_2, Release.V0_2, Releases.PLAN.with("WRITE_QUORUM", ""));
@@ -148,6 +149,7 @@ final class ReleasesIT {
 
   /** The nodes persist their failover mode, which release 0.1 does not know. */
   @Test
+  @Tag("soak")
   void clusterCreatedWithFixedQuorumsCanBeDowngradedToTheFirstRelease() {
     Cluster cluster =
         Releases.start(
