@@ -5,6 +5,7 @@ from __future__ import annotations
 import errno
 import os
 import socket
+import sys
 
 from .._core.ports import Address, NetworkError, NetworkTimeoutError
 from .._system import reraise_if_foreign
@@ -12,7 +13,9 @@ from .driver import wait
 
 RECEIVE_BYTES = 64 * 1024
 CONNECTING = (errno.EINPROGRESS, errno.EWOULDBLOCK, errno.EINTR)
-INHERITED = "the connection belongs to the parent process"  # a greenlet, unlike a thread, goes on in a forked child
+INHERITED = "the connection belongs to the parent process"
+# A greenlet, unlike a thread, goes on in a forked child. Without this module, no request pays for checking the PID.
+GREENLET = "greenlet"
 
 
 async def connect(address: Address, deadline: float) -> SocketConnection:
@@ -51,7 +54,7 @@ class SocketConnection:
         self._in_use = False
 
     async def send(self, data: bytes, deadline: float) -> None:
-        if self._pid != os.getpid():
+        if GREENLET in sys.modules and self._pid != os.getpid():
             raise NetworkError(INHERITED)
         unsent = memoryview(data)
         try:
@@ -71,7 +74,7 @@ class SocketConnection:
             while not self._closed:
                 if not await wait(self._descriptor, (), deadline):
                     raise NetworkTimeoutError
-                if self._pid != os.getpid():
+                if GREENLET in sys.modules and self._pid != os.getpid():
                     raise NetworkError(INHERITED)
                 if (data := self._receive_some()) is not None:
                     return data

@@ -56,7 +56,8 @@ class Calls:
 
     def read(self, request: Request, parse: Parser[T], scope: Scope | None = None) -> Awaitable[T]:
         call = Call(self, request, parse, scope)
-        return self.observed(call, self._admit(None if scope else self._reads, call.run))
+        result = self._admit(None if scope else self._reads, call.run)
+        return self.observed(call, result) if self._reporter else result
 
     def read_from(self, follower: Route, request: Request, parse: Parser[T]) -> Awaitable[T]:
         """Makes a single attempt at a follower."""
@@ -80,7 +81,8 @@ class Calls:
             finally:
                 write.end()
 
-        return self.observed(call, self._admit(None if scope else self._writes, run))
+        result = self._admit(None if scope else self._writes, run)
+        return self.observed(call, result) if self._reporter else result
 
     def observed(self, call: Call[T], result: Awaitable[T]) -> Awaitable[T]:
         return self._reporter.observe(call.kind(), lambda: call.attempts, result) if self._reporter else result
@@ -128,13 +130,15 @@ class Call(Generic[T]):
         deadline = start + calls.timeout + self._request.hold
         if self._scope:
             deadline = min(deadline, self._scope.deadline)
-        backoff = Backoff(runtime, deadline)
+        backoff: Backoff | None = None  # most calls never need one
         while not self._is_aborted():
             token, started = calls.credentials.token, runtime.now()
             try:
                 self.route = calls.router.current(started)
-                self.route = self.route or await calls.router.find(self._timeout(deadline))
-                return await self.attempt(self.route, self._timeout(deadline))
+                if self.route:
+                    return await self.attempt(self.route, self._timeout(deadline - started))
+                self.route = await calls.router.find(self._timeout(deadline - started))
+                return await self.attempt(self.route, self._timeout(deadline - runtime.now()))
             except UnavailableError as error:
                 self._failure = self._on_unavailable(error, started, deadline)
                 if not self._may_repeat(error):
@@ -143,6 +147,7 @@ class Call(Generic[T]):
                 if error.problem.get("status") != 401 or not await self._has_new_token(token, deadline):
                     raise
                 self._failure = error
+            backoff = backoff or Backoff(runtime, deadline)
             if not self._is_aborted() and not await backoff.pause():
                 raise self._failure
         raise closed_error()
@@ -181,8 +186,7 @@ class Call(Generic[T]):
     def _is_aborted(self) -> bool:
         return self._scope.aborted if self._scope else self._calls.closed
 
-    def _timeout(self, deadline: float) -> float:
-        left = deadline - self._calls.runtime.now()
+    def _timeout(self, left: float) -> float:
         return self._attempt_limit if left > self._attempt_limit else max(left, 0.001)
 
     def _headers(self, route: Route) -> str:

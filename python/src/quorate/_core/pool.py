@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from contextlib import suppress
 from weakref import WeakKeyDictionary
 
 from .ports import Address, Connection, Credentials, NetworkError, Runtime
@@ -25,12 +26,14 @@ class Pool:
 
     def take(self, endpoint: Endpoint) -> Connection | None:
         """Skips connections that the node has closed: a write on one would be in doubt for no reason."""
-        while idle := self._pop(endpoint.url):
-            connection, used = idle
+        while True:
+            try:
+                connection, used = self._idle[endpoint.url].pop()
+            except LookupError:
+                return None
             if self._runtime.now() - used < RECENTLY_USED_SECONDS or connection.is_idle():
                 return connection
             connection.close()
-        return None
 
     def put_back(self, endpoint: Endpoint, connection: Connection) -> None:
         idle = self._idle.setdefault(endpoint.url, [])
@@ -65,8 +68,9 @@ class Pool:
 
     def discard(self, url: str) -> None:
         """Closes the idle connections to a node."""
-        while idle := self._pop(url):
-            idle[0].close()
+        with suppress(LookupError):
+            while True:
+                self._idle[url].pop()[0].close()
 
     def close(self) -> None:
         """Closes the idle connections now, and the others when they are put back."""
@@ -101,9 +105,3 @@ class Pool:
 
     def _demote(self, url: str, failed: Address) -> None:
         self._addresses[url] = sorted(self._addresses[url], key=lambda address: address == failed)
-
-    def _pop(self, url: str) -> tuple[Connection, float] | None:
-        try:
-            return self._idle[url].pop()
-        except LookupError:
-            return None

@@ -46,7 +46,7 @@ class Store:
 
     async def write(self, operation: Op, w: Quorum, scope: Scope | None = None) -> WriteResult:
         """Sends a put or a delete."""
-        return await self.send(single_request(operation, {"w": w}), operation, scope)
+        return await self.calls.write(single_request(operation, {"w": w}), [operation], self._parse_write, scope)
 
     def send(self, request: Request, operation: Op, scope: Scope | None) -> Awaitable[WriteResult]:
         return self.calls.write(request, [operation], self._parse_write, scope)

@@ -39,7 +39,7 @@ class Transport:
         except BaseException:
             scope.interrupt()
             raise
-        if not is_event_stream(request, response):
+        if not (request.streams and _is_event_stream(response)):
             if scope.detach() and response.keep_alive:
                 self.pool.put_back(endpoint, connection)
             else:
@@ -57,7 +57,7 @@ class Transport:
         while True:
             data = await connection.receive(deadline)
             response.feed(data)
-            if response.complete or is_event_stream(request, response):
+            if response.complete or (request.streams and _is_event_stream(response)):
                 return response
             deadline = min(deadline + len(data) / MIN_BYTES_PER_SECOND, self._deadline(timeout, scope))
 
@@ -66,5 +66,5 @@ class Transport:
         return deadline if deadline < scope.deadline else scope.deadline
 
 
-def is_event_stream(request: Request, response: Response) -> bool:
-    return request.streams and response.status == 200 and response.content_type == "text/event-stream"
+def _is_event_stream(response: Response) -> bool:
+    return response.status == 200 and response.content_type == "text/event-stream"

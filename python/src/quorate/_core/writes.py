@@ -78,9 +78,8 @@ class Write:
         return self.operations[error.index]._needs_revision()
 
     def end(self) -> None:
-        slot, self._slot = self._slot, None
-        if slot:
-            self._free_slots.append(slot)
+        if self._slot:
+            self._free_slots.append(self._slot)
 
     def _take_slot(self) -> Slot:
         if not self._slot:

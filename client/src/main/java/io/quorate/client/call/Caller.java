@@ -195,7 +195,7 @@ public final class Caller {
         attempts.route().url(),
         attempts.prepare(request, timeout),
         attempts.retries().responseTimeout(timeout.plus(maxWait)),
-        attempts.retries().cutoffNanos() - System.nanoTime());
+        attempts.retries().cutoffNanos());
   }
 
   /** Makes attempts at the leader until one has a result. */

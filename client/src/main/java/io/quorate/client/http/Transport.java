@@ -118,33 +118,31 @@ public final class Transport implements AutoCloseable {
    * @throws IOException if it may have
    */
   public Response send(NodeUrl node, Request request, Duration timeout) throws IOException {
-    return send(node, request, credentials.token(), timeout, 0);
+    return send(node, request, timeout, System.nanoTime());
   }
 
   /**
    * As {@link #send(NodeUrl, Request, Duration)}, but waits longer for a response that keeps
    * arriving at a kibibyte per second or more.
    *
-   * @param maxNanos the limit for such a response, counted like the timeout
+   * @param cutoffNanos the {@link System#nanoTime} at which the wait for such a response ends
    */
-  public Response send(NodeUrl node, Request request, Duration timeout, long maxNanos)
+  public Response send(NodeUrl node, Request request, Duration timeout, long cutoffNanos)
       throws IOException {
-    return send(node, request, credentials.token(), timeout, maxNanos);
+    return send(node, request, credentials.token(), timeout, cutoffNanos);
   }
 
   /** As {@link #send(NodeUrl, Request, Duration)}, without the token. */
   public Response sendAnonymously(NodeUrl node, Request request, Duration timeout)
       throws IOException {
-    return send(node, request, "", timeout, 0);
+    return send(node, request, "", timeout, System.nanoTime());
   }
 
   private Response send(
-      NodeUrl node, Request request, String token, Duration timeout, long maxNanos)
+      NodeUrl node, Request request, String token, Duration timeout, long cutoffNanos)
       throws IOException {
     Endpoint endpoint = endpoint(node);
-    long startNanos = System.nanoTime();
-    long deadlineNanos = startNanos + nanos(timeout);
-    long cutoffNanos = startNanos + Math.min(maxNanos, MAX_TIMEOUT_NANOS);
+    long deadlineNanos = System.nanoTime() + nanos(timeout);
     Connection idle = endpoint.acquire();
     Connection connection = idle != null ? idle : open(node, deadlineNanos);
     Response response =
