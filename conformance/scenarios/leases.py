@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import time
 
+from .. import responses
 from ..checks import expect_equal
 from ..rules import ALWAYS, is_write, lose_response
 from ..stage import SHORT_TIMEOUT_MS, Stage, scenario
@@ -75,3 +76,11 @@ def candidate_outlasts_an_outage(s: Stage) -> None:
     time.sleep(2 * SHORT_TIMEOUT_MS / 1000)
     s.a.start()
     election.reports(True)
+
+
+@scenario
+def candidate_outlasts_a_refusal(s: Stage) -> None:
+    """A candidate tries again after any 5xx, also one that ends a single call."""
+    s.a.on(is_write, responses.STORE_FULL)
+    s.a.on(is_write, responses.UNSUPPORTED)
+    s.client().campaign("leader", LONG_TTL_MS).opened().reports(True)

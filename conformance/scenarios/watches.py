@@ -226,6 +226,26 @@ def watch_finds_its_history_on_a_full_leader(s: Stage) -> None:
 
 
 @scenario
+def watch_finds_no_history_beside_a_full_follower(s: Stage) -> None:
+    """A follower that stays full delays the leader's 410 only until the timeout."""
+    watch = s.connected_client(timeout_ms=SHORT_TIMEOUT_MS).watch("").opened()
+    s.b.on(is_watch, responses.WATCH_LIMIT, ALWAYS)
+    miss_writes(s, {"a": "1"}, forgotten_by=[s.a, s.c])
+    watch.fails_with("history_gone")
+
+
+@scenario
+def watch_finds_its_history_on_a_follower_that_is_full_once(s: Stage) -> None:
+    """A full follower is tried again before the leader's 410 is reported."""
+    start = s.store.put("other", "v")
+    s.store.put("a", "1")
+    for node in (s.a, s.c):
+        node.on(is_watch, responses.HISTORY_GONE, ALWAYS)
+    s.b.on(is_watch, responses.WATCH_LIMIT)
+    s.client().watch("a", after=start).opened().delivers(("a", "1"))
+
+
+@scenario
 def watch_finds_its_history_on_no_node(s: Stage) -> None:
     """The watch fails, and does not skip the writes."""
     watch = s.client().watch("").opened()

@@ -153,6 +153,9 @@ class Responses(unittest.TestCase):
     def test_store_full(self) -> None:
         self.assert_sent(self.limited, put(body=bytes(100_000)), responses.STORE_FULL)
 
+    def test_unsupported(self) -> None:
+        self.assert_sent(self.leader, put(headers={"transfer-encoding": "gzip, chunked"}), responses.UNSUPPORTED)
+
     def test_queue_full(self) -> None:
         self.limited.json(put("lock"))
         waiter = put("lock", {"if-none-match": "*"}, wait="2s")

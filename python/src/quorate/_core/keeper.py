@@ -162,8 +162,8 @@ class Candidate(Keeper):
             await self._lead(claim)
 
     def _on_refusal(self, error: QuorateError) -> None:
-        status = error.problem.get("status")
-        may_pass = status == 507 or (status == 401 and self._calls.credentials.has_token_file)
+        status = error.problem.get("status", 0)
+        may_pass = status >= 500 or (status == 401 and self._calls.credentials.has_token_file)
         if isinstance(error, RejectedError) and not may_pass:
             raise error
 

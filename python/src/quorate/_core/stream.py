@@ -81,6 +81,7 @@ class _StreamCall(Call[Response]):
         self._has_start = False
         self._limit: QuorateError | None = None  # the latest refusal of a node that is full
         self._gone: QuorateError | None = None  # the latest refusal of a node that lacks the history
+        self._leaders_gone: QuorateError | None = None  # the leader's latest refusal, if that is a 410
         self._is_undecided = False  # whether one of the other nodes has neither accepted nor refused
         self._undecided_since: float | None = None  # when that has first delayed the leader's 410
         if after:
@@ -90,11 +91,11 @@ class _StreamCall(Call[Response]):
         try:
             return await super().run(start)
         except UnavailableError:
+            if self._leaders_gone and not self._is_aborted():
+                raise self._leaders_gone from None
             if self._limit and not self._is_aborted():
                 advice = "no node has capacity for the watch: close others, add nodes, or raise MAX_WATCHES"
                 raise UnavailableError(f"{advice} ({self._limit})", self._limit.problem) from self._gone
-            if self._gone and self._undecided_since is not None and not self._is_aborted():
-                raise self._gone from None
             raise
 
     async def attempt(self, route: Route, timeout: float) -> Response:
@@ -107,6 +108,9 @@ class _StreamCall(Call[Response]):
             if not self._note(refusal):
                 raise
             first = refusal
+        self._leaders_gone = first if isinstance(first, HistoryGoneError) else None
+        if self._leaders_gone:
+            self._limit = None  # only a node that is still full delays the 410
         if response := await self._attempt_others(route, timeout):
             return response
         if not self._limit and self._is_undecided and self._may_wait():
