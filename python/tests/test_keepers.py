@@ -150,6 +150,40 @@ class Elections(KeeperCase):
 
         self.assertEqual(asyncio.run(main()), ["a", None])
 
+    def test_an_async_task_goes_on_after_it_has_closed_its_election_or_its_client(self) -> None:
+        async def main(closes_client: bool) -> list[object]:
+            steps: list[object] = []
+
+            async def lead(lock: quorate.AsyncLock) -> None:
+                await (client if closes_client else await opened).close()
+                steps.extend([lock.held, await asyncio.to_thread(self.client.holder, self.key)])
+
+            async with quorate.AsyncClient(URL, timeout=10 * PATIENCE) as client:
+                opened = asyncio.ensure_future(client.campaign(self.key, 600, lead, value="a"))
+                self.assertTrue(await (await opened).wait_ended(PATIENCE))
+            return [*steps, self.client.holder(self.key)]
+
+        for closes_client in (False, True):
+            with self.subTest(closes_client=closes_client):
+                self.assertEqual(asyncio.run(main(closes_client)), [False, "a", None])
+
+    def test_an_async_task_that_has_closed_its_election_is_cancelled_by_another_close(self) -> None:
+        async def main() -> None:
+            closed = asyncio.Event()
+
+            async def lead(_: quorate.AsyncLock) -> None:
+                await (await opened).close()
+                closed.set()
+                await asyncio.Event().wait()
+
+            async with quorate.AsyncClient(URL, timeout=10 * PATIENCE) as client:
+                opened = asyncio.ensure_future(client.campaign(self.key, 600, lead))
+                await asyncio.wait_for(closed.wait(), PATIENCE)
+                await asyncio.wait_for((await opened).close(), PATIENCE)
+
+        asyncio.run(main())
+        self.assertIsNone(self.client.holder(self.key))
+
 
 class RefusedElections(FakeNodeCase):
     def test_a_full_store_is_waited_out_but_a_forbidden_key_ends_the_election(self) -> None:

@@ -5,10 +5,9 @@ from __future__ import annotations
 import asyncio
 import math
 from collections.abc import Awaitable
-from typing import Callable, TypeVar
+from typing import Any, Callable, TypeVar
 
-from .._core.claim import Claim
-from .._core.keeper import Keeper
+from .._core.keeper import Keeper, Term
 from .._operations import Duration, time_limit
 from .locks import AsyncLock
 from .sessions import check_loop
@@ -53,7 +52,7 @@ class AsyncKeeper:
 
 
 class AsyncElection(AsyncKeeper):
-    """One candidate. `close` cancels its task, and releases the lock once the task has ended."""
+    """One candidate. `close` cancels its task, unless that is the caller. The lock is released after the task."""
 
     @property
     def is_leader(self) -> bool:
@@ -70,15 +69,16 @@ class AsyncRegistration(AsyncKeeper):
         return self._keeper.is_held()
 
 
-async def lead(task: Callable[[AsyncLock], Awaitable[object]], claim: Claim) -> None:
+async def lead(task: Callable[[AsyncLock], Awaitable[object]], term: Term) -> None:
     """Runs the task, and cancels it if the lock ends first."""
-    running = asyncio.ensure_future(task(AsyncLock(claim)))
-    both: list[asyncio.Future[object]] = [running, asyncio.create_task(claim.wait_ended(None), name="quorate-term")]
+    running = term.runner = asyncio.ensure_future(task(AsyncLock(term.claim)))
+    interruption = asyncio.create_task(term.wait_for_interruption(), name="quorate-term")
+    both: list[asyncio.Future[Any]] = [running, interruption]
     try:
         await wait_for_any(both, math.inf)
     finally:
         await cancel_all(both)
     if not running.cancelled():
         running.result()
-    elif claim.is_held():
+    elif term.claim.is_held():
         raise RuntimeError("the task was cancelled during its term")

@@ -30,6 +30,9 @@ class AsyncioRuntime(SystemRuntime):
     def caller(self) -> object:
         return object()  # a task that is suspended in one call cannot make another, so it never waits for itself
 
+    def task(self) -> object:
+        return asyncio.current_task()
+
     def latch(self) -> FutureLatch:
         return FutureLatch(self._loop)
 

@@ -62,7 +62,7 @@ class _LoopSession:
     async def close(self, cancelled: bool) -> None:
         try:
             await self.session.close(cancelled)
-            if not cancelled:
+            if not cancelled and not self.session.is_in_term():  # an election ends only after its task
                 await self.runtime.join()
         finally:
             await self._finalizer.aclose()

@@ -7,8 +7,8 @@ from ssl import SSLContext
 from typing import TYPE_CHECKING, Callable, TypeVar
 
 from .._core import pages, transactions
-from .._core.claim import Claim
 from .._core.claim_key import published_value
+from .._core.keeper import Term
 from .._core.store import Store
 from .._credentials import Credentials, File
 from .._operations import AddOptions, Conditions, Duration, Op, PutOptions, Quorum
@@ -363,8 +363,8 @@ class Client:
             UnavailableError: The client is closed.
         """
 
-        async def lead(claim: Claim) -> None:
-            not_a_coroutine(task(Lock(claim)))
+        async def lead(term: Term) -> None:
+            not_a_coroutine(task(Lock(term.claim)))
 
         return Election(self._sessions.current().campaign(key, ttl, lead, value, w))
 

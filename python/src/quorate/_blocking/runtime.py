@@ -24,6 +24,9 @@ class BlockingRuntime(SystemRuntime):
     def caller(self) -> object:
         return threading.get_ident()
 
+    def task(self) -> object:
+        return threading.get_ident()
+
     def latch(self) -> ThreadLatch:
         return ThreadLatch()
 

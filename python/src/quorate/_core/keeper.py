@@ -11,10 +11,33 @@ from .._errors import LockLostError, QuorateError, RejectedError
 from .._operations import Op
 from .claim import Claim
 from .claim_key import ClaimKey
-from .ports import Background
+from .ports import Background, Runtime
 from .scope import closed_error
 
 PAUSE_AFTER_FAILURE_SECONDS = 1.0
+
+
+class Term:
+    """The time for which a keeper has one claim."""
+
+    def __init__(self, runtime: Runtime, claim: Claim, runner: object) -> None:
+        self.claim = claim
+        self.runner = runner  # the thread or task of the application's code
+        self._runtime = runtime
+        self._is_stopped_by_runner = False
+        self._stopped_by_other = runtime.latch()
+
+    def on_stop(self) -> None:
+        if self._runtime.task() == self.runner:
+            self._is_stopped_by_runner = True
+        else:
+            self._stopped_by_other.set()
+
+    async def wait_for_interruption(self) -> None:
+        """Returns when the claim has ended, unless only the runner has ended it, which needs no telling."""
+        await self.claim.wait_ended(None)
+        if self._is_stopped_by_runner:
+            await self._stopped_by_other.wait(math.inf)
 
 
 class Keeper(ABC):
@@ -28,7 +51,7 @@ class Keeper(ABC):
         self._calls = self.key.store.calls
         self._runtime = self._calls.runtime
         self._claim: Claim | None = None
-        self._in_term = False
+        self._term: Term | None = None
         self._stopped = False
         self._stopping = self._runtime.latch()
         self._ended = self._runtime.latch()
@@ -36,8 +59,13 @@ class Keeper(ABC):
         self._runner: object = None  # the thread or task, once it has started
 
     def is_held(self) -> bool:
-        claim = self._claim
-        return self._in_term and claim is not None and claim.is_held()
+        term = self._term
+        return term is not None and term.claim.is_held()
+
+    def is_run_by(self, task: object) -> bool:
+        """Whether the keeper can end only after this thread or task has gone on."""
+        term = self._term
+        return task == self._runner or (term is not None and task == term.runner)
 
     def start(self, first: Claim | None = None) -> None:
         self._background = self._runtime.spawn(self._run(first), f"quorate-{self.key.kind}")
@@ -52,19 +80,21 @@ class Keeper(ABC):
     async def close(self, cancelled: bool = False) -> None:
         if not self._runtime.is_inherited():
             self.stop()
-            deadline, caller = self._runtime.now() + self._calls.timeout, self._runtime.caller()
+            deadline, caller = self._runtime.now() + self._calls.timeout, self._runtime.task()
             await self._runtime.clean_up(lambda: self.finish(deadline, caller), cancelled=cancelled)
 
     def stop(self) -> None:
         """The first half of `close`, which does not wait: ends the wait for the key, or the term."""
         self._stopped = True
         self._stopping.set()
+        if term := self._term:
+            term.on_stop()
         if claim := self._claim:
             claim.resign()
 
     async def finish(self, deadline: float, caller: object) -> None:
         """Waits for the release. If the term has not ended by the deadline, its key is left to expire."""
-        if not self._background or caller == self._runner:
+        if not self._background or self.is_run_by(caller):
             return
         if self._runner is not None and not await self._ended.wait(deadline):
             self._claim = None
@@ -78,7 +108,7 @@ class Keeper(ABC):
     async def _acquire(self) -> Claim: ...
 
     @abstractmethod
-    async def _serve(self, claim: Claim) -> None:
+    async def _serve(self, term: Term) -> None:
         """Runs one term."""
 
     @abstractmethod
@@ -95,7 +125,7 @@ class Keeper(ABC):
         return claim
 
     async def _run(self, first: Claim | None) -> None:
-        self._runner = self._runtime.caller()
+        self._runner = self._runtime.task()
         try:
             if first:
                 await self._run_term(first)
@@ -124,8 +154,8 @@ class Keeper(ABC):
     async def _run_term(self, claim: Claim) -> None:
         failed = False
         try:
-            self._in_term = True
-            await self._serve(claim)
+            self._term = Term(self._runtime, claim, self._runner)
+            await self._serve(self._term)
         except (self._runtime.cancellation, GeneratorExit):
             raise
         except BaseException as error:
@@ -133,7 +163,7 @@ class Keeper(ABC):
             if failed or not isinstance(error, LockLostError):
                 self._runtime.log.exception("the task of %s has failed, which ends its term", str(self.key))
         finally:
-            self._in_term = False
+            self._term = None
         await claim.release()
         if failed:
             await self._pause()
@@ -148,7 +178,7 @@ class Candidate(Keeper):
     def __init__(
         self,
         new_key: Callable[[], ClaimKey],
-        lead: Callable[[Claim], Awaitable[None]],
+        lead: Callable[[Term], Awaitable[None]],
         unregister: Callable[[Keeper], None],
     ) -> None:
         super().__init__(new_key, unregister)
@@ -157,9 +187,9 @@ class Candidate(Keeper):
     async def _acquire(self) -> Claim:
         return await self._take(math.inf)
 
-    async def _serve(self, claim: Claim) -> None:
-        if claim.is_held():
-            await self._lead(claim)
+    async def _serve(self, term: Term) -> None:
+        if term.claim.is_held():
+            await self._lead(term)
 
     def _on_refusal(self, error: QuorateError) -> None:
         status = error.problem.get("status", 0)
@@ -181,7 +211,7 @@ class Registrant(Keeper):
     async def open(self) -> None:
         """The first registration, whose errors are the caller's."""
         claim = await self._acquire()
-        self._in_term = True
+        self._term = Term(self._runtime, claim, runner=None)  # held already, before the background task starts
         try:
             self.start(claim)
         except BaseException:
@@ -202,8 +232,8 @@ class Registrant(Keeper):
         self._last_refusal = ""
         return claim
 
-    async def _serve(self, claim: Claim) -> None:
-        await claim.wait_ended(None)
+    async def _serve(self, term: Term) -> None:
+        await term.claim.wait_ended(None)
 
     def _on_refusal(self, error: QuorateError) -> None:
         if not self._stopped and type(error).__name__ != self._last_refusal:

@@ -121,6 +121,9 @@ class Runtime(Protocol):
     def caller(self) -> object:
         """Identifies the current thread or task, which must never wait for itself."""
 
+    def task(self) -> object:
+        """The current thread or task itself, which stays the same from call to call."""
+
     def mutex(self) -> AbstractContextManager[object]:
         """Creates a reentrant mutex."""
 

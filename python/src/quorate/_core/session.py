@@ -12,7 +12,7 @@ from .._values import Revision
 from .calls import Calls
 from .claim import Claim
 from .claim_key import ClaimKey
-from .keeper import Candidate, Keeper, Registrant
+from .keeper import Candidate, Keeper, Registrant, Term
 from .mirror import Mirror
 from .ports import Group
 from .scope import closed_error
@@ -65,7 +65,7 @@ class Session:
         return mirror
 
     def campaign(
-        self, key: str, ttl: Duration, lead: Callable[[Claim], Awaitable[None]], value: str, w: Quorum
+        self, key: str, ttl: Duration, lead: Callable[[Term], Awaitable[None]], value: str, w: Quorum
     ) -> Keeper:
         new_key = partial(ClaimKey, self.store, "lock", key, ttl, w, value=value)
         candidate = Candidate(new_key, lead, self._keepers.discard)
@@ -124,12 +124,16 @@ class Session:
             claim.resign()
         for keeper in keepers:
             keeper.stop()
-        finish = partial(self._finish, claims, keepers, self._runtime.caller())
+        finish = partial(self._finish, claims, keepers, self._runtime.caller(), self._runtime.task())
         try:
             await self._runtime.clean_up(finish, cancelled=cancelled)
         finally:
             for mirror in mirrors:
                 await mirror.finish()
+
+    def is_in_term(self) -> bool:
+        """Whether the caller is the task of an election."""
+        return any(keeper.is_run_by(self._runtime.task()) for keeper in self._keepers.copy())
 
     def disconnect(self) -> None:
         """Closes the connections without a request, so claims are left to expire."""
@@ -148,14 +152,14 @@ class Session:
         await claim.acquire()
         return claim
 
-    async def _finish(self, claims: set[Claim], keepers: set[Keeper], caller: object) -> None:
+    async def _finish(self, claims: set[Claim], keepers: set[Keeper], caller: object, task: object) -> None:
         deadline = self._runtime.now() + self.calls.timeout
         try:
             await self._release_all(list(claims), deadline)
             for claim in claims:
                 await claim.wait_undone(deadline, caller)
             for keeper in keepers:
-                await keeper.finish(deadline, caller)
+                await keeper.finish(deadline, task)
         finally:
             self.disconnect()
 
