@@ -7,7 +7,7 @@ import time
 
 from .. import responses
 from ..checks import expect, expect_equal
-from ..rules import ALWAYS, is_watch
+from ..rules import ALWAYS, Exchange, is_status, is_watch
 from ..stage import Stage, scenario
 from .caches import HELD_BACK, edit_streams, stop_position
 
@@ -67,6 +67,19 @@ def cache_falls_behind_the_leader(s: Stage) -> None:
     cache.becomes_stale()
     edit_streams(s, str)
     cache.becomes({})
+
+
+@scenario
+def caches_share_their_polls(s: Stage) -> None:
+    """The copies of one client do not each request the leader's position."""
+    client = s.client()
+    caches = [client.cache(f"{number}/") for number in range(8)]
+    for cache in caches:
+        cache.opened()
+    polls = s.a.on(lambda request: is_status(request) and "leader" in request.query, Exchange.apply, ALWAYS).requests
+    s.wait_for(lambda: polls, "the leader's position is requested")
+    time.sleep(2)
+    expect(len(polls) <= len(caches) / 2, f"{len(caches)} copies share a request, and do not make {len(polls)}")
 
 
 @scenario

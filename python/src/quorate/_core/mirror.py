@@ -16,6 +16,7 @@ from .._values import Event, Revision
 from .contents import Contents, differences
 from .events import Step
 from .lag import Lag
+from .poller import LeaderPoller
 from .ports import Background, NetworkError
 from .scope import Scope, closed_error
 from .snapshot import Head, load, read_head
@@ -36,12 +37,13 @@ class Moment(NamedTuple):
 class Mirror:
     """Only `open`, and after it the background coroutine, changes the copy."""
 
-    def __init__(self, store: Store, prefix: str, unregister: Callable[[Mirror], None]) -> None:
+    def __init__(self, store: Store, poller: LeaderPoller, prefix: str, unregister: Callable[[Mirror], None]) -> None:
         self.prefix = prefix
         self.contents = Contents()
         self.error: QuorateError | None = None  # why the latest connection has failed, until the copy is current again
         self.runtime = store.calls.runtime
         self._store = store
+        self._poller = poller
         self._unregister = unregister
         self._listeners: list[Listener] = []
         self._turn = self.runtime.turn()  # held while the copy changes, and while a listener runs
@@ -88,9 +90,9 @@ class Mirror:
     def start(self) -> None:
         self._background = self.runtime.spawn(self._keep_current(), "quorate-cache")
 
-    def successor(self, store: Store, unregister: Callable[[Mirror], None]) -> Mirror:
+    def successor(self, store: Store, poller: LeaderPoller, unregister: Callable[[Mirror], None]) -> Mirror:
         """For a forked child, which has neither the thread nor the connection. The copy is stale until it is loaded."""
-        mirror = Mirror(store, self.prefix, unregister)
+        mirror = Mirror(store, poller, self.prefix, unregister)
         mirror.contents, mirror._listeners, mirror._fresh = Contents(self.contents.copy()), self._listeners, self._fresh
         return mirror
 
@@ -155,11 +157,10 @@ class Mirror:
             await self._poll_leader(head)
 
     async def _poll_leader(self, head: Head) -> None:
-        requested = self.runtime.now()
-        latest = await read_head(self._store, self._poll_scope)
-        if not latest.continues(head):
-            raise HistoryGoneError("the leader has changed, and may lack writes that the copy has")
-        self._lag.on_poll(latest.last_version, requested)
+        if latest := await self._poller.poll(self._poll_scope):
+            if not latest.head.continues(head):
+                raise HistoryGoneError("the leader has changed, and may lack writes that the copy has")
+            self._lag.on_poll(latest.head.last_version, latest.requested)
 
     async def _on_step(self, step: Step, head: Head) -> None:
         if step.event:

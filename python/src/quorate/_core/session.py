@@ -14,6 +14,7 @@ from .claim import Claim
 from .claim_key import ClaimKey
 from .keeper import Candidate, Keeper, Registrant, Term
 from .mirror import Mirror
+from .poller import LeaderPoller
 from .ports import Group
 from .scope import closed_error
 from .store import Store
@@ -33,6 +34,7 @@ class Session:
         self._claims: set[Claim] = set()
         self._subscriptions: set[Subscription] = set()
         self._mirrors: set[Mirror] = set()
+        self._poller = LeaderPoller(self.store)
         self._successors: dict[Mirror, Mirror] = {}  # by the mirror of the parent process
         self._keepers: set[Keeper] = set()
 
@@ -55,7 +57,7 @@ class Session:
         return subscription
 
     async def cache(self, prefix: str) -> Mirror:
-        mirror = Mirror(self.store, prefix, self._mirrors.discard)
+        mirror = Mirror(self.store, self._poller, prefix, self._mirrors.discard)
         try:
             self._mirrors.add(mirror)
             await mirror.open()
@@ -97,7 +99,7 @@ class Session:
 
     def inherit(self, parents: Mirror) -> Mirror:
         """Continues a live copy in a forked child."""
-        created = parents.successor(self.store, self._mirrors.discard)
+        created = parents.successor(self.store, self._poller, self._mirrors.discard)
         mirror = self._successors.setdefault(parents, created)
         if mirror is created:
             try:
