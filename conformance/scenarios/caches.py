@@ -9,6 +9,7 @@ from .. import responses
 from ..checks import expect, expect_equal
 from ..handles import Cache
 from ..messages import Request, Response
+from ..node import Node
 from ..rules import ALWAYS, Exchange, is_listing, is_watch, start_of, version_of
 from ..stage import SHORT_TIMEOUT_MS, Stage, scenario
 from .reads import is_later_page, one_key_per_page
@@ -61,15 +62,16 @@ def position_of(block: str) -> str:
     return block.partition("id: ")[2].partition("\n")[0]
 
 
-def stop_position(s: Stage, comment: str) -> list[str]:
-    """Makes all heartbeats repeat the position of the next one. Returns the positions that they hide."""
+def stop_position(nodes: list[Node], comment: str) -> list[str]:
+    """Makes the streams of these nodes repeat their next position. Returns the positions that they hide."""
     positions: list[str] = []
 
     def repeat(block: str) -> str:
         positions.append(position_of(block))
         return f": {comment}\nid: {positions[0]}\n\n"
 
-    edit_streams(s, repeat)
+    for node in nodes:
+        node.edit_event = repeat
     return positions
 
 
@@ -155,7 +157,7 @@ def cache_loads_while_its_watch_is_held_back(s: Stage) -> None:
     """Another client's unconfirmed write may delay the first load beyond the timeout, but does not make it fail."""
     s.store.write({"in/a": "1", "in/b": "1"})
     write_between_pages(s, {"out": "1"})
-    heartbeats = stop_position(s, HELD_BACK)
+    heartbeats = stop_position(s.cluster.nodes, HELD_BACK)
     cache = s.connected_client(timeout_ms=SHORT_TIMEOUT_MS).cache("in/")
     s.wait_for(lambda: len(heartbeats) > 8 or cache.opening.ends_within(0), "the watch stays open")
     edit_streams(s, str)

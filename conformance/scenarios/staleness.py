@@ -7,9 +7,16 @@ import time
 
 from .. import responses
 from ..checks import expect, expect_equal
-from ..rules import ALWAYS, Exchange, is_status, is_watch
+from ..node import Node
+from ..rules import ALWAYS, Exchange, before, is_status, is_watch
 from ..stage import Stage, scenario
 from .caches import HELD_BACK, edit_streams, stop_position
+
+
+def make_lag(s: Stage, nodes: list[Node]) -> None:
+    """The streams of these nodes have heartbeats, but no later write."""
+    heartbeats = stop_position(nodes, "nothing new")
+    s.wait_for(lambda: heartbeats, "a heartbeat is sent")
 
 
 @scenario
@@ -61,12 +68,33 @@ def cache_falls_behind_the_leader(s: Stage) -> None:
     """The heartbeats of a node that lags do not keep the copy current."""
     s.a.on(is_watch, responses.WATCH_LIMIT, ALWAYS)
     cache = s.client().cache("in/").opened()
-    heartbeats = stop_position(s, "nothing new")
-    s.wait_for(lambda: heartbeats, "a heartbeat is sent")
+    make_lag(s, s.cluster.nodes)
     s.store.put("out", "1")
     cache.becomes_stale()
     edit_streams(s, str)
     cache.becomes({})
+
+
+@scenario
+def cache_leaves_a_lagging_follower(s: Stage) -> None:
+    """The copy moves to another follower, although the one that lags has the fewest watches."""
+    s.a.on(is_watch, responses.WATCH_LIMIT, ALWAYS)
+    s.b.status["watchers"], s.c.status["watchers"] = 0, 100
+    cache = s.client().cache("").opened()
+    make_lag(s, [s.b if s.b.requests(is_watch) else s.c])
+    s.store.put("a", "1")
+    cache.becomes({"a": "1"})
+
+
+@scenario
+def cache_leaves_a_lagging_follower_without_the_leader(s: Stage) -> None:
+    """The copy also moves if the leader is out of reach, and the search prefers the follower that lags."""
+    s.a.stop()
+    s.c.on(is_status, before(lambda: time.sleep(0.1)), ALWAYS)
+    cache = s.client(s.b, s.c).cache("").opened()
+    make_lag(s, [s.b if s.b.requests(is_watch) else s.c])
+    s.store.put("a", "1")
+    cache.becomes({"a": "1"})
 
 
 @scenario

@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 POLL_SECONDS = 4.0
 TRUST_SECONDS = POLL_SECONDS + 3.0  # the next poll follows a heartbeat, and its position arrives with another
+MAX_LAG_SECONDS = 6.0  # a node that takes longer to reach a position leaves the copy stale
 MAX_AWAITED = 3  # an older position than these could not make the copy current
 
 
@@ -32,3 +33,7 @@ class Lag:
         while self._awaited and self._awaited[0].last_version <= version:
             self._trusted_until = self._awaited.popleft().requested + TRUST_SECONDS
         return min(arrival, self._trusted_until)
+
+    def is_excessive(self, version: int, arrival: float) -> bool:
+        """Whether a node that has sent this version is too far behind the leader to stay with."""
+        return any(each.last_version > version and arrival - each.requested > MAX_LAG_SECONDS for each in self._awaited)

@@ -153,8 +153,20 @@ class Mirror:
         # A stream with a backlog would keep a copy current whose listeners fall further and further behind.
         if has_caught_up and (self._is_drained or not self._is_unbroken):
             self._mark_fresh(self._lag.fresh_at(self._position.version, stream.last_heard))
+        if steps and not stream.held_back:
+            self._leave_if_lagging(stream)
         if self.runtime.now() >= self._lag.next_poll:
             await self._poll_leader(head)
+
+    def _leave_if_lagging(self, stream: Stream) -> None:
+        """Only between batches, so that a narrow link cannot make the copy fetch the same one for ever."""
+        if (
+            not stream.is_on_leader
+            and not self._batch
+            and self._lag.is_excessive(self._position.version, stream.last_heard)
+        ):
+            stream.report_lag()
+            raise NetworkError("the node lags behind the leader")
 
     async def _poll_leader(self, head: Head) -> None:
         if latest := await self._poller.poll(self._poll_scope):

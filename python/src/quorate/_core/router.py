@@ -18,6 +18,7 @@ REFRESH_SECONDS = 10.0  # how long a choice stands: nodes may join, and a better
 DOUBTED_SECONDS = 1.0  # how long it stands if a caller has given up on a response
 CONFIRMATION_SECONDS = 1.0  # how long the leader has to confirm its role before all nodes are probed
 FOLLOWER_SECONDS = 1.0  # how long a read waits for a follower before it turns to the leader
+LAGGED_SECONDS = 60.0  # how long a follower that has lagged is the last choice for a watch
 WARNING_INTERVAL_SECONDS = 5.0
 
 
@@ -44,6 +45,7 @@ class Router:
         self._route_until = -math.inf
         self._follower: Route | None = None
         self._follower_until = -math.inf
+        self._lagged_until: dict[Endpoint, float] = {}
         self._last_leader: Route | None = None
         self._next_warning = -math.inf
 
@@ -77,6 +79,7 @@ class Router:
     async def find_others(self, known: Route) -> tuple[list[Route], bool]:
         """Returns the other nodes that respond and know a leader, those with the fewest watches first.
 
+        Nodes that have lagged come last, and the latest of them at the very end.
         Also returns whether they include every follower that the leader has not lost.
         """
         search = Search(self._runtime, self._transport, FOLLOWER_SECONDS)
@@ -86,8 +89,18 @@ class Router:
         reached = {follower["id"] for follower in leader.status.get("followers", ()) if "down_ms" not in follower}
         is_complete = reached <= by_id.keys()
         by_id.pop(known.status.get("id"), None)
-        others = sorted(by_id.values(), key=lambda node: node.status.get("watchers", 0))
+        others = sorted(by_id.values(), key=lambda node: (self._lag_rank(node), node.status.get("watchers", 0)))
         return others, is_complete
+
+    def on_lag(self, follower: Route) -> None:
+        """A live copy is leaving this node, because it is too far behind the leader."""
+        self._lagged_until[follower.endpoint] = self._runtime.now() + LAGGED_SECONDS
+
+    def has_lagged(self, node: Route) -> bool:
+        return not node.leads and self._runtime.now() < self._lagged_until.get(node.endpoint, -math.inf)
+
+    def _lag_rank(self, node: Route) -> float:
+        return self._lagged_until[node.endpoint] if self.has_lagged(node) else -math.inf
 
     def doubt(self, route: Route) -> None:
         """A caller has given up on a response. If all do so before their attempts time out, the node may be frozen."""

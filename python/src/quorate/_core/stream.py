@@ -38,6 +38,10 @@ class Stream:
         """Whether the node has last reported that an unconfirmed write delays the events."""
         return self._parser.held_back
 
+    @property
+    def is_on_leader(self) -> bool:
+        return self._route.leads
+
     async def read(self, deadline: float) -> list[Step] | None:
         """Returns None if no data has arrived by the deadline. Raises NetworkError if the stream has failed."""
         body = self._response.take_body()  # may have arrived with the head
@@ -53,6 +57,10 @@ class Stream:
                 raise
             body, self.last_heard = self._response.take_body(), self._calls.runtime.now()
         return self._parser.feed(body)
+
+    def report_lag(self) -> None:
+        """Makes the next streams prefer other nodes."""
+        self._calls.router.on_lag(self._route)
 
     def abandon_node(self, error: NetworkError) -> None:
         """Starts a search, because a node that is cut off would accept the watch again."""
@@ -99,7 +107,7 @@ class _StreamCall(Call[Response]):
             raise
 
     async def attempt(self, route: Route, timeout: float) -> Response:
-        others_first, self._others_first = self._others_first, False
+        others_first, self._others_first = self._others_first or self._calls.router.has_lagged(route), False
         if others_first and (response := await self._attempt_others(route, timeout)):
             return response
         try:

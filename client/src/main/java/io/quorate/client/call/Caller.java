@@ -82,6 +82,10 @@ public final class Caller {
       return route.epoch();
     }
 
+    public Route route() {
+      return route;
+    }
+
     /** The nodes to try with a watch that this attempt's node has refused. */
     public WatchHosts otherWatchHosts() {
       try {

@@ -14,6 +14,9 @@ final class Lag {
   /** How long a position vouches for later events: until the next is requested, and can arrive. */
   static final long TRUST_NANOS = LeaderPoller.INTERVAL_NANOS + TimeUnit.SECONDS.toNanos(2);
 
+  /** A node that takes longer to reach a position leaves the copy stale. */
+  private static final long MAX_LAG_NANOS = TimeUnit.SECONDS.toNanos(6);
+
   /** An older position than these could not make the copy current. */
   private static final int MAX_AWAITED = 3;
 
@@ -32,6 +35,13 @@ final class Lag {
       awaited.remove();
     }
     awaited.add(leader);
+  }
+
+  /** Whether a node that has sent this position is too far behind the leader to stay with. */
+  boolean isExcessive(Revision position, long arrivalNanos) {
+    return awaited.stream()
+        .filter(leader -> leader.lastVersion() > position.version())
+        .anyMatch(leader -> arrivalNanos - leader.requestedNanos() > MAX_LAG_NANOS);
   }
 
   /** When a copy at this position was last up to date, given the arrival of its last event. */

@@ -208,11 +208,15 @@ public final class Subscription {
     if (state != State.ACTIVE || copy == null || lag == null || !leader.isAfter(copy.leader())) {
       return;
     }
-    if (leader.hasSameLeader(copy.leader())) {
+    if (!leader.hasSameLeader(copy.leader())) {
+      interrupt();
+    } else if (stream != null
+        && !stream.isOnLeader()
+        && lag.isExcessive(stream.position(), stream.flowingNanos())) {
+      watches.leaveLagging(stream);
+    } else {
       receivedNanos = cursorNanos();
       lag.await(leader);
-    } else {
-      interrupt();
     }
   }
 

@@ -78,6 +78,11 @@ final class WatchConnector {
     placement.onStreamLost();
   }
 
+  /** Makes the next requests prefer other nodes. */
+  void onLag(Source source) {
+    placement.onLag(source.attempt().route());
+  }
+
   private @Nullable Start dryRun(
       Caller.Attempt attempt, WatchFilter filter, @Nullable Revision after) throws IOException {
     Request dryRun =

@@ -43,6 +43,7 @@ final class WatchPlacement {
 
   private final Caller caller;
   private final Duration timeout;
+  private final LaggingNodes lagging = new LaggingNodes();
   private volatile @Nullable Overflow overflow;
 
   WatchPlacement(Caller caller, Duration timeout) {
@@ -83,6 +84,10 @@ final class WatchPlacement {
     overflow = null;
   }
 
+  void onLag(Route follower) {
+    lagging.add(follower);
+  }
+
   /** One call of {@link #place}. Each attempt at the leader may turn to all other nodes. */
   private final class Search<T> implements Caller.Sender<T> {
     private final WatchFilter filter;
@@ -108,7 +113,7 @@ final class WatchPlacement {
 
     @Override
     public @Nullable T send(Caller.Attempt leader) throws IOException {
-      T opened = tryOverflow(leader);
+      T opened = lagging.contains(leader.route()) ? avoid(leader) : tryOverflow(leader);
       if (opened != null) {
         return opened;
       }
@@ -127,6 +132,15 @@ final class WatchPlacement {
       if (opened == null && gone != null && !mayFindHistory()) {
         throw gone;
       }
+      return opened;
+    }
+
+    /**
+     * If the leader is out of reach, the follower that stands in for it may be the one that lags.
+     */
+    private @Nullable T avoid(Caller.Attempt follower) throws IOException {
+      T opened = tryOthers(follower);
+      gone = null; // only the follower's own 410 can become final
       return opened;
     }
 
@@ -162,7 +176,7 @@ final class WatchPlacement {
       }
       WatchHosts hosts = leader.otherWatchHosts();
       undecided = !hosts.complete();
-      for (Route host : hosts.routes()) {
+      for (Route host : lagging.putLast(hosts.routes())) {
         T opened = tryAt(host, start);
         if (opened != null) {
           if (leaderIsFull) {

@@ -66,6 +66,10 @@ final class WatchStream {
     return position;
   }
 
+  boolean isOnLeader() {
+    return source.attempt().route().leader();
+  }
+
   long flowingNanos() {
     return flowingNanos;
   }

@@ -282,6 +282,13 @@ public final class Watches {
     return true;
   }
 
+  /** Moves all members away from a follower that is too far behind the leader. */
+  synchronized void leaveLagging(WatchStream stream) {
+    connector.onLag(stream.source);
+    onStreamLost(stream);
+    lostStreams.add(stream.source.attempt().route().url() + " lags, so its watches will move");
+  }
+
   synchronized void dispatch(WatchStream stream, EventReader.Step step) {
     // Before the dispatch, so that a write of any size can reach its listeners.
     if (queuedBytes > MAX_QUEUED_BYTES) {
