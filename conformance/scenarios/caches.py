@@ -154,14 +154,23 @@ def cache_loads_during_a_failover(s: Stage) -> None:
 
 @scenario
 def cache_loads_while_its_watch_is_held_back(s: Stage) -> None:
-    """Another client's unconfirmed write may delay the first load beyond the timeout, but does not make it fail."""
+    """Another client's unconfirmed write delays the first load, but does not make it fail."""
     s.store.write({"in/a": "1", "in/b": "1"})
     write_between_pages(s, {"out": "1"})
     heartbeats = stop_position(s.cluster.nodes, HELD_BACK)
-    cache = s.connected_client(timeout_ms=SHORT_TIMEOUT_MS).cache("in/")
-    s.wait_for(lambda: len(heartbeats) > 8 or cache.opening.ends_within(0), "the watch stays open")
+    cache = s.client().cache("in/")
+    s.wait_for(lambda: len(heartbeats) > 2 or cache.opening.ends_within(0), "the watch stays open")
     edit_streams(s, str)
     cache.opened().becomes({"in/a": "1", "in/b": "1"})
+
+
+@scenario
+def cache_loads_while_its_watch_stays_held_back(s: Stage) -> None:
+    """The call fails at about its timeout, and returns no copy that is empty or may have half a batch."""
+    s.store.write({"in/a": "1", "in/b": "1"})
+    write_between_pages(s, {"in/a": "2", "in/b": "2"})
+    stop_position(s.cluster.nodes, HELD_BACK)
+    s.connected_client(timeout_ms=SHORT_TIMEOUT_MS).cache("in/").opening.fails_with("unavailable")
 
 
 @scenario

@@ -72,7 +72,7 @@ class Mirror:
         return None if is_unbroken and is_recent and not self.closed else fresh.wall_clock_ms
 
     async def open(self) -> None:
-        """Returns once the copy is current. A load may take any time, as long as its requests succeed."""
+        """Returns once the copy is current. A load may take any time, as long as it makes progress."""
         deadline = self.runtime.now() + self._store.calls.timeout
         while not self._is_unbroken:
             if self.closed:
@@ -125,8 +125,16 @@ class Mirror:
                 self.close()
 
     async def _catch_up(self) -> None:
-        """Has no deadline, because another client's unconfirmed write can hold the watch back."""
+        """Fails once the watch has not advanced for the timeout, plus the time for a heartbeat."""
+        position, advanced = self._position, self.runtime.now()
         while not self._is_unbroken and not self.closed:
+            if self._position != position:
+                position, advanced = self._position, self.runtime.now()
+            if self.runtime.now() - advanced > self._store.calls.timeout + MAX_SILENCE_SECONDS:
+                raise UnavailableError(
+                    "the watch has not passed the writes made during the load in time:"
+                    " its node lags, or an unconfirmed write holds it back"
+                )
             await self._receive()
 
     async def _connect(self) -> None:

@@ -427,7 +427,10 @@ public final class QuorateClient implements AutoCloseable {
    * changes, use {@link PrefixCache#addListener}: a separate watch may be ahead of the cache.
    *
    * <p>With more than one page of keys, this waits until the watch has passed the writes that were
-   * made meanwhile. The timeout limits that wait only while the watch has no connection.
+   * made meanwhile.
+   *
+   * @throws UnavailableException also if that watch does not advance for the timeout and four
+   *     seconds, as behind an unconfirmed write
    */
   public PrefixCache cache(String prefix) {
     return new PrefixCache(this, watches, prefix);

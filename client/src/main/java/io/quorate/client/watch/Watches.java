@@ -145,8 +145,8 @@ public final class Watches {
   }
 
   /**
-   * Without a matching write, the watch learns its position only from a heartbeat. Another client's
-   * unconfirmed write can delay that, so the timeout runs only while the watch has no stream.
+   * Fails once the watch has not advanced for the timeout. Without a matching write, the watch
+   * learns its position only from a heartbeat, so the time for one is added.
    */
   private Subscription awaitLoaded(LiveCopy copy, Subscription subscription) {
     if (copy.loaded.isDone()) {
@@ -160,17 +160,23 @@ public final class Watches {
                 copy.loaded.completeExceptionally(cause == null ? Failures.closed() : cause));
     QuorateException failure;
     try {
-      long connectedNanos = System.nanoTime();
-      while (System.nanoTime() - connectedNanos < timeout.toNanos()) {
+      long limitNanos = timeout.plus(WatchConnector.MAX_SILENCE).toNanos();
+      long advancedNanos = System.nanoTime();
+      Revision cursor = cursorOf(subscription);
+      while (System.nanoTime() - advancedNanos < limitNanos) {
         if (completesSoon(copy.loaded)) {
           return subscription;
         }
-        if (subscription.isConnected()) {
-          connectedNanos = System.nanoTime();
+        Revision latest = cursorOf(subscription);
+        if (!latest.equals(cursor)) {
+          cursor = latest;
+          advancedNanos = System.nanoTime();
         }
       }
       failure =
-          new UnavailableException("the watch has lost its stream while the keys were loaded");
+          new UnavailableException(
+              "the watch has not passed the writes made during the load in time: it has no stream,"
+                  + " its node lags, or an unconfirmed write holds it back");
     } catch (ExecutionException ended) {
       if (ended.getCause() instanceof QuorateException refusal) {
         throw refusal;
@@ -182,6 +188,10 @@ public final class Watches {
     }
     subscription.end(null);
     throw failure;
+  }
+
+  private synchronized Revision cursorOf(Subscription subscription) {
+    return subscription.cursor();
   }
 
   private static boolean completesSoon(Future<?> future)
