@@ -68,11 +68,13 @@ def cache_falls_behind_the_leader(s: Stage) -> None:
     """The heartbeats of a node that lags do not keep the copy current."""
     s.a.on(is_watch, responses.WATCH_LIMIT, ALWAYS)
     cache = s.client().cache("in/").opened()
+    s.store.put("in/a", "1")
+    cache.becomes({"in/a": "1"})  # a copy that has yet to catch up would turn stale for that reason
     make_lag(s, s.cluster.nodes)
     s.store.put("out", "1")
     cache.becomes_stale()
     edit_streams(s, str)
-    cache.becomes({})
+    cache.becomes({"in/a": "1"})
 
 
 @scenario
