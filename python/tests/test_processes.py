@@ -3,13 +3,20 @@
 import asyncio
 import os
 import pickle
+import socket
 import ssl
+import sys
+import time
 import unittest
+from unittest import mock
 
 from support.cases import PATIENCE, URL, ClusterCase, eventually
 
 import quorate
 from quorate import Op
+from quorate._blocking.connection import SocketConnection
+from quorate._blocking.driver import run
+from quorate._core.ports import NetworkError
 
 
 class Processes(ClusterCase):
@@ -65,3 +72,15 @@ class Processes(ClusterCase):
     def test_pickling_never_drops_an_ssl_context(self) -> None:
         client = self.open(URL, ssl_context=ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT))
         self.assertRaisesRegex(TypeError, "ssl_context", pickle.dumps, client)
+
+
+class Greenlets(unittest.TestCase):
+    def test_a_child_neither_reads_nor_writes_an_inherited_connection(self) -> None:
+        near, far = socket.socketpair()
+        with near, far:
+            connection, deadline = SocketConnection(near), time.monotonic() + PATIENCE
+            far.sendall(b"for the parent")
+            with mock.patch.dict(sys.modules, greenlet=mock.Mock()), mock.patch("os.getpid", lambda: -1):
+                self.assertRaises(NetworkError, run, connection.send(b"from the child", deadline))
+                self.assertRaises(NetworkError, run, connection.receive(deadline))
+            self.assertEqual(run(connection.receive(deadline)), b"for the parent")
