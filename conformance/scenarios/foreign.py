@@ -42,14 +42,6 @@ def proxy_page_replaces_the_status(s: Stage) -> None:
 
 
 @scenario
-def proxy_page_is_the_first_response(s: Stage) -> None:
-    """A client that starts while a proxy shows its own page waits for the nodes, as one that was running does."""
-    for status in (200, 404):
-        s.a.on(is_status, responses.proxy_page(status))
-    s.client().put("k", "v").succeeds()
-
-
-@scenario
 def proxy_finds_no_route(s: Stage) -> None:
     """A 404 that is not a node's never means an absent key."""
     s.store.put("k", "v")

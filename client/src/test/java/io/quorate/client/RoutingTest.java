@@ -133,20 +133,20 @@ final class RoutingTest {
   }
 
   @Test
-  void foreignPageInPlaceOfTheStatusIsWaitedOut() {
+  void foreignPageInPlaceOfTheStatusPassesOnlyWhereANodeHasResponded() {
     seed.statusCode = 404;
-    seed.then(200, FakeNode.WRITTEN);
-    var put = client.async().put("k", "v");
-    await().until(() -> seed.all.size() > 2);
-    seed.statusCode = 200;
-    put.join();
-  }
-
-  @Test
-  void foreignPageThatRefusesAccessEndsTheCallAtOnce() {
-    seed.statusCode = 403;
     assertThatThrownBy(() -> client.put("k", "v")).hasMessageContaining("not a Quorate node");
     assertThat(seed.all).hasSize(1);
+
+    seed.statusCode = 200;
+    seed.then(200, FakeNode.WRITTEN).thenProblem(503, "not_applied").then(200, FakeNode.WRITTEN);
+    client.put("k", "v");
+    seed.statusCode = 404;
+    int before = seed.all.size();
+    var put = client.async().put("k", "v");
+    await().until(() -> seed.all.size() > before + 2);
+    seed.statusCode = 200;
+    put.join();
   }
 
   @Test

@@ -62,6 +62,8 @@ sealed interface Probe {
           ? new Reached(report)
           : new Failed(url + " belongs to another cluster", Diagnosis.OTHER, false);
     }
+    boolean permanent =
+        response.status() < 500 && response.status() != 429 && response.status() != 408;
     Diagnosis diagnosis = candidate.isGiven() ? Diagnosis.of(response) : Diagnosis.OTHER;
     String what =
         response.isProblem()
@@ -69,15 +71,6 @@ sealed interface Probe {
             : " is not a Quorate node: GET /v1/status returned ";
     // The role that this probe needs says nothing about the caller's request.
     String detail = response.describe().replace("this needs the role metrics, and ", "");
-    return new Failed(url + what + detail, diagnosis, isPermanent(response));
-  }
-
-  /** A foreign page may be that of a proxy whose nodes are down, unless it refuses access. */
-  private static boolean isPermanent(Response response) {
-    int status = response.status();
-    if (Diagnosis.of(response) == Diagnosis.NOT_A_NODE) {
-      return status == 403;
-    }
-    return status < 500 && status != 429 && status != 408;
+    return new Failed(url + what + detail, diagnosis, permanent);
   }
 }

@@ -82,6 +82,9 @@ public final class Router {
   /** The leaders that other nodes have named since then, and that were out of reach. */
   private volatile List<Candidate> named = List.of();
 
+  /** Whether a node has ever responded. */
+  private volatile boolean reached;
+
   /** The age at which the route to the leader is refreshed. Written under this. */
   private volatile long refreshNanos = REFRESH.toNanos();
 
@@ -168,7 +171,10 @@ public final class Router {
           search(Duration.ofNanos(Math.max(0, deadlineNanos - System.nanoTime())).plusMillis(1));
       NodeReport best = result.best();
       if (best == null) {
-        throw new NoRouteException(result.describe(), result.diagnosis(), result.permanent());
+        // Where a node has responded before, a foreign page is a proxy's, and will pass.
+        boolean passing = reached && result.diagnosis() == Diagnosis.NOT_A_NODE;
+        throw new NoRouteException(
+            result.describe(), result.diagnosis(), result.permanent() && !passing);
       }
       return remember(best);
     } finally {
@@ -183,6 +189,7 @@ public final class Router {
 
   private synchronized Route remember(NodeReport node) {
     Route route = routeTo(node);
+    reached = true;
     // A follower that has just started does not know yet.
     acceptsSequences =
         node.status().getBoolean("sequenced_writes", false)
