@@ -84,3 +84,17 @@ def candidate_outlasts_a_refusal(s: Stage) -> None:
     s.a.on(is_write, responses.STORE_FULL)
     s.a.on(is_write, responses.UNSUPPORTED)
     s.client().campaign("leader", LONG_TTL_MS).opened().reports(True)
+
+
+@scenario
+def candidate_waits_for_a_new_token(s: Stage) -> None:
+    """A candidate whose token is refused goes on once the token file is replaced."""
+    s.cluster.token = "old"
+    file = s.file("old")
+    client = s.client(token_file=str(file))
+    client.put("k", "v").succeeds()
+    s.cluster.token = "new"
+    candidate = client.campaign("leader", LONG_TTL_MS).opened()
+    time.sleep(2)
+    file.write_text("new", encoding="utf-8")
+    candidate.reports(True)

@@ -1,5 +1,6 @@
 package io.quorate.client;
 
+import io.quorate.client.call.Caller;
 import io.quorate.client.call.Failures;
 import io.quorate.client.call.Retries;
 import io.quorate.client.thread.ClientThreads;
@@ -48,6 +49,7 @@ public final class LeaderElection implements AutoCloseable {
   private final Task task;
   private final Thread thread;
   private final ClientThreads threads;
+  private final boolean awaitsNewToken;
   private final Completion done;
 
   /** Opens when the thread has released its last lock. */
@@ -64,7 +66,7 @@ public final class LeaderElection implements AutoCloseable {
 
   LeaderElection(
       QuorateClient client,
-      ClientThreads threads,
+      Caller caller,
       String name,
       String value,
       Duration ttl,
@@ -77,7 +79,8 @@ public final class LeaderElection implements AutoCloseable {
     this.ttl = ttl;
     this.quorum = quorum;
     this.task = Objects.requireNonNull(task, "task");
-    this.threads = threads;
+    this.threads = caller.threads();
+    this.awaitsNewToken = caller.hasTokenSource();
     this.done = new Completion(threads.callbacks());
     this.thread = threads.create("election", this::run);
   }
@@ -97,7 +100,8 @@ public final class LeaderElection implements AutoCloseable {
 
   /**
    * Completes when the election is closed and its lock is released. Fails if the cluster refuses
-   * the lock for good, such as with a {@link RejectedException}.
+   * the lock for good, such as with a {@link RejectedException}. After a 401, a client with a token
+   * file or source waits for a new token instead.
    */
   public CompletableFuture<Void> done() {
     return done.newFuture();
@@ -126,10 +130,10 @@ public final class LeaderElection implements AutoCloseable {
     } catch (UnavailableException | InterruptedException notElected) {
       return false;
     } catch (RejectedException refused) {
-      if (refused.status() < 500) {
+      if (refused.status() < 500 && !(refused.status() == 401 && awaitsNewToken)) {
         throw refused;
       }
-      return false; // the store or a disk is full
+      return false; // the store or a disk is full, or the token is about to be replaced
     }
   }
 

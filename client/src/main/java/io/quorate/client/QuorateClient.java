@@ -544,7 +544,7 @@ public final class QuorateClient implements AutoCloseable {
    */
   public LeaderElection campaign(
       String name, String value, Duration ttl, Quorum quorum, LeaderElection.Task task) {
-    return locks.start(new LeaderElection(this, caller.threads(), name, value, ttl, quorum, task));
+    return locks.start(new LeaderElection(this, caller, name, value, ttl, quorum, task));
   }
 
   /**
