@@ -154,7 +154,7 @@ final class ClientRequest implements Waiter {
       Copies.onProposed(this, ledger);
     }
     if (isList) {
-      oracle.lists.proposed(node);
+      oracle.lists.proposed(node, this);
     }
   }
 

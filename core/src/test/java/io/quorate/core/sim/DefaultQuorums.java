@@ -27,6 +27,9 @@ final class DefaultQuorums {
   /** The latest change that has reached each leadership. */
   private final Map<Ledger, Revision> latest = new HashMap<>();
 
+  /** For each leadership, the lowest quorum that a change has replaced. */
+  private final Map<Ledger, Integer> lowestReplaced = new HashMap<>();
+
   private boolean mayHaveBeenAutomatic;
   private boolean mayHaveHadAutomaticMinimum;
 
@@ -43,6 +46,7 @@ final class DefaultQuorums {
   void onRequested(ClusterSettings settings, @Nullable Ledger ledger) {
     requested.put(SettingsCheck.idOf(settings), settings.writeQuorum());
     if (ledger != null) {
+      lowestReplaced.merge(ledger, lowest(ledger), Math::min);
       latest.put(ledger, SettingsCheck.idOf(settings));
     }
   }
@@ -50,6 +54,11 @@ final class DefaultQuorums {
   void onRequested(QuorumChange change) {
     mayHaveBeenAutomatic |= Boolean.TRUE.equals(change.automaticDefault());
     mayHaveHadAutomaticMinimum |= Objects.equals(change.minimum(), MinimumQuorum.AUTOMATIC);
+  }
+
+  /** As {@link #lowest}, at any time of the leadership so far. */
+  int lowestSoFar(Ledger ledger) {
+    return Math.min(lowest(ledger), lowestReplaced.getOrDefault(ledger, Integer.MAX_VALUE));
   }
 
   /** The fewest followers that a default write of this leadership can need. */

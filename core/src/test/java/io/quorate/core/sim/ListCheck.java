@@ -49,11 +49,14 @@ final class ListCheck {
   }
 
   /** The node is about to append a list, to refuse it or to recognise a retry. */
-  void proposed(SimNode node) {
+  void proposed(SimNode node, ClientRequest list) {
     world.oracle.observeAppended(node);
     WaitCheck waits = world.oracle.waits;
     long storeBytes = RetainedBytes.of(node.node().store()).total();
-    beforeLastList.put(node, new Before(storeBytes, waits.queuedAt(node), waits.inLineAt(node)));
+    // A list that was held in line has arrived, with all its items, before the later waiters.
+    List<ClientRequest> earlier =
+        waits.queuedAt(node).stream().filter(waiter -> waiter.number < list.number).toList();
+    beforeLastList.put(node, new Before(storeBytes, earlier, waits.inLineAt(node)));
   }
 
   /** Checks a list before it is added to the ledger, and records what its adds read. */

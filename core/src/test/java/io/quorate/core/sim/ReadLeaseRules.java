@@ -22,11 +22,6 @@ final class ReadLeaseRules implements Observer {
   /** The processes without data that each leader has begun to refill. */
   private final Map<Ledger, Set<ProcessIdentity>> admitted = new HashMap<>();
 
-  /**
-   * The leaderships whose epoch enough voters have entered to end the exception of a forced one.
-   */
-  private final Set<Ledger> quorate = new HashSet<>();
-
   ReadLeaseRules(SimWorld world, DeliveredReplies replies) {
     this.world = world;
     this.replies = replies;
@@ -38,9 +33,7 @@ final class ReadLeaseRules implements Observer {
     if (leader == null) {
       return;
     }
-    if (leader.countVoters(voter -> voter.entered) >= leader.blockingQuorum(leader.minimum())) {
-      quorate.add(leader.ledger);
-    }
+
     Followers believed = node.leader().followers();
     for (int count = 1; count <= leader.voters.size(); count++) {
       if (believed.readLeaseUntilNanos(count) > leader.readLeaseUntilNanos(count)) {
@@ -62,6 +55,7 @@ final class ReadLeaseRules implements Observer {
   /**
    * A node that has lost its data may have voted for a successor. That vote has expired, and the
    * successor has failed, if enough others follow the leader a read lease after the node's return.
+   * A forced leader may lack those others, but only until it serves.
    */
   @Override
   public void onRequestSent(PeerRequest request) {
@@ -74,7 +68,7 @@ final class ReadLeaseRules implements Observer {
     if (!empty.uninitialised
         || !admitted.computeIfAbsent(ledger, first -> new HashSet<>()).add(chunk.process())
         || isFounder(request.receiver().monitorOf(chunk.process()), ledger)
-        || (ledger.ballot.isForced() && !quorate.contains(ledger))) {
+        || (ledger.ballot.isForced() && ledger.servingSinceNanos >= world.timeline.nowNanos())) {
       return;
     }
     long expiryNanos = empty.processSinceNanos + world.plan.readLeaseNanos();

@@ -557,6 +557,7 @@ final class SimLink {
     }
     if (value instanceof Reply reply && reply.verdict() == Reply.Verdict.WRONG_PROCESS) {
       world.events.record(SimEvent.OTHER_PROCESS_MET);
+      world.network.recordDisturbance(owner.index, target.index);
     }
     if (value instanceof Reply reply) {
       world.network.recordReply(target.index, owner.index, highestAcknowledged(reply));

@@ -24,7 +24,7 @@ final class SimNetwork {
   /** Per node: the link over which it receives writes. */
   private final NarrowLink[] narrowLinks;
 
-  /** Per node: how many of its messages were lost or late, and how many of its requests failed. */
+  /** Per node: how many of its messages were lost, late or for an ended process, or have failed. */
   private final long[] disturbances;
 
   private boolean healed;

@@ -97,11 +97,13 @@ final class SlowParts {
           write(pauseNanos);
           return healthy.contains(world.leader());
         });
+    long takeoverEpoch = Objects.requireNonNull(world.leader()).leader().leadership().epoch();
     await("writes stay slow beside " + slow, () -> isPrompt(write(0)));
     for (long endNanos = now() + OBSERVED_NANOS; now() < endNanos; ) {
       write(pauseNanos);
       for (SimNode node : slow) {
-        if (world.oracle.ledgers().stream().anyMatch(each -> isLaterLedgerOf(node, each))) {
+        if (world.oracle.ledgers().stream()
+            .anyMatch(each -> isLedgerAfter(takeoverEpoch, node, each))) {
           throw new InvariantViolation(Invariant.LEADER_STABILITY, node + " leads on a slow disk");
         }
       }
@@ -109,8 +111,8 @@ final class SlowParts {
     world.events.record(SimEvent.LEFT_SLOW_DISK);
   }
 
-  private boolean isLaterLedgerOf(SimNode node, Ledger ledger) {
-    return ledger.leader == node && ledger.leadership.epoch() > leadership.epoch();
+  private static boolean isLedgerAfter(long epoch, SimNode node, Ledger ledger) {
+    return ledger.leader == node && ledger.leadership.epoch() > epoch;
   }
 
   /** The disks differ by up to a third. */
