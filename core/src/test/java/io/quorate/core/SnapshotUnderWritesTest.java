@@ -26,6 +26,8 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A leader and one follower that exchange messages without delay, one at a time. */
 final class SnapshotUnderWritesTest extends NoOpOutbox {
@@ -188,8 +190,9 @@ final class SnapshotUnderWritesTest extends NoOpOutbox {
     assertOneSnapshotSuffices();
   }
 
-  @Test
-  void snapshotWithATransactionAlsoHasWhatThatRead() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void snapshotWithATransactionAlsoHasWhatThatRead(boolean interrupted) {
     Key source = keyOfAChunkInFlight();
     Key dependent =
         IntStream.range(0, KEYS)
@@ -198,9 +201,16 @@ final class SnapshotUnderWritesTest extends NoOpOutbox {
             .reduce((first, last) -> last)
             .orElseThrow();
     losesAppends = true;
+    if (interrupted) {
+      messages.clear();
+      leader.tick(2_000);
+    }
 
     propose(put(source));
     propose(Change.of(Operation.Basic.DEPEND, source, Condition.NONE), put(dependent));
+    if (interrupted) {
+      leader.tick(2_100);
+    }
     deliver(100_000);
     assertThat(versionOnFollower(dependent)).isEqualTo(KEYS + 2);
     assertThat(versionOnFollower(source)).isEqualTo(KEYS + 1);

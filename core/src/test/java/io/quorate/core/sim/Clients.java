@@ -112,11 +112,16 @@ final class Clients {
     stopped = true;
   }
 
-  /** The clients with a long timeout hang up if these voters lack their quorum or their zones. */
+  /**
+   * The clients with a long timeout hang up if these voters lack their quorum, their zones or their
+   * node. Not promised: "A node may not learn that it was removed".
+   */
   void hangUpIfImpossible(List<SimNode> voters) {
     for (ClientRequest request : outstandingRequests()) {
       if (hasLongTimeout(request)
-          && (request.required >= voters.size() || request.zones > ZonePlan.spannedBy(voters))) {
+          && (!voters.contains(request.node)
+              || request.required >= voters.size()
+              || request.zones > ZonePlan.spannedBy(voters))) {
         hangUp(request);
       }
     }

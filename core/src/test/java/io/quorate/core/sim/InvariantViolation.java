@@ -188,6 +188,8 @@ final class InvariantViolation extends AssertionError {
     PUBLISHED_AS_ANNOUNCED,
     /** A process serves local reads only once it has what its leader had at their first contact. */
     READS_AFTER_CATCH_UP,
+    /** A node counts as cut off once it has known no working leader for a while. */
+    CUT_OFF_IS_NOTICED,
     /** The log holds all that its process does, and a checkpoint all that the log did. */
     STATE_IS_JOURNALED,
     /** A heartbeat and its reply leave only once their epoch, members and policy are persisted. */

@@ -143,6 +143,12 @@ final class RuleMutants {
             "confirmedVersion = 0;",
             ""),
         Mutant.of(
+            "a stalled leader counts as working",
+            Invariant.CUT_OFF_IS_NOTICED,
+            "LeaderMonitor.java",
+            "if (!health.stalled()) {",
+            "{"),
+        Mutant.of(
             "a restarted follower serves local reads as soon as it is in the epoch",
             Invariant.READS_AFTER_CATCH_UP,
             "Follower.java",

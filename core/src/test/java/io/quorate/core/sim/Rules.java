@@ -23,6 +23,7 @@ final class Rules {
         new RetentionRules(world, replies),
         new AnnouncementRules(world),
         new FollowerRules(world),
+        new CutOffRules(world, replies),
         new JournalRules(world),
         new ClockRules(world),
         new DeadlineRules());

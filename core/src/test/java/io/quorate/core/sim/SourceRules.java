@@ -3,7 +3,9 @@ package io.quorate.core.sim;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.message.Append;
 import io.quorate.core.message.Reply;
+import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.sim.InvariantViolation.Invariant;
+import io.quorate.core.state.NodeState;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -11,7 +13,7 @@ import java.util.Set;
 
 /**
  * Checks that a leader sends a write only to a follower that has what the write has read, or gets
- * that in the same append, for as long as either could be lost.
+ * that in the same append or snapshot, for as long as either could be lost.
  */
 final class SourceRules implements Observer {
 
@@ -74,6 +76,46 @@ final class SourceRules implements Observer {
         }
       }
     }
+  }
+
+  /** A snapshot may have writes beyond its version, and then must have what those have read. */
+  @Override
+  public void onReplySent(Arrival arrival, Reply reply) {
+    if (!(arrival.message() instanceof SnapshotChunk chunk && chunk.last())
+        || reply.verdict() != Reply.Verdict.ACCEPTED) {
+      return;
+    }
+    Ledger ledger = Objects.requireNonNull(world.oracle.ledger(chunk.head().leadership()));
+    NodeState state = arrival.receiver().node().state();
+    if (state.incoming().isInProgress()
+        || !state.epochState().leadership().equals(ledger.leadership)) {
+      return;
+    }
+    for (long version = chunk.head().version() + 1; version <= ledger.appended(); version++) {
+      ClientWrite write = ledger.get(version);
+      if (heldVersion(state, write) == version) {
+        requireSources(arrival.receiver(), write.last());
+      }
+    }
+  }
+
+  private void requireSources(SimNode follower, ClientWrite last) {
+    for (SerializabilityCheck.Read read : last.reads) {
+      ClientWrite source = read.source();
+      if (source != null && source.ledger == last.ledger && mayOutlast(last, source)) {
+        long held = heldVersion(follower.node().state(), source);
+        if (held > 0 && held < source.revision.version()) {
+          throw new InvariantViolation(
+              Invariant.SENT_WITH_SOURCES,
+              follower + " has a snapshot with " + last + " and without " + source);
+        }
+      }
+    }
+  }
+
+  /** Returns 0 if the state has nothing of the write's key. */
+  private long heldVersion(NodeState state, ClientWrite write) {
+    return state.store().newestVersion(world.oracle.keys.get(write.key));
   }
 
   private boolean mayOutlast(ClientWrite last, ClientWrite source) {

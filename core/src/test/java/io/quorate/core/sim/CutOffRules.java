@@ -1,0 +1,90 @@
+package io.quorate.core.sim;
+
+import io.quorate.core.message.LeaderHeartbeat;
+import io.quorate.core.message.Reply;
+import io.quorate.core.sim.InvariantViolation.Invariant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * Checks that a node would end its watches in time if it heard no more of a working leader. Few
+ * partitions last that long, so the check asks what the node would say at that time.
+ */
+final class CutOffRules implements Observer {
+
+  /** After so many link timeouts or read leases, a node must count as cut off. */
+  private static final int PERIODS = 3;
+
+  /** A leader may step down in the tick in which it has last found its quorum. */
+  private static final long SLACK_NANOS = Plan.LINK_TIMEOUT_NANOS / 4;
+
+  private final SimWorld world;
+  private final DeliveredReplies replies;
+
+  /** When each process last had a reason to believe in a working leader, on its own clock. */
+  private final Map<SimNode, Long> workingNanos = new HashMap<>();
+
+  /** How many heartbeats await their reply. A busy node handles them at any time until then. */
+  private final Map<SimNode, Integer> awaitingReply = new HashMap<>();
+
+  CutOffRules(SimWorld world, DeliveredReplies replies) {
+    this.world = world;
+    this.replies = replies;
+  }
+
+  @Override
+  public void onStarted(SimNode node) {
+    awaitingReply.remove(node);
+    workingNanos.remove(node); // it counts from its first step, which a pause may delay
+  }
+
+  @Override
+  public void onRequestArrived(Arrival arrival) {
+    if (isOfWorkingLeader(arrival)) {
+      awaitingReply.merge(arrival.receiver(), 1, Integer::sum);
+    }
+  }
+
+  @Override
+  public void onReplySent(Arrival arrival, Reply reply) {
+    SimNode node = arrival.receiver();
+    if (isOfWorkingLeader(arrival)) {
+      awaitingReply.merge(node, -1, Integer::sum);
+      workingNanos.put(node, node.nowNanos());
+    }
+  }
+
+  private static boolean isOfWorkingLeader(Arrival arrival) {
+    return arrival.message() instanceof LeaderHeartbeat heartbeat && !heartbeat.health().stalled();
+  }
+
+  @Override
+  public void onStep(SimNode node) {
+    if (!workingNanos.containsKey(node)
+        || awaitingReply.getOrDefault(node, 0) > 0
+        || (node.isServing() && isFollowed(node))) {
+      workingNanos.put(node, node.nowNanos());
+    }
+  }
+
+  private boolean isFollowed(SimNode node) {
+    LeaderRecord leader = world.plan.durable() ? replies.ofLeader(node) : null;
+    long sinceNanos = node.nowNanos() - world.plan.readLeaseNanos();
+    return leader == null
+        || leader.countVoters(voter -> voter.followedNanos >= sinceNanos)
+            >= leader.blockingQuorum(leader.minimum());
+  }
+
+  @Override
+  public void onTick(SimNode node) {
+    onStep(node);
+    long periodNanos = Math.max(Plan.LINK_TIMEOUT_NANOS, world.plan.readLeaseNanos());
+    long sinceNanos = Objects.requireNonNull(workingNanos.get(node));
+    if (!node.node().isCutOff(sinceNanos + PERIODS * periodNanos + SLACK_NANOS)) {
+      throw new InvariantViolation(
+          Invariant.CUT_OFF_IS_NOTICED,
+          node + " has known no working leader since " + sinceNanos + ", and believes otherwise");
+    }
+  }
+}
