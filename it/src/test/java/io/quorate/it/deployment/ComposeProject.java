@@ -38,7 +38,7 @@ import java.util.stream.Stream;
 final class ComposeProject implements AutoCloseable {
 
   private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
-  private static final Set<String> NOT_CLONED = Set.of(".git", "target");
+  private static final Set<String> NOT_CLONED = Set.of(".git", "target", "node_modules");
   private static final String ENVIRONMENT_FILE = ".env";
   private static final String CREDENTIALS = "credentials";
   private static final String SERVICE_LABEL = "com.docker.compose.service";

@@ -1,0 +1,377 @@
+/** The public calls. Each checks its arguments, and hands the work to `core`. */
+
+import {
+  CALL,
+  checkedAmount,
+  checkedKey,
+  checkedNumber,
+  checkedRevision,
+  checkedText,
+  checkedValue,
+  checkFunction,
+  checkOptions,
+  CONDITIONS,
+  EXPIRY,
+  WRITE,
+} from "./arguments.js";
+import { acquire } from "./core/acquisition.js";
+import { Calls } from "./core/calls.js";
+import type { Claim } from "./core/claim.js";
+import { ClaimKey, publishedValue } from "./core/claim-key.js";
+import { Candidate, Registrant } from "./core/keeper.js";
+import { LeaderPoller } from "./core/lag.js";
+import { HeldLease, HeldLock, runWithLock } from "./core/locks.js";
+import { Mirror } from "./core/mirror.js";
+import * as pages from "./core/pages.js";
+import { callScope } from "./core/scope.js";
+import { checkedSettings } from "./core/settings.js";
+import { Store } from "./core/store.js";
+import type { Filter } from "./core/stream.js";
+import { Subscription } from "./core/subscription.js";
+import { transact } from "./core/transactions.js";
+import type { Cache, Election, Lease, Lock, Registration, Transaction, Watch } from "./handles.js";
+import { newItem, Op } from "./operations.js";
+import type {
+  AddOptions,
+  CallOptions,
+  CampaignOptions,
+  ChildrenOptions,
+  ClientOptions,
+  Conditions,
+  LeaseOptions,
+  ListOptions,
+  LockOptions,
+  PutOptions,
+  RangeOptions,
+  WatchOptions,
+  WriteOptions,
+} from "./options.js";
+import type { BatchResult, Entry, Value, WriteResult } from "./values.js";
+
+const DELETE = [...WRITE, ...CONDITIONS];
+const PUT = [...DELETE, ...EXPIRY];
+const INCREMENT = [...PUT, "ttlIfNew"];
+const RANGE = [...CALL, "after", "end"];
+const LIST = [...RANGE, "reverse", "limit", "values", "minVersion"];
+const LEASE = [...WRITE, "ttl", "grace"];
+const CAMPAIGN = [...WRITE, "ttl", "value"];
+const LOCK = [...CAMPAIGN, "wait"];
+
+/**
+ * A client of a cluster. Create one, and share it.
+ *
+ * Durations are milliseconds. In every call, a wrong argument throws TypeError or RangeError. An aborted call throws
+ * the reason of its signal, except that a write which may be applied throws UnknownOutcomeError.
+ */
+export class Client implements AsyncDisposable {
+  readonly #store: Store;
+  readonly #poller: LeaderPoller;
+
+  /**
+   * Sends nothing: the first call connects.
+   *
+   * @param urls Any nodes of the cluster, as a list or separated by commas.
+   * @throws {TypeError} A URL or an option is invalid.
+   */
+  constructor(urls: string | URL | readonly (string | URL)[], options: ClientOptions = {}) {
+    this.#store = new Store(new Calls(checkedSettings(urls, options)));
+    this.#poller = new LeaderPoller(this.#store);
+  }
+
+  /**
+   * Returns the newest confirmed value, or undefined if the key is absent. The read is linearizable.
+   *
+   * @throws {RejectedError} The request is invalid or forbidden.
+   * @throws {UnavailableError} No leader was found in time.
+   */
+  async get(key: string, options: CallOptions = {}): Promise<Entry | undefined> {
+    checkOptions(options, CALL);
+    return this.#store.get(checkedKey(key), callScope(options));
+  }
+
+  /**
+   * Returns a follower's value, or undefined if the key is absent. Reads the leader if no follower responds in time.
+   * The value may be stale, but is never older than what this client has written, or read with either kind of get.
+   *
+   * @throws {RejectedError} The request is invalid or forbidden.
+   * @throws {UnavailableError} No leader was found in time.
+   */
+  async getFromFollower(key: string, options: CallOptions = {}): Promise<Entry | undefined> {
+    checkOptions(options, CALL);
+    return this.#store.getFromFollower(checkedKey(key), callScope(options));
+  }
+
+  /**
+   * Stores a value.
+   *
+   * @throws {ConditionFailedError} A condition does not hold, or the lease has ended.
+   * @throws {NotAppliedError} The write was refused, or has found no leader or quorum in time.
+   * @throws {UnknownOutcomeError} The write may be applied, now or later.
+   */
+  async put(key: string, value: Value, options: PutOptions & WriteOptions = {}): Promise<WriteResult> {
+    checkOptions(options, PUT);
+    const item = newItem("put", key, options, { value: checkedValue(value) });
+    return this.#store.write(item, options.w, callScope(options));
+  }
+
+  /**
+   * Deletes a key. Without a condition, this succeeds whether or not the key exists.
+   *
+   * @throws {ConditionFailedError} A condition does not hold.
+   * @throws {NotAppliedError} The write was refused, or has found no leader or quorum in time.
+   * @throws {UnknownOutcomeError} The write may be applied, now or later.
+   */
+  async delete(key: string, options: Conditions & WriteOptions = {}): Promise<WriteResult> {
+    checkOptions(options, DELETE);
+    return this.#store.write(newItem("delete", key, options), options.w, callScope(options));
+  }
+
+  /**
+   * Adds to a counter, and returns the sum. An absent key counts as 0, and the amount may be negative.
+   *
+   * @throws {ConditionFailedError} A condition does not hold, or the lease has ended.
+   * @throws {RejectedError} The value or the sum is not a 64-bit integer.
+   * @throws {NotAppliedError} The write was refused, or has found no leader or quorum in time.
+   * @throws {UnknownOutcomeError} The write may be applied, now or later.
+   */
+  async increment(key: string, amount: bigint | number = 1, options: AddOptions & WriteOptions = {}): Promise<bigint> {
+    checkOptions(options, INCREMENT);
+    const item = newItem("add", key, options, { amount: checkedAmount(amount) });
+    return (await this.#store.batch([item], options.w, callScope(options))).sum(0);
+  }
+
+  /**
+   * Applies all operations at one moment, or none. A batch has 1 to 1,000 operations, and writes each key at most once.
+   *
+   * @throws {ConditionFailedError} The condition of the operation at `index` does not hold.
+   * @throws {NotAppliedError} The write was refused, or has found no leader or quorum in time.
+   * @throws {UnknownOutcomeError} The write may be applied, now or later.
+   */
+  async batch(operations: Iterable<Op>, options: WriteOptions = {}): Promise<BatchResult> {
+    checkOptions(options, WRITE);
+    return this.#store.batch(Op.items(operations), options.w, callScope(options));
+  }
+
+  /**
+   * Replaces a value with a function of it, and returns the new value. Keeps the time to live.
+   *
+   * @param change Gets the entry, if there is one, and returns the new value. It runs again after a concurrent write.
+   * @throws {ConditionFailedError} There were concurrent writes until the timeout.
+   * @throws {NotAppliedError} The write was refused, or has found no leader or quorum in time.
+   * @throws {UnknownOutcomeError} The write may be applied, now or later.
+   */
+  async update<V extends Value>(
+    key: string,
+    change: (entry: Entry | undefined) => V | Promise<V>,
+    options: WriteOptions = {},
+  ): Promise<V> {
+    checkFunction("the change", change);
+    return this.transact(async (transaction) => {
+      const entry = await transaction.get(key);
+      const value = await change(entry);
+      transaction.put(key, value, { ttl: entry ? "keep" : undefined });
+      return value;
+    }, options);
+  }
+
+  /**
+   * Runs a function as a strictly serializable transaction of up to 1,000 keys, and returns its result.
+   *
+   * @param body Reads and writes through its argument. It runs again if a key that it has read has changed, so it
+   *   should have no other effects. If it throws, nothing is written.
+   * @throws {ConditionFailedError} There were conflicts until the timeout, or the lease of a put has ended.
+   * @throws {NotAppliedError} The write was refused, or has found no leader or quorum in time.
+   * @throws {UnknownOutcomeError} The write may be applied, now or later.
+   */
+  async transact<T>(body: (transaction: Transaction) => T | Promise<T>, options: WriteOptions = {}): Promise<T> {
+    checkFunction("the transaction", body);
+    checkOptions(options, WRITE);
+    return transact(this.#store, body, options.w, callScope(options));
+  }
+
+  /**
+   * Deletes the keys with a prefix, 1,000 at a time, and returns their number. After an error or an abort, earlier
+   * pages stay deleted.
+   *
+   * @throws {NotAppliedError} A page was refused, or has found no leader or quorum in time.
+   * @throws {UnknownOutcomeError} A page may be deleted, now or later.
+   */
+  async deletePrefix(prefix: string, options: WriteOptions = {}): Promise<number> {
+    checkOptions(options, WRITE);
+    return pages.deletePrefix(this.#store, checkedKey(prefix, "the prefix"), options.w, callScope(options));
+  }
+
+  /**
+   * Iterates over the entries with a prefix, in the order of their keys. The iteration fetches the pages, and throws
+   * their errors.
+   *
+   * @throws {RejectedError} The request is invalid or forbidden.
+   * @throws {UnavailableError} No leader was found in time.
+   */
+  async *list(prefix = "", options: ListOptions = {}): AsyncGenerator<Entry, void, undefined> {
+    checkOptions(options, LIST);
+    yield* pages.entries(this.#store, prefix, options);
+  }
+
+  /**
+   * Iterates over one level of a tree in order: its keys, and the prefixes of the deeper ones.
+   *
+   * @param prefix The level, which usually ends with the delimiter.
+   * @throws {RejectedError} The request is invalid or forbidden.
+   * @throws {UnavailableError} No leader was found in time.
+   */
+  async *children(prefix = "", options: ChildrenOptions = {}): AsyncGenerator<string, void, undefined> {
+    checkOptions(options, [...CALL, "delimiter"]);
+    const delimiter = checkedKey(options.delimiter ?? "/", "the delimiter");
+    yield* pages.children(this.#store, prefix, delimiter, callScope(options));
+  }
+
+  /**
+   * Returns the number of keys that `list` would return.
+   *
+   * @throws {RejectedError} The request is invalid or forbidden.
+   * @throws {UnavailableError} No leader was found in time.
+   */
+  async count(prefix = "", options: RangeOptions = {}): Promise<number> {
+    checkOptions(options, RANGE);
+    return pages.count(this.#store, prefix, options);
+  }
+
+  /**
+   * Opens a stream of the confirmed writes of the keys with a prefix. It resumes after a failover, and lasts until it
+   * is closed or its signal is aborted.
+   *
+   * @throws {HistoryGoneError} No node has the writes since `after`.
+   * @throws {RejectedError} The request is invalid or forbidden, or `maxStreams` is reached.
+   * @throws {UnavailableError} No leader was found in time, or no node has capacity for a watch.
+   */
+  async watch(prefix = "", options: WatchOptions = {}): Promise<Watch> {
+    return this.#watch({ prefix: checkedText("the prefix", prefix) }, options);
+  }
+
+  /**
+   * Like `watch`, for exactly one key.
+   *
+   * @throws {HistoryGoneError} No node has the writes since `after`.
+   * @throws {RejectedError} The request is invalid or forbidden, or `maxStreams` is reached.
+   * @throws {UnavailableError} No leader was found in time, or no node has capacity for a watch.
+   */
+  async watchKey(key: string, options: WatchOptions = {}): Promise<Watch> {
+    return this.#watch({ key: checkedKey(key) }, options);
+  }
+
+  /**
+   * Loads all keys with a prefix into a local copy. Keeps that current until it is closed or its signal is aborted.
+   *
+   * @throws {RejectedError} The request is invalid or forbidden, or `maxStreams` is reached.
+   * @throws {UnavailableError} No leader was found in time, or no node has capacity for a watch.
+   */
+  async cache(prefix: string, options: CallOptions = {}): Promise<Cache> {
+    checkOptions(options, CALL);
+    return new Mirror(this.#store, this.#poller, checkedText("the prefix", prefix)).open(options.signal);
+  }
+
+  /**
+   * Takes a lock in the order of arrival, and renews it until it is released. Locks are not reentrant. The signal ends
+   * only the wait, so it never takes a lock away from its holder.
+   *
+   * @throws {ConditionFailedError} Others have held the lock for all of `wait`.
+   * @throws {RejectedError} The request is invalid or forbidden, `w` is 0, or `maxStreams` is reached.
+   * @throws {UnavailableError} No leader or quorum was found in time, or the client was closed.
+   * @throws {UnknownOutcomeError} The key may have been created. It is then deleted, or left to expire.
+   */
+  async lock(key: string, options: LockOptions): Promise<Lock> {
+    return new HeldLock(await this.#takeLock(key, options));
+  }
+
+  /**
+   * Takes a lock, runs a task, releases the lock, and returns the task's result. An abort during the task is passed on
+   * to `lock.signal`, and the lock is kept until the task has ended. Also throws the errors of `lock` and of the task.
+   *
+   * @throws {LockLostError} The task has returned, but the lock was lost before that. The task's effects remain.
+   */
+  async withLock<T>(key: string, options: LockOptions, task: (lock: Lock) => T | Promise<T>): Promise<T> {
+    checkFunction("the task", task);
+    return runWithLock(await this.#takeLock(key, options), task, options.signal);
+  }
+
+  /**
+   * Returns the `value` that the holder of a lock has published, or undefined if the lock is free.
+   *
+   * @throws {RejectedError} The request is invalid or forbidden.
+   * @throws {UnavailableError} No leader was found in time.
+   */
+  async holder(key: string, options: CallOptions = {}): Promise<string | undefined> {
+    const entry = await this.get(key, options);
+    return entry && publishedValue(entry);
+  }
+
+  /**
+   * Joins a leader election, and returns at once. The candidate waits for the cluster without a deadline, until it is
+   * closed or its signal is aborted.
+   *
+   * @param task Runs for each term, and resigns by returning or throwing. It must end once `lock.signal` is aborted.
+   * @throws {UnavailableError} The client is closed.
+   */
+  campaign(key: string, options: CampaignOptions, task: (lock: Lock) => unknown): Election {
+    checkOptions(options, CAMPAIGN);
+    checkFunction("the task", task);
+    return new Candidate(new ClaimKey(this.#store, "lock", key, options), task).open(options.signal);
+  }
+
+  /**
+   * Creates a lease, and renews it until it is released. The signal ends only the creation.
+   *
+   * @throws {ConditionFailedError} The key exists.
+   * @throws {NotAppliedError} The write was refused, no leader or quorum was found in time, or the client was closed.
+   * @throws {UnknownOutcomeError} The key may have been created. It is then deleted, or left to expire.
+   */
+  async lease(key: string, options: LeaseOptions): Promise<Lease> {
+    checkOptions(options, LEASE);
+    const claimKey = new ClaimKey(this.#store, "lease", key, options);
+    return new HeldLease(await acquire(claimKey, { wait: 0, signal: options.signal, owner: "application" }));
+  }
+
+  /**
+   * Stores values under a lease, and does so again whenever the lease is lost, until the result is closed or its signal
+   * is aborted.
+   *
+   * @param values From 1 to 1,000 keys with their values, which appear and disappear together.
+   * @throws {ConditionFailedError} The lease's key exists.
+   * @throws {NotAppliedError} A write was refused, no leader or quorum was found in time, or the client was closed.
+   * @throws {UnknownOutcomeError} The keys may have been created. They are then deleted, or left to expire.
+   */
+  async register(key: string, options: LeaseOptions, values: Readonly<Record<string, Value>>): Promise<Registration> {
+    checkOptions(options, LEASE);
+    const puts = Op.items(Object.entries(values).map(([name, value]) => Op.put(name, value, { lease: key })));
+    if (puts.length === 0) {
+      throw new TypeError("there are no values: give a plain object with the keys to register, or call lease");
+    }
+    return new Registrant(new ClaimKey(this.#store, "lease", key, options), puts).open(options.signal);
+  }
+
+  /**
+   * Ends watches, caches, elections and waits for locks, and releases locks and leases within one timeout. A request in
+   * flight still gets its response, but no retry. Later calls throw UnavailableError. Never throws.
+   */
+  close(): Promise<void> {
+    return this.#store.calls.resources.close();
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
+  #watch(filter: Filter, options: WatchOptions): Promise<Watch> {
+    checkOptions(options, [...CALL, "after"]);
+    const after = options.after === undefined ? undefined : checkedRevision("after", options.after);
+    return new Subscription(this.#store.calls, filter, after).open(options.signal);
+  }
+
+  #takeLock(key: string, options: LockOptions): Promise<Claim> {
+    checkOptions(options, LOCK);
+    const wait = checkedNumber("wait", options.wait ?? Infinity, 0);
+    const claimKey = new ClaimKey(this.#store, "lock", key, options);
+    return acquire(claimKey, { wait, signal: options.signal, owner: "application" });
+  }
+}

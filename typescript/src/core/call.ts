@@ -1,0 +1,159 @@
+/** Runs a request through its attempts, until it has a result or its time is up. */
+
+import { closedError, type QuorateError, RejectedError, UnavailableError } from "../errors.js";
+import { MalformedError } from "../json.js";
+import { Backoff } from "./backoff.js";
+import type { Calls } from "./calls.js";
+import { NetworkError } from "./network-error.js";
+import type { Route } from "./probe.js";
+import { isQueueFull, refusal, statusOf } from "./refusals.js";
+import type { Request } from "./requests.js";
+import type { Scope } from "./scope.js";
+import { ignore } from "./signals.js";
+import { now, TIMER_SLACK_MS } from "./time.js";
+import type { Reply } from "./transport.js";
+import type { Write } from "./writes.js";
+
+const FIRST_ATTEMPT_MS = 2000; // short, to get away from a frozen node
+const MAX_ATTEMPT_MS = 60_000;
+export const RESPONSE_GRACE_MS = 1000; // how long after a node's own timeout its response may arrive
+
+/** Converts a 200, and throws MalformedError unless a node has sent it. */
+export type Parser<T> = (reply: Reply, route: Route) => T;
+
+export class Call<T> {
+  protected readonly calls: Calls;
+  protected readonly scope: Scope;
+  protected request: Request;
+  readonly #parse: Parser<T>;
+  readonly #write: Write | undefined;
+  #attemptLimit = FIRST_ATTEMPT_MS;
+  #needsForwarding: boolean;
+  #failure: QuorateError | undefined;
+
+  constructor(calls: Calls, request: Request, parse: Parser<T>, scope: Scope, write?: Write) {
+    this.calls = calls;
+    this.request = request;
+    this.scope = scope;
+    this.#parse = parse;
+    this.#write = write;
+    this.#needsForwarding = calls.settings.isBrowser; // a redirect that the browser hides would put a write in doubt
+  }
+
+  async run(start: number): Promise<T> {
+    const { settings, router } = this.calls;
+    const deadline = Math.min(start + settings.timeout + (this.request.hold ?? 0), this.scope.deadline);
+    const backoff = new Backoff(deadline, this.scope.signal);
+    for (;;) {
+      this.#checkOpen();
+      const [token, started] = [settings.token.value, now()];
+      let route: Route | undefined;
+      try {
+        route = await router.find(this.#timeout(deadline), this.scope.signal);
+        return await this.attempt(route, this.#timeout(deadline));
+      } catch (error) {
+        this.scope.signal?.throwIfAborted();
+        if (error instanceof UnavailableError && this.#mayRepeat(error)) {
+          this.#onUnavailable(error, route, started, deadline);
+        } else if (error instanceof RejectedError && (await this.#hasNewToken(error, token, deadline))) {
+          this.#failure = error;
+        } else {
+          throw error;
+        }
+      }
+      if (!(await backoff.pause())) {
+        throw this.#failure as QuorateError;
+      }
+    }
+  }
+
+  /** Sends the request once. Throws UnavailableError if another attempt may succeed. */
+  async attempt(route: Route, timeout: number): Promise<T> {
+    this.#checkOpen();
+    const reply = await this.#send(route, timeout);
+    try {
+      if (reply.status === 200) {
+        return this.#parse(reply, route);
+      }
+    } catch (error) {
+      if (!(error instanceof MalformedError)) {
+        throw error;
+      }
+    }
+    throw refusal(route.url, reply, this.#write);
+  }
+
+  async #send(route: Route, timeout: number): Promise<Reply> {
+    let isSent = false;
+    const request = this.#forAttempt(route, timeout, () => {
+      isSent = true;
+      this.#write?.onSend();
+    });
+    try {
+      return await this.calls.transport.send(route.url, request, timeout + RESPONSE_GRACE_MS, this.scope);
+    } catch (error) {
+      if (!(error instanceof NetworkError)) {
+        this.calls.router.doubt(route);
+        throw error;
+      }
+      if (isSent && error.kind !== "lost" && !this.calls.settings.mayResend) {
+        this.#write?.onNotApplied();
+      }
+      throw new UnavailableError(`${route.url}: ${error.message}`, { cause: error.cause });
+    }
+  }
+
+  #forAttempt(route: Route, timeout: number, onSend: () => void): Request {
+    const { query } = this.request;
+    const headers = { ...this.request.headers, ...this.#write?.headers(route) };
+    if (this.#needsForwarding || !route.leads) {
+      headers["follower-writes"] = "forward";
+    }
+    return { ...this.request, query: `${query}${query ? "&" : ""}timeout=${Math.ceil(timeout)}ms`, headers, onSend };
+  }
+
+  #checkOpen(): void {
+    this.scope.signal?.throwIfAborted();
+    if (this.calls.resources.isClosed && !this.scope.isBackground) {
+      throw closedError();
+    }
+  }
+
+  #timeout(deadline: number): number {
+    return Math.max(Math.min(deadline - now(), this.#attemptLimit), 1);
+  }
+
+  #mayRepeat(error: UnavailableError): boolean {
+    if (this.request.hold && isQueueFull(error)) {
+      return false; // the waiter has a better way
+    }
+    return this.#write?.isRepeatable ?? true;
+  }
+
+  /** Prepares the next attempt, and notes the error to throw if there is no time for one. */
+  #onUnavailable(error: UnavailableError, route: Route | undefined, started: number, deadline: number): void {
+    const status = statusOf(error);
+    this.#needsForwarding ||= status === 307;
+    if (route && status !== 429) {
+      this.calls.router.abandon(route);
+    }
+    // The node or the link may only be slow.
+    if (now() + TIMER_SLACK_MS >= started + this.#attemptLimit) {
+      this.#attemptLimit = Math.min(2 * this.#attemptLimit, MAX_ATTEMPT_MS);
+    }
+    // An earlier failure says more than an attempt that the deadline has cut short.
+    if (!this.#failure || status || now() + TIMER_SLACK_MS < deadline) {
+      this.#failure = error;
+    }
+  }
+
+  async #hasNewToken(error: RejectedError, refused: string | undefined, deadline: number): Promise<boolean> {
+    const { token } = this.calls.settings;
+    if (statusOf(error) !== 401 || !token.canChange) {
+      return false;
+    }
+    await token.load(deadline, this.scope.signal).catch(ignore);
+    this.scope.signal?.throwIfAborted();
+    return token.value !== refused;
+  }
+}

@@ -1,0 +1,90 @@
+/** What the calls of a client share. A request passes through `store`, `calls`, `call`, `router` and `transport`. */
+
+import {
+  ConditionFailedError,
+  messageOf,
+  QuorateError,
+  RejectedError,
+  UnavailableError,
+  UnknownOutcomeError,
+} from "../errors.js";
+import { Admission } from "./admission.js";
+import { Call, type Parser } from "./call.js";
+import type { Item } from "./item.js";
+import type { Route } from "./probe.js";
+import type { Request } from "./requests.js";
+import { Resources } from "./resources.js";
+import { FOLLOWER_MS, Router } from "./router.js";
+import type { Scope } from "./scope.js";
+import type { Settings } from "./settings.js";
+import { now } from "./time.js";
+import { Transport } from "./transport.js";
+import { type Slot, Write } from "./writes.js";
+
+export class Calls {
+  readonly settings: Settings;
+  readonly transport: Transport;
+  readonly router: Router;
+  readonly resources: Resources;
+  readonly #freeSlots: Slot[] = [];
+  readonly #reads: Admission;
+  readonly #writes: Admission;
+
+  constructor(settings: Settings) {
+    this.settings = settings;
+    this.transport = new Transport(settings);
+    this.router = new Router(this.transport, settings.urls);
+    this.resources = new Resources(settings);
+    this.#reads = new Admission(settings.maxCalls);
+    this.#writes = new Admission(settings.maxCalls);
+  }
+
+  read<T>(request: Request, parse: Parser<T>, scope: Scope): Promise<T> {
+    return this.#admit(this.#reads, scope, (start) => new Call(this, request, parse, scope).run(start));
+  }
+
+  /** Makes a single attempt at a follower. */
+  readFrom<T>(follower: Route, request: Request, parse: Parser<T>, scope: Scope): Promise<T> {
+    return this.#admit(this.#reads, scope, () => new Call(this, request, parse, scope).attempt(follower, FOLLOWER_MS));
+  }
+
+  /** Throws UnknownOutcomeError in place of any error that does not prove that the write was not applied. */
+  write<T>(request: Request, items: readonly Item[], parse: Parser<T>, scope: Scope): Promise<T> {
+    return this.#admit(this.#writes, scope, async (start) => {
+      const write = new Write(items, this.#freeSlots, this.settings.mayResend);
+      try {
+        return await new Call(this, request, parse, scope, write).run(start);
+      } catch (cause) {
+        if (write.isSettledBy(cause)) {
+          throw cause;
+        }
+        const problem = cause instanceof QuorateError ? cause.problem : {};
+        throw new UnknownOutcomeError(`the write may or may not be applied: ${messageOf(cause)}`, { problem, cause });
+      } finally {
+        write.end();
+      }
+    });
+  }
+
+  async #admit<T>(admission: Admission, scope: Scope, run: (start: number) => Promise<T>): Promise<T> {
+    if (scope.isBackground) {
+      return run(now());
+    }
+    const start = await admission.enter(scope.signal);
+    try {
+      if (now() >= start + this.settings.timeout) {
+        throw new UnavailableError("the cluster has served none of the earlier calls in time");
+      }
+      const result = await run(start);
+      admission.onResponse();
+      return result;
+    } catch (error) {
+      if (error instanceof ConditionFailedError || error instanceof RejectedError) {
+        admission.onResponse();
+      }
+      throw error;
+    } finally {
+      admission.leave();
+    }
+  }
+}

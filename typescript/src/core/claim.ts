@@ -1,0 +1,186 @@
+/**
+ * The life of a lock or a lease, from its grant.
+ *
+ *     held ──────> released
+ *       └──> lost
+ */
+
+import { ConditionFailedError, LockLostError, messageOf, QuorateError } from "../errors.js";
+import type { BatchResult } from "../values.js";
+import type { Calls } from "./calls.js";
+import type { ClaimKey, Grant } from "./claim-key.js";
+import type { Item } from "./item.js";
+import { statusOf } from "./refusals.js";
+import type { Resource } from "./resources.js";
+import { backgroundScope, type Scope } from "./scope.js";
+import { now, sleep, startTimer, type Timer, TIMER_SLACK_MS } from "./time.js";
+
+export const RETRY_MS = 100;
+const RENEWAL_SHARE = 0.6; // a renewal starts when this share of the time to live is left of the validity
+const WAKE_UP_CHECK_MS = 1000; // timers stand still while the machine sleeps, so the clock is also polled
+
+export function warnOfFailedRelease(key: ClaimKey, cause: unknown): void {
+  const message = `cannot release ${key.description}, so it is left to expire: ${messageOf(cause)}`;
+  key.store.calls.settings.warn(new QuorateError(message, { cause }));
+}
+
+export class Claim implements Resource {
+  readonly key: ClaimKey;
+  readonly token: number;
+  readonly #calls: Calls;
+  #state: "held" | "lost" | "released" = "held";
+  /** Invariant: aborted unless the state is `held`. */
+  readonly #ended = new AbortController();
+  #loss: LockLostError | undefined;
+  #validUntil = -Infinity;
+  #expiry: Timer | undefined;
+  readonly #wakeUpCheck = setInterval(() => this.#checkClock(), WAKE_UP_CHECK_MS);
+  #deletion: Promise<void> | undefined;
+
+  constructor(key: ClaimKey, grant: Grant, endsWithClient: boolean) {
+    this.key = key;
+    this.token = grant.write.revision.version;
+    this.#calls = key.store.calls;
+    if (endsWithClient) {
+      this.#calls.resources.add(this);
+    }
+    this.#extend(grant);
+    void this.#keepRenewing();
+  }
+
+  get signal(): AbortSignal {
+    this.#checkClock();
+    return this.#ended.signal;
+  }
+
+  get isHeld(): boolean {
+    return !this.signal.aborted && now() < this.#validUntil;
+  }
+
+  /** Why the claim has ended before its holder released it, if it has. */
+  get loss(): LockLostError | undefined {
+    return this.#loss;
+  }
+
+  /** Applies a batch with a condition on the key. */
+  async write(items: readonly Item[], scope: Scope): Promise<BatchResult> {
+    while (this.isHeld) {
+      try {
+        return await this.key.store.batch([...items, this.key.fence()], this.key.w, scope);
+      } catch (error) {
+        if (!(error instanceof ConditionFailedError) || error.index < items.length) {
+          throw error;
+        }
+      }
+      await this.#verify(scope); // a renewal also changes the revision
+    }
+    throw new LockLostError(`${this.key.description} is no longer held: take it again`, { cause: this.#loss });
+  }
+
+  release(): Promise<void> {
+    this.stop();
+    return this.finish(Infinity);
+  }
+
+  /** Stops the renewals. A reason means that not the holder but the client has ended the claim. */
+  stop(reason?: Error): void {
+    this.#checkClock(); // reports a loss that nobody has noticed yet
+    if (this.#state === "held") {
+      this.#loss = reason && this.#lossError(reason.message, reason);
+      this.#end("released");
+    }
+  }
+
+  /** Deletes the key, also of a lost claim: the key may not have expired yet. */
+  finish(deadline: number): Promise<void> {
+    this.#deletion ??= this.#delete(deadline);
+    return this.#deletion;
+  }
+
+  async #delete(deadline: number): Promise<void> {
+    try {
+      if (!(await this.key.delete(backgroundScope(undefined, deadline))) && !this.#loss) {
+        this.#loss = this.#lossError("its key was deleted or replaced before the release");
+        this.#calls.settings.warn(this.#loss);
+      }
+    } catch (error) {
+      warnOfFailedRelease(this.key, error);
+    }
+    this.#calls.resources.delete(this);
+  }
+
+  async #keepRenewing(): Promise<void> {
+    for (;;) {
+      await sleep(Math.max(this.#validUntil - RENEWAL_SHARE * this.key.ttl - now(), RETRY_MS), this.signal);
+      if (this.signal.aborted) {
+        return;
+      }
+      await this.#renew().catch((error: unknown) => this.#onFailedRenewal(error));
+    }
+  }
+
+  async #renew(): Promise<void> {
+    const scope = backgroundScope(this.signal);
+    try {
+      const grant = await this.key.renew(scope);
+      if (!this.signal.aborted) {
+        this.#extend(grant);
+      }
+    } catch (error) {
+      if (!(error instanceof ConditionFailedError)) {
+        throw error;
+      }
+      await this.#verify(scope);
+    }
+  }
+
+  /** With a grace period, a client that has lost its access would never learn of the end. */
+  #onFailedRenewal(error: unknown): void {
+    if ([401, 403].includes(statusOf(error)) && !this.isHeld) {
+      this.#lose(messageOf(error), error);
+    }
+  }
+
+  async #verify(scope: Scope): Promise<void> {
+    if (!(await this.key.refresh(scope))) {
+      this.#lose("its key was deleted or replaced");
+    }
+  }
+
+  /**
+   * The timer starts after a response, not after another timer. A hidden tab delays such a timer by up to a second,
+   * but a chain of timers by up to a minute.
+   */
+  #extend({ validUntil }: Grant): void {
+    this.#validUntil = validUntil;
+    clearTimeout(this.#expiry);
+    this.#expiry = startTimer(validUntil + TIMER_SLACK_MS, () => this.#checkClock());
+  }
+
+  /** Every reader of the state calls this, because a blocked event loop or a hidden tab delays the timers. */
+  #checkClock(): void {
+    if (!this.key.grace && now() >= this.#validUntil) {
+      this.#lose("it was not renewed in time");
+    }
+  }
+
+  #lose(reason: string, cause?: unknown): void {
+    if (this.#state === "held") {
+      this.#loss = this.#lossError(reason, cause);
+      this.#calls.resources.delete(this);
+      this.#end("lost");
+      this.#calls.settings.warn(this.#loss);
+    }
+  }
+
+  #lossError(reason: string, cause?: unknown): LockLostError {
+    return new LockLostError(`${this.key.description} is lost: ${reason}`, { cause });
+  }
+
+  #end(state: "lost" | "released"): void {
+    this.#state = state;
+    clearTimeout(this.#expiry);
+    clearInterval(this.#wakeUpCheck);
+    this.#ended.abort(this.#loss);
+  }
+}

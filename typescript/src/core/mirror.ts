@@ -1,0 +1,284 @@
+/**
+ * The state of a live copy: a listing that a watch keeps current.
+ *
+ * Each connection starts with the leader's head. If that does not continue the last one, the keys are loaded again. The
+ * loaded entries stay in a draft until the watch has reached the head, and then replace the copy as one batch.
+ */
+
+import { checkFunction } from "../arguments.js";
+import { HistoryGoneError, messageOf, QuorateError, RejectedError, UnavailableError } from "../errors.js";
+import type { Cache } from "../handles.js";
+import { type Entry, NO_REVISION } from "../values.js";
+import type { Calls } from "./calls.js";
+import { apply, Contents, type Listener } from "./contents.js";
+import type { Step } from "./events.js";
+import { Lag, type LeaderPoller } from "./lag.js";
+import { NetworkError } from "./network-error.js";
+import { statusOf } from "./refusals.js";
+import type { Resource } from "./resources.js";
+import { backgroundScope } from "./scope.js";
+import { ignore, onAbort } from "./signals.js";
+import { continues, type Head, load, readHead } from "./snapshot.js";
+import type { Store } from "./store.js";
+import { MAX_SILENCE_MS, RECONNECT_PAUSE_MS, type Stream } from "./stream.js";
+import { openStream } from "./stream-call.js";
+import { now, sleep } from "./time.js";
+
+const REFUSED_PAUSE_MS = 1000;
+
+interface Connection {
+  readonly stream: Stream;
+  /** What the copy must reach before it is current. */
+  readonly head: Head;
+  readonly lag: Lag;
+}
+
+export class Mirror implements Cache, Resource {
+  readonly prefix: string;
+  readonly #store: Store;
+  readonly #calls: Calls;
+  readonly #poller: LeaderPoller;
+  readonly #contents = new Contents((error) => this.#warn("has a listener that has failed", error));
+  readonly #controller = new AbortController();
+  readonly #signal = this.#controller.signal;
+  readonly #scope = backgroundScope(this.#signal);
+  #stopListening = ignore;
+  #connection: Connection | undefined;
+  /** Of the latest connection. Undefined if the keys have to be loaded. */
+  #head: Head | undefined;
+  /** Of the draft if there is one, and otherwise of the copy. */
+  #position = NO_REVISION;
+  #draft: Map<string, Entry> | undefined;
+  /** When the copy was last known to be up to date, by the client's clock and by the wall clock. */
+  #fresh = { at: -Infinity, date: Date.now() };
+  /** Whether no connection has failed since then. */
+  #isUnbroken = false;
+  #error: QuorateError | undefined;
+
+  constructor(store: Store, poller: LeaderPoller, prefix: string) {
+    this.prefix = prefix;
+    this.#store = store;
+    this.#calls = store.calls;
+    this.#poller = poller;
+  }
+
+  /** Checks the clock itself, because the updates may not have had a chance to run. */
+  get isCurrent(): boolean {
+    return this.#isUnbroken && now() - this.#fresh.at <= MAX_SILENCE_MS && !this.#signal.aborted;
+  }
+
+  get staleSince(): Date | undefined {
+    return this.isCurrent ? undefined : new Date(this.#fresh.date);
+  }
+
+  get error(): QuorateError | undefined {
+    return this.#error;
+  }
+
+  get(key: string): Entry | undefined {
+    return this.#contents.get(key);
+  }
+
+  entries(): Map<string, Entry> {
+    return this.#contents.copy();
+  }
+
+  addListener(listener: Listener): () => void {
+    checkFunction("a listener", listener);
+    return this.#contents.addListener(listener);
+  }
+
+  async close(): Promise<void> {
+    this.stop();
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
+  stop(reason?: unknown): void {
+    this.#stopListening();
+    this.#controller.abort(reason);
+    this.#contents.removeListeners();
+    this.#calls.resources.delete(this);
+  }
+
+  /** Returns once the copy is current. A load may take any time, as long as it makes progress. */
+  async open(signal: AbortSignal | undefined): Promise<this> {
+    this.#calls.resources.addStream(this);
+    this.#stopListening = onAbort(signal, (reason) => this.stop(reason));
+    try {
+      await this.#loadFirst(now() + this.#calls.settings.timeout);
+    } catch (error) {
+      this.stop();
+      throw error;
+    }
+    void this.#keepCurrent();
+    return this;
+  }
+
+  async #loadFirst(deadline: number): Promise<void> {
+    while (!this.#isUnbroken) {
+      try {
+        await this.#catchUp(await this.#connect());
+      } catch (error) {
+        this.#signal.throwIfAborted();
+        const failure = this.#onFailure(error);
+        if (isRefusal(failure) || now() + RECONNECT_PAUSE_MS >= deadline) {
+          throw failure;
+        }
+        await sleep(RECONNECT_PAUSE_MS, this.#signal);
+      }
+    }
+  }
+
+  /** Fails once the watch has not advanced for the timeout, plus the time for a heartbeat. */
+  async #catchUp(connection: Connection): Promise<void> {
+    let advanced = now();
+    while (!this.#isUnbroken) {
+      if (now() - advanced > this.#calls.settings.timeout + MAX_SILENCE_MS) {
+        const reason = "its node lags, or an unconfirmed write holds it back";
+        throw new UnavailableError(`the watch has not passed the writes made during the load in time: ${reason}`);
+      }
+      const before = this.#position;
+      await this.#receive(connection);
+      advanced = this.#position.compare(before) > 0 ? now() : advanced;
+    }
+  }
+
+  async #keepCurrent(): Promise<void> {
+    while (!this.#signal.aborted) {
+      try {
+        await this.#receive(this.#connection ?? (await this.#connect()));
+      } catch (error) {
+        if (!this.#signal.aborted) {
+          await this.#pauseOrEnd(this.#onFailure(error));
+        }
+      }
+    }
+  }
+
+  async #connect(): Promise<Connection> {
+    let head = await readHead(this.#store, this.#scope);
+    let loadedAt: number | undefined;
+    if (!this.#head || !continues(head, this.#head)) {
+      this.#head = undefined;
+      const snapshot = await load(this.#store, this.prefix, head, this.#scope);
+      [head, this.#position, this.#draft] = [snapshot.head, snapshot.revision, snapshot.entries];
+      loadedAt = snapshot.isOneMoment ? now() : undefined;
+    }
+    this.#head = head;
+    const lag = new Lag();
+    const stream = await openStream(this.#calls, { prefix: this.prefix }, this.#position, this.#scope);
+    this.#connection = { stream, head, lag };
+    // A single page need not wait for the watch to reach the head.
+    if (loadedAt !== undefined && this.#draft) {
+      this.#contents.replace(this.#draft, this.#position);
+      this.#markFresh(loadedAt);
+    }
+    return this.#connection;
+  }
+
+  async #receive(connection: Connection): Promise<void> {
+    const { stream, head, lag } = connection;
+    for (const step of await stream.read()) {
+      this.#signal.throwIfAborted(); // a listener may have closed the copy
+      this.#onStep(step, head);
+    }
+    if (!stream.parser.isHeldBack) {
+      if (!this.#draft && this.#position.version >= head.lastVersion) {
+        this.#markFresh(lag.freshAt(this.#position.version, stream.lastHeard));
+      }
+      this.#leaveIfLagging(connection);
+    }
+    if (lag.isPollDue) {
+      await this.#pollLeader(connection);
+    }
+  }
+
+  #onStep({ events, position }: Step, head: Head): void {
+    if (position.compare(this.#position) < 0) {
+      return;
+    }
+    if (position.epoch > head.epoch) {
+      throw new HistoryGoneError("a new leader may lack writes that the copy has");
+    }
+    const draft = this.#draft;
+    const belongsToDraft = draft !== undefined && position.version <= head.lastVersion;
+    this.#position = position;
+    if (belongsToDraft) {
+      apply(draft, events);
+    }
+    if (draft && position.version >= head.lastVersion) {
+      this.#draft = undefined;
+      this.#contents.replace(draft, position);
+    }
+    if (!belongsToDraft) {
+      this.#contents.publish(events);
+    }
+  }
+
+  /** Only between batches, so that a narrow link cannot make the copy fetch the same one for ever. */
+  #leaveIfLagging({ stream, lag }: Connection): void {
+    const mayLeave = !stream.route.leads && stream.parser.isBetweenBatches;
+    if (mayLeave && lag.isExcessive(this.#position.version, stream.lastHeard)) {
+      this.#calls.router.onLag(stream.route);
+      throw new NetworkError("the node lags behind the leader");
+    }
+  }
+
+  async #pollLeader({ head, lag }: Connection): Promise<void> {
+    const poll = await this.#poller.poll(this.#scope);
+    if (poll && !continues(poll.head, head)) {
+      throw new HistoryGoneError("the leader has changed, and may lack writes that the copy has");
+    }
+    if (poll) {
+      lag.onPoll(poll);
+    }
+  }
+
+  #markFresh(at: number): void {
+    // `staleSince` must not jitter with the two clocks.
+    if (at > this.#fresh.at) {
+      this.#fresh = { at, date: Date.now() - (now() - at) };
+    }
+    this.#error = undefined;
+    this.#isUnbroken = true;
+  }
+
+  #onFailure(cause: unknown): QuorateError {
+    const stream = this.#connection?.stream;
+    stream?.close();
+    this.#connection = undefined;
+    this.#isUnbroken = false;
+    this.#error =
+      cause instanceof QuorateError
+        ? cause
+        : new UnavailableError(`the watch has failed: ${messageOf(cause)}`, { cause });
+    if (cause instanceof NetworkError && stream) {
+      this.#calls.router.abandonNode(stream.route.url); // a node that is cut off would accept the watch again
+    }
+    // While the nodes with the history are full, a reload lets the others serve the watch.
+    if (this.#error instanceof HistoryGoneError || this.#error.cause instanceof HistoryGoneError) {
+      this.#head = undefined;
+    }
+    return this.#error;
+  }
+
+  async #pauseOrEnd(error: QuorateError): Promise<void> {
+    if ([401, 403].includes(statusOf(error)) && !this.#calls.settings.token.canChange) {
+      this.stop();
+      this.#warn("has ended", error);
+    }
+    await sleep(isRefusal(error) ? REFUSED_PAUSE_MS : RECONNECT_PAUSE_MS, this.#signal);
+  }
+
+  #warn(what: string, cause: unknown): void {
+    const message = `the cache of ${JSON.stringify(this.prefix)} ${what}: ${messageOf(cause)}`;
+    this.#calls.settings.warn(new QuorateError(message, { cause }));
+  }
+}
+
+function isRefusal(error: QuorateError): boolean {
+  return error instanceof RejectedError && !(error instanceof HistoryGoneError);
+}

@@ -1,0 +1,58 @@
+/** Interprets the failures of `fetch`. The standard has only TypeError, so the details depend on the runtime. */
+
+const MAX_CAUSES = 8;
+const UNTRUSTED_CERTIFICATE = /CERT|UNABLE_TO_VERIFY|INVALID_CA|invalid peer certificate/;
+
+/**
+ * - `misconfigured`: nothing was sent, and no retry can help.
+ * - `unsent`: no connection was made, so the request has had no effect.
+ * - `lost`: the node may have got the request.
+ */
+type Kind = "misconfigured" | "unsent" | "lost";
+
+/** No valid response has arrived. */
+export class NetworkError extends Error {
+  override name = "NetworkError";
+  readonly kind: Kind;
+
+  constructor(message: string, kind: Kind = "lost", options?: ErrorOptions) {
+    super(message, options);
+    this.kind = kind;
+  }
+}
+
+interface Failure {
+  readonly message?: unknown;
+  readonly code?: unknown;
+  readonly syscall?: unknown;
+  readonly cause?: unknown;
+  readonly errors?: unknown;
+}
+
+export function networkError(cause: unknown): NetworkError {
+  const failures = innermost(cause, MAX_CAUSES);
+  const message = failures.map(describe).join(", ");
+  if (failures.some((failure) => UNTRUSTED_CERTIFICATE.test(describe(failure)))) {
+    return new NetworkError(`${message}: check the URL, and which CAs fetch trusts`, "misconfigured", { cause });
+  }
+  if (/^bad port$|Requests to port \d+ are blocked/.test(message)) {
+    return new NetworkError("the Fetch standard blocks this port: give the node another", "misconfigured", { cause });
+  }
+  return new NetworkError(message, failures.every(isBeforeConnection) ? "unsent" : "lost", { cause });
+}
+
+/** Node says only "fetch failed", with the reason as its cause, or with one reason for each address of the host. */
+function innermost(error: unknown, depth: number): Failure[] {
+  const failure: Failure = typeof error === "object" && error !== null ? error : { message: error };
+  const inner: unknown[] = Array.isArray(failure.errors) ? failure.errors : [failure.cause].filter(Boolean);
+  return inner.length > 0 && depth > 0 ? inner.flatMap((each) => innermost(each, depth - 1)) : [failure];
+}
+
+function describe({ message, code }: Failure): string {
+  const text = String(message).trim();
+  return typeof code === "string" && !text.includes(code) ? `${text} (${code})` : text;
+}
+
+function isBeforeConnection({ syscall, code }: Failure): boolean {
+  return syscall === "connect" || syscall === "getaddrinfo" || code === "UND_ERR_CONNECT_TIMEOUT";
+}

@@ -1,0 +1,49 @@
+/** Turns a response without a result into an error. An UnavailableError means that another attempt may succeed. */
+
+import { ConditionFailedError, HistoryGoneError, QuorateError, RejectedError, UnavailableError } from "../errors.js";
+import type { Reply } from "./transport.js";
+import type { Write } from "./writes.js";
+
+const TRANSIENT = [307, 408, 429, 500, 502, 503, 504];
+const PROXY_REFUSALS = [400, 401, 403, 407, 413, 414, 431];
+const OUTCOMES: readonly unknown[] = ["not_applied", "unconfirmed", "unknown"];
+
+/** Also tells the write if a node reports that this attempt was not applied. */
+export function refusal(url: string, reply: Reply, write: Write | undefined): QuorateError {
+  const { status, json: problem } = reply;
+  if (!isProblem(reply) || (write && !OUTCOMES.includes(problem.outcome))) {
+    const message = `${url}: ${status ? `status ${status}` : "a redirect"} is not a node's response: check the proxy`;
+    return PROXY_REFUSALS.includes(status) ? new RejectedError(message) : new UnavailableError(message);
+  }
+  if (problem.outcome === "not_applied") {
+    write?.onNotApplied();
+  }
+  const detail = String(problem.detail);
+  if (write?.correctKey(problem) || TRANSIENT.includes(status)) {
+    return new UnavailableError(`${url}: ${detail}`, { problem });
+  }
+  if (status === 410) {
+    return new HistoryGoneError(detail, { problem });
+  }
+  return status === 412 ? new ConditionFailedError(detail, { problem }) : new RejectedError(detail, { problem });
+}
+
+/** The status of a node's refusal, or 0 for any other failure. */
+export function statusOf(error: unknown): number {
+  return error instanceof QuorateError ? Number(error.problem.status ?? 0) : 0;
+}
+
+/** A gateway or an unknown path also gives 404. */
+export function isAbsentKey(error: unknown): boolean {
+  return error instanceof RejectedError && statusOf(error) === 404 && error.message.includes("no such key");
+}
+
+/** Whether the leader has had no capacity for a waiting write. */
+export function isQueueFull(error: unknown): boolean {
+  return error instanceof QuorateError && statusOf(error) === 429 && !error.problem.too_many_idempotency_keys;
+}
+
+function isProblem({ status, contentType, json }: Reply): boolean {
+  const isError = contentType === "application/problem+json" && status !== 200;
+  return isError && json.status === status && typeof json.detail === "string";
+}

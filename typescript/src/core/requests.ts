@@ -1,0 +1,63 @@
+/** Builds the requests of writes, in a form that an older node either honours or refuses. */
+
+import { type Item, itemToJson } from "./item.js";
+import { encodeQuery, fitsInPath, keyPath, type Query } from "./urls.js";
+
+export interface Request {
+  readonly method: "GET" | "PUT" | "POST" | "DELETE";
+  readonly path: string;
+  /** Encoded. */
+  readonly query: string;
+  readonly headers?: Readonly<Record<string, string>>;
+  readonly body?: Uint8Array<ArrayBuffer> | string | undefined;
+  /** How long the node may hold the request, besides its timeout. */
+  readonly hold?: number;
+  /** Whether the response is an event stream. */
+  readonly isStream?: boolean;
+  /** Whether to leave out the token. */
+  readonly isAnonymous?: boolean;
+  /** Called when the request is given to `fetch`. */
+  readonly onSend?: () => void;
+}
+
+export function getRequest(path: string, query: Query): Request {
+  return { method: "GET", path, query: encodeQuery(query) };
+}
+
+/** The request for one put or delete. */
+export function singleRequest(item: Item, query: Query): Request {
+  if (item.ifValue || !fitsInPath(item.key)) {
+    return batchRequest([item], query);
+  }
+  const headers: Record<string, string> = {};
+  if (item.ifMatch) {
+    headers["if-match"] = item.ifMatch === "*" ? "*" : `"${item.ifMatch}"`;
+  }
+  if (item.ifAbsent) {
+    headers["if-none-match"] = "*";
+  }
+  return {
+    method: item.op === "put" ? "PUT" : "DELETE",
+    path: keyPath(item.key),
+    query: encodeQuery({ ttl: ttlParameter(item), grace: item.grace, lease: item.lease, ...query }),
+    headers,
+    body: item.value,
+  };
+}
+
+export function batchRequest(items: readonly Item[], query: Query): Request {
+  return {
+    method: "POST",
+    path: "/v1/batch",
+    query: encodeQuery(query),
+    headers: { "content-type": "application/json" },
+    body: `[${items.map(itemToJson).join(",")}]`,
+  };
+}
+
+function ttlParameter({ ttl, grace, lease }: Item): string | undefined {
+  if (lease) {
+    return ttl ?? "lease";
+  }
+  return grace ? `graced:${ttl ?? ""}` : ttl;
+}

@@ -1,0 +1,80 @@
+/** Everything that a client has open, and must end when it is closed. */
+
+import { closedError, RejectedError } from "../errors.js";
+import type { Settings } from "./settings.js";
+import { now } from "./time.js";
+
+const MAX_CONCURRENT_RELEASES = 32;
+
+/** Neither method throws. */
+export interface Resource {
+  /** The first half of closing, which does not wait. */
+  stop(reason: Error): void;
+  /** The second half, which deletes what the resource has in the cluster. */
+  finish?(deadline: number): Promise<void>;
+}
+
+export class Resources {
+  readonly #settings: Settings;
+  readonly #open = new Set<Resource>();
+  /** Those that occupy a connection for an unlimited time. */
+  readonly #streams = new Set<Resource>();
+  #isClosed = false;
+  #closing: Promise<void> | undefined;
+
+  constructor(settings: Settings) {
+    this.#settings = settings;
+  }
+
+  get isClosed(): boolean {
+    return this.#isClosed;
+  }
+
+  /** Throws UnavailableError if the client is closed. */
+  add(resource: Resource): void {
+    if (this.#isClosed) {
+      throw closedError();
+    }
+    this.#open.add(resource);
+  }
+
+  /** Also throws RejectedError at the limit, beyond which a browser would hold back all calls and renewals. */
+  addStream(resource: Resource): void {
+    if (this.#streams.size >= this.#settings.maxStreams) {
+      const advice = "close one, or raise maxStreams. A browser has only six HTTP/1.1 connections to a node";
+      throw new RejectedError(`${this.#streams.size} watches, caches and waits for locks are open: ${advice}`);
+    }
+    this.add(resource);
+    this.#streams.add(resource);
+  }
+
+  endStream(resource: Resource): void {
+    this.#streams.delete(resource);
+  }
+
+  delete(resource: Resource): void {
+    this.#open.delete(resource);
+    this.#streams.delete(resource);
+  }
+
+  /** Refuses new calls at once. All releases share one timeout. */
+  close(): Promise<void> {
+    this.#isClosed = true;
+    this.#closing ??= this.#closeAll([...this.#open]);
+    return this.#closing;
+  }
+
+  async #closeAll(resources: Resource[]): Promise<void> {
+    const deadline = now() + this.#settings.timeout;
+    for (const resource of resources) {
+      resource.stop(closedError());
+    }
+    // Releases run concurrently, so that one that lacks its quorum does not hold up the others.
+    const finishRemaining = async (): Promise<void> => {
+      while (resources.length > 0) {
+        await resources.pop()?.finish?.(deadline);
+      }
+    };
+    await Promise.all(Array.from({ length: MAX_CONCURRENT_RELEASES }, finishRemaining));
+  }
+}

@@ -1,0 +1,166 @@
+/** Chooses the node that gets a request: the leader, or else a follower that forwards it. */
+
+import { UnavailableError } from "../errors.js";
+import { type Nodes, probe, Route } from "./probe.js";
+import { Search } from "./search.js";
+import { DeadlineError, now, within } from "./time.js";
+import type { Transport } from "./transport.js";
+
+const REFRESH_MS = 10_000; // how long a choice stands: nodes may join, and a better one may turn up
+const DOUBTED_MS = 1000; // how long it stands if a caller has given up on a response
+const CONFIRMATION_MS = 1000; // how long the leader has to confirm its role before all nodes are probed
+const SEARCH_GRACE_MS = 50; // lets a search time out by itself, because it knows which nodes have failed
+const LAGGED_MS = 60_000; // how long a follower that has lagged is the last choice for a watch
+export const FOLLOWER_MS = 1000; // how long a read waits for a follower before it turns to the leader
+
+/** A search ends with the last call that waits for it. */
+interface SharedSearch {
+  readonly controller: AbortController;
+  readonly result: Promise<Route>;
+  waiters: number;
+}
+
+/** The nodes that could serve a watch. */
+interface Alternatives {
+  /** Those with the fewest watches come first. Those that have lagged come last. */
+  readonly others: Route[];
+  /** Whether they include every follower that the leader has not lost. */
+  readonly isComplete: boolean;
+}
+
+export class Router {
+  readonly #transport: Transport;
+  readonly #given: Nodes;
+  #peers: Nodes = new Map();
+  #search: SharedSearch | undefined;
+  #route: Route | undefined;
+  #routeSince = -Infinity;
+  #routeUntil = -Infinity;
+  #follower: Route | undefined;
+  #followerUntil = -Infinity;
+  /** By URL. */
+  readonly #laggedUntil = new Map<string, number>();
+
+  constructor(transport: Transport, given: readonly string[]) {
+    this.#transport = transport;
+    this.#given = new Map(given.map((url) => [url, undefined]));
+  }
+
+  /** Throws RejectedError if no URL can work with the client's settings, UnavailableError, or the signal's reason. */
+  async find(timeout: number, signal: AbortSignal | undefined): Promise<Route> {
+    if (this.#route && now() < this.#routeUntil) {
+      return this.#route;
+    }
+    const search = (this.#search ??= this.#startSearch(now() + timeout));
+    search.waiters++;
+    try {
+      return await within(search.result, now() + timeout + SEARCH_GRACE_MS, signal);
+    } catch (error) {
+      throw error instanceof DeadlineError ? new UnavailableError("no node has responded in time") : error;
+    } finally {
+      if (--search.waiters === 0) {
+        this.#search = undefined;
+        search.controller.abort();
+      }
+    }
+  }
+
+  /** Returns the follower that has responded first. During a search, other callers get the previous one. */
+  async findFollower(signal: AbortSignal | undefined): Promise<Route | undefined> {
+    if (now() >= this.#followerUntil) {
+      this.#followerUntil = now() + REFRESH_MS;
+      const follows = (node: Route): boolean => node.status.role === "follower" && node.leader !== undefined;
+      this.#follower = await new Search(this.#transport, FOLLOWER_MS).find(this.#nodes(), follows, signal);
+    }
+    return this.#follower;
+  }
+
+  /** Returns the other nodes that respond and know a leader. */
+  async findOthers(known: Route, signal: AbortSignal | undefined): Promise<Alternatives> {
+    const search = new Search(this.#transport, FOLLOWER_MS);
+    await search.find(this.#nodes(), () => false, signal);
+    signal?.throwIfAborted();
+    const byId = new Map(search.others.filter((node) => node.leader).map((node) => [node.status.id, node]));
+    const leader = search.others.find((node) => node.leads) ?? known;
+    const isComplete = leader.followers.every((follower) => "down_ms" in follower || byId.has(follower.id));
+    byId.delete(known.status.id);
+    const watchers = (node: Route): number => Number(node.status.watchers ?? 0);
+    const order = (left: Route, right: Route): number =>
+      this.#lagRank(left) - this.#lagRank(right) || watchers(left) - watchers(right);
+    return { others: [...byId.values()].sort(order), isComplete };
+  }
+
+  /** A live copy is leaving this node, because it is too far behind the leader. */
+  onLag(follower: Route): void {
+    this.#laggedUntil.set(follower.url, now() + LAGGED_MS);
+  }
+
+  hasLagged(node: Route): boolean {
+    return this.#lagRank(node) > 0;
+  }
+
+  /** A caller has given up on a response. If all do so before their attempts time out, the node may be frozen. */
+  doubt(route: Route): void {
+    if (this.#route === route) {
+      this.#routeUntil = this.#routeSince + DOUBTED_MS;
+    }
+  }
+
+  /** Stops using a route, unless another caller has already replaced it. */
+  abandon(route: Route): void {
+    if (this.#route === route) {
+      this.#route = undefined;
+    } else if (this.#follower === route) {
+      this.#follower = undefined;
+    }
+  }
+
+  /** For a stream, whose route may have been refreshed many times. */
+  abandonNode(url: string): void {
+    if (this.#route?.url === url) {
+      this.#route = undefined;
+    }
+  }
+
+  /** 0 unless the node has lagged recently, and highest for the latest one. */
+  #lagRank(node: Route): number {
+    const until = this.#laggedUntil.get(node.url) ?? 0;
+    return !node.leads && now() < until ? until : 0;
+  }
+
+  #nodes(): Nodes {
+    return new Map([...this.#peers, ...this.#given]);
+  }
+
+  #startSearch(deadline: number): SharedSearch {
+    const controller = new AbortController();
+    return { controller, result: this.#searchAndAdopt(deadline, controller.signal), waiters: 0 };
+  }
+
+  /** An aborted search still adopts a follower: impatient callers might never wait out a leader that is out of reach. */
+  async #searchAndAdopt(deadline: number, signal: AbortSignal): Promise<Route> {
+    let route = await this.#confirmLeader(deadline, signal);
+    if (!route) {
+      signal.throwIfAborted();
+      const search = new Search(this.#transport, deadline - now());
+      route = (await search.find(this.#nodes(), (node) => node.leads, signal)) ?? search.fallback();
+    }
+    this.#peers = route.leads ? route.peers() : new Map([...this.#peers, ...route.peers()]);
+    this.#routeSince = now();
+    this.#routeUntil = this.#routeSince + REFRESH_MS;
+    this.#route = route;
+    return route;
+  }
+
+  /** Refreshes a route with one request. If that is aborted, the route is gone. */
+  async #confirmLeader(deadline: number, signal: AbortSignal): Promise<Route | undefined> {
+    const old = this.#route;
+    this.#route = undefined;
+    if (!old?.leads) {
+      return undefined;
+    }
+    const timeout = Math.min(CONFIRMATION_MS, (deadline - now()) / 2);
+    const node = await probe(this.#transport, [old.url, undefined], timeout, signal);
+    return node instanceof Route && node.leads && node.status.cluster_id === old.status.cluster_id ? node : undefined;
+  }
+}

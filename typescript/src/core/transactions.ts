@@ -1,0 +1,147 @@
+/** Optimistic transactions: each read becomes a condition of one batch, which is repeated after a conflict. */
+
+import { checkedKey, checkedValue, checkOptions, EXPIRY } from "../arguments.js";
+import { ConditionFailedError, QuorateError } from "../errors.js";
+import type { Transaction } from "../handles.js";
+import { newItem } from "../operations.js";
+import type { Expiry, Quorum } from "../options.js";
+import { Entry, NO_REVISION, type Value } from "../values.js";
+import { Backoff } from "./backoff.js";
+import { type Item, needsRevision } from "./item.js";
+import type { Scope } from "./scope.js";
+import type { Store } from "./store.js";
+import { now } from "./time.js";
+
+type Body<T> = (transaction: Transaction) => T | Promise<T>;
+
+/** The key in the message has changed since it was read. */
+class ConflictError extends Error {}
+
+export async function transact<T>(store: Store, body: Body<T>, w: Quorum | undefined, scope: Scope): Promise<T> {
+  const backoff = new Backoff(now() + store.calls.settings.timeout, scope.signal);
+  scope.signal?.throwIfAborted();
+  for (;;) {
+    try {
+      return await new Attempt(store, w, scope).run(body);
+    } catch (error) {
+      if (!(error instanceof ConflictError)) {
+        throw error;
+      }
+      if (!(await backoff.pause())) {
+        const message = `there were conflicts until the timeout, last on the key ${error.message}`;
+        throw new ConditionFailedError(message, { cause: error.cause });
+      }
+    }
+  }
+}
+
+/** One run of a transaction's function. It remembers the reads, and holds the writes back until the commit. */
+class Attempt implements Transaction {
+  readonly #store: Store;
+  readonly #w: Quorum | undefined;
+  readonly #scope: Scope;
+  readonly #reads = new Map<string, Entry | undefined>();
+  readonly #writes = new Map<string, Item>();
+  #hasEnded = false;
+
+  constructor(store: Store, w: Quorum | undefined, scope: Scope) {
+    this.#store = store;
+    this.#w = w;
+    this.#scope = scope;
+  }
+
+  async get(key: string): Promise<Entry | undefined> {
+    this.#checkOpen();
+    const written = this.#writes.get(checkedKey(key));
+    if (written) {
+      return written.value && new Entry(key, written.value.slice(), NO_REVISION);
+    }
+    if (!this.#reads.has(key)) {
+      const entry = await this.#store.get(key, this.#scope);
+      // Of concurrent reads, the first one counts.
+      if (!this.#reads.has(key)) {
+        this.#reads.set(key, entry);
+      }
+    }
+    return this.#reads.get(key);
+  }
+
+  put(key: string, value: Value, options: Expiry = {}): void {
+    this.#checkOpen();
+    checkOptions(options, EXPIRY);
+    const item = newItem("put", key, options, { value: checkedValue(value) });
+    const earlier = this.#writes.get(key);
+    // The expiry to keep is the one that the earlier write has set.
+    this.#writes.set(key, earlier && item.ttl === "keep" ? { ...earlier, op: "put", value: item.value } : item);
+  }
+
+  delete(key: string): void {
+    this.#checkOpen();
+    this.#writes.set(key, newItem("delete", key, {}));
+  }
+
+  async run<T>(body: Body<T>): Promise<T> {
+    let result: T;
+    try {
+      result = await body(this);
+    } catch (error) {
+      if (!(error instanceof QuorateError)) {
+        await this.#validateReads(); // they may have shown the function a state that never existed
+      }
+      throw error;
+    } finally {
+      this.#hasEnded = true;
+    }
+    await (this.#writes.size > 0 ? this.#commit(this.#writes) : this.#validateReads());
+    return result;
+  }
+
+  #checkOpen(): void {
+    if (this.#hasEnded) {
+      throw new TypeError("the transaction has ended: use it only within its function, and await each get");
+    }
+  }
+
+  /** A single read shows one moment. */
+  async #validateReads(): Promise<void> {
+    if (this.#reads.size > 1) {
+      await this.#commit(new Map());
+    }
+  }
+
+  async #commit(writes: ReadonlyMap<string, Item>): Promise<void> {
+    const batch = this.#batch(writes);
+    try {
+      await this.#send(batch);
+    } catch (error) {
+      if (!(error instanceof ConditionFailedError)) {
+        throw error;
+      }
+      if (!error.problem.no_such_lease) {
+        throw new ConflictError(batch[error.index]?.key, { cause: error });
+      }
+      await this.#commit(new Map()); // the function may have chosen the lease from a stale read
+      throw error;
+    }
+  }
+
+  async #send(batch: readonly Item[]): Promise<void> {
+    const [first] = batch;
+    if (batch.length === 1 && first?.op === "put") {
+      await this.#store.write(first, this.#w, this.#scope); // takes a larger value than fits in JSON
+    } else if (first) {
+      await this.#store.batch(batch, this.#w, this.#scope);
+    }
+  }
+
+  #batch(writes: ReadonlyMap<string, Item>): Item[] {
+    const batch = new Map(writes);
+    for (const [key, entry] of this.#reads) {
+      const item = writes.get(key) ?? { op: "check", key };
+      batch.set(key, { ...item, ifMatch: entry?.revision.toString(), ifAbsent: !entry });
+    }
+    // A refusal names the first failed item, and only a changed revision settles a write that is in doubt.
+    const items = [...batch.values()];
+    return [...items.filter(needsRevision), ...items.filter((item) => !needsRevision(item))];
+  }
+}

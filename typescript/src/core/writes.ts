@@ -1,0 +1,124 @@
+/** Applies a write at most once, and decides what is known about its outcome. */
+
+import { ConditionFailedError, RejectedError } from "../errors.js";
+import type { Json } from "../json.js";
+import { randomId } from "../text.js";
+import { type Item, needsRevision } from "./item.js";
+import type { Route } from "./probe.js";
+
+/** Has one open write at a time. Each slot has its own client ID, so callers share no counter. */
+export interface Slot {
+  readonly client: string;
+  seq: number;
+  clockOffset: number;
+}
+
+/** What the attempts of one write share. */
+export class Write {
+  readonly #items: readonly Item[];
+  readonly #freeSlots: Slot[];
+  readonly #mayResend: boolean;
+  /** The attempts that were given to `fetch`, and are not known to be without effect. */
+  #attemptsInDoubt = 0;
+  #hasSent = false;
+  /** Taken when a sequence is first needed. */
+  #slot: Slot | undefined;
+  /** Invariant: never changes once the write is in doubt, or the write could be applied twice. */
+  #key: string | undefined;
+  #keyKind: "sequence" | "random" | "none" = "sequence";
+
+  constructor(items: readonly Item[], freeSlots: Slot[], mayResend: boolean) {
+    this.#items = items;
+    this.#freeSlots = freeSlots;
+    this.#mayResend = mayResend;
+  }
+
+  get isRepeatable(): boolean {
+    return !this.#isInDoubt || this.#keyKind !== "none";
+  }
+
+  get #isInDoubt(): boolean {
+    return this.#attemptsInDoubt > 0;
+  }
+
+  /** The header for the next attempt. Throws ConditionFailedError if a lease of the write has ended. */
+  headers(route: Route): Record<string, string> {
+    this.#checkLeases();
+    if (this.#keyKind === "none") {
+      return {};
+    }
+    this.#key ??= this.#keyKind === "sequence" && route.status.sequenced_writes ? this.#nextSequence() : randomId();
+    return { "idempotency-key": this.#key };
+  }
+
+  onSend(): void {
+    this.#attemptsInDoubt++;
+    this.#hasSent = true;
+  }
+
+  /** The latest attempt has found no connection, or a node has reported that it was not applied. */
+  onNotApplied(): void {
+    this.#attemptsInDoubt--;
+  }
+
+  /** Returns whether the node has refused only the idempotency key, so that another attempt may succeed. */
+  correctKey(problem: Json): boolean {
+    if (problem.too_many_idempotency_keys) {
+      // A `fetch` that resends would apply a write without a key twice.
+      if (!this.#isInDoubt && !this.#mayResend) {
+        this.#keyKind = "none";
+      }
+      return true;
+    }
+    if (typeof problem.time_ms === "number" && "sequence" in problem) {
+      this.#takeSlot().clockOffset = problem.time_ms - Date.now();
+    } else if (problem.sequence === "unsupported" || String(problem.detail).startsWith("Idempotency-Key:")) {
+      this.#keyKind = "random";
+    } else {
+      return false;
+    }
+    if (!this.#isInDoubt) {
+      this.#key = undefined;
+    }
+    return true;
+  }
+
+  /** Whether the error that ends the call proves that the write was not applied. */
+  isSettledBy(error: unknown): boolean {
+    if (this.#isInDoubt) {
+      // A late copy could still be applied, unless it needs a revision that has passed for good.
+      const failed = error instanceof ConditionFailedError && !error.problem.no_such_lease && this.#items[error.index];
+      return failed ? needsRevision(failed) : false;
+    }
+    if (this.#mayResend && this.#hasSent) {
+      // A hidden first attempt may be applied. A leader that judges the write would have replayed that attempt.
+      return (error instanceof ConditionFailedError || error instanceof RejectedError) && "outcome" in error.problem;
+    }
+    return true;
+  }
+
+  end(): void {
+    if (this.#slot) {
+      this.#freeSlots.push(this.#slot);
+    }
+  }
+
+  #checkLeases(): void {
+    for (const [position, item] of this.#items.entries()) {
+      if (item.hasLeaseEnded?.()) {
+        const problem = { item: position + 1, no_such_lease: true };
+        throw new ConditionFailedError(`the lease ${item.lease} has ended: create a new one`, { problem });
+      }
+    }
+  }
+
+  #nextSequence(): string {
+    const slot = this.#takeSlot();
+    return `client=${slot.client} slot=0 seq=${++slot.seq} time=${Date.now() + slot.clockOffset}`;
+  }
+
+  #takeSlot(): Slot {
+    this.#slot ??= this.#freeSlots.pop() ?? { client: randomId(), seq: 0, clockOffset: 0 };
+    return this.#slot;
+  }
+}

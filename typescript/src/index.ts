@@ -1,0 +1,19 @@
+/** Client for Quorate, a replicated key-value store. Start at {@link Client}. */
+
+/// <reference lib="esnext.disposable" preserve="true" />
+
+export { Client } from "./client.js";
+export {
+  ConditionFailedError,
+  HistoryGoneError,
+  LockLostError,
+  NotAppliedError,
+  QuorateError,
+  RejectedError,
+  UnavailableError,
+  UnknownOutcomeError,
+} from "./errors.js";
+export type { Cache, Election, Lease, Lock, Registration, Transaction, Watch } from "./handles.js";
+export { Op } from "./operations.js";
+export type * from "./options.js";
+export { BatchResult, Entry, Revision, type Value, type WatchEvent, type WriteResult } from "./values.js";

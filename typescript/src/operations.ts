@@ -1,0 +1,91 @@
+/** The items of a batch. */
+
+import {
+  checkedAmount,
+  checkedDuration,
+  checkedKey,
+  checkedRevision,
+  checkedValue,
+  checkOptions,
+  CONDITIONS,
+  EXPIRY,
+} from "./arguments.js";
+import type { Item } from "./core/item.js";
+import type { AddOptions, Conditions, PutOptions } from "./options.js";
+import type { Value } from "./values.js";
+
+const PUT = [...CONDITIONS, ...EXPIRY];
+const ADD = [...PUT, "ttlIfNew"];
+
+/** One item of a batch. For a wrong argument, each method throws TypeError or RangeError. */
+export class Op {
+  readonly #item: Item;
+
+  private constructor(item: Item) {
+    this.#item = item;
+  }
+
+  /** Stores a value. */
+  static put(key: string, value: Value, options: PutOptions = {}): Op {
+    checkOptions(options, PUT);
+    return new Op(newItem("put", key, options, { value: checkedValue(value) }));
+  }
+
+  /** Deletes a key. */
+  static delete(key: string, conditions: Conditions = {}): Op {
+    checkOptions(conditions, CONDITIONS);
+    return new Op(newItem("delete", key, conditions));
+  }
+
+  /** Adds to a counter, for `BatchResult.sum`. */
+  static add(key: string, amount: bigint | number = 1, options: AddOptions = {}): Op {
+    checkOptions(options, ADD);
+    return new Op(newItem("add", key, options, { amount: checkedAmount(amount) }));
+  }
+
+  /** Fails the batch unless the conditions hold for the key. */
+  static check(key: string, conditions: Conditions): Op {
+    checkOptions(conditions, CONDITIONS);
+    return new Op(newItem("check", key, conditions));
+  }
+
+  /** Reads a key as it was before the batch, for `BatchResult.entry`. */
+  static get(key: string): Op {
+    return new Op(newItem("get", key, {}));
+  }
+
+  /** @internal */
+  static items(operations: Iterable<Op>): Item[] {
+    const list = [...operations];
+    if (!list.every((operation) => operation instanceof Op)) {
+      throw new TypeError("a batch is a list of operations: create each with Op.put or another method of Op");
+    }
+    return list.map((operation) => operation.#item);
+  }
+}
+
+/** @internal */
+export function newItem(op: Item["op"], key: string, options: AddOptions, content: Partial<Item> = {}): Item {
+  const { ifMatch, ttl, ttlIfNew, grace, lease } = options;
+  return {
+    op,
+    key: checkedKey(key),
+    ifMatch:
+      "ifMatch" in options && ifMatch !== "*" ? checkedRevision("ifMatch", ifMatch).toString() : ifMatch?.toString(),
+    ifAbsent: Boolean(options.ifAbsent),
+    ifValue: "ifValue" in options ? checkedValue(options.ifValue) : undefined,
+    ttl: ttl === "keep" ? ttl : duration("ttl", ttl),
+    ttlIfNew: duration("ttlIfNew", ttlIfNew),
+    grace: duration("grace", grace),
+    lease:
+      lease === undefined
+        ? undefined
+        : checkedKey(typeof lease === "string" ? lease : lease?.key, "the key of a lease"),
+    hasLeaseEnded: typeof lease === "object" ? () => lease.signal.aborted : undefined,
+    ...content,
+  };
+}
+
+function duration(name: string, milliseconds: number | undefined): string | undefined {
+  return milliseconds === undefined ? undefined : `${checkedDuration(name, milliseconds)}ms`;
+}

@@ -1,0 +1,8 @@
+/** The tests that need no cluster. They share one process, which starts faster than one for each file. */
+
+import "./unit/arguments.js";
+import "./unit/browser.js";
+import "./unit/claims.js";
+import "./unit/fetch.js";
+import "./unit/process.js";
+import "./unit/signals.js";

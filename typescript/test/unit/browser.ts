@@ -1,0 +1,51 @@
+/** What the client does differently in a browser. TypeScriptPageIT runs it in a real one. */
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { type Client, ConditionFailedError, RejectedError, UnknownOutcomeError } from "quorate";
+import { HOUR, moveWallClock } from "../support/clock.js";
+import { FakeNode } from "../support/fake-node.js";
+
+function clientOfPage(node: FakeNode): Client {
+  Reflect.set(globalThis, "document", {});
+  try {
+    return node.client();
+  } finally {
+    Reflect.deleteProperty(globalThis, "document");
+  }
+}
+
+test("a page has its calls forwarded, because it cannot read a redirect", async () => {
+  await using node = await FakeNode.start();
+  await clientOfPage(node).put("k", "v");
+  assert.equal(node.exchanges[0]?.request.headers["follower-writes"], "forward");
+});
+
+test("if fetch may have resent a write, only the leader's verdict proves that it was not applied", async (t) => {
+  await using node = await FakeNode.start((exchange) => exchange.refuse(412));
+  const client = clientOfPage(node);
+  await assert.rejects(client.put("k", "v", { ifAbsent: true }), ConditionFailedError);
+  node.respond = (exchange) => {
+    moveWallClock(t, HOUR);
+    exchange.refuse(503);
+  };
+  await assert.rejects(client.put("k", "v"), UnknownOutcomeError);
+});
+
+test("if fetch may resend, no write goes without an idempotency key", async () => {
+  await using node = await FakeNode.start();
+  node.respond = (exchange) =>
+    node.exchanges.length === 1 ? exchange.refuse(429, { too_many_idempotency_keys: true }) : exchange.succeed();
+  await clientOfPage(node).put("k", "v");
+  assert.ok(node.exchanges[1]?.request.headers["idempotency-key"]);
+});
+
+test("a page cannot use up its six connections for streams", async () => {
+  await using node = await FakeNode.start((exchange) => exchange.stream());
+  const client = clientOfPage(node);
+  const [first] = await Promise.all([client.watch(), client.watch(), client.watch(), client.watch()]);
+  await assert.rejects(client.cache(""), /raise maxStreams/);
+  await assert.rejects(client.lock("k", { ttl: 1000 }), RejectedError);
+  await first.close();
+  await client.watch();
+});

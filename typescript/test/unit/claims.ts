@@ -1,0 +1,98 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { LockLostError, RejectedError } from "quorate";
+import { HOUR, moveWallClock } from "../support/clock.js";
+import { FakeNode } from "../support/fake-node.js";
+import { aborted, eventually } from "../support/helpers.js";
+
+function methods(node: FakeNode): unknown[] {
+  return node.exchanges.map(({ request }) => request.method);
+}
+
+test("a lock is lost before any timer has run, if the timers were held up", async (t) => {
+  await using node = await FakeNode.start();
+  const task = node.client().withLock("k", { ttl: HOUR }, (lock) => {
+    const later = performance.now() + HOUR;
+    const clock = t.mock.method(performance, "now", () => later);
+    assert.ok(lock.signal.reason instanceof LockLostError);
+    assert.equal(lock.held, false);
+    clock.mock.restore();
+  });
+  await assert.rejects(task, LockLostError);
+  assert.equal(node.warnings.length, 1);
+});
+
+test("a lock is lost after the machine has slept, although the monotonic clock stood still", async (t) => {
+  await using node = await FakeNode.start();
+  const { signal } = await node.client().lock("k", { ttl: HOUR });
+  moveWallClock(t, HOUR);
+  await aborted(signal);
+  assert.ok(signal.reason instanceof LockLostError);
+});
+
+test("a wall clock that is set back neither ends nor extends a lock", async (t) => {
+  await using node = await FakeNode.start();
+  const lock = await node.client().lock("k", { ttl: HOUR });
+  moveWallClock(t, -2 * HOUR);
+  assert.equal(lock.held, true);
+  const later = performance.now() + HOUR;
+  t.mock.method(performance, "now", () => later);
+  assert.equal(lock.held, false);
+});
+
+test("an abort reaches the task of withLock, whose lock is kept until it has ended", async () => {
+  await using node = await FakeNode.start();
+  const client = node.client();
+  const controller = new AbortController();
+  await client.withLock("k", { ttl: HOUR, signal: controller.signal }, async (lock) => {
+    controller.abort("enough");
+    await client.get("k");
+    assert.deepEqual([lock.signal.reason, lock.held], ["enough", true]);
+  });
+  assert.deepEqual(methods(node), ["PUT", "GET", "DELETE"]);
+});
+
+test("withLock reports that closing the client has taken its lock", async () => {
+  await using node = await FakeNode.start();
+  const client = node.client();
+  await assert.rejects(
+    client.withLock("k", { ttl: HOUR }, () => client.close()),
+    /is lost: the client is closed/,
+  );
+});
+
+test("if the cleanup of an aborted wait may have overtaken the grant, it is repeated", async () => {
+  const controller = new AbortController();
+  await using node = await FakeNode.start((each) => (each.isCleanup ? each.refuse(412) : controller.abort("enough")));
+  const lock = node.client().lock("k", { ttl: HOUR, signal: controller.signal });
+  await assert.rejects(lock, (error) => error === "enough");
+  await eventually(() => node.exchanges.filter((each) => each.isCleanup).length === 2);
+});
+
+test("a refused candidate ends with a warning, and no rejection goes unhandled", async () => {
+  await using node = await FakeNode.start((exchange) => exchange.refuse(403));
+  const onWarning = (warning: Error): never => {
+    node.warnings.push(warning);
+    throw new Error("the logger has failed too");
+  };
+  const election = node.client({ onWarning }).campaign("k", { ttl: HOUR }, () => assert.fail());
+  await eventually(() => node.warnings.length > 0);
+  await assert.rejects(election.done, RejectedError);
+});
+
+test("a candidate's next term starts only after the task of the lost one has ended", async (t) => {
+  await using node = await FakeNode.start();
+  const client = node.client();
+  const log: string[] = [];
+  client.campaign("k", { ttl: HOUR }, async (lock) => {
+    log.push("start");
+    if (log.length === 1) {
+      moveWallClock(t, HOUR);
+    }
+    await aborted(lock.signal);
+    await node.client().get("k");
+    log.push("end");
+  });
+  await eventually(() => log.length >= 3);
+  assert.deepEqual(log, ["start", "end", "start"]);
+});

@@ -1,0 +1,52 @@
+/** A program ends by itself, without an unhandled rejection or any output. */
+
+import assert from "node:assert/strict";
+import { execFile } from "node:child_process";
+import { test } from "node:test";
+import { promisify } from "node:util";
+import { FakeNode } from "../support/fake-node.js";
+
+/** Once its statements have run, the program prints the timers that would keep it alive. */
+async function assertEnds(node: FakeNode, statements: string): Promise<void> {
+  const program = `
+    import { Client } from "quorate";
+    const client = new Client("${node.url}", { timeout: 60_000, onWarning() {} });
+    ${statements}
+    await new Promise(setImmediate);
+    console.log(process.getActiveResourcesInfo().filter((kind) => kind === "Timeout"));`;
+  const options = { timeout: 60_000 };
+  const printed = await promisify(execFile)(process.execPath, ["--input-type=module", "--eval", program], options);
+  assert.deepEqual({ ...printed }, { stdout: "[]\n", stderr: "" });
+}
+
+test("an idle client keeps no process alive, even if it is never closed", async () => {
+  await using node = await FakeNode.start();
+  await assertEnds(node, `await client.withLock("k", { ttl: 600_000 }, () => client.get("k"));`);
+});
+
+test("aborted calls leave nothing behind while the node is frozen", async () => {
+  await using node = await FakeNode.start((exchange) => exchange.isCleanup && exchange.refuse(412));
+  await assertEnds(
+    node,
+    `const options = { signal: AbortSignal.timeout(300) };
+    await Promise.allSettled([
+      client.get("k", options),
+      client.put("k", "v", options),
+      client.watch("", options),
+      client.cache("", options),
+      client.lock("k", { ttl: 600_000, ...options }),
+    ]);`,
+  );
+});
+
+test("closing a client ends all that is retried in an outage", async () => {
+  await using node = await FakeNode.start((exchange) => exchange.refuse(exchange.isCleanup ? 412 : 503));
+  await assertEnds(
+    node,
+    `client.campaign("k", { ttl: 600_000 }, () => {});
+    const calls = Promise.allSettled([client.get("k"), client.watch(), client.cache(""), client.lease("k", { ttl: 1000 })]);
+    await new Promise((resolve) => setTimeout(resolve, 200));
+    await client.close();
+    await calls;`,
+  );
+});
