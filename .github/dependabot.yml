@@ -12,6 +12,10 @@ updates:
       # Later versions of these two do not run on JDK 17.
       - dependency-name: com.google.errorprone:error_prone_core
       - dependency-name: com.google.googlejavaformat:google-java-format
+  - package-ecosystem: npm
+    directory: /typescript
+    schedule:
+      interval: monthly
   - package-ecosystem: docker
     directory: /
     schedule:

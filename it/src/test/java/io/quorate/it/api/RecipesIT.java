@@ -10,6 +10,7 @@ import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.util.Command;
 import io.quorate.it.support.util.Jars;
 import io.quorate.it.support.util.Python;
+import io.quorate.it.support.util.TypeScript;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,6 +83,28 @@ final class RecipesIT {
     List<Block> blocks = blocks(file, "python");
     String program = blocks.stream().map(Block::code).collect(Collectors.joining());
     assertOutput(blocks, Python.command("-c", program));
+  }
+
+  @Test
+  void typeScriptBlocksCompileAndPrintWhatThePageShows() throws IOException {
+    TypeScript.assumeBuilt();
+    List<Block> blocks = blocks("typescript-client.md", "ts");
+    // Within the package, a program can import it by its name.
+    Path folder = Files.createDirectories(TypeScript.PROJECT.resolve("build/manual"));
+    Files.writeString(
+        folder.resolve("program.ts"),
+        blocks.stream().map(Block::code).collect(Collectors.joining()));
+    Files.writeString(
+        folder.resolve("tsconfig.json"),
+        """
+        {"extends": "../../tsconfig.json", "compilerOptions": {"rootDir": ".", "outDir": "."}, "files": ["program.ts"], "include": []}
+        """);
+
+    assertThat(
+            Command.run(
+                TypeScript.command("node_modules/.bin/tsc", "--project", folder.toString())))
+        .isEqualTo(new Command(0, ""));
+    assertOutput(blocks, TypeScript.command("node", folder.resolve("program.js").toString()));
   }
 
   @Test

@@ -10,6 +10,7 @@ import io.quorate.client.Quorum;
 import io.quorate.client.UnknownOutcomeException;
 import io.quorate.it.support.util.Command;
 import io.quorate.it.support.util.Python;
+import io.quorate.it.support.util.TypeScript;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.time.Duration;
@@ -29,7 +30,12 @@ interface ClientDriver extends AutoCloseable {
   void close();
 
   static ClientDriver of(String kind, String urls) {
-    return kind.equals("java") ? new InJava(urls) : new InPython(kind, urls);
+    return switch (kind) {
+      case "java" -> new InJava(urls);
+      case "typescript" ->
+          new Subprocess(TypeScript.command("node", "build/test/fault-driver.js", urls));
+      default -> new Subprocess(Python.command("tests/driver.py", kind, urls));
+    };
   }
 
   /** The Java client, in this process. */
@@ -81,22 +87,18 @@ interface ClientDriver extends AutoCloseable {
     }
   }
 
-  /**
-   * The blocking or the asyncio client of Python, in a process that runs python/tests/driver.py.
-   */
-  final class InPython implements ClientDriver {
+  /** A client in another process, which reads a command from each line. */
+  final class Subprocess implements ClientDriver {
     private final Process process;
 
-    InPython(String kind, String urls) {
-      process =
-          Command.start(
-              Python.command("tests/driver.py", kind, urls).redirectError(Redirect.INHERIT));
+    Subprocess(ProcessBuilder driver) {
+      process = Command.start(driver.redirectError(Redirect.INHERIT));
     }
 
     @Override
     public String call(String command, String key, String value) throws IOException {
       process.outputWriter(UTF_8).append(String.join(" ", command, key, value) + "\n").flush();
-      return Objects.requireNonNull(process.inputReader(UTF_8).readLine(), "driver.py has ended");
+      return Objects.requireNonNull(process.inputReader(UTF_8).readLine(), "the driver has ended");
     }
 
     @Override

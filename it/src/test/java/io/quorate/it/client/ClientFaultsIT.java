@@ -11,6 +11,7 @@ import io.quorate.it.support.cluster.Leadership;
 import io.quorate.it.support.cluster.NodeHandle;
 import io.quorate.it.support.cluster.Replicas;
 import io.quorate.it.support.util.Eventually;
+import io.quorate.it.support.util.TypeScript;
 import io.quorate.it.support.workload.History;
 import io.quorate.it.support.workload.HistoryAssertions;
 import io.quorate.loadgen.history.Operation;
@@ -40,7 +41,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * replace some of those requests with a page, and lose some of the responses.
  */
 final class ClientFaultsIT {
-  private static final List<String> CLIENTS = List.of("java", "python", "asyncio");
+  private static final List<String> CLIENTS =
+      TypeScript.isBuilt()
+          ? List.of("java", "python", "asyncio", "typescript")
+          : List.of("java", "python", "asyncio");
   private static final String LOCK_SECONDS = "20";
   private static final int DISTURBED_ONE_IN = 11;
 

@@ -9,6 +9,7 @@ import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.util.Command;
 import io.quorate.it.support.util.Jars;
 import io.quorate.it.support.util.Python;
+import io.quorate.it.support.util.TypeScript;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.DynamicTest;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Runs the suite of docs/build/conformance.md. */
 final class ConformanceIT {
   private static final String PYTHON_DRIVER = "python/tests/conformance_driver.py";
+  private static final String TYPESCRIPT_DRIVER = "typescript/build/test/conformance-driver.js";
 
   @RegisterExtension private final Nodes nodes = new Nodes();
 
@@ -32,7 +34,10 @@ final class ConformanceIT {
         start("Java, blocking", node, javaDriver("blocking")),
         start("Java, asynchronous", node, javaDriver("async")),
         start("Python, blocking", node, List.of("python3", "-B", PYTHON_DRIVER, "blocking")),
-        start("Python, asyncio", node, List.of("python3", "-B", PYTHON_DRIVER, "asyncio")));
+        start("Python, asyncio", node, List.of("python3", "-B", PYTHON_DRIVER, "asyncio")),
+        TypeScript.isBuilt()
+            ? start("TypeScript", node, List.of("node", TYPESCRIPT_DRIVER))
+            : dynamicTest("TypeScript", TypeScript::assumeBuilt));
   }
 
   @Test

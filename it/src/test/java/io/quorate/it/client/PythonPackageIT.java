@@ -1,19 +1,15 @@
 package io.quorate.it.client;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.it.Nodes;
 import io.quorate.it.support.client.Access;
 import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.ClusterPlan;
-import io.quorate.it.support.cluster.NodeHandle;
 import io.quorate.it.support.util.Command;
 import io.quorate.it.support.util.Jars;
 import io.quorate.it.support.util.Python;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.Writer;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -122,22 +118,7 @@ final class PythonPackageIT {
     count.environment().putAll(Access.commandEnvironment());
     count.environment().put("QUORATE_URL", cluster.awaitSettled().leader().url());
 
-    Process counting = Command.start(count);
-    try (BufferedReader printed = counting.inputReader(UTF_8)) {
-      try (Writer stages = counting.outputWriter(UTF_8)) {
-        for (int kill = 0; kill < KILLS; kill++) {
-          NodeHandle leader = cluster.awaitSettled().leader();
-          stages.append('\n').flush();
-          assertThat(printed.readLine()).isEqualTo("counting");
-          leader.kill();
-          cluster.awaitLeader();
-          leader.start();
-        }
-      }
-      assertThat(printed.readLine()).isEqualTo("10000 distinct sums, total 10000");
-    } finally {
-      counting.descendants().forEach(ProcessHandle::destroyForcibly);
-      counting.destroyForcibly();
-    }
+    assertThat(LeaderKills.during(count, cluster, KILLS))
+        .isEqualTo("10000 distinct sums, total 10000");
   }
 }

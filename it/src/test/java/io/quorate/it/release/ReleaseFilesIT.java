@@ -220,6 +220,24 @@ final class ReleaseFilesIT {
   }
 
   @Test
+  void npmPackageInstallsAndRuns() {
+    serve(SERVER);
+
+    String printed =
+        shell.output(
+            """
+            PATH=$("$CHECKOUT/.ci/conda" nodejs==26.10.0):$PATH
+            npm install --offline --no-audit --prefix . "$RELEASE/$NAME-npm.tgz"
+            node --input-type=module <<END
+            import { Client } from "quorate";
+            console.log((await new Client("$QUORATE_URL").get("serving")).text);
+            END
+            """);
+
+    assertThat(printed).endsWith("yes");
+  }
+
+  @Test
   void chartRendersNodesOfThisVersion() {
     String printed =
         shell.output(
