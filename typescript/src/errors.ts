@@ -1,4 +1,7 @@
-/** What a call throws. The class says whether a write may have been applied. */
+/**
+ * What a call throws. The class says whether a write may have been applied. Each name is set on the prototype, because
+ * the first line of `stack` is fixed before an instance gets its fields.
+ */
 
 interface Details {
   readonly problem?: Readonly<Record<string, unknown>> | undefined;
@@ -7,7 +10,9 @@ interface Details {
 
 /** A call has failed. */
 export class QuorateError extends Error {
-  override name = "QuorateError";
+  static {
+    this.prototype.name = "QuorateError";
+  }
 
   /** The node's problem document, or an empty object. */
   readonly problem: Readonly<Record<string, unknown>>;
@@ -20,17 +25,23 @@ export class QuorateError extends Error {
 
 /** The write may be applied, now or later. */
 export class UnknownOutcomeError extends QuorateError {
-  override name = "UnknownOutcomeError";
+  static {
+    this.prototype.name = "UnknownOutcomeError";
+  }
 }
 
 /** The write was not applied, and never will be. */
 export class NotAppliedError extends QuorateError {
-  override name = "NotAppliedError";
+  static {
+    this.prototype.name = "NotAppliedError";
+  }
 }
 
 /** A condition does not hold, or a lease has ended. */
 export class ConditionFailedError extends NotAppliedError {
-  override name = "ConditionFailedError";
+  static {
+    this.prototype.name = "ConditionFailedError";
+  }
 
   /** The first operation that has failed, counted from 0. */
   get index(): number {
@@ -40,22 +51,30 @@ export class ConditionFailedError extends NotAppliedError {
 
 /** The request is invalid, forbidden or too large, or the client's settings cannot work. */
 export class RejectedError extends NotAppliedError {
-  override name = "RejectedError";
+  static {
+    this.prototype.name = "RejectedError";
+  }
 }
 
 /** No leader or no quorum was found in time, or the client is closed. */
 export class UnavailableError extends NotAppliedError {
-  override name = "UnavailableError";
+  static {
+    this.prototype.name = "UnavailableError";
+  }
 }
 
 /** The lock or lease is no longer held. */
 export class LockLostError extends NotAppliedError {
-  override name = "LockLostError";
+  static {
+    this.prototype.name = "LockLostError";
+  }
 }
 
 /** No node has the writes that a watch needs. */
 export class HistoryGoneError extends RejectedError {
-  override name = "HistoryGoneError";
+  static {
+    this.prototype.name = "HistoryGoneError";
+  }
 }
 
 export function closedError(): UnavailableError {

@@ -5,6 +5,7 @@ import { RESPONSE_GRACE_MS } from "./call.js";
 import type { Calls } from "./calls.js";
 import { Claim, RETRY_MS, warnOfFailedRelease } from "./claim.js";
 import type { ClaimKey, Grant } from "./claim-key.js";
+import { readHead } from "./head.js";
 import { unref } from "./platform.js";
 import { isQueueFull } from "./refusals.js";
 import type { Resource } from "./resources.js";
@@ -141,11 +142,12 @@ class Acquisition implements Resource {
 
   /** Throws if the wait is over. */
   async #onNotGranted(error: unknown, left: number): Promise<void> {
+    this.#isInDoubt ||= error instanceof UnknownOutcomeError;
+    this.#scope.signal?.throwIfAborted();
     if (!(error instanceof ConditionFailedError || error instanceof UnknownOutcomeError)) {
       throw error;
     }
     const { problem } = error;
-    this.#isInDoubt ||= error instanceof UnknownOutcomeError;
     this.#ticket = typeof problem.ticket === "string" ? problem.ticket : this.#ticket;
     if (left <= 0 && error instanceof UnknownOutcomeError) {
       throw error;
@@ -158,12 +160,10 @@ class Acquisition implements Resource {
     }
   }
 
+  /** Requests the leader's status anew, because that of the route may be from before the node served. */
   async #checkQuorum(grant: Grant): Promise<void> {
-    if (grant.write.required === 0) {
-      const route = await this.#calls.router.find(this.#calls.settings.timeout, this.#scope.signal);
-      if (!route.leads || route.followers.length > 0) {
-        throw new RejectedError("a lock with w=0 can get a second holder in a failover: give w=1 or more");
-      }
+    if (grant.write.required === 0 && (await readHead(this.#key.store, this.#scope)).hasFollowers) {
+      throw new RejectedError("a lock with w=0 can get a second holder in a failover: give w=1 or more");
     }
   }
 

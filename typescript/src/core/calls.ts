@@ -55,7 +55,8 @@ export class Calls {
       try {
         return await new Call(this, request, parse, scope, write).run(start);
       } catch (cause) {
-        if (write.isSettledBy(cause)) {
+        // A signal's reason proves nothing, even if it is the error of another call.
+        if (write.isSettledBy(cause === scope.signal?.reason ? undefined : cause)) {
           throw cause;
         }
         const problem = cause instanceof QuorateError ? cause.problem : {};

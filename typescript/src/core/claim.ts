@@ -79,7 +79,7 @@ export class Claim implements Resource {
 
   release(): Promise<void> {
     this.stop();
-    return this.finish(Infinity);
+    return this.finish(now() + this.#calls.settings.timeout);
   }
 
   /** Stops the renewals. A reason means that not the holder but the client has ended the claim. */

@@ -14,7 +14,7 @@ export class Exchange {
   readonly #signal: AbortSignal | undefined;
   readonly #stopListening: () => void;
   #reader: BodyReader | undefined;
-  readonly #decoder = new TextDecoder("utf-8", { fatal: true });
+  readonly #decoder = new TextDecoder();
 
   /** The signal must not be aborted yet. */
   constructor(signal: AbortSignal | undefined) {

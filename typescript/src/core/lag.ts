@@ -1,7 +1,7 @@
 /** Compares a live copy with the leader's recent positions, because events also keep arriving from a node that lags. */
 
+import { type Head, readHead } from "./head.js";
 import type { Scope } from "./scope.js";
-import { type Head, readHead } from "./snapshot.js";
 import type { Store } from "./store.js";
 import { now } from "./time.js";
 

@@ -35,7 +35,7 @@ export function networkError(cause: unknown): NetworkError {
   if (failures.some((failure) => UNTRUSTED_CERTIFICATE.test(describe(failure)))) {
     return new NetworkError(`${message}: check the URL, and which CAs fetch trusts`, "misconfigured", { cause });
   }
-  if (/^bad port$|Requests to port \d+ are blocked/.test(message)) {
+  if (message === "bad port") {
     return new NetworkError("the Fetch standard blocks this port: give the node another", "misconfigured", { cause });
   }
   return new NetworkError(message, failures.every(isBeforeConnection) ? "unsent" : "lost", { cause });

@@ -9,7 +9,7 @@ import type { Transport } from "./transport.js";
 const REFRESH_MS = 10_000; // how long a choice stands: nodes may join, and a better one may turn up
 const DOUBTED_MS = 1000; // how long it stands if a caller has given up on a response
 const CONFIRMATION_MS = 1000; // how long the leader has to confirm its role before all nodes are probed
-const SEARCH_GRACE_MS = 50; // lets a search time out by itself, because it knows which nodes have failed
+const SEARCH_GRACE_MS = 100; // lets a search time out by itself, because it knows which nodes have failed
 const LAGGED_MS = 60_000; // how long a follower that has lagged is the last choice for a watch
 export const FOLLOWER_MS = 1000; // how long a read waits for a follower before it turns to the leader
 

@@ -7,6 +7,7 @@ import { now, within } from "./time.js";
 import type { Transport } from "./transport.js";
 
 const AFTER_FIRST_RESPONSE_MS = 750;
+const PROBE_GRACE_MS = 50; // lets a probe time out by itself, because it knows which step has taken too long
 
 /** One search, which also probes the nodes that the responses name. */
 export class Search {
@@ -23,7 +24,7 @@ export class Search {
   constructor(transport: Transport, timeout: number) {
     this.#transport = transport;
     this.#timeout = timeout;
-    this.#deadline = now() + timeout;
+    this.#deadline = now() + timeout + PROBE_GRACE_MS;
   }
 
   /** Returns the first wanted node that responds. Ends early once the signal is aborted. Never throws. */

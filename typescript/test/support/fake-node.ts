@@ -4,7 +4,7 @@ import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
 import { Client, type ClientOptions } from "quorate";
 
-const STATUS = { id: "fake", role: "leader", serving: true, epoch: 1, incarnation: "1", sequenced_writes: true };
+export const STATUS = { id: "fake", role: "leader", serving: true, epoch: 1, incarnation: "1", sequenced_writes: true };
 
 /** One request other than for the status, and the ways to respond to it. */
 export class Exchange {
@@ -24,9 +24,9 @@ export class Exchange {
   }
 
   /** Responds with fields that fit a read, a write and an increment. */
-  succeed(): void {
+  succeed(more: object = {}): void {
     const fields = { key: "k", value: "v", epoch: 1, version: 1, acks: 1, required: 1, results: [{ value: "1" }] };
-    this.response.end(JSON.stringify(fields));
+    this.response.end(JSON.stringify({ ...fields, ...more }));
   }
 
   refuse(status: number, fields: object = {}): void {
@@ -47,6 +47,7 @@ export class Exchange {
 export class FakeNode implements AsyncDisposable {
   readonly exchanges: Exchange[] = [];
   readonly warnings: Error[] = [];
+  status: object = STATUS;
   connections = 0;
   url = "";
   readonly #server: Server = createServer((request, response) => void this.#serve(request, response).catch(() => {}));
@@ -84,7 +85,7 @@ export class FakeNode implements AsyncDisposable {
   async #serve(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const exchange = new Exchange(request, await text(request), response);
     if (request.url === "/v1/status") {
-      response.end(JSON.stringify(STATUS));
+      response.end(JSON.stringify(this.status));
     } else {
       this.exchanges.push(exchange);
       this.respond(exchange);

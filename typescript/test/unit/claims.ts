@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { LockLostError, RejectedError } from "quorate";
 import { HOUR, moveWallClock } from "../support/clock.js";
-import { FakeNode } from "../support/fake-node.js";
+import { FakeNode, STATUS } from "../support/fake-node.js";
 import { aborted, eventually } from "../support/helpers.js";
 
 function methods(node: FakeNode): unknown[] {
@@ -67,6 +67,12 @@ test("if the cleanup of an aborted wait may have overtaken the grant, it is repe
   const lock = node.client().lock("k", { ttl: HOUR, signal: controller.signal });
   await assert.rejects(lock, (error) => error === "enough");
   await eventually(() => node.exchanges.filter((each) => each.isCleanup).length === 2);
+});
+
+test("a single node grants a lock, even if the client has found it before it served", async () => {
+  await using node = await FakeNode.start((exchange) => exchange.succeed({ ...STATUS, last_version: 1, required: 0 }));
+  node.status = { ...STATUS, serving: false };
+  assert.equal((await node.client().lock("k", { ttl: HOUR })).held, true);
 });
 
 test("a refused candidate ends with a warning, and no rejection goes unhandled", async () => {

@@ -28,7 +28,7 @@ test("the error for an unreachable node names the reason, and has the error of f
   await node.stop();
   await assert.rejects(node.client({ fetch: untilFirstFailure(t, fetch) }).put("k", "v"), (error) => {
     assert.ok(error instanceof UnavailableError);
-    assert.match(error.message, /cannot reach .*ECONNREFUSED/);
+    assert.match(String(error.stack), /^UnavailableError: cannot reach .*ECONNREFUSED/);
     return error.cause instanceof TypeError;
   });
 });
@@ -46,7 +46,8 @@ test("a write is in doubt after any other failure of fetch", async (t) => {
 });
 
 test("a port that the Fetch standard blocks is reported at once", async () => {
-  const client = new Client("http://127.0.0.1:10080", { timeout: 600_000 });
+  const failure = new TypeError("fetch failed", { cause: new Error("bad port") });
+  const client = new Client("http://node.invalid:10080", { timeout: 600_000, fetch: () => Promise.reject(failure) });
   await assert.rejects(
     client.get("k"),
     (error) => error instanceof RejectedError && /blocks this port/.test(error.message),
@@ -54,7 +55,7 @@ test("a port that the Fetch standard blocks is reported at once", async () => {
 });
 
 test("a call ends at its timeout even if fetch ignores its signal", async () => {
-  const client = new Client("http://127.0.0.1:8080", { timeout: 50, fetch: () => new Promise(() => {}) });
+  const client = new Client("http://node.invalid", { timeout: 50, fetch: () => new Promise(() => {}) });
   await assert.rejects(client.get("k"), UnavailableError);
 });
 

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { getEventListeners } from "node:events";
 import { test } from "node:test";
-import { UnknownOutcomeError } from "quorate";
+import { ConditionFailedError, UnknownOutcomeError } from "quorate";
 import { FakeNode, hang } from "../support/fake-node.js";
 import { collect, eventually, sleep } from "../support/helpers.js";
 
@@ -47,6 +47,16 @@ test("a write that is aborted in flight has an unknown outcome, with the reason 
   await using node = await FakeNode.start(() => controller.abort(reason));
   const put = node.client().put("k", "v", { signal: controller.signal });
   await assert.rejects(put, (error) => error instanceof UnknownOutcomeError && error.cause === reason);
+});
+
+test("a reason that is the error of another call is not taken for a node's response", async () => {
+  const failure = new ConditionFailedError("of another call");
+  const controller = new AbortController();
+  const { signal } = controller;
+  await using node = await FakeNode.start(() => controller.abort(failure));
+  const client = node.client();
+  await assert.rejects(client.put("k", "v", { ifMatch: "1.1", signal }), UnknownOutcomeError);
+  await assert.rejects(client.lock("k", { ttl: 1000, signal }), (error) => error === failure);
 });
 
 test("a write that is aborted in the queue is never sent, and gives up its turn", async () => {
