@@ -18,6 +18,7 @@ export interface FetchInit {
   readonly body: Uint8Array<ArrayBuffer> | string | null;
   readonly redirect: "manual";
   readonly cache?: "no-store";
+  readonly keepalive?: false;
   readonly signal: AbortSignal;
 }
 

@@ -65,9 +65,17 @@ export class Transport {
     if (token) {
       headers.authorization = `Bearer ${token}`;
     }
-    const init = { method: request.method, headers, body: request.body ?? null, redirect: "manual" } as const;
-    // A browser's cache makes a GET wait for an earlier one with the same URL.
-    return this.#settings.isBrowser ? { ...init, cache: "no-store" } : init;
+    return {
+      method: request.method,
+      headers,
+      body: request.body ?? null,
+      redirect: "manual",
+      // A browser's cache makes a GET wait for an earlier one with the same URL.
+      ...(this.#settings.isBrowser && { cache: "no-store" }),
+      // Gives the stream a new connection on Bun, and is the default elsewhere. If a reused connection breaks, Bun 1.3
+      // repeats the request and appends the new body to the old one, so the watch would skip writes.
+      ...(request.isStream && { keepalive: false }),
+    };
   }
 }
 

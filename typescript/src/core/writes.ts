@@ -91,8 +91,10 @@ export class Write {
       return failed ? needsRevision(failed) : false;
     }
     if (this.#mayResend && this.#hasSent) {
-      // A hidden first attempt may be applied. A leader that judges the write would have replayed that attempt.
-      return (error instanceof ConditionFailedError || error instanceof RejectedError) && "outcome" in error.problem;
+      // A hidden first attempt may be applied. A leader that judges the write would have replayed that attempt,
+      // but a 5xx may come before the leader looks for one.
+      const isVerdict = error instanceof ConditionFailedError || error instanceof RejectedError;
+      return isVerdict && Number(error.problem.status) < 500;
     }
     return true;
   }

@@ -25,6 +25,8 @@ test("if fetch may have resent a write, only the leader's verdict proves that it
   await using node = await FakeNode.start((exchange) => exchange.refuse(412));
   const client = clientOfPage(node);
   await assert.rejects(client.put("k", "v", { ifAbsent: true }), ConditionFailedError);
+  node.respond = (exchange) => exchange.refuse(507);
+  await assert.rejects(client.put("k", "v"), UnknownOutcomeError);
   node.respond = (exchange) => {
     moveWallClock(t, HOUR);
     exchange.refuse(503);

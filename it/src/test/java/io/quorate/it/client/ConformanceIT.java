@@ -18,6 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs the suite of docs/build/conformance.md. */
 final class ConformanceIT {
@@ -64,6 +66,20 @@ final class ConformanceIT {
     mutate.command().addAll(List.of("python3", "-B", PYTHON_DRIVER, "blocking"));
 
     assertSucceeded(Command.run(mutate));
+  }
+
+  /** A stream depends most on how a runtime's fetch treats a broken connection. */
+  @ParameterizedTest
+  @Tag("soak")
+  @Timeout(900)
+  @EnumSource
+  void typeScriptWatchesPassOnEachRuntime(JavaScriptRuntime runtime) {
+    List<String> driver = runtime.command(TYPESCRIPT_DRIVER);
+    ProcessBuilder run =
+        python("-m", "conformance", "run", "--node", startNode(), "--only", "watch-*", "--");
+    run.command().addAll(driver);
+
+    assertSucceeded(Command.run(run));
   }
 
   private String startNode() {

@@ -1,7 +1,6 @@
 package io.quorate.it.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.it.Nodes;
 import io.quorate.it.support.cluster.Cluster;
@@ -13,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs the tests in typescript/test, with a cluster of which they know only a follower. */
 @Tag("tls")
@@ -34,20 +33,9 @@ final class TypeScriptClientIT {
   @ParameterizedTest
   @Tag("soak")
   @Timeout(900)
-  @CsvSource({
-    "nodejs==26.10.0, node",
-    "deno==2.8.0, deno run --no-lock --allow-net --allow-env --allow-read",
-    "bun==1.3.11, bun run --no-install"
-  })
-  void portableTestPassesAndTheProcessEnds(String condaPackage, String runtime) {
-    assumeTrue(
-        Command.succeeds(new ProcessBuilder("micromamba", "--version")),
-        "micromamba is not installed");
-    String folder = Command.output(TypeScript.command("../.ci/conda", condaPackage)).strip();
-    String[] command = (runtime + " build/test/runtime.js").split(" ", -1);
-    command[0] = folder + "/" + command[0];
-    ProcessBuilder test = TypeScript.command(command);
-    test.environment().put("DENO_NO_UPDATE_CHECK", "1");
+  @EnumSource
+  void portableTestPassesAndTheProcessEnds(JavaScriptRuntime runtime) {
+    ProcessBuilder test = TypeScript.command().command(runtime.command("build/test/runtime.js"));
 
     assertThat(Command.output(withCluster(test))).isEqualToIgnoringNewLines("passed");
   }
