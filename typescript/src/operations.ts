@@ -11,8 +11,9 @@ import {
   EXPIRY,
 } from "./arguments.js";
 import type { Item } from "./core/item.js";
+import type { Lease } from "./handles.js";
 import type { AddOptions, Conditions, PutOptions } from "./options.js";
-import type { Value } from "./values.js";
+import type { Revision, Value } from "./values.js";
 
 const PUT = [...CONDITIONS, ...EXPIRY];
 const ADD = [...PUT, "ttlIfNew"];
@@ -66,24 +67,28 @@ export class Op {
 
 /** @internal */
 export function newItem(op: Item["op"], key: string, options: AddOptions, content: Partial<Item> = {}): Item {
-  const { ifMatch, ttl, ttlIfNew, grace, lease } = options;
+  const { ttl, ttlIfNew, grace, lease } = options;
   return {
     op,
     key: checkedKey(key),
-    ifMatch:
-      "ifMatch" in options && ifMatch !== "*" ? checkedRevision("ifMatch", ifMatch).toString() : ifMatch?.toString(),
+    ifMatch: "ifMatch" in options ? revisionOrAny(options.ifMatch) : undefined,
     ifAbsent: Boolean(options.ifAbsent),
     ifValue: "ifValue" in options ? checkedValue(options.ifValue) : undefined,
     ttl: ttl === "keep" ? ttl : duration("ttl", ttl),
     ttlIfNew: duration("ttlIfNew", ttlIfNew),
     grace: duration("grace", grace),
-    lease:
-      lease === undefined
-        ? undefined
-        : checkedKey(typeof lease === "string" ? lease : lease?.key, "the key of a lease"),
+    lease: lease === undefined ? undefined : leaseKey(lease),
     hasLeaseEnded: typeof lease === "object" ? () => lease.signal.aborted : undefined,
     ...content,
   };
+}
+
+function revisionOrAny(ifMatch: Revision | string): string {
+  return ifMatch === "*" ? ifMatch : checkedRevision("ifMatch", ifMatch).toString();
+}
+
+function leaseKey(lease: Lease | string): string {
+  return checkedKey(typeof lease === "object" && lease !== null ? lease.key : lease, "the key of a lease");
 }
 
 function duration(name: string, milliseconds: number | undefined): string | undefined {

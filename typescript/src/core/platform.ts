@@ -11,8 +11,8 @@ export interface Platform {
   /** A browser hides the content of a redirect, and opens only six HTTP/1.1 connections to a host. */
   readonly isBrowser: boolean;
   /**
-   * Whether `fetch` may send a request again by itself if a reused connection breaks. Browsers, Deno and Bun do. Its result
-   * then describes only the second attempt. Only Node's `fetch` is known not to.
+   * Whether `fetch` may send a request again by itself if a reused connection breaks. Browsers, Deno and Bun do. Its
+   * result then describes only the second attempt. Only Node's `fetch` is known not to.
    */
   readonly mayResend: boolean;
 }

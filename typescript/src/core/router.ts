@@ -137,7 +137,7 @@ export class Router {
     return { controller, result: this.#searchAndAdopt(deadline, controller.signal), waiters: 0 };
   }
 
-  /** An aborted search still adopts a follower: impatient callers might never wait out a leader that is out of reach. */
+  /** An aborted search still adopts a follower: impatient callers might never wait out an unreachable leader. */
   async #searchAndAdopt(deadline: number, signal: AbortSignal): Promise<Route> {
     let route = await this.#confirmLeader(deadline, signal);
     if (!route) {

@@ -38,7 +38,7 @@ export function startTimer(deadline: number, callback: () => void): Timer {
   return setTimeout(callback, Math.min(Math.max(Math.ceil(deadline - now()), 0), MAX_TIMER_MS));
 }
 
-/** Settles like the promise, unless it first throws DeadlineError or the signal's reason. A later rejection is handled. */
+/** Settles like the promise, or first throws DeadlineError or the signal's reason. Handles a later rejection. */
 export function within<T>(promise: Promise<T>, deadline: number, signal?: AbortSignal): Promise<T> {
   let timer: Timer | undefined;
   let stopListening = ignore;

@@ -44,7 +44,8 @@ test("closing a client ends all that is retried in an outage", async () => {
   await assertEnds(
     node,
     `client.campaign("k", { ttl: 600_000 }, () => {});
-    const calls = Promise.allSettled([client.get("k"), client.watch(), client.cache(""), client.lease("k", { ttl: 1000 })]);
+    const lease = client.lease("k", { ttl: 1000 });
+    const calls = Promise.allSettled([lease, client.get("k"), client.watch(), client.cache("")]);
     await new Promise((resolve) => setTimeout(resolve, 200));
     await client.close();
     await calls;`,
