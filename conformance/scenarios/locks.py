@@ -5,7 +5,7 @@ from __future__ import annotations
 from .. import responses
 from ..checks import expect, expect_equal
 from ..messages import Request, Response
-from ..rules import ALWAYS, Exchange, before, is_call, is_write, lose_request, lose_response
+from ..rules import ALWAYS, Exchange, before, is_call, is_status, is_write, lose_request, lose_response
 from ..stage import Stage, scenario
 
 SHORT_TTL_MS = 3_000  # for a lock that is meant to expire
@@ -76,6 +76,16 @@ def lock_is_granted_without_a_quorum(s: Stage) -> None:
     s.cluster.acks = 0
     s.client().lock("lock", LONG_TTL_MS).opening.fails_with("other", "rejected")
     s.wait_for(lambda: s.store.get("lock") is None, "the key is deleted")
+
+
+@scenario
+def lock_is_granted_by_a_single_node_that_was_starting(s: Stage) -> None:
+    """A node without followers needs no quorum, even if it did not serve yet when the client found it."""
+    cluster = s.new_cluster(1)
+    cluster.acks = 0
+    node = cluster.nodes[0]
+    node.on(is_status, lambda exchange: exchange.apply().with_fields(serving=False))
+    expect(s.client(node).lock("lock", LONG_TTL_MS).opened().is_held(), "the lock is held")
 
 
 @scenario

@@ -35,7 +35,8 @@ class Locks(FakeNodeCase):
         self.assertFalse(lock.held)
 
     def test_a_lock_without_a_quorum_is_refused_and_released(self) -> None:
-        client = self.connect(written(required=0), status={"followers": [{"id": "b"}]})
+        status = {"serving": True, "epoch": 1, "last_version": 1, "followers": [{"id": "b"}]}
+        client = self.connect(written(required=0), status=status)
         self.assertRaisesRegex(ValueError, "w=0", client.lock, "job", 600)
         self.assertEqual(self.node.requests[-1].method, "DELETE")
 

@@ -9,6 +9,7 @@ from .._errors import ConditionFailedError, NotAppliedError, UnavailableError, U
 from .._operations import millis
 from .calls import RESPONSE_GRACE_SECONDS
 from .claim_key import ClaimKey, Grant
+from .head import read_head
 from .ports import NetworkError
 from .refusals import is_queue_full
 from .scope import GrantScope, Scope, closed_error
@@ -98,10 +99,9 @@ class Acquisition:
             raise ConditionFailedError(f"{self._key} is held: wait longer", error.problem) from None
 
     async def _check_quorum(self, grant: Grant) -> None:
-        if grant.write.required == 0:
-            route = await self._calls.router.find(self._calls.timeout)
-            if not route.leads or route.status.get("followers"):
-                raise ValueError("a lock with w=0 can get a second holder in a failover: give w=1 or more")
+        """Requests the leader's status anew, because that of the route may be from before the node served."""
+        if grant.write.required == 0 and (await read_head(self._key.store, self.scope)).has_followers:
+            raise ValueError("a lock with w=0 can get a second holder in a failover: give w=1 or more")
 
     async def _top_up(self, grant: Grant) -> Grant:
         """Renews the key if a wait or a failover has used up much of its validity."""

@@ -15,11 +15,12 @@ from .._signals import reraise_if_from_handler
 from .._values import Event, Revision
 from .contents import Contents, differences
 from .events import Step
+from .head import Head, read_head
 from .lag import Lag
 from .poller import LeaderPoller
 from .ports import Background, NetworkError
 from .scope import Scope, closed_error
-from .snapshot import Head, load, read_head
+from .snapshot import load
 from .store import Store
 from .stream import MAX_SILENCE_SECONDS, Filter, Stream, open_stream
 

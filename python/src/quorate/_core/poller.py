@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
+from .head import Head, read_head
 from .lag import POLL_SECONDS
 from .scope import Scope
-from .snapshot import Head, read_head
 from .store import Store
 
 

@@ -3,27 +3,13 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from operator import index
-from typing import NamedTuple
 
 from .._errors import UnavailableError
 from .._values import Entry, Revision
-from .http import Request, Response
+from .head import Head, read_head
 from .pages import entries
 from .scope import Scope
 from .store import Store
-
-
-class Head(NamedTuple):
-    """What the leader has at one moment."""
-
-    epoch: int
-    incarnation: str
-    last_version: int  # no earlier response reflects a later write
-
-    def continues(self, earlier: Head) -> bool:
-        """Otherwise, writes may be gone: those with w=0 after a failover, and any after a restore."""
-        return (self.epoch, self.incarnation) == (earlier.epoch, earlier.incarnation)
 
 
 @dataclass(frozen=True)
@@ -39,10 +25,6 @@ class Snapshot:
     is_one_moment: bool  # whether the entries are from a single page
 
 
-async def read_head(store: Store, scope: Scope) -> Head:
-    return await store.calls.read(Request("GET", "/v1/status", "leader=true"), _parse_head, scope)
-
-
 async def load(store: Store, prefix: str, before: Head, scope: Scope) -> Snapshot:
     cursor = entries(prefix, after=None, end=None, reverse=False, limit=None, values=True, min_version=None)
     listed = await cursor.fetch(store, scope)
@@ -53,11 +35,3 @@ async def load(store: Store, prefix: str, before: Head, scope: Scope) -> Snapsho
     if not head.continues(before) or not revision:
         raise UnavailableError("the leader has changed while the keys were listed")
     return Snapshot({entry.key: entry for entry in listed}, revision, head, is_one_moment)
-
-
-def _parse_head(response: Response) -> Head:
-    status = response.json()
-    head = Head(index(status["epoch"]), status["incarnation"], index(status["last_version"]))
-    if status["role"] != "leader" or not status["serving"]:
-        raise UnavailableError(f"{status['id']} is not a serving leader")
-    return head
