@@ -78,7 +78,7 @@ export class Write {
       return false;
     }
     if (!this.#isInDoubt) {
-      this.#key = undefined;
+      this.#key = this.#mayResend ? this.#keyAfterHiddenAttempt(problem) : undefined;
     }
     return true;
   }
@@ -103,6 +103,14 @@ export class Write {
     if (this.#slot) {
       this.#freeSlots.push(this.#slot);
     }
+  }
+
+  /**
+   * A hidden first attempt may be applied, so a new key could apply the write twice. Only an earlier time is safe: a
+   * node finds the original by its `seq`, and refuses the time if it has dropped that receipt.
+   */
+  #keyAfterHiddenAttempt({ sequence, time_ms: time }: Json): string | undefined {
+    return sequence === "ahead" ? this.#key?.replace(/time=\d+$/, `time=${Number(time)}`) : this.#key;
   }
 
   #checkLeases(): void {

@@ -42,6 +42,26 @@ test("if fetch may resend, no write goes without an idempotency key", async () =
   assert.ok(node.exchanges[1]?.request.headers["idempotency-key"]);
 });
 
+/** The idempotency keys of a page's write whose first attempt is refused with these fields. */
+async function keysAfterRefusal(fields: object): Promise<string[]> {
+  await using node = await FakeNode.start();
+  node.respond = (exchange) => (node.exchanges.length === 1 ? exchange.refuse(409, fields) : exchange.succeed());
+  await clientOfPage(node).increment("k");
+  return node.exchanges.map(({ request }) => String(request.headers["idempotency-key"]));
+}
+
+test("if fetch may resend, a write keeps a sequence that a node can no longer recognise", async () => {
+  for (const fields of [{ sequence: "expired", time_ms: Date.now() + HOUR }, { sequence: "unsupported" }]) {
+    const [first, second] = await keysAfterRefusal(fields);
+    assert.equal(second, first);
+  }
+});
+
+test("if fetch may resend, a clock that is ahead changes only the time of a sequence", async () => {
+  const [first, second] = await keysAfterRefusal({ sequence: "ahead", time_ms: 1000 });
+  assert.equal(second, first?.replace(/time=.*/, "time=1000"));
+});
+
 test("a page cannot use up its six connections for streams", async () => {
   await using node = await FakeNode.start((exchange) => exchange.stream());
   const client = clientOfPage(node);
