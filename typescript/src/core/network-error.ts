@@ -1,7 +1,7 @@
 /** Interprets the failures of `fetch`. The standard has only TypeError, so the details depend on the runtime. */
 
 const MAX_CAUSES = 8;
-const UNTRUSTED_CERTIFICATE = /CERT|UNABLE_TO_VERIFY|INVALID_CA|invalid peer certificate/;
+const CERTIFICATE_CODE = /CERT|UNABLE_TO_VERIFY|INVALID_CA/;
 
 /**
  * - `misconfigured`: nothing was sent, and no retry can help.
@@ -32,7 +32,7 @@ interface Failure {
 export function networkError(cause: unknown): NetworkError {
   const failures = innermost(cause, MAX_CAUSES);
   const message = failures.map(describe).join(", ");
-  if (failures.some((failure) => UNTRUSTED_CERTIFICATE.test(describe(failure)))) {
+  if (failures.some(isUntrustedCertificate)) {
     return new NetworkError(`${message}: check the URL, and which CAs fetch trusts`, "misconfigured", { cause });
   }
   if (message === "bad port") {
@@ -51,6 +51,11 @@ function innermost(error: unknown, depth: number): Failure[] {
 function describe({ message, code }: Failure): string {
   const text = String(message).trim();
   return typeof code === "string" && !text.includes(code) ? `${text} (${code})` : text;
+}
+
+/** Only Deno has no code. A message may quote the URL, whose key can contain any code, but no space. */
+function isUntrustedCertificate({ message, code }: Failure): boolean {
+  return CERTIFICATE_CODE.test(String(code)) || String(message).includes("invalid peer certificate");
 }
 
 function isBeforeConnection({ syscall, code }: Failure): boolean {

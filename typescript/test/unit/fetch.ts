@@ -45,6 +45,12 @@ test("a write is in doubt after any other failure of fetch", async (t) => {
   await assert.rejects(client.put("k", "v"), { name: "UnknownOutcomeError" });
 });
 
+test("a key in the message of a failure is not taken for a refused certificate", async (t) => {
+  await using node = await FakeNode.start();
+  const client = node.client({ fetch: untilFirstFailure(t, failingWrites(new Error("reset of /v1/kv/CERT"))) });
+  await assert.rejects(client.put("CERT", "v"), { name: "UnknownOutcomeError" });
+});
+
 test("a port that the Fetch standard blocks is reported at once", async () => {
   const failure = new TypeError("fetch failed", { cause: new Error("bad port") });
   const client = new Client("http://node.invalid:10080", { timeout: 600_000, fetch: () => Promise.reject(failure) });
