@@ -52,7 +52,7 @@ test("a registration returns after its lease was deleted, and ends with its sign
   await using client = connect();
   const [lease, key] = [unique(), unique()];
   const controller = new AbortController();
-  const registration = await client.register(lease, { ttl: 3000, signal: controller.signal }, { [key]: "v" });
+  const registration = await client.register(lease, { ttl: 10_000, signal: controller.signal }, { [key]: "v" });
   assert.equal(registration.held, true);
   await client.delete(lease);
   await eventually(async () => (await client.get(key))?.lease === lease);

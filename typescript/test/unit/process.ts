@@ -26,10 +26,23 @@ test("an idle client keeps no process alive, even if it is never closed", async 
 
 test("aborted calls leave nothing behind while the node is frozen", async () => {
   await using node = await FakeNode.start((exchange) => exchange.isCleanup && exchange.refuse(412));
+  // The lock's call waits only a second for its cleanup, so the program also waits for that response.
   await assertEnds(
     node,
-    `const options = { signal: AbortSignal.timeout(300) };
+    `const controller = new AbortController();
+    const options = { signal: controller.signal };
+    const original = fetch;
+    const cleanup = new Promise((resolve) => {
+      globalThis.fetch = async (url, init) => {
+        if (url.includes("wait=")) setTimeout(() => controller.abort(), 300).unref();
+        const response = await original(url, init);
+        const buffered = new Response(await response.text(), response);
+        if (response.status === 412) resolve();
+        return buffered;
+      };
+    });
     await Promise.allSettled([
+      cleanup,
       client.get("k", options),
       client.put("k", "v", options),
       client.watch("", options),
