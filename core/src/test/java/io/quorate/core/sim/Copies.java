@@ -24,7 +24,7 @@ final class Copies {
     SimNode leader = write.ledger.leader;
     return leader.world().oracle.ledgerOf(leader) != write.ledger
         || leader.nowNanos() - write.appendedNanos > Plan.LINK_TIMEOUT_NANOS
-        || (exceedsDefault(write) && precedesSmaller(write))
+        || (exceedsDefault(write) && (precedesSmaller(write) || precedesFormerDefault(write)))
         || !suffice(nodes(write, write.ledger, /* withStreaming= */ true), write, 1);
   }
 
@@ -45,6 +45,13 @@ final class Copies {
             .anyMatch(later -> exceeds(write, later.required, later.zones()))
         || ledger.leader.pendingRequests.stream()
             .anyMatch(request -> exceeds(write, request.required, request.zones));
+  }
+
+  /** A later write may have had the default quorum before the operator lowered that. */
+  private static boolean precedesFormerDefault(ClientWrite write) {
+    Ledger ledger = write.ledger;
+    return write.last().revision.version() < ledger.appended()
+        && write.required <= ledger.leader.world().oracle.defaults.highestReplaced(ledger);
   }
 
   private static boolean exceedsDefault(ClientWrite write) {

@@ -27,8 +27,8 @@ final class DefaultQuorums {
   /** The latest change that has reached each leadership. */
   private final Map<Ledger, Revision> latest = new HashMap<>();
 
-  /** For each leadership, the lowest quorum that a change has replaced. */
-  private final Map<Ledger, Integer> lowestReplaced = new HashMap<>();
+  /** For each leadership, the quorums that changes have replaced. */
+  private final Map<Ledger, IntSummaryStatistics> replaced = new HashMap<>();
 
   private boolean mayHaveBeenAutomatic;
   private boolean mayHaveHadAutomaticMinimum;
@@ -46,7 +46,7 @@ final class DefaultQuorums {
   void onRequested(ClusterSettings settings, @Nullable Ledger ledger) {
     requested.put(SettingsCheck.idOf(settings), settings.writeQuorum());
     if (ledger != null) {
-      lowestReplaced.merge(ledger, lowest(ledger), Math::min);
+      replacedIn(ledger).accept(lowest(ledger));
       latest.put(ledger, SettingsCheck.idOf(settings));
     }
   }
@@ -58,7 +58,16 @@ final class DefaultQuorums {
 
   /** As {@link #lowest}, at any time of the leadership so far. */
   int lowestSoFar(Ledger ledger) {
-    return Math.min(lowest(ledger), lowestReplaced.getOrDefault(ledger, Integer.MAX_VALUE));
+    return Math.min(lowest(ledger), replacedIn(ledger).getMin());
+  }
+
+  /** The highest quorum that a change has replaced in this leadership; negative if none has. */
+  int highestReplaced(Ledger ledger) {
+    return replacedIn(ledger).getMax();
+  }
+
+  private IntSummaryStatistics replacedIn(Ledger ledger) {
+    return replaced.computeIfAbsent(ledger, first -> new IntSummaryStatistics());
   }
 
   /** The fewest followers that a default write of this leadership can need. */
