@@ -6,6 +6,7 @@ import io.quorate.core.data.Revision;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.sim.InvariantViolation.Invariant;
 import io.quorate.core.state.NodeState;
+import io.quorate.core.state.RequestBudget.Account;
 import io.quorate.core.store.Entry;
 import io.quorate.core.view.FollowerState;
 import io.quorate.core.view.FollowerView;
@@ -183,6 +184,9 @@ final class Simulation {
     }
     if (world.oracle.waits.anyWaiting() || node.node().clients().queuedWrites() > 0) {
       return "writes still wait for their conditions or their responses";
+    }
+    if (node.clusterChanges > 0 && node.node().budget().used(Account.HELD) > 0) {
+      return "a switchover holds the writes of absent clients";
     }
     if (members.config().isChanging()) {
       return "a membership change is in progress: " + members;
