@@ -237,10 +237,12 @@ public final class Election {
     return other.epoch() >= leadership.epoch() && leadership.epoch() > 0;
   }
 
-  /** Whether the stored initial membership has changed since this election began. */
+  /** Whether an initial membership has replaced this election's, or has been replaced itself. */
   public boolean hasStaleMembership() {
     Membership stored = state.membership();
-    return stored != null && stored.config().epoch() == 0 && !stored.urls().equals(members.urls());
+    return stored != null
+        && (stored.config().epoch() == 0 || members.config().epoch() == 0)
+        && !stored.urls().equals(members.urls());
   }
 
   /** Whether a current leader has responded. */
