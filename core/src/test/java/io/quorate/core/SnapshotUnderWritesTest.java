@@ -26,8 +26,6 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A leader and one follower that exchange messages without delay, one at a time. */
 final class SnapshotUnderWritesTest extends NoOpOutbox {
@@ -190,9 +188,17 @@ final class SnapshotUnderWritesTest extends NoOpOutbox {
     assertOneSnapshotSuffices();
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void snapshotWithATransactionAlsoHasWhatThatRead(boolean interrupted) {
+  @Test
+  void snapshotWithATransactionAlsoHasWhatThatRead() {
+    assertTransactionArrivesWithItsSource(/* interrupted= */ false);
+  }
+
+  @Test
+  void resumedSnapshotWithATransactionAlsoHasWhatThatRead() {
+    assertTransactionArrivesWithItsSource(/* interrupted= */ true);
+  }
+
+  private void assertTransactionArrivesWithItsSource(boolean interrupted) {
     Key source = keyOfAChunkInFlight();
     Key dependent =
         IntStream.range(0, KEYS)
