@@ -38,9 +38,13 @@ final class CatchUpSimulation {
   /** The largest snapshot that is staged, in the runs that stage any. */
   private static final long STAGED_BYTES = STORE_BYTES / 2;
 
-  /** The sum in docs/internals/log.md. */
+  /** The sum in docs/internals/log.md, without the ends of the segments. */
   private static final long MAX_BYTES =
       2 * STORE_BYTES + SNAPSHOT_BYTES + 2 * STORE_BYTES + 4 * SEGMENT_BYTES;
+
+  /** Each full segment of the log may end with less free space than an entry needs. */
+  private static final long UNUSED_END_BYTES =
+      (SNAPSHOT_BYTES + 2 * STORE_BYTES) / SEGMENT_BYTES * (STORE_BYTES / CatchUpSender.KEYS);
 
   private final Random random;
   private final LogTally tally;
@@ -98,7 +102,8 @@ final class CatchUpSimulation {
         restart();
       }
       check(
-          storage.usedBytes() <= MAX_BYTES + (stagedBytes == 1 ? 0 : 2 * STAGED_BYTES),
+          storage.usedBytes()
+              <= MAX_BYTES + UNUSED_END_BYTES + (stagedBytes == 1 ? 0 : 2 * STAGED_BYTES),
           Invariant.DISK_USE_IS_BOUNDED,
           storage.usedBytes() + " bytes in " + storage.list());
     }
