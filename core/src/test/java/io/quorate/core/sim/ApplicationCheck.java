@@ -26,7 +26,11 @@ final class ApplicationCheck {
 
   /** Checks the results of a batch that gets all keys of the applications. */
   void audit(Ledger ledger, List<Results.Found> found) {
-    if (!world.transactionClients.runsApplications || ledger.mayHaveLostWrites()) {
+    // Not promised: "Without DATA_DIR, revisions can repeat". A stale read then passes its check.
+    boolean revisionsRepeat = !world.plan.durable() && world.oracle.hasDuplicateEpochs();
+    if (!world.transactionClients.runsApplications
+        || ledger.mayHaveLostWrites()
+        || revisionsRepeat) {
       return;
     }
     world.events.record(SimEvent.APPLICATIONS_AUDITED);

@@ -62,7 +62,9 @@ final class ElectionRules implements Observer {
     SimNode voter = request.receiver();
     Vote vote = voter.monitorOf(reply.process()).voteFor(request.leadership());
     if (vote != null && reply.verdict() == Reply.Verdict.ACCEPTED) {
-      requireReported(vote, ((VoteReply) reply).stored());
+      if (reply.hasIntactData()) {
+        requireReported(vote, ((VoteReply) reply).stored());
+      }
       votesFor(request.leadership())
           .put(voter, new Received(vote, reply.lastVersion(), request.sentNanos()));
     } else {
@@ -70,7 +72,9 @@ final class ElectionRules implements Observer {
     }
   }
 
-  /** The policy may have changed since the pre-vote. */
+  /**
+   * The policy may have changed since the pre-vote. No leader relies on a node without its data.
+   */
   private static void requireReported(Vote vote, @Nullable ReportedPolicy reported) {
     if (reported == null || vote.policy().isNewerThan(reported.policy())) {
       throw new InvariantViolation(
