@@ -237,12 +237,16 @@ public final class Election {
     return other.epoch() >= leadership.epoch() && leadership.epoch() > 0;
   }
 
-  /** Whether an initial membership has replaced this election's, or has been replaced itself. */
+  /** Whether this node has stored other members since this election began. */
   public boolean hasStaleMembership() {
     Membership stored = state.membership();
-    return stored != null
-        && (stored.config().epoch() == 0 || members.config().epoch() == 0)
-        && !stored.urls().equals(members.urls());
+    if (stored == null) {
+      return false;
+    }
+    long epoch = stored.config().epoch();
+    return epoch == 0
+        ? !stored.urls().equals(members.urls())
+        : epoch > members.config().epoch() && !stored.hasSameNodes(members);
   }
 
   /** Whether a current leader has responded. */

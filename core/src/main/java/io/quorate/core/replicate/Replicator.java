@@ -188,7 +188,7 @@ public final class Replicator {
   /**
    * The process that a heartbeat names. Before a cluster's first write, that allows an empty node
    * to enter the epoch at once. So the leader then names a founder from the start, and any other
-   * process only after {@link #mayEnter}: that one may have lost a disk.
+   * process only once it has entered by a snapshot: that one may have lost a disk.
    */
   private ProcessIdentity addressee(FollowerProgress follower) {
     ProcessIdentity process = follower.process;

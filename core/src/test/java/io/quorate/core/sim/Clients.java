@@ -1,6 +1,7 @@
 package io.quorate.core.sim;
 
 import io.quorate.core.TestRequests;
+import io.quorate.core.data.Membership;
 import io.quorate.core.data.Receipt;
 import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Condition;
@@ -119,12 +120,17 @@ final class Clients {
   void hangUpIfImpossible(List<SimNode> voters) {
     for (ClientRequest request : outstandingRequests()) {
       if (hasLongTimeout(request)
-          && (!voters.contains(request.node)
+          && (isUnawareOfRemoval(request.node, voters)
               || request.required >= voters.size()
               || request.zones > ZonePlan.spannedBy(voters))) {
         hangUp(request);
       }
     }
+  }
+
+  private static boolean isUnawareOfRemoval(SimNode node, List<SimNode> voters) {
+    Membership stored = node.node().state().membership();
+    return !voters.contains(node) && stored != null && !stored.isRemoved();
   }
 
   /** The requests whose client still waits for the response of a running process. */

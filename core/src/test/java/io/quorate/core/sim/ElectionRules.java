@@ -18,7 +18,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that a candidate wins only with valid votes that have reached it, and takes over all that
@@ -62,9 +61,7 @@ final class ElectionRules implements Observer {
     SimNode voter = request.receiver();
     Vote vote = voter.monitorOf(reply.process()).voteFor(request.leadership());
     if (vote != null && reply.verdict() == Reply.Verdict.ACCEPTED) {
-      if (reply.hasIntactData()) {
-        requireReported(vote, ((VoteReply) reply).stored());
-      }
+      requireReported(vote, (VoteReply) reply);
       votesFor(request.leadership())
           .put(voter, new Received(vote, reply.lastVersion(), request.sentNanos()));
     } else {
@@ -72,11 +69,11 @@ final class ElectionRules implements Observer {
     }
   }
 
-  /**
-   * The policy may have changed since the pre-vote. No leader relies on a node without its data.
-   */
-  private static void requireReported(Vote vote, @Nullable ReportedPolicy reported) {
-    if (reported == null || vote.policy().isNewerThan(reported.policy())) {
+  /** The policy may have changed since the pre-vote. A node without data need not keep one. */
+  private static void requireReported(Vote vote, VoteReply reply) {
+    ReportedPolicy reported = reply.stored();
+    if (reported == null
+        || (reply.hasIntactData() && vote.policy().isNewerThan(reported.policy()))) {
       throw new InvariantViolation(
           Invariant.VOTERS_ARE_MERGED,
           vote.process() + " votes without reporting " + vote.policy());
