@@ -9,8 +9,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
@@ -684,7 +686,16 @@ final class RareMutantsTest {
 
   private final MutantCompiler compiler = new MutantCompiler("core");
 
+  @Test
+  void allApplyToTheSources() {
+    assertThat(MUTANTS).allSatisfy(compiler::editedSources);
+  }
+
   @TestFactory
+  @EnabledIfSystemProperty(
+      named = "quorate.mutant",
+      matches = "all",
+      disabledReason = "compiles a hundred mutants")
   Stream<DynamicTest> eachFailsItsTest() {
     return MUTANTS.stream()
         .map(mutant -> DynamicTest.dynamicTest(mutant.name(), () -> assertCaught(mutant)));

@@ -97,6 +97,7 @@ final class PageIT {
 
   @Test
   @Timeout(180)
+  @Tag("soak")
   void editingKeepsExpiryAndBytesAndDetectsOtherWriters() throws IOException {
     Cluster cluster = nodes.processes(ClusterPlan.withDisks(1));
     cluster.awaitStreaming();
@@ -153,6 +154,7 @@ final class PageIT {
 
   @Test
   @Timeout(180)
+  @Tag("soak")
   void clusterWithoutADelayChangesOnlyAfterUnlockingAndConfirming() throws IOException {
     Cluster cluster = nodes.processes(ClusterPlan.withDisks(2).with("WRITE_QUORUM", "1"));
     cluster.awaitStreaming();

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -108,6 +109,7 @@ final class RecipesIT {
   }
 
   @Test
+  @Tag("soak")
   void javaProgramsPrintWhatThePageShows() throws IOException {
     List<Block> programs =
         blocks("java-client.md", "java").stream()

@@ -104,6 +104,7 @@ final class ArchiveIT {
 
   @Test
   @Tag("tls")
+  @Tag("soak")
   void commandsReportTheirOutcomeInTheExitStatus() {
     Cluster cluster = startCluster();
     String revision = quorate.output("quorate put a/1 @one --if-absent --ttl 1h").strip();
@@ -152,6 +153,7 @@ final class ArchiveIT {
   }
 
   @Test
+  @Tag("soak")
   void watchAndLockOutlastAFailover() throws InterruptedException {
     Cluster cluster = startCluster();
     start("exec quorate watch k --after 0.0", "watch.log");

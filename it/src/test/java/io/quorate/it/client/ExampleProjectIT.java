@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -29,6 +30,7 @@ final class ExampleProjectIT {
 
   @Test
   @Timeout(300)
+  @Tag("soak")
   void exampleRunsAsASeparateProject(@TempDir Path directory) throws IOException {
     ExampleProject project = ExampleProject.copy("java-client", directory);
     Cluster cluster = nodes.processes(ClusterPlan.of(2));

@@ -66,9 +66,9 @@ final class TypeScriptPackageIT {
         directory.resolve("tsconfig.json"),
         """
         {"compilerOptions": {"strict": true, "module": "node16", "target": "es2022", "lib": ["es2022"],
-          "types": ["node"], "typeRoots": ["%s"]}}
+          "types": ["node"], "typeRoots": ["TYPE_ROOT"]}}
         """
-            .formatted(modules.resolve("@types")));
+            .replace("TYPE_ROOT", modules.resolve("@types").toString()));
     assertThat(Command.run(command(modules.resolve(".bin/tsc").toString())))
         .isEqualTo(new Command(0, ""));
     String url = nodes.processes(ClusterPlan.of(0)).leader().url();

@@ -21,6 +21,7 @@ import io.quorate.loadgen.history.Violation.Promise;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -143,6 +144,7 @@ final class PromotionIT {
 
   /** Checks that the history checker finds what a forced promotion can lose. */
   @Test
+  @Tag("soak")
   void checkerFindsAConfirmedWriteLostByAForcedPromotion() {
     Cluster cluster = nodes.processes(ClusterPlan.withDisks(2));
     NodeHandle behind = cluster.follower(1);

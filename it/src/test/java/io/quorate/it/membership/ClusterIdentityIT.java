@@ -36,6 +36,7 @@ final class ClusterIdentityIT {
   @RegisterExtension private final Nodes nodes = new Nodes();
 
   @Test
+  @Tag("soak")
   void lastNodeBecomesANewClusterThatRefusesTheOldOne() throws Exception {
     ProcessCluster old = nodes.processes(PLAN);
     String oldId = Leadership.clusterId(old.leader());

@@ -30,6 +30,7 @@ final class NetworkFaultsIT {
   }
 
   @Test
+  @Tag("soak")
   void followerReconnectedAtANewAddressIsFoundByNameAndCatchesUp() {
     disconnectAndRejoinAt(
         (peerNetwork, address) -> {

@@ -53,6 +53,7 @@ final class ReleasesIT {
 
   @ParameterizedTest
   @CsvSource({"V0_1, manual"})
+  @Tag("soak")
   void rollingUpgradeAndDowngradeUnderLoadLoseNoConfirmedWrite(Release earlier, String failover) {
     Cluster cluster = Releases.start(nodes, earlier, earlier);
     WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 100, 4, 1, 2).withDeletes(20);
