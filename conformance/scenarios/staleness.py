@@ -2,21 +2,39 @@
 
 from __future__ import annotations
 
+import itertools
 import re
 import time
+from functools import partial
 
 from .. import responses
 from ..checks import expect, expect_equal
 from ..node import Node
-from ..rules import ALWAYS, Exchange, before, is_status, is_watch
+from ..rules import ALWAYS, Exchange, before, is_status, is_watch, version_of
 from ..stage import Stage, scenario
-from .caches import HELD_BACK, edit_streams, stop_position
+from .caches import HELD_BACK, edit_streams, position_of, stop_position, write_between_pages
 
 
 def make_lag(s: Stage, nodes: list[Node]) -> None:
     """The streams of these nodes have heartbeats, but no later write."""
     heartbeats = stop_position(nodes, "nothing new")
     s.wait_for(lambda: heartbeats, "a heartbeat is sent")
+
+
+def make_first_stream_crawl(nodes: list[Node]) -> None:
+    """The first of these nodes to serve a watch advances by one write with each heartbeat."""
+    firsts: list[tuple[Node, str]] = []
+    steps = itertools.count()
+
+    def crawl(node: Node, block: str) -> str:
+        firsts.append((node, position_of(block)))
+        slow, start = firsts[0]
+        if node is not slow:
+            return block
+        return f": nothing new\nid: {start.partition('.')[0]}.{version_of(start) + next(steps)}\n\n"
+
+    for node in nodes:
+        node.edit_event = partial(crawl, node)
 
 
 @scenario
@@ -97,6 +115,16 @@ def cache_leaves_a_lagging_follower_without_the_leader(s: Stage) -> None:
     make_lag(s, [s.b if s.b.requests(is_watch) else s.c])
     s.store.put("a", "1")
     cache.becomes({"a": "1"})
+
+
+@scenario
+def cache_loads_from_a_lagging_follower(s: Stage) -> None:
+    """The first load moves to another follower, although it notices the lag only after the timeout of a call."""
+    s.store.write({"in/a": "1", "in/b": "1"})
+    s.a.on(is_watch, responses.WATCH_LIMIT, ALWAYS)
+    write_between_pages(s, {f"out/{number}": "1" for number in range(200)})
+    make_first_stream_crawl([s.b, s.c])
+    s.client(timeout_ms=8_000).cache("in/").opened().becomes({"in/a": "1", "in/b": "1"})
 
 
 @scenario

@@ -14,6 +14,7 @@ from support.fake_node import Reply, event, ok, problem, stream
 
 import quorate
 from quorate import Event, Op
+from quorate._core.lag import MAX_LAG_SECONDS
 from quorate._core.stream import Stream
 
 
@@ -161,6 +162,22 @@ class Currency(FakeNodeCase):
         self.assertTrue(cache.is_current)
         self.advance_clock(0.6 * PATIENCE)
         self.assertEqual((cache.is_current, cache.get("k").text), (False, "v"))
+
+    def test_a_slow_listener_does_not_make_the_copy_leave_its_follower(self) -> None:
+        self.start_patch(mock.patch.object(Stream, "is_on_leader", False))
+        cache = self.open_cache(stream("id: 1.1\n\n", ends=False))
+        connection, last = self.node.requests[-1].connection, 6
+        self.node.status["last_version"] = last
+
+        def listener(events: list[Event]) -> None:
+            if events and (version := events[0].entry.revision.version) < last:
+                connection.sendall(event(version + 1).encode())
+                self.advance_clock(MAX_LAG_SECONDS + 1)
+
+        cache.add_listener(listener)
+        connection.sendall(event(2).encode())
+        eventually(lambda: cache._mirror._position.version == last or len(self.node.requests) > 2)
+        self.assertEqual([request.path.partition("?")[0] for request in self.node.requests], ["/v1/kv", "/v1/watch"])
 
     def test_a_heartbeat_that_names_an_unconfirmed_write_keeps_no_copy_current(self) -> None:
         cache = self.open_cache(stream(": held back by 1.2, 0 of 1 follower\nid: 1.1\n\n", ends=False))

@@ -2,6 +2,7 @@
 
 import "./unit/arguments.js";
 import "./unit/browser.js";
+import "./unit/caches.js";
 import "./unit/claims.js";
 import "./unit/fetch.js";
 import "./unit/process.js";

@@ -7,7 +7,7 @@ import { now } from "./time.js";
 
 const POLL_MS = 4000;
 const TRUST_MS = POLL_MS + 3000; // the next poll follows a heartbeat, and its position arrives with another
-const MAX_LAG_MS = 6000; // a node that takes longer to reach a position leaves the copy stale
+const MAX_LAG_MS = 6000; // a node that keeps the copy waiting longer for a position leaves it stale
 const MAX_AWAITED = 3; // an older position than these could not make the copy current
 
 interface Poll {
@@ -49,14 +49,28 @@ export class Lag {
   #nextPoll = now() + POLL_MS;
   #trustedUntil = now() + TRUST_MS;
   #awaited: Poll[] = [];
+  /** The leader's version by which the node is judged, until the copy has reached it. */
+  #goal = 0;
+  /** For the node, since the goal was set. */
+  #waited = 0;
 
   get isPollDue(): boolean {
     return now() >= this.#nextPoll;
   }
 
-  onPoll(poll: Poll): void {
+  /** Takes the leader's position, while the copy is at `version`. */
+  onPoll(poll: Poll, version: number): void {
+    if (version >= this.#goal) {
+      this.#goal = poll.head.lastVersion;
+      this.#waited = 0;
+    }
     this.#awaited = [...this.#awaited, poll].slice(-MAX_AWAITED);
     this.#nextPoll = poll.requested + POLL_MS;
+  }
+
+  /** Only the time in a read of the stream counts against the node, unlike that in a listener or in a poll. */
+  onWait(milliseconds: number): void {
+    this.#waited += milliseconds;
   }
 
   /** When a copy at this version was last up to date, given the arrival of its last event. */
@@ -69,7 +83,7 @@ export class Lag {
   }
 
   /** Whether a node that has sent this version is too far behind the leader to stay with. */
-  isExcessive(version: number, arrival: number): boolean {
-    return this.#awaited.some((poll) => poll.head.lastVersion > version && arrival - poll.requested > MAX_LAG_MS);
+  isExcessive(version: number): boolean {
+    return version < this.#goal && this.#waited > MAX_LAG_MS;
   }
 }

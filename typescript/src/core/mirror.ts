@@ -49,6 +49,8 @@ export class Mirror implements Cache, Resource {
   #head: Head | undefined;
   /** Of the draft if there is one, and otherwise of the copy. */
   #position = NO_REVISION;
+  /** When the watch has last advanced, or was opened after a load. */
+  #advanced = -Infinity;
   #draft: Map<string, Entry> | undefined;
   /** When the copy was last known to be up to date, by the client's clock and by the wall clock. */
   #fresh = { at: -Infinity, date: Date.now() };
@@ -125,7 +127,9 @@ export class Mirror implements Cache, Resource {
       } catch (error) {
         this.#signal.throwIfAborted();
         const failure = this.#onFailure(error);
-        if (isRefusal(failure) || now() + RECONNECT_PAUSE_MS >= deadline) {
+        // A watch that can resume, as on another follower, keeps its progress. Reloads could go on for ever.
+        const limit = this.#head ? Math.max(deadline, this.#stallDeadline(this.#advanced)) : deadline;
+        if (isRefusal(failure) || now() + RECONNECT_PAUSE_MS >= limit) {
           throw failure;
         }
         await sleep(RECONNECT_PAUSE_MS, this.#signal);
@@ -133,18 +137,20 @@ export class Mirror implements Cache, Resource {
     }
   }
 
-  /** Fails once the watch has not advanced for the timeout, plus the time for a heartbeat. */
   async #catchUp(connection: Connection): Promise<void> {
-    let advanced = now();
+    const connected = now();
     while (!this.#isUnbroken) {
-      if (now() - advanced > this.#calls.settings.timeout + MAX_SILENCE_MS) {
+      if (now() > this.#stallDeadline(Math.max(connected, this.#advanced))) {
         const reason = "its node lags, or an unconfirmed write holds it back";
         throw new UnavailableError(`the watch has not passed the writes made during the load in time: ${reason}`);
       }
-      const before = this.#position;
       await this.#receive(connection);
-      advanced = this.#position.compare(before) > 0 ? now() : advanced;
     }
+  }
+
+  /** The first load fails once the watch has not advanced for the timeout, plus the time for a heartbeat. */
+  #stallDeadline(advanced: number): number {
+    return advanced + this.#calls.settings.timeout + MAX_SILENCE_MS;
   }
 
   async #keepCurrent(): Promise<void> {
@@ -162,7 +168,8 @@ export class Mirror implements Cache, Resource {
   async #connect(): Promise<Connection> {
     let head = await readHead(this.#store, this.#scope);
     let loadedAt: number | undefined;
-    if (!this.#head || !continues(head, this.#head)) {
+    const needsLoad = !this.#head || !continues(head, this.#head);
+    if (needsLoad) {
       this.#head = undefined;
       const snapshot = await load(this.#store, this.prefix, head, this.#scope);
       [head, this.#position, this.#draft] = [snapshot.head, snapshot.revision, snapshot.entries];
@@ -172,6 +179,9 @@ export class Mirror implements Cache, Resource {
     const lag = new Lag();
     const stream = await openStream(this.#calls, { prefix: this.prefix }, this.#position, this.#scope);
     this.#connection = { stream, head, lag };
+    if (needsLoad) {
+      this.#advanced = now();
+    }
     // A single page need not wait for the watch to reach the head.
     if (loadedAt !== undefined && this.#draft) {
       this.#contents.replace(this.#draft, this.#position);
@@ -182,9 +192,15 @@ export class Mirror implements Cache, Resource {
 
   async #receive(connection: Connection): Promise<void> {
     const { stream, head, lag } = connection;
-    for (const step of await stream.read()) {
+    const [before, started] = [this.#position, now()];
+    const steps = await stream.read();
+    lag.onWait(stream.lastHeard - started);
+    for (const step of steps) {
       this.#signal.throwIfAborted(); // a listener may have closed the copy
       this.#onStep(step, head);
+    }
+    if (this.#position.compare(before) > 0) {
+      this.#advanced = stream.lastHeard;
     }
     if (!stream.parser.isHeldBack) {
       if (!this.#draft && this.#position.version >= head.lastVersion) {
@@ -222,7 +238,7 @@ export class Mirror implements Cache, Resource {
   /** Only between batches, so that a narrow link cannot make the copy fetch the same one for ever. */
   #leaveIfLagging({ stream, lag }: Connection): void {
     const mayLeave = !stream.route.leads && stream.parser.isBetweenBatches;
-    if (mayLeave && lag.isExcessive(this.#position.version, stream.lastHeard)) {
+    if (mayLeave && lag.isExcessive(this.#position.version)) {
       this.#calls.router.onLag(stream.route);
       throw new NetworkError("the node lags behind the leader");
     }
@@ -234,7 +250,7 @@ export class Mirror implements Cache, Resource {
       throw new HistoryGoneError("the leader has changed, and may lack writes that the copy has");
     }
     if (poll) {
-      lag.onPoll(poll);
+      lag.onPoll(poll, this.#position.version);
     }
   }
 

@@ -57,6 +57,7 @@ class Mirror:
         self._is_drained = False  # whether the last read of the stream has found nothing
         self._head: Head | None = None  # None if the keys have to be loaded
         self._position = Revision(0, 0)  # of the draft if there is one, and otherwise of the copy
+        self._advanced = -math.inf  # when the watch has last advanced, or was opened after a load
         self._draft: Contents | None = None
         self._batch: list[Event] = []  # the events that wait for the last one of their batch
         self._fresh = self._moment(self.runtime.now())  # when the copy was last known to be up to date
@@ -83,7 +84,9 @@ class Mirror:
                 await self._catch_up()
             except (UnavailableError, HistoryGoneError, NetworkError) as error:
                 self._on_failure(error)
-                if self.error and self.runtime.now() + RECONNECT_PAUSE_SECONDS >= deadline:
+                # A watch that can resume, as on another follower, keeps its progress. Reloads could go on for ever.
+                limit = max(deadline, self._stall_deadline(self._advanced)) if self._head else deadline
+                if self.error and self.runtime.now() + RECONNECT_PAUSE_SECONDS >= limit:
                     raise self.error from None
                 await self.runtime.sleep(RECONNECT_PAUSE_SECONDS)
         self.start()
@@ -126,27 +129,31 @@ class Mirror:
                 self.close()
 
     async def _catch_up(self) -> None:
-        """Fails once the watch has not advanced for the timeout, plus the time for a heartbeat."""
-        position, advanced = self._position, self.runtime.now()
+        connected = self.runtime.now()
         while not self._is_unbroken and not self.closed:
-            if self._position != position:
-                position, advanced = self._position, self.runtime.now()
-            if self.runtime.now() - advanced > self._store.calls.timeout + MAX_SILENCE_SECONDS:
+            if self.runtime.now() > self._stall_deadline(max(connected, self._advanced)):
                 raise UnavailableError(
                     "the watch has not passed the writes made during the load in time:"
                     " its node lags, or an unconfirmed write holds it back"
                 )
             await self._receive()
 
+    def _stall_deadline(self, advanced: float) -> float:
+        """The first load fails once the watch has not advanced for the timeout, plus the time for a heartbeat."""
+        return advanced + self._store.calls.timeout + MAX_SILENCE_SECONDS
+
     async def _connect(self) -> None:
         head, loaded = await read_head(self._store, self._scope), None
-        if not self._head or not head.continues(self._head):
+        needs_load = not self._head or not head.continues(self._head)
+        if needs_load:
             self._head = None
             snapshot = await load(self._store, self.prefix, head, self._scope)
             head, self._position, self._draft = snapshot.head, snapshot.revision, Contents(snapshot.entries)
             loaded = self.runtime.now() if snapshot.is_one_moment else None
         self._head, self._lag = head, Lag(self.runtime.now())
         self._stream = await open_stream(self._store.calls, Filter(self.prefix), self._position, self._scope)
+        if needs_load:
+            self._advanced = self.runtime.now()
         if loaded is not None and self._draft:  # a single page need not wait for the watch to reach the head
             await self._publish(differences(self.contents.copy(), self._draft.copy(), self._position))
             self._mark_fresh(loaded)
@@ -154,10 +161,15 @@ class Mirror:
     async def _receive(self) -> None:
         stream, head = self._stream, self._head
         assert stream and head
-        steps = await stream.read(math.inf if self._is_drained else self.runtime.now())
+        position, started = self._position, self.runtime.now()
+        steps = await stream.read(math.inf if self._is_drained else started)
+        if self._is_drained:
+            self._lag.on_wait(self.runtime.now() - started)
         self._is_drained = steps is None
         for step in steps or ():
             await self._on_step(step, head)
+        if self._position != position:
+            self._advanced = stream.last_heard
         has_caught_up = not self._draft and self._position.version >= head.last_version and not stream.held_back
         # A stream with a backlog would keep a copy current whose listeners fall further and further behind.
         if has_caught_up and (self._is_drained or not self._is_unbroken):
@@ -169,11 +181,7 @@ class Mirror:
 
     def _leave_if_lagging(self, stream: Stream) -> None:
         """Only between batches, so that a narrow link cannot make the copy fetch the same one for ever."""
-        if (
-            not stream.is_on_leader
-            and not self._batch
-            and self._lag.is_excessive(self._position.version, stream.last_heard)
-        ):
+        if not stream.is_on_leader and not self._batch and self._lag.is_excessive(self._position.version):
             stream.report_lag()
             raise NetworkError("the node lags behind the leader")
 
@@ -181,7 +189,7 @@ class Mirror:
         if latest := await self._poller.poll(self._poll_scope):
             if not latest.head.continues(head):
                 raise HistoryGoneError("the leader has changed, and may lack writes that the copy has")
-            self._lag.on_poll(latest.head.last_version, latest.requested)
+            self._lag.on_poll(latest.head.last_version, latest.requested, self._position.version)
 
     async def _on_step(self, step: Step, head: Head) -> None:
         if step.event:
