@@ -86,7 +86,8 @@ class AsyncClient:
     async def get_from_follower(self, key: str) -> Entry | None:
         """Returns a follower's value, or None if the key is absent. Reads the leader if no follower responds in time.
 
-        The value may be stale, but is never older than what this client has written, or read with either kind of get.
+        The value may be stale, but is never older than a write of this client, or an entry that either kind of get has
+        returned. An absent key has no revision, so a follower may still return a key that a get has found absent.
 
         Args:
             key: The key.
