@@ -82,5 +82,9 @@ export function closedError(): UnavailableError {
 }
 
 export function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
+  try {
+    return error instanceof Error ? error.message : String(error);
+  } catch {
+    return "a value without a text"; // an application can throw anything, such as an object without a prototype
+  }
 }

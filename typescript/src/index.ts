@@ -16,4 +16,5 @@ export {
 export type { Cache, Election, Lease, Lock, Registration, Transaction, Watch } from "./handles.js";
 export { Op } from "./operations.js";
 export type * from "./options.js";
+export type * from "./reports.js";
 export { BatchResult, Entry, Revision, type Value, type WatchEvent, type WriteResult } from "./values.js";

@@ -1,6 +1,7 @@
 /** The options of the client and its calls. Durations are milliseconds. */
 
 import type { Lease } from "./handles.js";
+import type { CallReport, LeaderChange } from "./reports.js";
 import type { Revision, Value } from "./values.js";
 
 /** How many followers must acknowledge a write. */
@@ -42,6 +43,13 @@ export interface ClientOptions {
   readonly fetch?: Fetch | undefined;
   /** Gets the failures that no call can throw, such as the loss of a lock. Default: `console.warn`. */
   readonly onWarning?: ((warning: Error) => void) | undefined;
+  /**
+   * Gets a report of each request that has ended, in the async context of its caller. A call that makes several, such
+   * as `update`, reports each. The result is not awaited, and an error goes to `onWarning`.
+   */
+  readonly onCall?: ((report: CallReport) => unknown) | undefined;
+  /** Is called when the client finds a leader in another epoch than the last one. An error goes to `onWarning`. */
+  readonly onLeaderChange?: ((leader: LeaderChange) => unknown) | undefined;
   /** How many watches, caches and waits for locks may be open. Default: 4 in a browser, and no limit elsewhere. */
   readonly maxStreams?: number | undefined;
 }

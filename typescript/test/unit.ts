@@ -6,4 +6,5 @@ import "./unit/caches.js";
 import "./unit/claims.js";
 import "./unit/fetch.js";
 import "./unit/process.js";
+import "./unit/reports.js";
 import "./unit/signals.js";

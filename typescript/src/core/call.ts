@@ -2,11 +2,13 @@
 
 import { closedError, type QuorateError, RejectedError, UnavailableError } from "../errors.js";
 import { MalformedError } from "../json.js";
+import type { CallKind } from "../reports.js";
 import { Backoff } from "./backoff.js";
 import type { Calls } from "./calls.js";
 import { NetworkError } from "./network-error.js";
 import type { Route } from "./probe.js";
 import { isQueueFull, refusal, statusOf } from "./refusals.js";
+import { kindOf } from "./reporter.js";
 import type { Request } from "./requests.js";
 import type { Scope } from "./scope.js";
 import { ignore } from "./signals.js";
@@ -22,8 +24,10 @@ export const RESPONSE_GRACE_MS = 1000; // how long after a node's own timeout it
 export type Parser<T> = (reply: Reply, route: Route) => T;
 
 export class Call<T> {
+  readonly scope: Scope;
+  /** How many times the request was given to `fetch`. */
+  attempts = 0;
   protected readonly calls: Calls;
-  protected readonly scope: Scope;
   protected request: Request;
   readonly #parse: Parser<T>;
   readonly #write: Write | undefined;
@@ -38,6 +42,10 @@ export class Call<T> {
     this.#parse = parse;
     this.#write = write;
     this.#needsForwarding = calls.settings.isBrowser; // a redirect that the browser hides would put a write in doubt
+  }
+
+  get kind(): CallKind {
+    return kindOf(this.request, this.#write?.items ?? [], this.scope);
   }
 
   async run(start: number): Promise<T> {
@@ -87,6 +95,7 @@ export class Call<T> {
     let isSent = false;
     const request = this.#forAttempt(route, timeout, () => {
       isSent = true;
+      this.attempts++;
       this.#write?.onSend();
     });
     try {

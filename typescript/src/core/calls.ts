@@ -12,6 +12,7 @@ import { Admission } from "./admission.js";
 import { Call, type Parser } from "./call.js";
 import type { Item } from "./item.js";
 import type { Route } from "./probe.js";
+import { Reporter } from "./reporter.js";
 import type { Request } from "./requests.js";
 import { Resources } from "./resources.js";
 import { FOLLOWER_MS, Router } from "./router.js";
@@ -24,6 +25,7 @@ import { type Slot, Write } from "./writes.js";
 export class Calls {
   readonly settings: Settings;
   readonly transport: Transport;
+  readonly reporter: Reporter;
   readonly router: Router;
   readonly resources: Resources;
   readonly #freeSlots: Slot[] = [];
@@ -33,27 +35,31 @@ export class Calls {
   constructor(settings: Settings) {
     this.settings = settings;
     this.transport = new Transport(settings);
-    this.router = new Router(this.transport, settings.urls);
+    this.reporter = new Reporter(settings);
+    this.router = new Router(this.transport, this.reporter, settings.urls);
     this.resources = new Resources(settings);
     this.#reads = new Admission(settings.maxCalls);
     this.#writes = new Admission(settings.maxCalls);
   }
 
   read<T>(request: Request, parse: Parser<T>, scope: Scope): Promise<T> {
-    return this.#admit(this.#reads, scope, (start) => new Call(this, request, parse, scope).run(start));
+    const call = new Call(this, request, parse, scope);
+    return this.#submit(call, this.#reads, (start) => call.run(start));
   }
 
   /** Makes a single attempt at a follower. */
   readFrom<T>(follower: Route, request: Request, parse: Parser<T>, scope: Scope): Promise<T> {
-    return this.#admit(this.#reads, scope, () => new Call(this, request, parse, scope).attempt(follower, FOLLOWER_MS));
+    const call = new Call(this, request, parse, scope);
+    return this.#submit(call, this.#reads, () => call.attempt(follower, FOLLOWER_MS));
   }
 
   /** Throws UnknownOutcomeError in place of any error that does not prove that the write was not applied. */
   write<T>(request: Request, items: readonly Item[], parse: Parser<T>, scope: Scope): Promise<T> {
-    return this.#admit(this.#writes, scope, async (start) => {
-      const write = new Write(items, this.#freeSlots, this.settings.mayResend);
+    const write = new Write(items, this.#freeSlots, this.settings.mayResend);
+    const call = new Call(this, request, parse, scope, write);
+    return this.#submit(call, this.#writes, async (start) => {
       try {
-        return await new Call(this, request, parse, scope, write).run(start);
+        return await call.run(start);
       } catch (cause) {
         // A signal's reason proves nothing, even if it is the error of another call.
         if (write.isSettledBy(cause === scope.signal?.reason ? undefined : cause)) {
@@ -65,6 +71,10 @@ export class Calls {
         write.end();
       }
     });
+  }
+
+  #submit<T>(call: Call<T>, admission: Admission, run: (start: number) => Promise<T>): Promise<T> {
+    return this.reporter.observe(call, () => this.#admit(admission, call.scope, run));
   }
 
   async #admit<T>(admission: Admission, scope: Scope, run: (start: number) => Promise<T>): Promise<T> {

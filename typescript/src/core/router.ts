@@ -2,6 +2,7 @@
 
 import { UnavailableError } from "../errors.js";
 import { type Nodes, probe, Route } from "./probe.js";
+import type { Reporter } from "./reporter.js";
 import { Search } from "./search.js";
 import { DeadlineError, now, within } from "./time.js";
 import type { Transport } from "./transport.js";
@@ -30,6 +31,7 @@ interface Alternatives {
 
 export class Router {
   readonly #transport: Transport;
+  readonly #reporter: Reporter;
   readonly #given: Nodes;
   #peers: Nodes = new Map();
   #search: SharedSearch | undefined;
@@ -41,8 +43,9 @@ export class Router {
   /** By URL. */
   readonly #laggedUntil = new Map<string, number>();
 
-  constructor(transport: Transport, given: readonly string[]) {
+  constructor(transport: Transport, reporter: Reporter, given: readonly string[]) {
     this.#transport = transport;
+    this.#reporter = reporter;
     this.#given = new Map(given.map((url) => [url, undefined]));
   }
 
@@ -149,6 +152,9 @@ export class Router {
     this.#routeSince = now();
     this.#routeUntil = this.#routeSince + REFRESH_MS;
     this.#route = route;
+    if (route.leads) {
+      this.#reporter.onLeader(route);
+    }
     return route;
   }
 

@@ -13,7 +13,7 @@ const MAX_CALLS = 64;
 const MAX_STREAMS_IN_BROWSER = 4;
 const MAX_CALLS_IN_BROWSER = 2;
 
-export interface Settings extends Platform {
+export interface Settings extends Platform, Pick<ClientOptions, "onCall" | "onLeaderChange"> {
   readonly urls: readonly string[];
   readonly timeout: number;
   readonly token: Token;
@@ -26,12 +26,14 @@ export interface Settings extends Platform {
 }
 
 export function checkedSettings(urls: string | URL | readonly (string | URL)[], options: ClientOptions): Settings {
-  checkOptions(options, ["timeout", "token", "fetch", "onWarning", "maxStreams"]);
+  checkOptions(options, ["timeout", "token", "fetch", "onWarning", "onCall", "onLeaderChange", "maxStreams"]);
   const platform = detectPlatform();
-  const { fetch = globalFetch, onWarning = printWarning } = options;
+  const { fetch = globalFetch, onWarning = printWarning, onCall, onLeaderChange } = options;
   const { maxStreams = platform.isBrowser ? MAX_STREAMS_IN_BROWSER : Infinity } = options;
   checkFunction("fetch", fetch);
   checkFunction("onWarning", onWarning);
+  checkFunction("onCall", onCall ?? ignore);
+  checkFunction("onLeaderChange", onLeaderChange ?? ignore);
   return {
     ...platform,
     urls: [urls].flat().join(",").split(",").map(checkedUrl),
@@ -41,6 +43,8 @@ export function checkedSettings(urls: string | URL | readonly (string | URL)[], 
     maxCalls: platform.isBrowser ? MAX_CALLS_IN_BROWSER : MAX_CALLS,
     maxStreams: checkedNumber("maxStreams", maxStreams, 1),
     warn: (warning) => void (async () => onWarning(warning))().catch(ignore),
+    onCall,
+    onLeaderChange,
   };
 }
 

@@ -16,7 +16,8 @@ import type { Reply } from "./transport.js";
 const UNDECIDED_MS = 2000; // how long a 410 waits for a node that fails. Some clients never reach the followers
 
 export function openStream(calls: Calls, filter: Filter, after: Revision | undefined, scope: Scope): Promise<Stream> {
-  return new StreamCall(calls, filter, after, scope).run(now());
+  const call = new StreamCall(calls, filter, after, scope);
+  return calls.reporter.observe(call, () => call.run(now()));
 }
 
 /** Prefers the leader, whose events are the earliest. Tries the others if it lacks capacity or history. */

@@ -15,7 +15,7 @@ export interface Slot {
 
 /** What the attempts of one write share. */
 export class Write {
-  readonly #items: readonly Item[];
+  readonly items: readonly Item[];
   readonly #freeSlots: Slot[];
   readonly #mayResend: boolean;
   /** The attempts that were given to `fetch`, and are not known to be without effect. */
@@ -28,7 +28,7 @@ export class Write {
   #keyKind: "sequence" | "random" | "none" = "sequence";
 
   constructor(items: readonly Item[], freeSlots: Slot[], mayResend: boolean) {
-    this.#items = items;
+    this.items = items;
     this.#freeSlots = freeSlots;
     this.#mayResend = mayResend;
   }
@@ -87,7 +87,7 @@ export class Write {
   isSettledBy(error: unknown): boolean {
     if (this.#isInDoubt) {
       // A late copy could still be applied, unless it needs a revision that has passed for good.
-      const failed = error instanceof ConditionFailedError && !error.problem.no_such_lease && this.#items[error.index];
+      const failed = error instanceof ConditionFailedError && !error.problem.no_such_lease && this.items[error.index];
       return failed ? needsRevision(failed) : false;
     }
     if (this.#mayResend && this.#hasSent) {
@@ -114,7 +114,7 @@ export class Write {
   }
 
   #checkLeases(): void {
-    for (const [position, item] of this.#items.entries()) {
+    for (const [position, item] of this.items.entries()) {
       if (item.hasLeaseEnded?.()) {
         const problem = { item: position + 1, no_such_lease: true };
         throw new ConditionFailedError(`the lease ${item.lease} has ended: create a new one`, { problem });
