@@ -199,6 +199,7 @@ final class ClientRequest implements Waiter {
     refusal = newRefusal;
     node.pendingRequests.remove(this);
     oracle.onRefused(this, newRefusal);
+    node.world().tell(observer -> observer.onRefused(this, newRefusal));
   }
 
   private void requireNotDone(Object next) {

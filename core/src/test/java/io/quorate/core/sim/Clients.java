@@ -66,9 +66,13 @@ final class Clients {
 
   /** Sends one change with this quorum, outside the random workload. */
   ClientRequest send(SimNode node, Change change, int quorum) {
-    ClientRequest request =
-        new ClientRequest(
-            world, node, List.of(change), null, quorum, node.nowNanos() + Plan.LINK_TIMEOUT_NANOS);
+    return send(node, change, quorum, 1, Plan.LINK_TIMEOUT_NANOS);
+  }
+
+  ClientRequest send(SimNode node, Change change, int quorum, int zones, long timeoutNanos) {
+    long deadlineNanos = node.nowNanos() + timeoutNanos;
+    var request = new ClientRequest(world, node, List.of(change), null, quorum, deadlineNanos);
+    request.zones = zones;
     node.run(() -> send(node, request));
     return request;
   }

@@ -10,8 +10,10 @@ import io.quorate.core.store.EntityTags;
 import io.quorate.core.store.Entry;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,14 +63,24 @@ final class ConditionCheck {
 
   /**
    * The changes as the checks of expiry and leases must see them, before the write is added to the
-   * ledger: an add with {@code ttl_if_new} has that time to live if its key is absent.
+   * ledger: an add with {@code ttl_if_new} has that time to live if its key is absent. Later adds
+   * of a list keep it.
    */
   List<Change> withTtlIfNew(Ledger ledger, List<Change> changes) {
-    return changes.stream().map(change -> withTtlIfNew(ledger, change)).toList();
+    Map<Key, Change> firstOfKey = new HashMap<>();
+    changes.forEach(change -> firstOfKey.putIfAbsent(change.key(), change));
+    return changes.stream()
+        .map(
+            change ->
+                withTtlIfNew(ledger, change, Objects.requireNonNull(firstOfKey.get(change.key()))))
+        .toList();
   }
 
-  private Change withTtlIfNew(Ledger ledger, Change change) {
-    if (!(change.operation() instanceof Operation.Add add) || add.ttlIfNewMillis() == 0) {
+  private Change withTtlIfNew(Ledger ledger, Change change, Change first) {
+    if (!(change.operation() instanceof Operation.Add add)
+        || change.ttlMillis() != Change.KEEP_TTL
+        || !(first.operation() instanceof Operation.Add creating)
+        || creating.ttlIfNewMillis() == 0) {
       return change;
     }
     if (newest(ledger, oracle.keys.indexOf(change.key())) != null) {
@@ -76,7 +88,8 @@ final class ConditionCheck {
       return change;
     }
     oracle.events().record(SimEvent.TTL_IF_NEW_APPLIED);
-    return new Change(change.key(), null, change.condition(), add.ttlIfNewMillis(), null, add, 0);
+    return new Change(
+        change.key(), null, change.condition(), creating.ttlIfNewMillis(), null, add, 0);
   }
 
   /** Whether the conditions of all changes hold for the newest writes of their keys. */

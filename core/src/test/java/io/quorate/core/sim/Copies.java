@@ -51,7 +51,7 @@ final class Copies {
   private static boolean precedesFormerDefault(ClientWrite write) {
     Ledger ledger = write.ledger;
     return write.last().revision.version() < ledger.appended()
-        && write.required <= ledger.leader.world().oracle.defaults.highestReplaced(ledger);
+        && ledger.leader.world().oracle.defaults.wasWithinDefault(write);
   }
 
   private static boolean exceedsDefault(ClientWrite write) {

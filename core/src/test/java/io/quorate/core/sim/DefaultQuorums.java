@@ -6,8 +6,10 @@ import io.quorate.core.data.Revision;
 import io.quorate.core.membership.QuorumChange;
 import io.quorate.core.quorum.MinimumQuorum;
 import io.quorate.core.sim.InvariantViolation.Invariant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IntSummaryStatistics;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +21,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class DefaultQuorums {
 
+  /**
+   * A quorum that a change has replaced, and the leader's time and newest version at that moment.
+   */
+  private record Replaced(Ledger ledger, int quorum, long nanos, long version) {}
+
   private final SimWorld world;
 
   /** The quorum of each change of the settings, by {@link SettingsCheck#idOf}. */
@@ -27,8 +34,7 @@ final class DefaultQuorums {
   /** The latest change that has reached each leadership. */
   private final Map<Ledger, Revision> latest = new HashMap<>();
 
-  /** For each leadership, the quorums that changes have replaced. */
-  private final Map<Ledger, IntSummaryStatistics> replaced = new HashMap<>();
+  private final List<Replaced> replaced = new ArrayList<>();
 
   private boolean mayHaveBeenAutomatic;
   private boolean mayHaveHadAutomaticMinimum;
@@ -46,7 +52,8 @@ final class DefaultQuorums {
   void onRequested(ClusterSettings settings, @Nullable Ledger ledger) {
     requested.put(SettingsCheck.idOf(settings), settings.writeQuorum());
     if (ledger != null) {
-      replacedIn(ledger).accept(lowest(ledger));
+      replaced.add(
+          new Replaced(ledger, lowest(ledger), ledger.leader.nowNanos(), ledger.appended()));
       latest.put(ledger, SettingsCheck.idOf(settings));
     }
   }
@@ -56,18 +63,22 @@ final class DefaultQuorums {
     mayHaveHadAutomaticMinimum |= Objects.equals(change.minimum(), MinimumQuorum.AUTOMATIC);
   }
 
-  /** As {@link #lowest}, at any time of the leadership so far. */
-  int lowestSoFar(Ledger ledger) {
-    return Math.min(lowest(ledger), replacedIn(ledger).getMin());
+  /** As {@link #lowest}, at any time since this one on the leader's clock. */
+  int lowestSince(Ledger ledger, long nanos) {
+    return replaced.stream()
+        .filter(each -> each.ledger() == ledger && each.nanos() >= nanos)
+        .map(Replaced::quorum)
+        .reduce(lowest(ledger), Math::min);
   }
 
-  /** The highest quorum that a change has replaced in this leadership; negative if none has. */
-  int highestReplaced(Ledger ledger) {
-    return replacedIn(ledger).getMax();
-  }
-
-  private IntSummaryStatistics replacedIn(Ledger ledger) {
-    return replaced.computeIfAbsent(ledger, first -> new IntSummaryStatistics());
+  /** Whether the write needed no more than a default quorum that was replaced after its append. */
+  boolean wasWithinDefault(ClientWrite write) {
+    return replaced.stream()
+        .anyMatch(
+            each ->
+                each.ledger() == write.ledger
+                    && each.version() >= write.revision.version()
+                    && each.quorum() >= write.required);
   }
 
   /** The fewest followers that a default write of this leadership can need. */

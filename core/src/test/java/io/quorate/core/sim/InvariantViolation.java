@@ -205,7 +205,23 @@ final class InvariantViolation extends AssertionError {
     /** The cluster time continues across restarts, and follows only the node's leader. */
     CLOCK_CONTINUES,
     /** A write gets its response when its timeout ends. */
-    RESPONSE_IN_TIME
+    RESPONSE_IN_TIME,
+    /** A page shows its keys as they are when its reader ends, whatever was written meanwhile. */
+    PAGE_IS_CURRENT,
+    /** A copy of a store shows the moment at which it began. */
+    COPY_IS_OF_ITS_START,
+    /** A snapshot has the batches and the sources of the writes that came while it was sent. */
+    SNAPSHOT_KEEPS_UP,
+    /** A leader counts its own pause as an outage. */
+    PAUSE_IS_AN_OUTAGE,
+    /** The revocation of a lock needs no lost follower, and passes back pressure. */
+    REVOCATION_IS_ADMITTED,
+    /** A membership change holds writes only briefly, whatever becomes of its node and request. */
+    HOLD_ENDS,
+    /** A running voter is removed only once the others have its writes in a second zone. */
+    REMOVAL_LEAVES_ZONES,
+    /** A leader admits few writes of a client that does not wait for the followers. */
+    FLOOD_IS_BOUNDED
   }
 
   private final Invariant invariant;

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
 
 /** In some seeds, sends lists of independent writes, mostly of two keys that repeat. */
 final class ListClients {
@@ -23,12 +24,17 @@ final class ListClients {
   private final SplittableRandom random;
   private final boolean active;
   private final SplittableRandom retries;
+
+  /** Draws the {@code ttl_if_new} of adds; null if they have none. */
+  private final @Nullable SplittableRandom firstTtls;
+
   private long values;
 
   ListClients(SimWorld world) {
     this.world = world;
     this.random = world.randomFor("lists");
     this.retries = world.randomFor("retries of lists");
+    this.firstTtls = world.scenario.isSwarm() ? world.randomFor("ttl_if_new in lists") : null;
     this.active = world.hasFeature(random, 6) && !world.transactionClients.runsApplications;
     if (active) {
       world.oracle.keys.add(WriteLists.NOTHING.key());
@@ -79,6 +85,10 @@ final class ListClients {
     return Long.toString(++values).getBytes(StandardCharsets.UTF_8);
   }
 
+  private long drawTtlIfNew() {
+    return firstTtls != null && firstTtls.nextBoolean() ? firstTtls.nextLong(1, 60) : 0;
+  }
+
   private Change drawItem(Key key, boolean counts) {
     if (random.nextInt(20) == 0) {
       return WriteLists.NOTHING;
@@ -86,7 +96,9 @@ final class ListClients {
     long ttlMillis = random.nextInt(6) == 0 ? random.nextLong(1, 100) : 0;
     if (counts && random.nextInt(5) > 0) {
       var add =
-          new Operation.Add(random.nextInt(10) == 0 ? Long.MAX_VALUE : random.nextLong(-9, 10), 0);
+          new Operation.Add(
+              random.nextInt(10) == 0 ? Long.MAX_VALUE : random.nextLong(-9, 10),
+              ttlMillis == 0 ? drawTtlIfNew() : 0);
       return new Change(
           key, null, Condition.NONE, ttlMillis == 0 ? Change.KEEP_TTL : ttlMillis, null, add, 0);
     }

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 
 /**
@@ -19,8 +20,21 @@ import java.util.function.Predicate;
 final class MinimumCheck {
   private final SimWorld world;
 
+  /** The highest minimum that the operator has requested. */
+  private int highestRequested;
+
   MinimumCheck(SimWorld world) {
     this.world = world;
+  }
+
+  void onRequested(QuorumChange change) {
+    highestRequested = Math.max(highestRequested, Objects.requireNonNullElse(change.minimum(), 0));
+  }
+
+  /** No leader can enforce more than this. An automatic minimum rises to half of the nodes. */
+  int highestPossible() {
+    return Math.max(
+        Math.max(world.plan.initialMinimum(), highestRequested), world.plan.totalNodes() / 2);
   }
 
   /**

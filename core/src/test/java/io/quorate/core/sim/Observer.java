@@ -1,6 +1,7 @@
 package io.quorate.core.sim;
 
 import io.quorate.core.data.ClusterSettings;
+import io.quorate.core.data.Refusal;
 import io.quorate.core.kv.WriteResult;
 import io.quorate.core.message.LeaderHeartbeat;
 import io.quorate.core.message.Reply;
@@ -70,6 +71,9 @@ interface Observer {
 
   /** A client gets the response to a request whose write has a version. */
   default void onCompleted(ClientRequest request, WriteResult result) {}
+
+  /** A client's request, or the revocation of its lock, is refused. */
+  default void onRefused(ClientRequest request, Refusal refusal) {}
 
   /** The leader reports that every later one inherits these settings. */
   default void onSettingsCommitted(Ledger ledger, ClusterSettings settings) {}

@@ -296,6 +296,7 @@ final class Operator {
   void changeQuorums(SimNode leader, QuorumChange change) {
     world.trace(() -> "operator sends " + leader + " " + change);
     world.oracle.defaults.onRequested(change);
+    world.oracle.minimum.onRequested(change);
     leader.quorumChanges++;
     leader.run(
         () ->

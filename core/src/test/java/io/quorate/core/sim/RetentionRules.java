@@ -50,7 +50,7 @@ final class RetentionRules implements Observer {
     int witnesses =
         leader.countVoters(
             voter -> voter.followedNanos >= nanos && voter.newestAcknowledged() >= version);
-    if (witnesses < Math.min(leader.voters.size(), world.oracle.defaults.lowestSoFar(ledger))
+    if (witnesses < Math.min(leader.voters.size(), world.oracle.defaults.lowestSince(ledger, nanos))
         || ledger.leader.monitor().durableState().appliedVersion() < version) {
       throw new InvariantViolation(
           Invariant.WRITABLE_BY_EVIDENCE,

@@ -12,13 +12,15 @@ import io.quorate.core.view.FollowerState;
 import io.quorate.core.view.FollowerView;
 import java.util.List;
 import java.util.Objects;
+import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Runs one {@link Scenario} of a seed: a storm of writes and faults, sometimes the loss of a zone,
- * a calm phase until all nodes have caught up, and, except in a swarm, mostly an {@link Outage}, a
- * check of {@link Liveness}, a {@link LaggingQuorum} or {@link SlowParts}. The invariants that an
- * event affects are checked after that event, and all of them at the end.
+ * a calm phase until all nodes have caught up, and mostly a last phase. That is an {@link Outage},
+ * a check of {@link Liveness}, a {@link LaggingQuorum} or {@link SlowParts}; in a swarm, a {@link
+ * ChangeUnderLoad} or a {@link Flood}. The invariants that an event affects are checked after that
+ * event, and all of them at the end.
  */
 final class Simulation {
 
@@ -68,7 +70,9 @@ final class Simulation {
     world.oracle.zones.destroyZone(AFTERMATH_NANOS);
     long quietNanos = world.timeline.nowNanos() + AFTERMATH_NANOS;
     calm();
-    if (!world.scenario.isSwarm()) {
+    if (world.scenario.isSwarm()) {
+      runLastPhaseOfSwarm(quietNanos);
+    } else {
       runLastPhase(quietNanos);
     }
     world.oracle.serial.onRunEnded();
@@ -89,6 +93,26 @@ final class Simulation {
       SimNode leader = awaitQuiet(quietNanos);
       operator.leave();
       new LaggingQuorum(world, clients, leader, votersOf(leader)).run();
+    }
+  }
+
+  private void runLastPhaseOfSwarm(long quietNanos) {
+    SplittableRandom random = world.randomFor("with a last phase");
+    boolean mayChange =
+        (world.plan.spares() > 0 || world.zones.count() > 0) && random.nextInt(4) > 0;
+    if (!LaggingQuorum.suits(world.plan) || (!mayChange && random.nextInt(3) > 0)) {
+      return;
+    }
+    SimNode leader = awaitQuiet(quietNanos);
+    List<SimNode> voters = votersOf(leader);
+    if (voters.stream().anyMatch(node -> node.node().role().isCandidate())) {
+      return; // a promotion from the storm may still replace the leader
+    }
+    SimNode subject = mayChange ? ChangeUnderLoad.subjectFor(world, leader, voters) : null;
+    if (subject != null) {
+      new ChangeUnderLoad(world, clients, operator, leader, voters, subject).run();
+    } else {
+      new Flood(world, clients, leader, voters).run();
     }
   }
 
@@ -125,10 +149,25 @@ final class Simulation {
   }
 
   private void storm() {
-    while (world.timeline.eventsRun() < world.plan.stormEvents()
-        || world.timeline.nowNanos() < world.plan.stormNanos()) {
+    var readers = new ConcurrentReaders(world, this::stepInStorm);
+    while (isStormy()) {
+      if (world.scenario.checksRules()) {
+        readers.runOne();
+      } else {
+        world.timeline.step();
+      }
+    }
+  }
+
+  private void stepInStorm() {
+    if (isStormy()) {
       world.timeline.step();
     }
+  }
+
+  private boolean isStormy() {
+    return world.timeline.eventsRun() < world.plan.stormEvents()
+        || world.timeline.nowNanos() < world.plan.stormNanos();
   }
 
   private void calm() {

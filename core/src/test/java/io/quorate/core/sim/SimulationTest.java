@@ -74,7 +74,9 @@ final class SimulationTest {
           event.name(),
           MAX_SEARCHED_SEEDS,
           SeedVariants::near,
-          seed -> run(seed, Scenario.BROAD).of(event) > 0);
+          seed ->
+              Stream.of(Scenario.BROAD, Scenario.SWARM)
+                  .anyMatch(scenario -> run(seed, scenario).of(event) > 0));
     }
   }
 
