@@ -42,6 +42,9 @@ final class IdempotencyCheck {
   /** Writes by idempotency key, newest first. Without disks, two of them may share a revision. */
   private final Map<RequestId, List<Appended>> byId = new HashMap<>();
 
+  /** Includes all writes that are {@linkplain #isUnexpired unexpired}, and few others. */
+  private final List<Appended> recent = new ArrayList<>();
+
   IdempotencyCheck(SimWorld world, Oracle oracle) {
     this.world = world;
     this.oracle = oracle;
@@ -83,11 +86,10 @@ final class IdempotencyCheck {
     if (receipt.id() instanceof RequestId.Text) {
       LimitCheck.receiptKept(world, ledger.leader);
     }
-    of(receipt.id())
-        .add(
-            0,
-            new Appended(
-                last, receipt, world.timeline.nowNanos(), new HashSet<>(), new HashSet<>()));
+    var appended =
+        new Appended(last, receipt, world.timeline.nowNanos(), new HashSet<>(), new HashSet<>());
+    of(receipt.id()).add(0, appended);
+    recent.add(appended);
   }
 
   /**
@@ -274,20 +276,18 @@ final class IdempotencyCheck {
 
   /** Checks that a node has all unexpired receipts of the leadership that it has entered. */
   void checkReceipts(NodeState state, Ledger entered, String where) {
-    for (List<Appended> all : byId.values()) {
-      for (Appended appended : all) {
-        ClientWrite last = appended.last();
-        boolean due =
-            isUnexpired(appended)
-                && (last.ledger == entered
-                    ? last.revision.version() <= state.appliedVersion()
-                    : entered.holds(last));
-        Mutation kept = due ? state.store().receipts().find(appended.receipt().id()) : null;
-        if (due && (kept == null || kept.revision().compareTo(last.revision) < 0)) {
-          throw new InvariantViolation(
-              Invariant.IDEMPOTENCY,
-              where + " has forgotten " + appended.receipt().id() + " of " + last);
-        }
+    recent.removeIf(appended -> !isUnexpired(appended));
+    for (Appended appended : recent) {
+      ClientWrite last = appended.last();
+      boolean due =
+          last.ledger == entered
+              ? last.revision.version() <= state.appliedVersion()
+              : entered.holds(last);
+      Mutation kept = due ? state.store().receipts().find(appended.receipt().id()) : null;
+      if (due && (kept == null || kept.revision().compareTo(last.revision) < 0)) {
+        throw new InvariantViolation(
+            Invariant.IDEMPOTENCY,
+            where + " has forgotten " + appended.receipt().id() + " of " + last);
       }
     }
   }

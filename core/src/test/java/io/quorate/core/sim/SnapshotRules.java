@@ -54,16 +54,16 @@ final class SnapshotRules implements Observer {
     if (chunk.last()) {
       world.oracle.observeAppended(request.sender());
       Ledger ledger = Objects.requireNonNull(world.oracle.ledger(request.leadership()));
-      check(ledger, chunk.head().version(), sent);
+      check(ledger, request.receiver(), chunk.head().version(), sent);
     }
   }
 
-  private void check(Ledger ledger, long snapshotVersion, long[] sent) {
+  private void check(Ledger ledger, SimNode receiver, long snapshotVersion, long[] sent) {
     long newest = Arrays.stream(sent).max().orElse(0);
     for (long version = snapshotVersion + 1; version <= newest; version++) {
       ClientWrite write = ledger.get(version);
       if (write.batch.size() > 1) {
-        requireSent(write, sent, "the rest of its batch");
+        requireSent(write, receiver, sent, "the rest of its batch");
       }
       for (SerializabilityCheck.Read read : write.reads) {
         ClientWrite source = read.source();
@@ -71,7 +71,7 @@ final class SnapshotRules implements Observer {
             && source.ledger == ledger
             && source.revision.version() > snapshotVersion
             && couldBeLostWhenRead(source, write)) {
-          requireSent(source, sent, write + ", which has read it,");
+          requireSent(source, receiver, sent, write + ", which has read it,");
         }
       }
     }
@@ -82,8 +82,17 @@ final class SnapshotRules implements Observer {
         || visibleNanos.getOrDefault(source.last(), Long.MAX_VALUE) > reader.appendedAtNanos;
   }
 
-  private static void requireSent(ClientWrite write, long[] sent, String dependent) {
-    if (sent[write.key] < write.revision.version()) {
+  /** The tombstone of a delete may be gone, once the receiver has acknowledged that. */
+  private boolean mayHaveDeleted(SimNode receiver, ClientWrite write) {
+    long acknowledged = world.network.highestReported(receiver.index, write.ledger.leader.index);
+    return write.ledger.ofKey(write.key).stream()
+        .filter(ClientWrite::isDelete)
+        .mapToLong(delete -> delete.revision.version())
+        .anyMatch(version -> version >= write.revision.version() && version <= acknowledged);
+  }
+
+  private void requireSent(ClientWrite write, SimNode receiver, long[] sent, String dependent) {
+    if (sent[write.key] < write.revision.version() && !mayHaveDeleted(receiver, write)) {
       throw new InvariantViolation(
           Invariant.SNAPSHOT_KEEPS_UP,
           "a snapshot lacks " + write + ", although " + dependent + " may be in it");
