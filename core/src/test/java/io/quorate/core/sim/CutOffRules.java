@@ -1,15 +1,20 @@
 package io.quorate.core.sim;
 
 import io.quorate.core.message.LeaderHeartbeat;
+import io.quorate.core.message.Probe;
 import io.quorate.core.message.Reply;
 import io.quorate.core.sim.InvariantViolation.Invariant;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 /**
  * Checks that a node would end its watches in time if it heard no more of a working leader. Few
- * partitions last that long, so the check asks what the node would say at that time.
+ * partitions last that long, so the check asks what the node would say at that time. Also checks
+ * that a leader which nobody hears does not keep the others from replacing it.
  */
 final class CutOffRules implements Observer {
 
@@ -28,6 +33,11 @@ final class CutOffRules implements Observer {
   /** How many heartbeats await their reply. A busy node handles them at any time until then. */
   private final Map<SimNode, Integer> awaitingReply = new HashMap<>();
 
+  /**
+   * The pre-votes after a timeout that have reached a leader without followers, until their reply.
+   */
+  private final Set<Arrival> atUnheardLeader = Collections.newSetFromMap(new IdentityHashMap<>());
+
   CutOffRules(SimWorld world, DeliveredReplies replies) {
     this.world = world;
     this.replies = replies;
@@ -43,7 +53,18 @@ final class CutOffRules implements Observer {
   public void onRequestArrived(Arrival arrival) {
     if (isOfWorkingLeader(arrival)) {
       awaitingReply.merge(arrival.receiver(), 1, Integer::sum);
+    } else if (arrival.message() instanceof Probe probe
+        && !probe.takeover()
+        && isUnheardLeader(arrival.receiver())) {
+      atUnheardLeader.add(arrival);
     }
+  }
+
+  /** A new leader gets a read lease, with its margin, to reach its followers. */
+  private boolean isUnheardLeader(SimNode node) {
+    Ledger ledger = world.oracle.ledgerOf(node);
+    long settledNanos = world.timeline.nowNanos() - world.plan.readLeaseNanos() * 6 / 5;
+    return ledger != null && ledger.servingSinceNanos < settledNanos && !isFollowed(node);
   }
 
   @Override
@@ -52,6 +73,9 @@ final class CutOffRules implements Observer {
     if (isOfWorkingLeader(arrival)) {
       awaitingReply.merge(node, -1, Integer::sum);
       workingNanos.put(node, node.nowNanos());
+    } else if (atUnheardLeader.remove(arrival) && reply.leading()) {
+      throw new InvariantViolation(
+          Invariant.UNHEARD_LEADER_YIELDS, node + " ends a pre-vote, although too few follow it");
     }
   }
 

@@ -5,6 +5,7 @@ import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.Waiter;
 import io.quorate.core.sim.InvariantViolation.Invariant;
+import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.store.EntityTags;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -96,8 +97,10 @@ final class Flood {
           Invariant.FLOOD_IS_BOUNDED,
           leader + " has put " + admitted(sent) + " writes like " + sent.get(0) + " on full links");
     }
-    // The limit of waiting writes is the operator's, and has no reserve.
-    boolean hasPlace = admitted(sent) + 1 < world.plan.limits().waitingWrites();
+    // These limits are the operator's, and have no reserve.
+    LeaderLimits limits = world.plan.limits();
+    boolean hasPlace =
+        admitted(sent) + 1 < Math.min(limits.waitingWrites(), limits.overdueWrites());
     if (hasPlace && lock.outcome == Waiter.Outcome.CONFIRMED) {
       requireRenewal(timeoutNanos);
     }

@@ -221,7 +221,9 @@ final class InvariantViolation extends AssertionError {
     /** A running voter is removed only once the others have its writes in a second zone. */
     REMOVAL_LEAVES_ZONES,
     /** A leader admits few writes of a client that does not wait for the followers. */
-    FLOOD_IS_BOUNDED
+    FLOOD_IS_BOUNDED,
+    /** A leader that too few follow does not end a pre-vote. */
+    UNHEARD_LEADER_YIELDS
   }
 
   private final Invariant invariant;

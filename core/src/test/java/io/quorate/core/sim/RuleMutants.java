@@ -213,6 +213,60 @@ final class RuleMutants {
             Invariant.VOTERS_ARE_MERGED,
             "PeerRequestHandler.java",
             "follower.onVoteRequest(request, nowNanos).with(ReportedPolicy.of(state.membership()));",
-            "follower.onVoteRequest(request, nowNanos);"));
+            "follower.onVoteRequest(request, nowNanos);"),
+        Mutant.of(
+            "a confirmation is not reported to a listing on another thread",
+            Invariant.PAGE_IS_CURRENT,
+            "Store.java",
+            "changes.record(mutation.key()); settle(slot);",
+            "settle(slot);"),
+        Mutant.of(
+            "a copy of the store does not keep a removed entry",
+            Invariant.COPY_IS_OF_ITS_START,
+            "Store.java",
+            "copy.removing(key, held);",
+            ""),
+        Mutant.of(
+            "a snapshot's second scan leaves out what changed during the first",
+            Invariant.SNAPSHOT_KEEPS_UP,
+            "SnapshotReader.java",
+            "sentThrough = Math.max(head.since(), scanVersion);",
+            "sentThrough = state.lastVersion();"),
+        Mutant.of(
+            "a leader measures its pause after it has noted the time",
+            Invariant.PAUSE_IS_AN_OUTAGE,
+            "OutageDetector.java",
+            "boolean paused = isLong(timeMillis - polledMillis); polledMillis = timeMillis;",
+            "polledMillis = timeMillis; boolean paused = isLong(timeMillis - polledMillis);"),
+        Mutant.of(
+            "a revocation requests the lost followers of its lock",
+            Invariant.REVOCATION_IS_ADMITTED,
+            "WriteQueue.java",
+            "Math.min(requested, leader.minimum().reachableQuorum(requested))",
+            "requested"),
+        Mutant.of(
+            "draining times out only while the operator's request is pending",
+            Invariant.HOLD_ENDS,
+            "MembershipChange.java",
+            "if (stage == Stage.DRAINING && nowNanos - sinceNanos",
+            "if (pending != null && stage == Stage.DRAINING && nowNanos - sinceNanos"),
+        Mutant.of(
+            "a removal does not check the zones again after draining",
+            Invariant.REMOVAL_LEAVES_ZONES,
+            "MembershipChange.java",
+            "serving, caughtUp, nowNanos)",
+            "serving, follower -> true, nowNanos)"),
+        Mutant.of(
+            "writes with a short timeout do not count as unpaced",
+            Invariant.FLOOD_IS_BOUNDED,
+            "BackPressure.java",
+            "!hasShortTimeout(request, nowNanos) && !appliesTo(request)",
+            "!appliesTo(request)"),
+        Mutant.of(
+            "a leader that has once served ends every pre-vote",
+            Invariant.UNHEARD_LEADER_YIELDS,
+            "RoleManager.java",
+            "|| leading.leader().contact().hasQuorumContact(nowNanos)",
+            "|| leading.isServing()"));
   }
 }
