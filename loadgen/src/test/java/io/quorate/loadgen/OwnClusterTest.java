@@ -23,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Commands that start their own nodes, here fake ones. */
+@Tag("slow")
 final class OwnClusterTest {
   private static final Duration LIMIT = Duration.ofSeconds(60);
 
@@ -37,7 +38,6 @@ final class OwnClusterTest {
   }
 
   @Test
-  @Tag("slow")
   void sweepStartsAndStopsItsOwnCluster() throws IOException {
     int status =
         run(
@@ -65,7 +65,6 @@ final class OwnClusterTest {
     "--min-delay-ms, 3, 3.0, 3.0",
     "--min-delay-ms, 0.3, 0.3, 1.0",
   })
-  @Tag("slow")
   void singleDelayFlagAdjustsTheOtherBoundWhenNeeded(
       String flag, String given, String min, String max) throws IOException {
     int status =
@@ -84,7 +83,6 @@ final class OwnClusterTest {
   }
 
   @Test
-  @Tag("slow")
   void sweepEndsAndKeepsItsResultsWhenANodeDies() throws IOException {
     CompletableFuture<Integer> sweep =
         CompletableFuture.supplyAsync(

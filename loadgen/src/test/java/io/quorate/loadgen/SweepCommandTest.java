@@ -108,6 +108,7 @@ final class SweepCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void sweepWithAnUnconfirmedWriteExitsWithStatus1() {
     leader.writeStatus = number -> number == 70 ? 504 : 200;
     assertThat(sweep("--writes", "30", NO_WARMUP)).isEqualTo(1);
@@ -349,6 +350,7 @@ final class SweepCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void labSetsDefaultsAndCountsTheMismatchesOfEachFollower() throws Exception {
     commands.second.hold(9, new Revision(2, 1), new byte[] {'x'});
 

@@ -248,6 +248,7 @@ final class TargetCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void faultyStoreFailsWithATimelineAndARemedy() throws Exception {
     try (LabStore faulty = new LabStore(LabStore.Switch.CANCELS_AFTER_QUORUM, 10)) {
       TargetSweep sweep =

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -147,6 +148,7 @@ final class CredentialsTest {
   }
 
   @Test
+  @Tag("slow")
   void certificateIsReplacedOnlyByOneThatOtherNodesAccept() throws Exception {
     TestAuthority ca = new TestAuthority("ca");
     ca.write(directory, "n0");

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code /metrics} of a leader and its followers, as Prometheus reads it. */
+@Tag("slow")
 final class MetricsTest {
 
   private static final Pattern DOCUMENTED =
@@ -235,7 +236,6 @@ final class MetricsTest {
         "text/html",
         "none"
       })
-  @Tag("slow")
   void requestForAnotherFormatGetsText(String accept) throws Exception {
     HttpResponse<String> text = cluster.get(cluster.leader(), "/metrics", "Accept", accept);
     assertThat(text.statusCode()).isEqualTo(200);

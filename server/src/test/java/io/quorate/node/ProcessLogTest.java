@@ -22,12 +22,12 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a node's process writes to standard error. */
+@Tag("slow")
 final class ProcessLogTest {
 
   private static final Duration LIMIT = Duration.ofMinutes(1);
 
   @Test
-  @Tag("slow")
   void jsonLogNamesTheNodeAndItsEpochOnceItLeads(@TempDir Path directory) throws Exception {
     Path err = directory.resolve("err");
     Process node =

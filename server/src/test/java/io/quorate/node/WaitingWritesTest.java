@@ -172,6 +172,7 @@ final class WaitingWritesTest {
   }
 
   @Test
+  @Tag("slow")
   void stoppingNodeEndsItsWaits() throws Exception {
     startAndLock();
     Socket forwarded = enqueue(follower, "forwarded");

@@ -7,10 +7,12 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Zones over HTTP: the leader and a forwarding follower in zone a, and a follower in zone b. */
+@Tag("slow")
 final class ZonesTest {
 
   private final LocalNodes nodes =

@@ -25,6 +25,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -134,6 +135,7 @@ final class FormatUpgradeTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("slow")
   void crashAtAnyStepLeavesTheOldIdentityOrTheNewOne(Seal seal) throws Exception {
     int torn = 0;
     for (int seed = 0; seed < 2_000; seed++) {

@@ -6,10 +6,12 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.OutputStream;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class QuorateClusterTest {
   @Test
+  @Tag("slow")
   void dataSurvivesEveryWayToLoseTheLeader() {
     try (QuorateCluster cluster = QuorateCluster.start(3)) {
       cluster.client().put("k", "v");

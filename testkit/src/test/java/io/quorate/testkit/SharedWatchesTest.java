@@ -37,6 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Many watches of one client, on real nodes. */
+@Tag("slow")
 final class SharedWatchesTest {
   @RegisterExtension static final QuorateExtension QUORATE = new QuorateExtension(3);
 
@@ -72,7 +73,6 @@ final class SharedWatchesTest {
   }
 
   @Test
-  @Tag("slow")
   void tenThousandWatchesShareAHandfulOfStreams() {
     Set<String> seen = ConcurrentHashMap.newKeySet();
     List<String> keys = IntStream.range(0, 10_000).mapToObj(n -> n + "/\"\u00e9\n").toList();
@@ -86,7 +86,6 @@ final class SharedWatchesTest {
   }
 
   @Test
-  @Tag("slow")
   void shortLivedWatchesSeeEachBatchOnceAcrossAFailover() {
     long seed = Long.getLong("quorate.seed", System.nanoTime());
     SplittableRandom random = new SplittableRandom(seed);
@@ -156,7 +155,6 @@ final class SharedWatchesTest {
   /** One blocked listener exceeds the limit of its own queue, and forty that of the client. */
   @ParameterizedTest
   @CsvSource({"1, 8", "40, 3"})
-  @Tag("slow")
   void blockedAndFailingListenersHarmNoOtherWatch(int blocked, int writes) {
     Watch failing =
         client.watchKey(

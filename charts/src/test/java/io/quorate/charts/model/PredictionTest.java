@@ -126,6 +126,7 @@ class PredictionTest {
   }
 
   @Test
+  @Tag("slow")
   void predictionForUnequalLinksAgreesWithMonteCarlo() {
     long seed = System.nanoTime();
     Random random = new Random(seed);

@@ -9,6 +9,7 @@ import io.quorate.charts.Topology;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class StalenessPredictionTest {
@@ -16,6 +17,7 @@ final class StalenessPredictionTest {
   private static final double WIDTH = 900;
 
   @Test
+  @Tag("slow")
   void predictionAgreesWithMonteCarlo() {
     long seed = System.nanoTime();
     System.out.println("StalenessPredictionTest seed " + seed);

@@ -7,11 +7,13 @@ import io.quorate.charts.Sweeps;
 import io.quorate.charts.plot.Pictures;
 import java.util.List;
 import java.util.Locale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
 
 @ResourceLock(Resources.LOCALE)
+@Tag("slow")
 final class LocaleIndependenceTest {
   @Test
   void reportAndSummaryUseTheSameDigitsInEveryLanguage() {

@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -98,6 +99,7 @@ final class ProbeChecksTest {
   }
 
   @Test
+  @Tag("slow")
   void correctStoreIsNotAccusedOnAnyMachine() {
     for (int seed = 0; seed < 20 * SEEDS; seed++) {
       SplittableRandom random = new SplittableRandom(-seed);

@@ -19,9 +19,11 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares the indexes with a scan of all waiters, for random conditions and writes. */
+@Tag("slow")
 final class WaitLinesTest {
 
   private static final long SEED = 1;

@@ -98,6 +98,7 @@ final class InitCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void aRenewalFollowsAnEditedUrlAndReportsAnEarlierEndOfTheCa() throws Exception {
     assertThat(init(0, "--days=5000", "a,b")).contains("single node").doesNotContain("CA expires");
     String key = text("a/key.pem");

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
  * for the date, for any input, however it is split.
  */
 @SuppressWarnings("StringConcatToTextBlock") // line ends are the point
+@Tag("slow")
 final class FastPathTest {
 
   private static final HttpOptions NARROW =
@@ -162,7 +163,6 @@ final class FastPathTest {
   }
 
   @Test
-  @Tag("slow")
   void everyRequestLineGetsTheSameResponseWhereverItIsSplit() {
     for (String line : LINES) {
       String body = line.startsWith("P") ? "Content-Length: 3\r\n\r\nv\u00ff\n" : "\r\n";
@@ -187,7 +187,6 @@ final class FastPathTest {
   }
 
   @Test
-  @Tag("slow")
   void randomRequestsGetTheSameResponseHoweverTheyAreSplit() {
     long seed = System.nanoTime();
     for (int round = 0; round < 3000; round++) {
