@@ -60,10 +60,14 @@ final class CutOffRules implements Observer {
     }
   }
 
-  /** A new leader gets a read lease, with its margin, to reach its followers. */
+  /**
+   * A new leader gets a read lease, with its margin, to reach its followers. A suspension does not
+   * count.
+   */
   private boolean isUnheardLeader(SimNode node) {
     Ledger ledger = world.oracle.ledgerOf(node);
-    long settledNanos = world.timeline.nowNanos() - world.plan.readLeaseNanos() * 6 / 5;
+    long awakeNanos = world.timeline.nowNanos() - node.sleptNanos();
+    long settledNanos = awakeNanos - world.plan.readLeaseNanos() * 6 / 5;
     return ledger != null && ledger.servingSinceNanos < settledNanos && !isFollowed(node);
   }
 
