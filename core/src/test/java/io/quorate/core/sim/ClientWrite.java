@@ -69,6 +69,9 @@ final class ClientWrite {
   /** The same in simulated time. */
   final long appendedAtNanos;
 
+  /** The minimum write quorum at that time, which default writes had to meet, too. */
+  final int minimumAtAppend;
+
   /** Whether the write was reported to a client as confirmed. */
   boolean reportedConfirmed;
 
@@ -97,6 +100,7 @@ final class ClientWrite {
     this.listed = mutation.attributes().listed();
     this.batch = together;
     this.receipt = mutation.attributes().receipt();
+    this.minimumAtAppend = ledger.leader.world().oracle.minimum.usableMinimum(ledger);
     this.appendedNanos = ledger.leader.nowNanos();
     this.appendedAtNanos = ledger.leader.world().timeline.nowNanos();
   }

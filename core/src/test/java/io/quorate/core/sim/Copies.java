@@ -47,7 +47,7 @@ final class Copies {
             .anyMatch(request -> exceeds(write, request.required, request.zones));
   }
 
-  /** A later write may have had the default quorum before the operator lowered that. */
+  /** A later write may have had the default quorum before that or the minimum was lowered. */
   private static boolean precedesFormerDefault(ClientWrite write) {
     Ledger ledger = write.ledger;
     return write.last().revision.version() < ledger.appended()

@@ -52,10 +52,14 @@ final class DefaultQuorums {
   void onRequested(ClusterSettings settings, @Nullable Ledger ledger) {
     requested.put(SettingsCheck.idOf(settings), settings.writeQuorum());
     if (ledger != null) {
-      replaced.add(
-          new Replaced(ledger, lowest(ledger), ledger.leader.nowNanos(), ledger.appended()));
+      beforeChange(ledger);
       latest.put(ledger, SettingsCheck.idOf(settings));
     }
+  }
+
+  /** The leadership is about to get other settings, or another policy. */
+  void beforeChange(Ledger ledger) {
+    replaced.add(new Replaced(ledger, lowest(ledger), ledger.leader.nowNanos(), ledger.appended()));
   }
 
   void onRequested(QuorumChange change) {
@@ -71,14 +75,18 @@ final class DefaultQuorums {
         .reduce(lowest(ledger), Math::min);
   }
 
-  /** Whether the write needed no more than a default quorum that was replaced after its append. */
+  /** Whether the write needed no more than a default write did, at some time since its append. */
   boolean wasWithinDefault(ClientWrite write) {
-    return replaced.stream()
-        .anyMatch(
-            each ->
-                each.ledger() == write.ledger
-                    && each.version() >= write.revision.version()
-                    && each.quorum() >= write.required);
+    if (write.zones() > world.zones.settings().writeZones()) {
+      return false;
+    }
+    return write.required <= write.minimumAtAppend
+        || replaced.stream()
+            .anyMatch(
+                each ->
+                    each.ledger() == write.ledger
+                        && each.version() >= write.revision.version()
+                        && each.quorum() >= write.required);
   }
 
   /** The fewest followers that a default write of this leadership can need. */

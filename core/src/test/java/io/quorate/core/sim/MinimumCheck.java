@@ -168,6 +168,9 @@ final class MinimumCheck {
     QuorumPolicy policy = leader.node().state().policy();
     int before = ledger.policy.minimumOr(world.plan.initialMinimum());
     int minimum = policy.minimumOr(world.plan.initialMinimum());
+    if (!policy.equals(ledger.policy)) {
+      world.oracle.defaults.beforeChange(ledger);
+    }
     ledger.policy = policy;
     if (minimum != before) {
       world.trace(() -> leader + " issues " + policy);
