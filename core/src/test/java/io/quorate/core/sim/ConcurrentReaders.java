@@ -13,6 +13,7 @@ import io.quorate.core.store.StoreCopy;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -120,8 +121,8 @@ final class ConcurrentReaders {
     }
   }
 
-  private TreeMap<String, String> contents(Store store, Query query, Visibility visibility) {
-    TreeMap<String, String> contents = new TreeMap<>(query.order());
+  private NavigableMap<String, String> contents(Store store, Query query, Visibility visibility) {
+    NavigableMap<String, String> contents = new TreeMap<>(query.order());
     for (Key key : world.oracle.keys) {
       Entry entry = Pages.read(store, key, visibility);
       if (entry != null && !entry.isTombstone() && key.toString().startsWith(query.prefix())) {
@@ -133,7 +134,7 @@ final class ConcurrentReaders {
   }
 
   private static void check(
-      SimNode node, Query query, KeyPage page, TreeMap<String, String> contents) {
+      SimNode node, Query query, KeyPage page, NavigableMap<String, String> contents) {
     String after = page.range().after().toString();
     Key next = page.next();
     if (!after.isEmpty()) {

@@ -38,6 +38,9 @@ final class CutOffRules implements Observer {
    */
   private final Set<Arrival> atUnheardLeader = Collections.newSetFromMap(new IdentityHashMap<>());
 
+  /** When each leadership began to serve, on its leader's clock. */
+  private final Map<Ledger, Long> servingNanos = new HashMap<>();
+
   CutOffRules(SimWorld world, DeliveredReplies replies) {
     this.world = world;
     this.replies = replies;
@@ -47,6 +50,11 @@ final class CutOffRules implements Observer {
   public void onStarted(SimNode node) {
     awaitingReply.remove(node);
     workingNanos.remove(node); // it counts from its first step, which a pause may delay
+  }
+
+  @Override
+  public void onServing(Ledger ledger) {
+    servingNanos.put(ledger, ledger.leader.nowNanos());
   }
 
   @Override
@@ -60,15 +68,13 @@ final class CutOffRules implements Observer {
     }
   }
 
-  /**
-   * A new leader gets a read lease, with its margin, to reach its followers. A suspension does not
-   * count.
-   */
+  /** A new leader gets a read lease, with its margin, to reach its followers. */
   private boolean isUnheardLeader(SimNode node) {
     Ledger ledger = world.oracle.ledgerOf(node);
-    long awakeNanos = world.timeline.nowNanos() - node.sleptNanos();
-    long settledNanos = awakeNanos - world.plan.readLeaseNanos() * 6 / 5;
-    return ledger != null && ledger.servingSinceNanos < settledNanos && !isFollowed(node);
+    Long sinceNanos = ledger == null ? null : servingNanos.get(ledger);
+    return sinceNanos != null
+        && node.nowNanos() - sinceNanos > world.plan.readLeaseNanos() * 6 / 5
+        && !isFollowed(node);
   }
 
   @Override
