@@ -10,7 +10,7 @@ from datetime import datetime, timezone
 from unittest import mock
 
 from support.cases import PATIENCE, URL, ClusterCase, FakeNodeCase, WithAsyncClient, eventually
-from support.fake_node import Reply, event, ok, problem, stream
+from support.fake_node import Reply, Seen, event, ok, problem, stream
 
 import quorate
 from quorate import Event, Op
@@ -178,6 +178,21 @@ class Currency(FakeNodeCase):
         connection.sendall(event(2).encode())
         eventually(lambda: cache._mirror._position.version == last or len(self.node.requests) > 2)
         self.assertEqual([request.path.partition("?")[0] for request in self.node.requests], ["/v1/kv", "/v1/watch"])
+
+    def test_the_first_load_gives_up_if_each_new_stream_is_behind_the_leader(self) -> None:
+        self.start_patch(mock.patch("quorate._core.mirror.RECONNECT_PAUSE_SECONDS", 0.005))
+
+        def advance_by_one_write(_: Seen) -> Reply:
+            version = len(self.node.requests)
+            self.node.status["last_version"] = min(version + 10, 50)  # the copy would get there in the end
+            self.advance_clock(PATIENCE / 10)
+            return stream(f"id: 1.{version}\n\n")
+
+        pages = ok(keys=[], next="k", revision="1.1"), ok(keys=[], next=None, revision="1.1")
+        status = {"epoch": 1, "last_version": 5, "serving": True}
+        client = self.connect(*pages, advance_by_one_write, status=status, timeout=PATIENCE)
+        self.assertRaises(quorate.UnavailableError, client.cache, "")
+        self.assertGreater(len(self.node.requests), 5)
 
     def test_a_heartbeat_that_names_an_unconfirmed_write_keeps_no_copy_current(self) -> None:
         cache = self.open_cache(stream(": held back by 1.2, 0 of 1 follower\nid: 1.1\n\n", ends=False))

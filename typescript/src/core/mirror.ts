@@ -49,8 +49,11 @@ export class Mirror implements Cache, Resource {
   #head: Head | undefined;
   /** Of the draft if there is one, and otherwise of the copy. */
   #position = NO_REVISION;
-  /** When the watch has last advanced, or was opened after a load. */
+  /** When the watch has last advanced. */
   #advanced = -Infinity;
+  /** The leader's version after the first load, and when the watch has last advanced towards it. */
+  #firstGoal: number | undefined;
+  #nearedGoal = -Infinity;
   #draft: Map<string, Entry> | undefined;
   /** When the copy was last known to be up to date, by the client's clock and by the wall clock. */
   #fresh = { at: -Infinity, date: Date.now() };
@@ -127,8 +130,9 @@ export class Mirror implements Cache, Resource {
       } catch (error) {
         this.#signal.throwIfAborted();
         const failure = this.#onFailure(error);
-        // A watch that can resume, as on another follower, keeps its progress. Reloads could go on for ever.
-        const limit = this.#head ? Math.max(deadline, this.#stallDeadline(this.#advanced)) : deadline;
+        // A watch that can resume, as on another follower, keeps its progress. Each new connection has a later goal,
+        // so only progress towards the first one extends the deadline.
+        const limit = this.#head ? Math.max(deadline, this.#stallDeadline(this.#nearedGoal)) : deadline;
         if (isRefusal(failure) || now() + RECONNECT_PAUSE_MS >= limit) {
           throw failure;
         }
@@ -168,8 +172,7 @@ export class Mirror implements Cache, Resource {
   async #connect(): Promise<Connection> {
     let head = await readHead(this.#store, this.#scope);
     let loadedAt: number | undefined;
-    const needsLoad = !this.#head || !continues(head, this.#head);
-    if (needsLoad) {
+    if (!this.#head || !continues(head, this.#head)) {
       this.#head = undefined;
       const snapshot = await load(this.#store, this.prefix, head, this.#scope);
       [head, this.#position, this.#draft] = [snapshot.head, snapshot.revision, snapshot.entries];
@@ -179,8 +182,8 @@ export class Mirror implements Cache, Resource {
     const lag = new Lag();
     const stream = await openStream(this.#calls, { prefix: this.prefix }, this.#position, this.#scope);
     this.#connection = { stream, head, lag };
-    if (needsLoad) {
-      this.#advanced = now();
+    if (this.#firstGoal === undefined) {
+      [this.#firstGoal, this.#nearedGoal] = [head.lastVersion, now()];
     }
     // A single page need not wait for the watch to reach the head.
     if (loadedAt !== undefined && this.#draft) {
@@ -201,6 +204,9 @@ export class Mirror implements Cache, Resource {
     }
     if (this.#position.compare(before) > 0) {
       this.#advanced = stream.lastHeard;
+      if (this.#firstGoal !== undefined && before.version < this.#firstGoal) {
+        this.#nearedGoal = stream.lastHeard;
+      }
     }
     if (!stream.parser.isHeldBack) {
       if (!this.#draft && this.#position.version >= head.lastVersion) {

@@ -57,7 +57,9 @@ class Mirror:
         self._is_drained = False  # whether the last read of the stream has found nothing
         self._head: Head | None = None  # None if the keys have to be loaded
         self._position = Revision(0, 0)  # of the draft if there is one, and otherwise of the copy
-        self._advanced = -math.inf  # when the watch has last advanced, or was opened after a load
+        self._advanced = -math.inf  # when the watch has last advanced
+        self._first_goal: int | None = None  # the leader's version after the first load
+        self._neared_goal = -math.inf  # when the watch has last advanced towards that version
         self._draft: Contents | None = None
         self._batch: list[Event] = []  # the events that wait for the last one of their batch
         self._fresh = self._moment(self.runtime.now())  # when the copy was last known to be up to date
@@ -84,8 +86,9 @@ class Mirror:
                 await self._catch_up()
             except (UnavailableError, HistoryGoneError, NetworkError) as error:
                 self._on_failure(error)
-                # A watch that can resume, as on another follower, keeps its progress. Reloads could go on for ever.
-                limit = max(deadline, self._stall_deadline(self._advanced)) if self._head else deadline
+                # A watch that can resume, as on another follower, keeps its progress. Each new connection has a later
+                # goal, so only progress towards the first one extends the deadline.
+                limit = max(deadline, self._stall_deadline(self._neared_goal)) if self._head else deadline
                 if self.error and self.runtime.now() + RECONNECT_PAUSE_SECONDS >= limit:
                     raise self.error from None
                 await self.runtime.sleep(RECONNECT_PAUSE_SECONDS)
@@ -144,16 +147,15 @@ class Mirror:
 
     async def _connect(self) -> None:
         head, loaded = await read_head(self._store, self._scope), None
-        needs_load = not self._head or not head.continues(self._head)
-        if needs_load:
+        if not self._head or not head.continues(self._head):
             self._head = None
             snapshot = await load(self._store, self.prefix, head, self._scope)
             head, self._position, self._draft = snapshot.head, snapshot.revision, Contents(snapshot.entries)
             loaded = self.runtime.now() if snapshot.is_one_moment else None
         self._head, self._lag = head, Lag(self.runtime.now())
         self._stream = await open_stream(self._store.calls, Filter(self.prefix), self._position, self._scope)
-        if needs_load:
-            self._advanced = self.runtime.now()
+        if self._first_goal is None:
+            self._first_goal, self._neared_goal = head.last_version, self.runtime.now()
         if loaded is not None and self._draft:  # a single page need not wait for the watch to reach the head
             await self._publish(differences(self.contents.copy(), self._draft.copy(), self._position))
             self._mark_fresh(loaded)
@@ -170,6 +172,8 @@ class Mirror:
             await self._on_step(step, head)
         if self._position != position:
             self._advanced = stream.last_heard
+            if self._first_goal is not None and position.version < self._first_goal:
+                self._neared_goal = stream.last_heard
         has_caught_up = not self._draft and self._position.version >= head.last_version and not stream.held_back
         # A stream with a backlog would keep a copy current whose listeners fall further and further behind.
         if has_caught_up and (self._is_drained or not self._is_unbroken):
