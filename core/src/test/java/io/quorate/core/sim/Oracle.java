@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -40,6 +41,7 @@ final class Oracle {
 
   private final SimWorld world;
   private final Map<Leadership, Ledger> ledgers = new HashMap<>();
+  private final Set<Long> epochs = new HashSet<>();
 
   final List<Key> keys = new ArrayList<>();
   private final ReadCheck reads = new ReadCheck(this);
@@ -183,6 +185,7 @@ final class Oracle {
     uncleanFlags.onBegin(begun, epochState.unclean());
     minimum.onBegin(begun, ledgers.values());
     ledgers.put(epochState.leadership(), begun);
+    epochs.add(begun.leadership.epoch());
     settings.onBegin(begun);
     WatchCheck.onElected(begun);
     leases.inherited(begun);
@@ -456,7 +459,7 @@ final class Oracle {
    * disks, two branches may pick the same epoch.
    */
   boolean hasDuplicateEpochs() {
-    return ledgers.keySet().stream().map(Leadership::epoch).distinct().count() < ledgers.size();
+    return epochs.size() < ledgers.size();
   }
 
   /** A client reads the confirmed value of the key at this node. */

@@ -581,6 +581,9 @@ final class SimLink {
   }
 
   private void fail(Request request) {
+    if (request.done) {
+      return;
+    }
     runOnOwner(
         () -> {
           if (!closed && !request.done && request.session == session) {

@@ -441,6 +441,15 @@ final class SimNode implements Outbox {
     run(task, () -> {});
   }
 
+  /** As {@link #run(Runnable)}, for a task that changes nothing that the oracle observes. */
+  void runReader(Runnable task) {
+    if (node != null && !mailbox.isPaused() && suspendedNanos == null) {
+      task.run();
+    } else {
+      run(task);
+    }
+  }
+
   /**
    * @param afterwards runs once the oracle has observed the step
    */

@@ -26,6 +26,11 @@ final class SimulationTest {
 
   private static final long SEEDS = 100;
 
+  /**
+   * By default, only so many seeds have the broad cluster, too. Swarms find more in the same time.
+   */
+  private static final long BROAD_SEEDS = 50;
+
   /** How many seeds to search for an event whose pin is missing or stale. */
   private static final long MAX_SEARCHED_SEEDS = 5_000;
 
@@ -42,7 +47,11 @@ final class SimulationTest {
     } else {
       long first = Long.getLong("quorate.firstSeed", 1);
       long seeds = Long.getLong("quorate.seeds", SEEDS);
-      LongStream.range(first, first + seeds).parallel().forEach(this::runSeed);
+      long broadSeeds = Long.getLong("quorate.seeds", BROAD_SEEDS);
+      LongStream.range(first, first + seeds).parallel().forEach(seed -> run(seed, Scenario.SWARM));
+      LongStream.range(first, first + broadSeeds)
+          .parallel()
+          .forEach(seed -> run(seed, Scenario.BROAD));
       assertThat(failures).isEmpty();
       runSeedsOfMissingEvents();
       assertThat(total.missing()).as("never happened").isEmpty();
@@ -70,6 +79,9 @@ final class SimulationTest {
     List<String> names = Stream.of(SimEvent.values()).map(SimEvent::name).toList();
     PinnedSeeds pins = PinnedSeeds.load("core-events.txt", names);
     for (SimEvent event : total.missing()) {
+      if (total.of(event) > 0) {
+        continue; // the seed of an earlier event had it, too
+      }
       pins.find(
           event.name(),
           MAX_SEARCHED_SEEDS,

@@ -63,10 +63,11 @@ final class WaitCheck {
 
   /** The requests that are queued at the node, or whose place may still be reserved. */
   List<ClientRequest> inLineAt(SimNode node) {
-    return at(node).stream()
-        .filter(client -> client.queued || mayBeReserved(client))
-        .map(client -> client.request)
-        .toList();
+    return clientsInLine(node).stream().map(client -> client.request).toList();
+  }
+
+  private List<WaitingClient> clientsInLine(SimNode node) {
+    return at(node).stream().filter(client -> client.queued || mayBeReserved(client)).toList();
   }
 
   void proposed(WaitingClient client, long nowNanos) {
@@ -276,7 +277,7 @@ final class WaitCheck {
     }
     observeLines(ledger);
     client.mayYield =
-        isBehindWaiter(client.request, ledger)
+        isBehindWaiter(client.request, clientsInLine(node), ledger)
             || endedBehindReservation(client, ledger)
             || isBehindWriteInLine(client.request, node);
   }
@@ -286,11 +287,12 @@ final class WaitCheck {
    * its place until it is proposed, even if the waiter's condition no longer holds.
    */
   private void observeLines(Ledger ledger) {
+    List<WaitingClient> inLine = clientsInLine(ledger.leader);
     for (ClientRequest request : ledger.leader.pendingRequests) {
       boolean waits = clients.stream().anyMatch(client -> client.request == request);
       request.joinedLine =
           (request.joinedLine && !waits)
-              || isBehindWaiter(request, ledger)
+              || isBehindWaiter(request, inLine, ledger)
               || isBehindWriteInLine(request, ledger.leader);
     }
   }
@@ -305,10 +307,8 @@ final class WaitCheck {
                     && isAhead(other, client.request, ledger));
   }
 
-  private boolean isBehindWaiter(ClientRequest request, Ledger ledger) {
-    return at(ledger.leader).stream()
-        .anyMatch(
-            other -> (other.queued || mayBeReserved(other)) && isAhead(other, request, ledger));
+  private boolean isBehindWaiter(ClientRequest request, List<WaitingClient> inLine, Ledger ledger) {
+    return inLine.stream().anyMatch(other -> isAhead(other, request, ledger));
   }
 
   private static boolean isBehindWriteInLine(ClientRequest request, SimNode node) {

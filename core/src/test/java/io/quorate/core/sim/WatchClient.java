@@ -56,7 +56,7 @@ final class WatchClient {
       connect(world.anyNode(random));
     }
     SimNode at = node;
-    at.run(
+    at.runReader(
         () -> {
           if (node == at && isConnected() && (waiter == null || !waiter.isWaiting())) {
             poll();
