@@ -226,6 +226,22 @@ def watch_finds_its_history_on_a_full_leader(s: Stage) -> None:
 
 
 @scenario
+def watch_loses_sight_of_a_full_leader(s: Stage) -> None:
+    """The 410 of a follower is not taken for the leader's, although only followers respond in the end."""
+    start = s.store.put("other", "v")
+    client = s.connected_client(timeout_ms=SHORT_TIMEOUT_MS)
+
+    def refuse_and_hide(_: Exchange) -> Response:
+        s.a.on(is_status, lose_request, ALWAYS)
+        return responses.WATCH_LIMIT
+
+    s.a.on(is_watch, refuse_and_hide, ALWAYS)
+    for node in (s.b, s.c):
+        node.on(is_watch, responses.HISTORY_GONE, ALWAYS)
+    client.watch("a", after=start).opening.fails_with("unavailable")
+
+
+@scenario
 def watch_finds_no_history_beside_a_full_follower(s: Stage) -> None:
     """A follower that stays full delays the leader's 410 only until the timeout."""
     watch = s.connected_client(timeout_ms=SHORT_TIMEOUT_MS).watch("").opened()

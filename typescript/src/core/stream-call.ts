@@ -30,6 +30,8 @@ class StreamCall extends Call<Stream> {
   #gone: QuorateError | undefined;
   /** The leader's latest refusal, if that is a 410. */
   #leadersGone: QuorateError | undefined;
+  /** As of its latest refusal. */
+  #isLeaderFull = false;
   /** Whether one of the other nodes has neither accepted nor refused. */
   #isUndecided = false;
   /** When that has first delayed the leader's 410. */
@@ -55,7 +57,7 @@ class StreamCall extends Call<Stream> {
     try {
       return preferred || (await super.attempt(route, timeout));
     } catch (error) {
-      if (!(error instanceof QuorateError && this.#note(error))) {
+      if (!(error instanceof QuorateError && this.#note(error, route))) {
         throw error;
       }
       return this.#attemptAfterRefusal(route, timeout, error);
@@ -63,7 +65,8 @@ class StreamCall extends Call<Stream> {
   }
 
   async #attemptAfterRefusal(route: Route, timeout: number, refusal: QuorateError): Promise<Stream> {
-    this.#leadersGone = refusal instanceof HistoryGoneError ? refusal : undefined;
+    // A follower stands in for a leader that has not responded in time, but cannot speak for a full one.
+    this.#leadersGone = refusal instanceof HistoryGoneError && !this.#isLeaderFull ? refusal : undefined;
     if (this.#leadersGone) {
       this.#full = undefined; // only a node that is still full delays the 410
     }
@@ -90,7 +93,7 @@ class StreamCall extends Call<Stream> {
         return await super.attempt(other, timeout);
       } catch (error) {
         this.scope.signal?.throwIfAborted();
-        const hasRefused = error instanceof QuorateError && this.#note(error);
+        const hasRefused = error instanceof QuorateError && this.#note(error, other);
         this.#isUndecided ||= !hasRefused;
       }
     }
@@ -98,13 +101,17 @@ class StreamCall extends Call<Stream> {
   }
 
   /** Returns whether the refusal concerns only that node's watches. */
-  #note(refusal: QuorateError): boolean {
+  #note(refusal: QuorateError, route: Route): boolean {
     if (refusal instanceof HistoryGoneError) {
       this.#gone = refusal;
     } else if (statusOf(refusal) === 503 && refusal.message.includes("watches are open")) {
       this.#full = refusal;
     } else {
       return false;
+    }
+    if (route.leads) {
+      this.#isLeaderFull = refusal === this.#full;
+      this.#leadersGone = this.#isLeaderFull ? undefined : this.#leadersGone;
     }
     return true;
   }

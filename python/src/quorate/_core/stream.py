@@ -90,6 +90,7 @@ class _StreamCall(Call[Response]):
         self._limit: QuorateError | None = None  # the latest refusal of a node that is full
         self._gone: QuorateError | None = None  # the latest refusal of a node that lacks the history
         self._leaders_gone: QuorateError | None = None  # the leader's latest refusal, if that is a 410
+        self._is_leader_full = False  # as of its latest refusal
         self._is_undecided = False  # whether one of the other nodes has neither accepted nor refused
         self._undecided_since: float | None = None  # when that has first delayed the leader's 410
         if after:
@@ -113,10 +114,11 @@ class _StreamCall(Call[Response]):
         try:
             return await super().attempt(route, timeout)
         except QuorateError as refusal:
-            if not self._note(refusal):
+            if not self._note(refusal, route):
                 raise
             first = refusal
-        self._leaders_gone = first if isinstance(first, HistoryGoneError) else None
+        # A follower stands in for a leader that has not responded in time, but cannot speak for a full one.
+        self._leaders_gone = first if isinstance(first, HistoryGoneError) and not self._is_leader_full else None
         if self._leaders_gone:
             self._limit = None  # only a node that is still full delays the 410
         if response := await self._attempt_others(route, timeout):
@@ -140,13 +142,13 @@ class _StreamCall(Call[Response]):
             try:
                 response = await super().attempt(other, timeout)
             except QuorateError as refusal:
-                self._is_undecided |= not self._note(refusal)
+                self._is_undecided |= not self._note(refusal, other)
             else:
                 self.route = other
                 return response
         return None
 
-    def _note(self, refusal: QuorateError) -> bool:
+    def _note(self, refusal: QuorateError, route: Route) -> bool:
         """Returns whether the refusal concerns only that node's watches."""
         if isinstance(refusal, HistoryGoneError):
             self._gone = refusal
@@ -154,6 +156,9 @@ class _StreamCall(Call[Response]):
             self._limit = refusal
         else:
             return False
+        if route.leads:
+            self._is_leader_full = refusal is self._limit
+            self._leaders_gone = None if self._is_leader_full else self._leaders_gone
         return True
 
     def _start_after(self, revision: Revision) -> None:
