@@ -14,6 +14,8 @@ import io.quorate.access.Credentials;
 import io.quorate.core.identity.ClusterHeader;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpOptions;
+import io.quorate.http.exchange.RequestKind;
+import io.quorate.http.exchange.RequestOutcome;
 import io.quorate.http.exchange.Routes;
 import io.quorate.http.forward.ForwardQueues;
 import io.quorate.http.forward.Forwarding;
@@ -170,6 +172,11 @@ public final class HttpServer {
   /** The bytes of large requests from peers, counted as they arrive. */
   public long transferBytes() {
     return budgets.counts().transferBytes.sum();
+  }
+
+  /** The number of reads that have returned a value. */
+  public long servedReads() {
+    return budgets.counts().responses(RequestKind.READ, RequestOutcome.OK);
   }
 
   private void dispatchToCurrentRole(Exchange exchange) {

@@ -1,8 +1,6 @@
 package io.quorate.node;
 
 import io.netty.channel.EventLoop;
-import io.netty.channel.SingleThreadIoEventLoop;
-import io.netty.channel.local.LocalIoHandler;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -33,7 +31,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,14 +50,14 @@ final class FailoverRehearsal {
   private static final String HOST = "127.0.0.1";
   private static final List<Integer> PORTS = List.of(1, 2, 3);
   private static final String KEY_PATH = "/v1/kv/key";
-  private static final long TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(1);
+  private static final long TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(1) + RehearsalThrottle.MAX_PAUSED_NANOS;
   private static final long RETRY_MILLIS = 50;
   private static final long MIN_FREE_HEAP_BYTES = 16 << 20;
 
   /** With less heap or direct memory, as in a container of 256 MiB, a node has none to spare. */
   private static final long MIN_MEMORY_LIMIT_BYTES = 128 << 20;
 
-  private final BooleanSupplier mayContinue;
+  private final Supplier<RehearsalPace> pace;
   private final long deadlineNanos = System.nanoTime() + TIMEOUT_NANOS;
 
   /** What has stopped the core of a throwaway node. */
@@ -68,15 +66,16 @@ final class FailoverRehearsal {
   /**
    * Not the real node's, which class loading would stall. Only one, as each takes a buffer arena.
    */
-  private final EventLoop loop =
-      new SingleThreadIoEventLoop(null, THREADS, LocalIoHandler.newFactory());
+  private final EventLoop loop;
 
   private final LeaderConnections connections =
       new LeaderConnections(
           InProcessChannels.Client.class, Credentials.UNSECURED, List.of(), TIMEOUT_NANOS, 1);
 
-  private FailoverRehearsal(BooleanSupplier mayContinue) {
-    this.mayContinue = mayContinue;
+  private FailoverRehearsal(Supplier<RehearsalPace> pace) {
+    this.pace = pace;
+    RehearsalThrottle throttle = new RehearsalThrottle(pace, RehearsalThrottle::sleep);
+    this.loop = new ThrottledEventLoop(THREADS, throttle::pauseAfter);
   }
 
   /** Whether this JVM is set up for a long life, and with enough memory. */
@@ -90,14 +89,14 @@ final class FailoverRehearsal {
 
   /** Starts a {@link RehearsalTrigger.Attempt} in the background, if one is of use and fits. */
   static CompletionStage<Boolean> start(
-      NodeConfig real, Failover failover, BooleanSupplier mayContinue) {
+      NodeConfig real, Failover failover, Supplier<RehearsalPace> pace) {
     Runtime jvm = Runtime.getRuntime();
     long freeBytes = jvm.maxMemory() - jvm.totalMemory() + jvm.freeMemory();
     if (!failover.isAutomatic() || freeBytes < MIN_FREE_HEAP_BYTES) {
       return CompletableFuture.completedFuture(false);
     }
     return CompletableFuture.supplyAsync(
-        () -> new FailoverRehearsal(mayContinue).run(real.forwardsToLeader()),
+        () -> new FailoverRehearsal(pace).run(real.forwardsToLeader()),
         task -> THREADS.newThread(task).start());
   }
 
@@ -122,7 +121,7 @@ final class FailoverRehearsal {
   }
 
   private void yieldToRealFailover() {
-    if (!mayContinue.getAsBoolean()) {
+    if (pace.get() == RehearsalPace.STOPPED) {
       throw new CancellationException();
     }
   }

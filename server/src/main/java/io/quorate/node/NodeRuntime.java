@@ -246,7 +246,9 @@ final class NodeRuntime {
       onRole =
           onRole.andThen(
               new RehearsalTrigger(
-                  owner, mayContinue -> FailoverRehearsal.start(config, failover, mayContinue)));
+                  owner,
+                  () -> state.lastVersion() + http.servedReads(),
+                  pace -> FailoverRehearsal.start(config, failover, pace)));
     }
     NodeDriver driver =
         new NodeDriver(

@@ -4,9 +4,11 @@ import io.netty.channel.EventLoop;
 import io.quorate.replication.api.FollowerReplica;
 import io.quorate.replication.api.Replica;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,22 +21,39 @@ final class RehearsalTrigger implements Consumer<Replica> {
     /**
      * Completes with false if the rehearsal was declined or abandoned.
      *
-     * @param mayContinue false once a real failover may need the CPU; any thread may call it
+     * @param pace what the real node can spare at the moment; any thread may call it
      */
-    CompletionStage<Boolean> start(BooleanSupplier mayContinue);
+    CompletionStage<Boolean> start(Supplier<RehearsalPace> pace);
   }
 
   private static final long POLL_MILLIS = 500;
   private static final long MAX_BACKOFF_MILLIS = 60_000;
+  private static final long SAMPLE_MILLIS = 50;
+
+  /** A new node may pause for most of a second between requests, while it loads their code. */
+  private static final int SAMPLES_UNTIL_IDLE = 20;
 
   private final EventLoop loop;
+  private final LongSupplier clientWork;
   private final Attempt attempt;
   private volatile @Nullable Replica current;
   private boolean started;
   private long backoffMillis = POLL_MILLIS;
 
-  RehearsalTrigger(EventLoop loop, Attempt attempt) {
+  private long sampledWork;
+
+  /** The number of samples in a row that have found no new work. */
+  private int idleSamples;
+
+  /** True at first, because clients may have been waiting for this node to become ready. */
+  private volatile boolean busy = true;
+
+  /**
+   * @param clientWork a number that changes when the node works for a client; read on the loop
+   */
+  RehearsalTrigger(EventLoop loop, LongSupplier clientWork, Attempt attempt) {
     this.loop = loop;
+    this.clientWork = clientWork;
     this.attempt = attempt;
   }
 
@@ -59,10 +78,29 @@ final class RehearsalTrigger implements Consumer<Replica> {
       return;
     }
     started = true;
+    sampledWork = clientWork.getAsLong();
+    Future<?> sampling =
+        loop.scheduleWithFixedDelay(
+            this::sampleWork, SAMPLE_MILLIS, SAMPLE_MILLIS, TimeUnit.MILLISECONDS);
     var unused =
         attempt
-            .start(() -> role.equals(current) && role.notReadyReason().isEmpty())
+            .start(() -> paceIn(role))
+            .whenComplete((finished, failure) -> sampling.cancel(false))
             .thenAcceptAsync(this::onAttemptEnded, loop);
+  }
+
+  private void sampleWork() {
+    long work = clientWork.getAsLong();
+    idleSamples = work == sampledWork ? idleSamples + 1 : 0;
+    sampledWork = work;
+    busy = idleSamples < SAMPLES_UNTIL_IDLE;
+  }
+
+  private RehearsalPace paceIn(Replica role) {
+    if (!role.equals(current) || role.notReadyReason().isPresent()) {
+      return RehearsalPace.STOPPED;
+    }
+    return busy ? RehearsalPace.REDUCED : RehearsalPace.FULL;
   }
 
   private void onAttemptEnded(boolean finished) {

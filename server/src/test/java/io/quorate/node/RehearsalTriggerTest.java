@@ -12,16 +12,17 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 final class RehearsalTriggerTest {
   private int starts;
   private CompletableFuture<Boolean> outcome = CompletableFuture.completedFuture(true);
-  private BooleanSupplier mayContinue = () -> false;
+  private Supplier<RehearsalPace> pace = () -> RehearsalPace.STOPPED;
+  private long clientWork = 7;
   private Optional<String> notReadyReason = Optional.empty();
   private final EmbeddedChannel clock = new EmbeddedChannel();
-  private final RehearsalTrigger trigger = new RehearsalTrigger(clock.eventLoop(), this::start);
+  private final RehearsalTrigger trigger = new RehearsalTrigger(clock.eventLoop(), () -> clientWork, this::start);
 
   @Test
   void followerRehearsesOnlyOnceAndNotBeforeItIsReady() {
@@ -61,13 +62,13 @@ final class RehearsalTriggerTest {
     outcome = new CompletableFuture<>();
     become(FollowerReplica.class);
     assertThat(startsAfterASecond()).isOne();
-    assertThat(mayContinue.getAsBoolean()).isTrue();
+    assertThat(pace.get()).isNotEqualTo(RehearsalPace.STOPPED);
 
     notReadyReason = Optional.of("no leader");
-    assertThat(mayContinue.getAsBoolean()).isFalse();
+    assertThat(pace.get()).isEqualTo(RehearsalPace.STOPPED);
     notReadyReason = Optional.empty();
     become(FollowerReplica.class);
-    assertThat(mayContinue.getAsBoolean()).as("in a later role").isFalse();
+    assertThat(pace.get()).as("in a later role").isEqualTo(RehearsalPace.STOPPED);
     assertThat(startsAfterASecond()).as("while the first attempt runs").isOne();
 
     outcome.complete(false);
@@ -75,9 +76,40 @@ final class RehearsalTriggerTest {
     assertThat(startsAfterASecond()).isEqualTo(2);
   }
 
-  private CompletionStage<Boolean> start(BooleanSupplier condition) {
+  @Test
+  void paceIsReducedUntilClientsHaveBeenSilentForASecond() {
+    outcome = new CompletableFuture<>();
+    clock.freezeTime();
+    become(FollowerReplica.class);
+    assertThat(startsAfterASecond()).isOne();
+    assertThat(paceAfter(900)).as("at first").isEqualTo(RehearsalPace.REDUCED);
+    assertThat(paceAfter(200)).isEqualTo(RehearsalPace.FULL);
+
+    clientWork++;
+    assertThat(paceAfter(100)).isEqualTo(RehearsalPace.REDUCED);
+    assertThat(paceAfter(800)).isEqualTo(RehearsalPace.REDUCED);
+    assertThat(paceAfter(200)).isEqualTo(RehearsalPace.FULL);
+  }
+
+  @Test
+  void finishedRehearsalLeavesNoTimer() {
+    become(FollowerReplica.class);
+    assertThat(startsAfterASecond()).isOne();
+
+    assertThat(clock.runScheduledPendingTasks()).as("time until the next task").isNegative();
+  }
+
+  private RehearsalPace paceAfter(int millis) {
+    for (int elapsed = 0; elapsed < millis; elapsed++) {
+      clock.advanceTimeBy(1, TimeUnit.MILLISECONDS);
+      clock.runScheduledPendingTasks();
+    }
+    return pace.get();
+  }
+
+  private CompletionStage<Boolean> start(Supplier<RehearsalPace> allowed) {
     starts++;
-    mayContinue = condition;
+    pace = allowed;
     return outcome;
   }
 

@@ -1,0 +1,11 @@
+package io.quorate.node;
+
+/** How much of the CPU the real node can spare for the {@link FailoverRehearsal}. */
+enum RehearsalPace {
+  /** The node is idle. */
+  FULL,
+  /** The node works for clients. */
+  REDUCED,
+  /** A real failover may be under way, so the rehearsal must end. */
+  STOPPED
+}
