@@ -350,6 +350,10 @@
             <release>17</release>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
+            <compilerArgs>
+              <!-- By default, a new JVM generates and compiles code for each string concatenation that it runs. -->
+              <arg>-XDstringConcat=inline</arg>
+            </compilerArgs>
           </configuration>
         </plugin>
         <plugin>
@@ -574,7 +578,7 @@
                     <version>${nullaway.version}</version>
                   </path>
                 </annotationProcessorPaths>
-                <compilerArgs>
+                <compilerArgs combine.children="append">
                   <arg>-Werror</arg>
                   <arg>-Xlint:cast,classfile,deprecation,dep-ann,divzero,empty,fallthrough,finally,options,overloads,overrides,path,rawtypes,removal,static,strictfp,synchronization,try,unchecked,varargs</arg>
                   <arg>-XDcompilePolicy=simple</arg>
