@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sweeps of a fake cluster, and the other commands on their results. */
+@Tag("slow")
 final class SweepCommandTest {
   private static final String NONE = "{\"min_delay_ms\":0.0,\"max_delay_ms\":0.0}";
   private static final String OWN = "{\"min_delay_ms\":0.1,\"max_delay_ms\":1.0}";
@@ -108,7 +109,6 @@ final class SweepCommandTest {
   }
 
   @Test
-  @Tag("slow")
   void sweepWithAnUnconfirmedWriteExitsWithStatus1() {
     leader.writeStatus = number -> number == 70 ? 504 : 200;
     assertThat(sweep("--writes", "30", NO_WARMUP)).isEqualTo(1);
@@ -130,7 +130,6 @@ final class SweepCommandTest {
   }
 
   @Test
-  @Tag("slow")
   void sweepEndsAndKeepsItsResultsWhenTheClusterStopsConfirming() {
     leader.writeStatus = number -> number <= 1_005 ? 200 : 503;
     assertThat(sweep("--writes", "500", NO_WARMUP, "--timeout", "100ms", "--connections", "1"))
@@ -154,7 +153,6 @@ final class SweepCommandTest {
   }
 
   @Test
-  @Tag("slow")
   void baselineSetsTheDelayToZeroAndBackInEachRound() throws IOException {
     assertThat(sweep("--writes", "5", NO_WARMUP, "--rounds", "2", "--baseline")).isZero();
     assertThat(leader.patches).containsExactly(NONE, OWN, NONE, OWN);
@@ -226,7 +224,6 @@ final class SweepCommandTest {
   }
 
   @Test
-  @Tag("slow")
   void sweepReportsAMissedRateButStillSucceeds() throws IOException {
     leader.writeStatus =
         number -> {
@@ -241,7 +238,6 @@ final class SweepCommandTest {
   }
 
   @Test
-  @Tag("slow")
   void quorumCompletionsCountOnlyTheMeasuredWrites() throws IOException {
     leader.completions =
         () ->
@@ -255,7 +251,6 @@ final class SweepCommandTest {
   }
 
   @Test
-  @Tag("slow")
   void compareExitsWithStatus3OnlyOnARegressionBeyondTheFactor() {
     assertThat(sweep("--writes=2000", NO_WARMUP, "--quorums=1", "--connections=2")).isZero();
     String results = directory.resolve("out/sweep.json").toString();
@@ -271,7 +266,6 @@ final class SweepCommandTest {
   }
 
   @Test
-  @Tag("slow")
   void compareAcceptsTheDirectoryThatASweepPrints() {
     assertThat(sweep("--writes=50", NO_WARMUP, "--quorums=1", "--connections=2")).isZero();
     String named = printed().lines().reduce((one, last) -> last).orElseThrow();
@@ -350,7 +344,6 @@ final class SweepCommandTest {
   }
 
   @Test
-  @Tag("slow")
   void labSetsDefaultsAndCountsTheMismatchesOfEachFollower() throws Exception {
     commands.second.hold(9, new Revision(2, 1), new byte[] {'x'});
 
@@ -406,7 +399,6 @@ final class SweepCommandTest {
   }
 
   @Test
-  @Tag("slow")
   void resultsOfAReleasedVersionOpenInCompareAndChoose() throws Exception {
     String released =
         Path.of(Objects.requireNonNull(getClass().getResource("released-sweep.json")).toURI())
@@ -426,7 +418,6 @@ final class SweepCommandTest {
   }
 
   @Test
-  @Tag("slow")
   void zonesAndRoundTripsOfARunningClusterArePredictedAndReported() throws IOException {
     leader.config = "{\"min_delay_ms\":1,\"max_delay_ms\":1}";
     leader.members = "\"zone\":\"a\",";

@@ -34,7 +34,6 @@ class ReportTest {
   @TempDir Path directory;
 
   @Test
-  @Tag("slow")
   void reportContainsResultsSummaryPageAndEachChartAsSvgAndPng() throws Exception {
     Path out = directory.resolve("new").resolve("out");
     Report.write(Sweeps.complete(), out);
