@@ -6,6 +6,7 @@ import io.quorate.bench.results.Row;
 import io.quorate.bench.rows.ApplicationRows;
 import io.quorate.bench.rows.BareWriteRow;
 import io.quorate.bench.rows.ColdStartRow;
+import io.quorate.bench.rows.ColdWritesRow;
 import io.quorate.bench.rows.Experiment;
 import io.quorate.bench.rows.FailoverRatioRows;
 import io.quorate.bench.rows.FailoverRows;
@@ -47,6 +48,7 @@ public final class Experiments {
         new FailoverRows(),
         new FailoverRatioRows(),
         new RoundTripRows(),
+        new ColdWritesRow(),
         new ApplicationRows(),
         new RestartRows(),
         new LargeStoreRows());

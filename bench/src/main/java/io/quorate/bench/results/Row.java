@@ -30,6 +30,7 @@ public enum Row {
   LARGE_WAIT("large store: longest wait of a write", "", "s", atMost(0.25, 0.05), VALKEY),
   LARGE_MEMORY("large store: resident memory of the leader", "", "MB", atMost(1_050, 700), VALKEY),
   LARGE_RATE("large store: write rate", "Valkey", "", atLeast(0.85, 1), VALKEY),
+  COLD_WRITES("writes of six new nodes in their first 20 s", "Valkey", "", null, VALKEY),
   RTT_PUT_20("median write at a round trip of 20 ms", "the round trip", "", null),
   RTT_PUT_200("median write at a round trip of 200 ms", "the round trip", "", atMost(1.15, 1.05)),
   RTT_ETCD_20("median write at a round trip of 20 ms", "etcd", "", atMost(1, 0.95), ETCD),

@@ -86,6 +86,17 @@ final class GeneratorTest {
   }
 
   @Test
+  void onlyTheRunThatPrecedesARowMayLackIt() {
+    assertThat(Blocks.ofPage(new PublishedRun(json)).get("cold")).contains("first 20 s | 400/s");
+
+    json.withArray("/rows").removeIf(row -> row.path("row").asText().equals("cold-writes"));
+    assertRefused("cold-writes is missing");
+
+    json.put("commit", PublishedRun.BEFORE_COLD_WRITES);
+    assertThat(Blocks.ofPage(new PublishedRun(json)).get("cold")).contains("no such figure");
+  }
+
+  @Test
   void runOfTwoRoundsIsRefused() {
     json.put("rounds", 2);
     assertRefused("it has too few rounds");
