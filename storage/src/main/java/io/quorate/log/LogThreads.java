@@ -113,6 +113,7 @@ public final class LogThreads implements AutoCloseable {
     }
     SnapshotTask task = log.beginSnapshot(head, store);
     task.limitLog(store.sizeBytes());
+    task.hurryWhen(() -> closing);
     Thread thread = new Thread(() -> write(task), "snapshot");
     snapshot = thread;
     thread.start();

@@ -13,6 +13,7 @@ import java.nio.file.NoSuchFileException;
 import java.util.Iterator;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,6 +69,7 @@ public final class SnapshotTask {
   private @Nullable Exception cause;
   private long offset;
   private long fsyncedOffset;
+  private BooleanSupplier closing = () -> false;
 
   /** An estimate of the file's size; 0 without {@link #limitLog}. */
   private long expectedBytes;
@@ -97,6 +99,11 @@ public final class SnapshotTask {
     long dataBytes = Math.max(storeBytes, log.segments().segmentBytes());
     limitPosition = log.scheduler().limitPosition(dataBytes);
     log.segments().pauseAfter(limitPosition);
+  }
+
+  /** Obsolete files are deleted at once when the log is closing. Call it before any step. */
+  void hurryWhen(BooleanSupplier logIsClosing) {
+    closing = logIsClosing;
   }
 
   private void pauseLogIfSpaceIsShort() throws IOException {
@@ -201,12 +208,18 @@ public final class SnapshotTask {
     }
     for (String older : Snapshots.list(storage)) {
       if (older.compareTo(Snapshots.name(head.position())) < 0) {
-        storage.delete(older);
+        storage.deleteGradually(older, this::isDeletionUrgent);
       }
     }
-    log.segments().segments().dropBefore(head.position());
+    log.segments().segments().dropBefore(head.position(), this::isDeletionUrgent);
     log.segments().endPause();
     return Phase.DONE;
+  }
+
+  /** Whether writes or a shutdown wait for the obsolete files to go. */
+  boolean isDeletionUrgent() {
+    SegmentWriter.Capacity capacity = log.segments().capacity();
+    return capacity.full() || capacity.bytes() == 0 || closing.getAsBoolean();
   }
 
   /** Aborts the snapshot. */

@@ -219,7 +219,7 @@ final class LogMutants {
             "SnapshotTask.java",
             "    append(out, writer.end(through));\n",
             "    append(out, writer.end(through));\n"
-                + "    log.segments().segments().dropBefore(head.position());\n"),
+                + "    log.segments().segments().dropBefore(head.position(), () -> true);\n"),
         Mutant.of(
             "older snapshots are deleted before the new one is verified",
             Invariant.STARTS,

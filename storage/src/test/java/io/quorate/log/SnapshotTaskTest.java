@@ -87,6 +87,19 @@ final class SnapshotTaskTest {
     assertThat(process.log.snapshotDue()).isFalse();
   }
 
+  @Test
+  void deletionIsUrgentOnlyWhileWritesOrAShutdownWait() throws Exception {
+    LogProcess process = start();
+    appendMutations(process, 10);
+    SnapshotTask task = process.log.beginSnapshot(process.state.stateHead(), process.state.walk());
+    process.log.segments().pauseAfter(0);
+    assertThat(task.isDeletionUrgent()).isTrue();
+    process.log.segments().endPause();
+    assertThat(task.isDeletionUrgent()).isFalse();
+    task.hurryWhen(() -> true);
+    assertThat(task.isDeletionUrgent()).isTrue();
+  }
+
   private static void complete(LogProcess process) {
     LogTally tally = new LogTally();
     while (tally.of("snapshots done") + tally.of("snapshots aborted") == 0) {

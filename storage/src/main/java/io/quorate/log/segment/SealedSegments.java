@@ -7,6 +7,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /**
  * The full segments of a log, oldest first. The log's thread adds them, a snapshot's thread removes
@@ -40,10 +41,13 @@ public final class SealedSegments {
     return bytes;
   }
 
-  /** Deletes the segments whose records are all before the position. */
-  public void dropBefore(long position) throws IOException {
+  /**
+   * Deletes the segments whose records are all before the position, as {@link
+   * Storage#deleteGradually} does.
+   */
+  public void dropBefore(long position, BooleanSupplier urgent) throws IOException {
     for (Sealed segment : removeBefore(position)) {
-      storage.delete(SegmentFormat.name(segment.number()));
+      storage.deleteGradually(SegmentFormat.name(segment.number()), urgent);
     }
   }
 

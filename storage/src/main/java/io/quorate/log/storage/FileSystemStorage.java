@@ -19,6 +19,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +49,9 @@ public final class FileSystemStorage implements Storage {
 
   /** A file system with less free space than this cannot hold another file. */
   private static final long MIN_FREE_BYTES = 4096;
+
+  /** How much one step of {@link #deleteGradually} frees. */
+  static final int SHRINK_BYTES = 4 << 20;
 
   private final Path directory;
 
@@ -291,6 +295,47 @@ public final class FileSystemStorage implements Storage {
       Files.deleteIfExists(path);
     } catch (IOException error) {
       throw translate(error, 0);
+    }
+  }
+
+  @Override
+  public void deleteGradually(String file, BooleanSupplier urgent) throws IOException {
+    try (FileChannel channel = openToShrink(path(file))) {
+      delete(file);
+      if (channel != null && !urgent.getAsBoolean()) {
+        shrinkDeleted(channel, urgent);
+      }
+    }
+  }
+
+  /** Null if the file is small, or may have another name under which its content must survive. */
+  private static @Nullable FileChannel openToShrink(Path file) {
+    try {
+      return Files.size(file) > SHRINK_BYTES && Files.getAttribute(file, "unix:nlink").equals(1)
+          ? FileChannel.open(file, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)
+          : null;
+    } catch (IOException | UnsupportedOperationException unsuitable) {
+      return null;
+    }
+  }
+
+  private void shrinkDeleted(FileChannel channel, BooleanSupplier urgent) throws IOException {
+    try {
+      // Otherwise a crash could bring back the name with a part of the content.
+      fsyncDirectory();
+    } catch (NoSpaceException full) {
+      return;
+    }
+    try {
+      for (long size = channel.size() - SHRINK_BYTES;
+          size > 0 && !urgent.getAsBoolean();
+          size -= SHRINK_BYTES) {
+        channel.truncate(size);
+        // A journal would otherwise gather many steps into one commit.
+        channel.force(false);
+      }
+    } catch (IOException unsupported) {
+      // Not every file system can change a deleted file. Closing the file frees the rest.
     }
   }
 

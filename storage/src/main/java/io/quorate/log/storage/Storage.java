@@ -3,6 +3,7 @@ package io.quorate.log.storage;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -64,6 +65,16 @@ public interface Storage extends StoredFiles, AutoCloseable {
    * @throws NoSpaceException if the file system is too full even for that
    */
   void delete(String file) throws IOException;
+
+  /**
+   * As {@link #delete}, but frees the file's space in small steps where that is possible. Freeing a
+   * large file at once can stall the fsyncs of all other files.
+   *
+   * @param urgent whether to free the rest at once; polled before each step
+   */
+  default void deleteGradually(String file, BooleanSupplier urgent) throws IOException {
+    delete(file);
+  }
 
   /** Makes creations, renames and deletions durable. */
   void fsyncDirectory() throws IOException;

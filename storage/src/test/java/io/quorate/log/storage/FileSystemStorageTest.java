@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.log.directory.DataDirectory;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -46,6 +47,45 @@ final class FileSystemStorageTest {
       Path copy = Files.copy(parent.resolve("segment"), parent.resolve("copy"));
       Files.move(copy, parent.resolve("segment"), StandardCopyOption.REPLACE_EXISTING);
       assertThat(storage.missingFile(Set.of())).isEqualTo("segment");
+    }
+  }
+
+  private static StorageFile createOfFourSteps(Storage storage, String name) throws IOException {
+    StorageFile file = storage.create(name);
+    file.write(ByteBuffer.allocate(1), 4L * FileSystemStorage.SHRINK_BYTES - 1);
+    return file;
+  }
+
+  @Test
+  @DisabledOnOs(OS.WINDOWS)
+  void deletedFileShrinksWithoutItsNameUnlessThatIsUrgent() throws Exception {
+    try (FileSystemStorage storage = FileSystemStorage.createDirectory(parent);
+        StorageFile gradual = createOfFourSteps(storage, "gradual");
+        StorageFile urgent = createOfFourSteps(storage, "urgent")) {
+      storage.deleteGradually("gradual", () -> Files.exists(parent.resolve("gradual")));
+      storage.deleteGradually("urgent", () -> true);
+      storage.deleteGradually("absent", () -> false);
+
+      assertThat(gradual.sizeBytes()).isEqualTo(FileSystemStorage.SHRINK_BYTES);
+      assertThat(urgent.sizeBytes()).isEqualTo(4L * FileSystemStorage.SHRINK_BYTES);
+      assertThat(storage.list()).isEmpty();
+      assertThat(storage.missingFile(Set.of())).isNull();
+    }
+  }
+
+  @Test
+  @DisabledOnOs(OS.WINDOWS)
+  void deletedFileKeepsItsContentUnderAnotherName() throws Exception {
+    try (FileSystemStorage storage = FileSystemStorage.createDirectory(parent)) {
+      createOfFourSteps(storage, "kept").close();
+      Path kept = parent.resolve("kept");
+      Files.createLink(parent.resolve("hard"), kept);
+      storage.deleteGradually("hard", () -> false);
+      Files.createSymbolicLink(parent.resolve("symbolic"), kept);
+      storage.deleteGradually("symbolic", () -> false);
+
+      assertThat(storage.list()).containsExactly("kept");
+      assertThat(kept).hasSize(4L * FileSystemStorage.SHRINK_BYTES);
     }
   }
 
