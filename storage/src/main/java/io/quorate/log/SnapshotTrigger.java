@@ -3,6 +3,7 @@ package io.quorate.log;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.StateHead;
 import io.quorate.core.store.Store;
+import io.quorate.log.snapshot.SnapshotTurn;
 import java.util.function.BiConsumer;
 
 /**
@@ -38,7 +39,7 @@ public final class SnapshotTrigger {
 
   /** Begins a snapshot if one is due. Call it periodically. */
   public void tick() {
-    if (!log.snapshotDue()) {
+    if (!log.snapshotDue() && !isDueInTurn()) {
       return;
     }
     if (!state.incoming().isInProgress()) {
@@ -46,6 +47,12 @@ public final class SnapshotTrigger {
     } else if (log.position() > log.scheduler().limitPosition(dataBytes())) {
       state.incoming().startOver();
     }
+  }
+
+  private boolean isDueInTurn() {
+    SnapshotTurn turn = SnapshotTurn.of(state.membership());
+    return !log.isLost()
+        && log.scheduler().isDueInTurn(turn, log.position(), state.lastVersion(), log.nanoTime());
   }
 
   private void beforeTransfer() {

@@ -8,6 +8,9 @@ public final class SnapshotScheduler {
 
   private static final long RETRY_NANOS = 10_000_000_000L;
 
+  /** More rounds of turns make snapshots less early, but bring those of two nodes closer. */
+  private static final int MIN_ROUNDS_PER_INTERVAL = 4;
+
   private final long snapshotBytes;
   private boolean inProgress;
 
@@ -27,7 +30,29 @@ public final class SnapshotScheduler {
   }
 
   public synchronized boolean isDue(long logPosition, long nowNanos) {
-    return mayBegin(nowNanos) && logPosition - position > Math.max(snapshotBytes, bytes);
+    return mayBegin(nowNanos) && logPosition - position > intervalBytes();
+  }
+
+  private long intervalBytes() {
+    return Math.max(snapshotBytes, bytes);
+  }
+
+  /**
+   * Whether a snapshot is due early, because this node has no further turn before {@link #isDue}.
+   * The logs of a cluster grow alike, so all nodes would otherwise be slow at the same time.
+   */
+  public synchronized boolean isDueInTurn(
+      SnapshotTurn turn, long logPosition, long lastVersion, long nowNanos) {
+    long grownBytes = logPosition - position;
+    long dueBytes = bytes == 0 ? turn.firstInterval(snapshotBytes) : intervalBytes();
+    if (!mayBegin(nowNanos) || grownBytes <= dueBytes - dueBytes / MIN_ROUNDS_PER_INTERVAL) {
+      return false;
+    }
+    // An estimate, which assumes that the writes keep their average size.
+    long dueVersions = (long) ((double) (lastVersion - version) * dueBytes / grownBytes);
+    return grownBytes > dueBytes
+        || turn.isLastBefore(
+            version + dueVersions, lastVersion, dueVersions / MIN_ROUNDS_PER_INTERVAL);
   }
 
   /**
@@ -48,7 +73,7 @@ public final class SnapshotScheduler {
    * for a transfer of all data, and for as many writes meanwhile.
    */
   public synchronized long limitPosition(long dataBytes) {
-    return position + snapshotBytes + 2 * Math.max(Math.max(snapshotBytes, bytes), dataBytes);
+    return position + snapshotBytes + 2 * Math.max(intervalBytes(), dataBytes);
   }
 
   public synchronized void begun() {

@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.log.snapshot;
+
+import org.jspecify.annotations.NullMarked;
