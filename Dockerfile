@@ -32,6 +32,7 @@ COPY load/src/main load/src/main
 COPY checker/src/main checker/src/main
 COPY loadgen/src/main loadgen/src/main
 COPY cli/src/main cli/src/main
+COPY third-party third-party/
 COPY docs/learn/lab.md docs/learn/
 RUN mvn -B -ntp --offline -Dmaven.test.skip=true -DskipArchives -pl cli -am package
 LABEL io.quorate.stage=build
@@ -47,7 +48,9 @@ COPY cli/src/main/archive/bin/quorate bin/
 COPY cli/src/main/archive/lib lib/
 COPY --from=build /build/cli/target/quorate.jar lib/
 RUN chmod -R u=rwX,go=rX . && chmod 755 * bin/quorate && \
-    jar --extract --file lib/quorate.jar META-INF/native io/quorate/node/java.options io/quorate/command/commands.txt && \
+    jar --extract --file lib/quorate.jar META-INF/native META-INF/third-party \
+        io/quorate/node/java.options io/quorate/command/commands.txt && \
+    mv META-INF/third-party . && chmod -R u=rwX,go=rX third-party && \
     install META-INF/native/libnetty_transport_native_epoll_*.so META-INF/native/libnetty_tcnative_linux_*.so lib/ && \
     install -m 644 io/quorate/command/commands.txt lib/ && \
     install -m 644 io/quorate/node/java.options lib/node.options && ln -s lib/node.options java.options && \

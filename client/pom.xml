@@ -37,6 +37,23 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <!-- The licences of the bundled libraries. -->
+      <resource>
+        <directory>../third-party</directory>
+        <targetPath>META-INF/third-party</targetPath>
+        <includes>
+          <include>NOTICE</include>
+          <include>com.fasterxml.jackson.core/</include>
+          <include>io.netty/*</include>
+          <include>io.netty/license/</include>
+          <include>org.apache.httpcomponents.core5/</include>
+        </includes>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -104,9 +121,7 @@
               <shadedPattern>io.quorate.client.shaded.org.apache.hc</shadedPattern>
             </relocation>
           </relocations>
-          <transformers combine.self="override">
-            <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheNoticeResourceTransformer"/>
-          </transformers>
+          <transformers combine.self="override"/>
         </configuration>
       </plugin>
       <plugin>

@@ -76,6 +76,16 @@
         </includes>
         <targetPath>io/quorate/loadgen/play</targetPath>
       </resource>
+      <!-- The licences of the libraries that this jar bundles in addition to the server's. -->
+      <resource>
+        <directory>../third-party</directory>
+        <targetPath>META-INF/third-party</targetPath>
+        <includes>
+          <include>org.apache.xmlgraphics/</include>
+          <include>org.jfree/</include>
+          <include>org.yaml/</include>
+        </includes>
+      </resource>
     </resources>
     <plugins>
       <plugin>

@@ -93,6 +93,25 @@
     </dependency>
   </dependencies>
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <!-- The licences of the libraries that this jar bundles in addition to the client's. -->
+      <resource>
+        <directory>../third-party</directory>
+        <targetPath>META-INF/third-party</targetPath>
+        <includes>
+          <include>ch.qos.logback/</include>
+          <include>info.picocli/</include>
+          <include>io.netty/tcnative/</include>
+          <include>io.prometheus/</include>
+          <include>org.hdrhistogram/</include>
+          <include>org.jspecify/</include>
+          <include>org.slf4j/</include>
+        </includes>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

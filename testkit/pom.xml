@@ -41,6 +41,24 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <!-- The licences of the bundled libraries. -->
+      <resource>
+        <directory>../third-party</directory>
+        <targetPath>META-INF/third-party</targetPath>
+        <includes>
+          <include>NOTICE</include>
+          <include>com.fasterxml.jackson.core/</include>
+          <include>io.netty/*</include>
+          <include>io.netty/license/</include>
+          <include>io.prometheus/</include>
+          <include>org.hdrhistogram/</include>
+        </includes>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -87,6 +105,13 @@
                 <exclude>META-INF/io.netty.versions.properties</exclude>
               </excludes>
             </filter>
+            <filter>
+              <!-- Most of the server's libraries are not bundled. -->
+              <artifact>io.quorate:server</artifact>
+              <excludes>
+                <exclude>META-INF/third-party/**</exclude>
+              </excludes>
+            </filter>
           </filters>
           <relocations>
             <relocation>
@@ -107,8 +132,6 @@
             </relocation>
           </relocations>
           <transformers combine.self="override">
-            <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheLicenseResourceTransformer"/>
-            <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheNoticeResourceTransformer"/>
             <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
               <manifestEntries>
                 <Automatic-Module-Name>io.quorate.testkit</Automatic-Module-Name>

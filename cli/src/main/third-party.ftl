@@ -1,7 +1,7 @@
 Third-party software in lib/quorate.jar
 
 The libraries are unmodified, and Maven Central has their sources under these coordinates. To use another version of
-one, put it on the class path before quorate.jar.
+one, put it on the class path before quorate.jar. The folder third-party has their licence texts and notices.
 <#list dependencyMap as entry>
 <#assign library = entry.getKey()/>
 
@@ -12,7 +12,7 @@ ${library.groupId}:${library.artifactId}:${library.version}
 </#list>
 
 BoringSSL and the Apache Portable Runtime, linked into netty-tcnative-boringssl-static
-    see META-INF/license in the jar
+    see third-party/io.netty/tcnative
 
 The font Liberation Sans
     SIL Open Font License 1.1, io/quorate/charts/font/LiberationSans-LICENSE.txt in the jar

@@ -42,6 +42,8 @@ final class ImageIT {
       assertThat(status.getStdout()).as(status.getStderr()).contains(cluster.leader().id());
       assertThat(node.run("java", "-jar", "/opt/quorate/server.jar", "--help").getStdout())
           .contains("DATA_DIR");
+      assertThat(node.run("cat", "/opt/quorate/third-party/io.netty/NOTICE").getStdout())
+          .contains("The Netty Project");
       assertThat(node.run("id", "-u").getStdout().strip()).isNotEqualTo("0");
       assertThat(node.run("cat", "/proc/1/status").getStdout())
           .containsPattern("CapEff:\\s+0000000000000000\n")
