@@ -1,7 +1,7 @@
 # Targets: node (the default), for leaders and followers; loadgen, the load generator. BuildKit is not needed.
 # The legacy builder leaves the other stages' images behind: docker image prune --filter label=io.quorate.stage
 
-FROM maven:3.9-eclipse-temurin-25 AS build
+FROM maven:3.9-eclipse-temurin-25-noble AS build
 WORKDIR /build
 # Caches the dependencies: this layer has only the poms and one source file, for which Maven fetches its compiler.
 COPY .mvn .mvn/
@@ -41,9 +41,10 @@ LABEL io.quorate.stage=build
 # Lays out /opt/quorate like the archive. Netty's libraries for epoll and TLS are extracted, because a running node has no
 # directory in which it can unpack and execute them. server.jar and loadgen.jar are manifests that refer to the one jar.
 # The modes are set, because a checkout may have been made with any umask, or unpacked without execute bits.
-FROM eclipse-temurin:25-jdk AS layout
+FROM eclipse-temurin:25-jdk-noble AS layout
 WORKDIR /opt/quorate
-COPY docker/certificates docker/credentials docker/entrypoint docker/for-host-user docker/livez docker/quorate ./
+COPY docker/certificates docker/credentials docker/entrypoint docker/for-host-user docker/livez docker/quorate \
+     docker/with-collector ./
 COPY cli/src/main/archive/bin/quorate bin/
 COPY cli/src/main/archive/lib lib/
 COPY --from=build /build/cli/target/quorate.jar lib/
@@ -61,7 +62,7 @@ RUN chmod -R u=rwX,go=rX . && chmod 755 * bin/quorate && \
 LABEL io.quorate.stage=layout
 
 
-FROM eclipse-temurin:25-jre AS base
+FROM eclipse-temurin:25-jre-noble AS base
 # /usr/java/packages/lib is on the default java.library.path.
 RUN groupadd --system --gid 10001 quorate && \
     useradd --system --uid 10001 --gid quorate --no-create-home --home-dir / --shell /usr/sbin/nologin quorate && \
@@ -88,8 +89,6 @@ ENTRYPOINT ["/opt/quorate/for-host-user", "/opt/quorate/entrypoint", "sweep"]
 FROM base AS node
 # The mount point for DATA_DIR. A new volume inherits its owner.
 RUN install --directory --owner quorate --group quorate /var/lib/quorate && ln -s /opt/quorate/quorate /usr/local/bin/
-# Entry points copied from release 1.0 run Java through this name.
-RUN ln -s /usr/bin/env /opt/quorate/with-collector
 # A cache from a heap above 32 GB, the default on a large build machine, could not be used with a smaller heap.
 RUN TRANSPORT=epoll bash /opt/quorate/lib/train /opt/quorate/lib/node.aot java @/opt/quorate/lib/node.options -Xmx512m \
         -jar /opt/quorate/lib/quorate.jar node

@@ -42,6 +42,18 @@ final class ComposeFileTest {
         .containsAll(settings);
   }
 
+  /** A tag without a distribution moves to each new Ubuntu, whose tools may differ. */
+  @Test
+  void baseImagesNameTheirDistribution() throws Exception {
+    for (String file :
+        List.of("Dockerfile", ".ci/engine", "it/src/test/resources/lab/Dockerfile")) {
+      assertThat(read(file).lines())
+          .filteredOn(line -> line.contains("eclipse-temurin"))
+          .isNotEmpty()
+          .allMatch(line -> line.contains("-noble"));
+    }
+  }
+
   /** Settings copied into the images are readable there, whatever the file modes of a checkout. */
   @Test
   void prometheusAndGrafanaImagesContainTheirSettings() throws Exception {
