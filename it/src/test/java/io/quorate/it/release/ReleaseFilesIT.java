@@ -144,7 +144,7 @@ final class ReleaseFilesIT {
         shell.output(
             """
             # The user's repository provides the libraries, but not a Quorate that is installed there.
-            mkdir libraries
+            mkdir libraries .mvn
             find "$LIBRARIES/" -mindepth 1 -maxdepth 1 ! -name io -exec ln -s {} libraries ';'
             MAVEN_OPTS=-XX:TieredStopAtLevel=1 sh "$CHECKOUT/mvnw" -B --strict-checksums test exec:java \\
               -Dmaven.repo.local=local -Dmaven.repo.local.tail="$PWD/libraries" -Dexec.args=$QUORATE_URL
