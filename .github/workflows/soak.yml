@@ -12,11 +12,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           fetch-depth: 0 # the tests build earlier releases
-      - uses: actions/setup-java@v5
+      - uses: ./.github/actions/prepare
         with:
-          distribution: temurin
-          java-version: 25
-          cache: maven
-      - uses: mamba-org/setup-micromamba@v2
-      - run: sudo apt-get update
+          java: 25
       - run: .ci/run soak

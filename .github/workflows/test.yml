@@ -17,11 +17,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           fetch-depth: 0 # the tests build earlier releases
-      - uses: actions/setup-java@v5
+      - uses: ./.github/actions/prepare
         with:
-          distribution: temurin
-          java-version: ${{ matrix.java }}
-          cache: maven
-      - uses: mamba-org/setup-micromamba@v2
-      - run: sudo apt-get update
+          java: ${{ matrix.java }}
       - run: .ci/run

@@ -58,7 +58,7 @@ final class Browser implements BeforeEachCallback, AfterEachCallback {
     assertThat(context.getRequiredTestClass())
         .as(NEEDS_STABLE_NETWORK)
         .hasAnnotation(Isolated.class);
-    Optional<File> browser = PROGRAMS.stream().flatMap(name -> onPath(name).stream()).findFirst();
+    Optional<File> browser = findBrowser();
     Optional<File> chromedriver = onPath("chromedriver");
     if (browser.isEmpty() || chromedriver.isEmpty()) {
       String missing = "no chromium and chromedriver on PATH";
@@ -89,6 +89,17 @@ final class Browser implements BeforeEachCallback, AfterEachCallback {
                 .usingAnyFreePort()
                 .build(),
             options);
+  }
+
+  /**
+   * Prefers the program that {@code CHROME_BIN} names. On GitHub's runners, that is the only one
+   * whose sandbox AppArmor allows.
+   */
+  private static Optional<File> findBrowser() {
+    return Optional.ofNullable(System.getenv("CHROME_BIN"))
+        .map(File::new)
+        .filter(File::isFile)
+        .or(() -> PROGRAMS.stream().flatMap(name -> onPath(name).stream()).findFirst());
   }
 
   static Optional<File> onPath(String program) {

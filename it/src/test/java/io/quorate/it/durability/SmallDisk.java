@@ -7,9 +7,13 @@ import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.opentest4j.TestAbortedException;
 
-/** A small file system in memory. Only root can mount it; for other users the test is skipped. */
+/**
+ * A small file system in memory. Mounting it needs root, or {@code CI=true} and sudo without a
+ * password. Otherwise the test is skipped.
+ */
 final class SmallDisk implements AutoCloseable {
 
   private static final int FREE_BYTES = 4096;
@@ -35,7 +39,16 @@ final class SmallDisk implements AutoCloseable {
   }
 
   private static boolean run(String... command) {
-    return Command.succeeds(new ProcessBuilder(command));
+    if (Command.succeeds(new ProcessBuilder(command))) {
+      return true;
+    }
+    // A test must not use sudo on a developer's machine.
+    if (!Boolean.parseBoolean(System.getenv("CI"))) {
+      return false;
+    }
+    var sudo = new ProcessBuilder("sudo", "--non-interactive");
+    sudo.command().addAll(List.of(command));
+    return Command.succeeds(sudo);
   }
 
   /** Puts a node's directory on this disk, with a link to it at the usual path. */
