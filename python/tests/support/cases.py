@@ -34,8 +34,8 @@ def eventually(condition: Callable[[], object], pause: float = 0.002) -> None:
         time.sleep(pause)
 
 
-def client_threads() -> list[threading.Thread]:
-    return [thread for thread in threading.enumerate() if thread.name.startswith("quorate-")]
+def client_threads() -> set[threading.Thread]:
+    return {thread for thread in threading.enumerate() if thread.name.startswith("quorate-")}
 
 
 def run_python(program: str, *arguments: str) -> str:
@@ -62,6 +62,11 @@ class Case(unittest.TestCase):
     def start_patch(self, patch: Any) -> None:
         patch.start()
         self.addCleanup(patch.stop)
+
+    def forbid_leaked_threads(self) -> None:
+        """Waits at the end of the test for the threads of its clients, which would run into a later test's patches."""
+        earlier = client_threads()
+        self.addCleanup(eventually, lambda: client_threads() <= earlier)
 
 
 class WithAsyncClient(Case):
@@ -93,7 +98,7 @@ class FakeNodeCase(Case):
         self._skipped_seconds, monotonic = 0.0, time.monotonic
         self.start_patch(mock.patch("time.monotonic", lambda: monotonic() + self._skipped_seconds))
         # A thread that outlived the advanced clock would find its deadline far away, and run into later tests.
-        self.addCleanup(eventually, lambda: not client_threads())
+        self.forbid_leaked_threads()
 
     def connect(self, *responses: Script, status: dict[str, Any] | None = None, **options: Any) -> quorate.Client:
         self.node = FakeNode(self, *responses, **(status or {}))
@@ -109,6 +114,7 @@ class ClusterCase(Case):
 
     def setUp(self) -> None:
         super().setUp()
+        self.forbid_leaked_threads()
         self.client = self.open(URL)
         self.prefix = uuid.uuid4().hex + "/"
         self.key = self.prefix + "k"
