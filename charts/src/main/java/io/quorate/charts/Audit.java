@@ -3,11 +3,13 @@ package io.quorate.charts;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.quorate.charts.json.MayBeAbsent;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +18,9 @@ import org.jspecify.annotations.Nullable;
  * @param store its name
  * @param notes what limited the checks
  * @param advisory the questions that the user chose not to count
+ * @param advisoryFindings the single findings that the user chose not to count
  * @param loneWrites what the verdict on latency rests on
+ * @param setup how the store was addressed, and what was guessed
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Audit(
@@ -32,11 +36,15 @@ public record Audit(
     @MayBeAbsent @Nullable Verdict catchUp,
     List<String> notes,
     @MayBeAbsent List<Question> advisory,
-    @MayBeAbsent List<LoneWrites> loneWrites) {
+    @MayBeAbsent List<String> advisoryFindings,
+    @MayBeAbsent List<LoneWrites> loneWrites,
+    @MayBeAbsent List<String> setup) {
   public Audit {
     notes = List.copyOf(notes);
     advisory = List.copyOf(advisory);
+    advisoryFindings = List.copyOf(advisoryFindings);
     loneWrites = List.copyOf(loneWrites);
+    setup = List.copyOf(setup);
   }
 
   /** The writes that went to the idle store one at a time, at one quorum. */
@@ -48,7 +56,8 @@ public record Audit(
       String store,
       Map<Question, Verdict> verdicts,
       List<String> notes,
-      List<LoneWrites> loneWrites) {
+      List<LoneWrites> loneWrites,
+      List<String> setup) {
     return new Audit(
         store,
         Objects.requireNonNull(verdicts.get(Question.LATENCY)),
@@ -62,7 +71,9 @@ public record Audit(
         verdicts.get(Question.CATCH_UP),
         notes,
         List.of(),
-        loneWrites);
+        List.of(),
+        loneWrites,
+        setup);
   }
 
   /** In the order in which they are shown. The names are the fields in a sweep's file. */
@@ -110,6 +121,7 @@ public record Audit(
    * The answer to one question.
    *
    * @param finding a stable name for scripts, such as {@code waits_for_all}
+   * @param otherFindings further causes of the same failure
    * @param summary the finding for people
    * @param remedy the usual causes, and what to change
    * @param timeline one key that shows the fault
@@ -118,16 +130,18 @@ public record Audit(
   public record Verdict(
       Outcome outcome,
       String finding,
+      @MayBeAbsent @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> otherFindings,
       String summary,
       List<String> evidence,
       @MayBeAbsent @Nullable String remedy,
       @MayBeAbsent @Nullable Timeline timeline) {
     public Verdict {
+      otherFindings = List.copyOf(otherFindings);
       evidence = List.copyOf(evidence);
     }
 
     public Verdict(Outcome outcome, String finding, String summary, List<String> evidence) {
-      this(outcome, finding, summary, evidence, null, null);
+      this(outcome, finding, List.of(), summary, evidence, null, null);
     }
 
     /** An inconclusive verdict without evidence. */
@@ -136,11 +150,22 @@ public record Audit(
     }
 
     public Verdict withRemedy(@Nullable String text) {
-      return new Verdict(outcome, finding, summary, evidence, text, timeline);
+      return new Verdict(outcome, finding, otherFindings, summary, evidence, text, timeline);
     }
 
     public Verdict withTimeline(Timeline key) {
-      return new Verdict(outcome, finding, summary, evidence, remedy, key);
+      return new Verdict(outcome, finding, otherFindings, summary, evidence, remedy, key);
+    }
+
+    /** Adds those of the causes that are not the main finding. */
+    public Verdict withCauses(Collection<String> causes) {
+      List<String> others = causes.stream().filter(cause -> !cause.equals(finding)).toList();
+      return new Verdict(outcome, finding, others, summary, evidence, remedy, timeline);
+    }
+
+    /** The main finding, then the others. */
+    public List<String> findings() {
+      return Stream.concat(Stream.of(finding), otherFindings.stream()).toList();
     }
 
     public String sentence() {
@@ -173,7 +198,10 @@ public record Audit(
 
   /** Whether the question's verdict counts. The assignment does not require catching up. */
   public boolean counts(Question question) {
-    return question != Question.CATCH_UP && !advisory.contains(question);
+    Verdict verdict = byQuestion().get(question);
+    return question != Question.CATCH_UP
+        && !advisory.contains(question)
+        && (verdict == null || !advisoryFindings.containsAll(verdict.findings()));
   }
 
   public String heading(Question question) {

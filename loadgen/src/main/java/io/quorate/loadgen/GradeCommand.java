@@ -11,7 +11,6 @@ import io.quorate.command.CommandException;
 import io.quorate.command.Durations;
 import io.quorate.command.Terminal;
 import io.quorate.loadgen.client.StopSignal;
-import io.quorate.loadgen.flags.Flags;
 import io.quorate.loadgen.sweep.SweepRun;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -60,9 +59,10 @@ final class GradeCommand extends LoadCommand {
 
   @Option(
       names = "--advisory",
-      paramLabel = "QUESTION",
+      paramLabel = "NAME",
       split = ",",
-      description = "checks to report without counting them in the result, such as agreement")
+      description =
+          "questions or single findings to report without counting them in the result, such as agreement or older_overwrites_newer")
   private List<String> advisory = new ArrayList<>();
 
   @Option(
@@ -79,10 +79,7 @@ final class GradeCommand extends LoadCommand {
 
   @Override
   protected int call(Terminal terminal) throws CommandException, IOException {
-    List<Audit.Question> questions = new ArrayList<>();
-    for (String name : advisory) {
-      questions.add(Flags.enumValue("--advisory", name.strip(), Audit.Question.class));
-    }
+    Advisory excused = Advisory.parse(advisory);
     Duration each = Durations.parse("--limit", limit, Duration.ofDays(1));
     Set<Path> folders = new LinkedHashSet<>();
     for (Path folder : given) {
@@ -105,7 +102,7 @@ final class GradeCommand extends LoadCommand {
     }
     List<Submission> stores = submissions(List.copyOf(folders), results);
     var grader =
-        new Grader(compose(terminal), trust, each, questions, context(), commandLine(terminal));
+        new Grader(compose(terminal), trust, each, excused, context(), commandLine(terminal));
     context().stop().allowCleanUp(CLEAN_UP);
     AtomicFile.createDirectories(results);
     try (var lock =

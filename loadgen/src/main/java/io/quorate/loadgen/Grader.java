@@ -2,7 +2,6 @@ package io.quorate.loadgen;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.charts.AtomicFile;
-import io.quorate.charts.Audit;
 import io.quorate.charts.Sweep;
 import io.quorate.charts.file.SweepFile;
 import io.quorate.charts.json.Json;
@@ -40,7 +39,7 @@ record Grader(
     ComposeProgram compose,
     boolean trusted,
     Duration limit,
-    List<Audit.Question> advisory,
+    Advisory advisory,
     CommandContext context,
     List<String> commandLine) {
   private static final int LOG_BYTES = 16 << 10;
@@ -127,7 +126,8 @@ record Grader(
     ObjectNode json = Json.MAPPER.readValue(file.toFile(), ObjectNode.class);
     json.withObjectProperty("audit")
         .put("store", store.name())
-        .set("advisory", Json.MAPPER.valueToTree(advisory));
+        .<ObjectNode>set("advisory", Json.MAPPER.valueToTree(advisory.questions()))
+        .set("advisory_findings", Json.MAPPER.valueToTree(advisory.findings()));
     AtomicFile.write(file, json.toString());
     Sweep sweep = CompareCommand.read(file);
     Report.write(sweep, store.results());

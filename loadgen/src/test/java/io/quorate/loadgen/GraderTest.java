@@ -1,8 +1,10 @@
 package io.quorate.loadgen;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.charts.AtomicFile;
+import io.quorate.charts.Audit;
 import io.quorate.charts.report.FailureReport;
 import io.quorate.charts.report.VerdictTable;
 import io.quorate.checker.compose.ComposeProgram;
@@ -33,7 +35,8 @@ final class GraderTest {
     var store = new Submission("<script>", folder, folder.resolveSibling("results"));
     var compose = new ComposeProgram(List.of("sh", "-c", script), Map.of());
     var context = new CommandContext(System.out, false, new StopSignal(), List.of());
-    new Grader(compose, false, Duration.ofMinutes(1), List.of(), context, List.of()).grade(store);
+    new Grader(compose, false, Duration.ofMinutes(1), Advisory.parse(List.of()), context, List.of())
+        .grade(store);
     assertThat(ResultFolders.row("ann", store.results()).outcome()).isEqualTo("none");
     assertThat(Files.readString(store.results().resolve("report.html"))).doesNotContain("<script>");
   }
@@ -72,5 +75,13 @@ final class GraderTest {
     assertThat(ResultFolders.graded(results).values())
         .map(row -> row.name() + " " + row.summary())
         .containsExactly("ann.lee none: does not build", "bob none: does not build");
+  }
+
+  @Test
+  void advisoryTakesQuestionsAndFindings() throws Exception {
+    assertThat(Advisory.parse(List.of("outage", " writes_missing")))
+        .isEqualTo(new Advisory(List.of(Audit.Question.OUTAGE), List.of("writes_missing")));
+    assertThatThrownBy(() -> Advisory.parse(List.of("race")))
+        .hasMessageContainingAll("'race'", "agreement", "older_overwrites_newer");
   }
 }

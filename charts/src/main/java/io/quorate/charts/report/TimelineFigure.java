@@ -53,7 +53,7 @@ final class TimelineFigure {
             + timeline.key()
             + " at w="
             + timeline.quorum()
-            + ". A write's bar runs from request to confirmation. A node's bar begins when a read first found that value.");
+            + ". The fruit names are the test values. A write's bar runs from request to confirmation. A node's bar begins when a read first found that value.");
     html.close("figure");
   }
 

@@ -14,6 +14,15 @@ final class VerdictSection {
     audit
         .byQuestion()
         .forEach((question, verdict) -> write(html, audit, question, verdict, longestDelayMs));
+    setup(html, audit.setup());
+  }
+
+  static void setup(Html html, List<String> lines) {
+    if (!lines.isEmpty()) {
+      html.element("h2", "How the store was tested").open("ul");
+      lines.forEach(line -> html.element("li", line));
+      html.close("ul");
+    }
   }
 
   /** The style class of a verdict. Advice never looks like a failure. */

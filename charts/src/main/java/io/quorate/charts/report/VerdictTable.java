@@ -11,8 +11,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -49,20 +51,35 @@ public record VerdictTable(List<Row> rows) {
       return audit == null ? "none" : EnumNames.of(audit.outcome());
     }
 
-    /** The outcome, and the findings that it follows from. */
+    /**
+     * The outcome, and the findings that it follows from. Failures that the user excused follow.
+     */
     public String summary() {
       if (audit == null) {
         return outcome() + ": " + note;
       }
-      String findings =
-          verdicts().entrySet().stream()
-              .filter(each -> audit.counts(each.getKey()))
-              .map(Map.Entry::getValue)
-              .filter(verdict -> verdict.outcome() == audit.outcome())
-              .map(verdict -> printable(verdict.finding()))
-              .distinct()
-              .collect(Collectors.joining(", "));
-      return audit.outcome() == Audit.Outcome.PASS ? outcome() : outcome() + ": " + findings;
+      Set<String> decisive = new LinkedHashSet<>();
+      Set<String> excused = new LinkedHashSet<>();
+      for (var each : verdicts().entrySet()) {
+        Audit.Outcome outcome = each.getValue().outcome();
+        for (String finding : each.getValue().findings()) {
+          boolean counts =
+              audit.counts(each.getKey()) && !audit.advisoryFindings().contains(finding);
+          if (counts && outcome == audit.outcome() && outcome != Audit.Outcome.PASS) {
+            decisive.add(printable(finding));
+          } else if (outcome == Audit.Outcome.FAIL && each.getKey() != Audit.Question.CATCH_UP) {
+            excused.add(printable(finding));
+          }
+        }
+      }
+      return outcome()
+          + (decisive.isEmpty() ? "" : ": " + String.join(", ", decisive))
+          + (excused.isEmpty() ? "" : " (advice: " + String.join(", ", excused) + ")");
+    }
+
+    /** Whether the store has neither passed nor failed, so that the teacher must look at it. */
+    private boolean needsAction() {
+      return audit == null || audit.outcome() == Audit.Outcome.INCONCLUSIVE;
     }
 
     public Map<Audit.Question, Audit.Verdict> verdicts() {
@@ -98,7 +115,7 @@ public record VerdictTable(List<Row> rows) {
       table.column(name, field(question, verdict -> EnumNames.of(verdict.outcome())));
       table.column(name + "_finding", field(question, Audit.Verdict::finding));
     }
-    table.column("note", row -> inert(row.note()));
+    table.column("note", row -> inert(note(row)));
     // Last and optional, because programs may rely on the other columns.
     if (rows.stream().anyMatch(row -> !advisory(row).isEmpty())) {
       table.column("advisory", VerdictTable::advisory);
@@ -106,10 +123,31 @@ public record VerdictTable(List<Row> rows) {
     return table.csv(field -> !field.matches("\\w*"));
   }
 
+  /** A column of findings holds one name, so further causes go into the note. */
+  private static String note(Row row) {
+    StringBuilder causes = new StringBuilder();
+    row.verdicts()
+        .forEach(
+            (question, verdict) -> {
+              if (!verdict.otherFindings().isEmpty()) {
+                causes.append(
+                    EnumNames.of(question)
+                        + " also has "
+                        + String.join(", ", verdict.otherFindings())
+                        + ". ");
+              }
+            });
+    return (causes + row.note()).stripTrailing();
+  }
+
   private static String advisory(Row row) {
     Audit audit = row.audit();
-    List<Audit.Question> questions = audit == null ? List.of() : audit.advisory();
-    return questions.stream().map(EnumNames::of).collect(Collectors.joining(" "));
+    return audit == null
+        ? ""
+        : inert(
+            Stream.concat(
+                    audit.advisory().stream().map(EnumNames::of), audit.advisoryFindings().stream())
+                .collect(Collectors.joining(" ")));
   }
 
   private static Function<Row, String> field(
@@ -132,6 +170,13 @@ public record VerdictTable(List<Row> rows) {
     String title = "Verdicts on " + Numbers.count(rows.size(), "store");
     Html html = ReportPage.begin(title, "");
     html.element("h1", title).element("p", totals(), "class", "lead");
+    if (rows.stream().anyMatch(Row::needsAction)) {
+      html.element(
+          "p",
+          "A yellow row has neither passed nor failed. Its report says what to do.",
+          "class",
+          "lead");
+    }
     html.open("div", "class", "wide").open("table", "class", "stores");
     html.headings(
         Stream.concat(Stream.of("store", "outcome"), questions.stream().map(VerdictTable::heading))
@@ -158,7 +203,12 @@ public record VerdictTable(List<Row> rows) {
   }
 
   private static void row(Html html, Row row, List<Audit.Question> questions, Path directory) {
-    html.open("tr").open("td");
+    if (row.needsAction()) {
+      html.open("tr", "class", "action");
+    } else {
+      html.open("tr");
+    }
+    html.open("td");
     Path report = row.directory().resolve(Report.PAGE);
     if (Files.exists(report)) {
       html.element("a", row.name(), "href", link(directory, report));
@@ -189,7 +239,7 @@ public record VerdictTable(List<Row> rows) {
         .text(
             verdict.outcome() == Audit.Outcome.INCONCLUSIVE ? "Unknown" : verdict.outcome().label())
         .text(audit.counts(question) ? "" : " (advice)")
-        .element("small", verdict.finding().replace('_', ' '))
+        .element("small", String.join(", ", verdict.findings()).replace('_', ' '))
         .close("td");
   }
 

@@ -2,11 +2,14 @@ package io.quorate.charts.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.charts.Audit;
 import io.quorate.charts.Audit.Question;
+import io.quorate.charts.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -22,6 +25,7 @@ final class VerdictTableTest {
     return Audit.of(
         "store",
         Map.of(Question.LATENCY, YES, Question.QUORUM, YES, Question.AGREEMENT, YES, question, NO),
+        List.of(),
         List.of(),
         List.of());
   }
@@ -48,6 +52,7 @@ final class VerdictTableTest {
             row -> assertThat(row).isEqualTo("eve,none" + ",".repeat(19) + "\"'-no results\""));
     assertThat(Files.readString(directory.resolve(VerdictTable.PAGE)))
         .contains("&lt;b&gt;", "href=\"javascript%3Aa%20%231/report.html\"", "class=\"advice\"")
+        .containsOnlyOnce("<tr class=\"action\">")
         .doesNotContain("<b>", "<script>");
     assertThat(table.lines().get(0)).endsWith("fail: @bad");
   }
@@ -62,7 +67,8 @@ final class VerdictTableTest {
     List<Question> advisory = List.of(Question.AGREEMENT, Question.OUTAGE);
     Audit excused =
         new Audit(
-            "bob", YES, YES, NO, null, null, null, null, NO, null, List.of(), advisory, List.of());
+            "bob", YES, YES, NO, null, null, null, null, NO, null, List.of(), advisory, List.of(),
+            List.of(), List.of());
     var bob = new VerdictTable.Row("bob", directory, excused, "");
     new VerdictTable(List.of(ann, bob)).write(directory);
     List<String> marked = Files.readAllLines(directory.resolve(VerdictTable.CSV));
@@ -83,8 +89,32 @@ final class VerdictTableTest {
                 Question.AGREEMENT,
                 YES),
             List.of(),
+            List.of(),
             List.of());
     assertThat(new VerdictTable.Row("ann", Path.of("ann"), audit, "").summary())
         .isEqualTo("fail: @bad");
+  }
+
+  @Test
+  void excusedFindingHidesNoOtherCause(@TempDir Path directory) throws IOException {
+    var race = new Audit.Verdict(Audit.Outcome.FAIL, "race", "", List.of());
+    List<VerdictTable.Row> rows = new ArrayList<>();
+    for (Audit.Verdict agreement :
+        List.of(race, race.withCauses(List.of("race", "writes_missing")))) {
+      ObjectNode json = Json.MAPPER.valueToTree(failing(Question.CATCH_UP));
+      json.set("agreement", Json.MAPPER.valueToTree(agreement));
+      json.putArray("advisory_findings").add("race");
+      rows.add(
+          new VerdictTable.Row("ann", directory, Json.MAPPER.treeToValue(json, Audit.class), ""));
+    }
+    assertThat(rows)
+        .map(VerdictTable.Row::summary)
+        .containsExactly("pass (advice: race)", "fail: writes_missing (advice: race)");
+    new VerdictTable(rows).write(directory);
+    assertThat(Files.readString(directory.resolve(VerdictTable.CSV)))
+        .contains(",fail,race,")
+        .containsOnlyOnce("agreement also has writes_missing");
+    assertThat(Files.readString(directory.resolve(VerdictTable.PAGE)))
+        .contains("race, writes missing");
   }
 }

@@ -275,7 +275,7 @@ public final class ExternalTarget implements SweepTarget, AutoCloseable {
     guesses.removeIf(
         guess -> guess == Guess.QUORUM && SettingExperiment.isEchoed(evidence.probes()));
     var verdicts = evidence.verdicts(gap, guesses);
-    Audit audit = Audit.of(file.name, verdicts, notes(), evidence.loneWrites());
+    Audit audit = Audit.of(file.name, verdicts, notes(), evidence.loneWrites(), file.setup());
     return new Findings(List.of(), List.of(), null, audit);
   }
 

@@ -194,17 +194,20 @@ final class OutageExperiment {
     if (file.success != null || Acknowledgements.resembles(usual, response)) {
       anyConfirmed = true;
       missed.add(key);
+      Audit.Verdict earlier = verdict;
       verdict =
           verdict(
-              Audit.Outcome.FAIL,
-              "confirms_without_quorum",
-              "It confirmed a write with w="
-                  + quorum
-                  + ", although "
-                  + running()
-                  + (victim == null
-                      ? ". Not all followers could be read, so this holds only if follower.stop has stopped one."
-                      : "."));
+                  Audit.Outcome.FAIL,
+                  "confirms_without_quorum",
+                  (earlier == null ? "" : earlier.summary() + " ")
+                      + "It confirmed a write with w="
+                      + quorum
+                      + ", although "
+                      + running()
+                      + (victim == null
+                          ? ". Not all followers could be read, so this holds only if follower.stop has stopped one."
+                          : "."))
+              .withCauses(earlier == null ? List.of() : earlier.findings());
     } else if (verdict == null) {
       evidence.add("With all followers: " + TargetException.printable(usual.describe()));
       verdict =

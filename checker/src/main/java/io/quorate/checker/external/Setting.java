@@ -18,8 +18,12 @@ record Setting(Path file, int line, String name, String value) {
     return value.replaceFirst("^([\"'])(.*)\\1$", "$2");
   }
 
+  String text() {
+    return name + " = " + value;
+  }
+
   @Override
   public String toString() {
-    return place() + ": " + name + " = " + value;
+    return place() + ": " + text();
   }
 }

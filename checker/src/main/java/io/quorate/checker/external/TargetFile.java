@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The description of another store. {@code docs/learn/target.md} lists the settings. */
@@ -246,6 +247,22 @@ public final class TargetFile {
             setting.place() + ": " + setting.name(),
             setting.unquoted().replace(" ", ""),
             Flags.MAX_TIMEOUT);
+  }
+
+  /**
+   * For a report: the requests that the store gets. Leaves out the headers, which may be secret.
+   */
+  public List<String> setup() {
+    List<String> lines = new ArrayList<>();
+    Stream.of(write, leaderRead.request(), followerRead.request())
+        .map(request -> request.setting().text())
+        .distinct()
+        .forEach(lines::add);
+    if (quorum instanceof ByRequest by) {
+      lines.add(by.request().setting().text());
+    }
+    lines.add("The test values are fruit names, such as " + Trial.VALUE + ".");
+    return lines;
   }
 
   /** The followers, with the delay that the store injects. */

@@ -87,16 +87,11 @@ final class Trial {
       quorum.checkRunning();
       return;
     }
-    learn(
-        leader,
-        file.leaderRead,
-        "the trial read did not return " + VALUE + ", which was just written");
+    learn(leader, file.leaderRead, "the trial read did not return the value that was just written");
     learn(
         followers,
         file.followerRead,
-        "no follower returned "
-            + VALUE
-            + ", which the leader has; "
+        "no follower returned the value that the leader has; "
             + (earlier == null
                 ? "the store does not replicate, or its followers need another request (follower.read)"
                 : "have the command restart the followers too"));

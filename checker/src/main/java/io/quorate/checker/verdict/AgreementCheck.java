@@ -25,7 +25,7 @@ public final class AgreementCheck {
     LOAD
   }
 
-  /** The names are the findings in a sweep's file. The first that applies is reported. */
+  /** The names are the findings in a sweep's file. The first that applies is the main one. */
   private enum Cause {
     OLDER_OVERWRITES_NEWER(
         "An older write has overwritten a newer one: at a quorum at which lone writes reach every follower, concurrent writes to one key leave different values."),
@@ -134,11 +134,12 @@ public final class AgreementCheck {
         examples.keySet().stream()
             .filter(cause -> cause != Cause.DIVERGED || examples.size() == 1)
             .toList();
+    List<String> findings = causes.stream().map(EnumNames::of).toList();
     List<Example> shown =
         causes.stream().map(cause -> Objects.requireNonNull(examples.get(cause))).toList();
     return new Audit.Verdict(
             Audit.Outcome.FAIL,
-            EnumNames.of(causes.get(0)),
+            findings.get(0),
             "They differ on "
                 + differing
                 + " of "
@@ -146,7 +147,8 @@ public final class AgreementCheck {
                 + ". "
                 + causes.stream().map(cause -> cause.summary).collect(Collectors.joining(" ")),
             shown.stream().map(Example::line).toList())
-        .withRemedy(Remedies.of(causes.stream().map(EnumNames::of).toList()))
+        .withCauses(findings)
+        .withRemedy(Remedies.of(findings))
         .withTimeline(shown.get(0).timeline());
   }
 

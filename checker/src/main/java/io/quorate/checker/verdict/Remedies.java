@@ -10,7 +10,15 @@ public final class Remedies {
   private Remedies() {}
 
   public static Audit.Verdict addTo(Audit.Verdict verdict) {
-    return verdict.remedy() == null ? verdict.withRemedy(of(verdict.finding())) : verdict;
+    return verdict.remedy() == null
+        ? verdict.withRemedy(
+            verdict.otherFindings().isEmpty() ? of(verdict.finding()) : of(verdict.findings()))
+        : verdict;
+  }
+
+  /** Whether this is the name of a finding that a student can act on. */
+  public static boolean existsFor(String finding) {
+    return of(finding) != null;
   }
 
   /** The remedies for all causes of one failure. */

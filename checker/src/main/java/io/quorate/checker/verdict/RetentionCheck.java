@@ -61,6 +61,7 @@ public final class RetentionCheck {
                       ? ". A key kept its old value, although a later write was confirmed."
                       : ". A key is missing, or has a value that was never written to it."),
               List.of(first.line()))
+          .withCauses(findings)
           .withRemedy(Remedies.of(findings))
           .withTimeline(first.timeline());
     }
