@@ -6,6 +6,7 @@ import io.quorate.charts.report.Report;
 import io.quorate.charts.report.VerdictTable;
 import io.quorate.checker.compose.ComposeProgram;
 import io.quorate.checker.compose.Folders;
+import io.quorate.checker.grade.DockerVariables;
 import io.quorate.checker.grade.Submission;
 import io.quorate.command.CommandException;
 import io.quorate.command.Durations;
@@ -21,7 +22,6 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -42,10 +42,6 @@ import picocli.CommandLine.Parameters;
 final class GradeCommand extends LoadCommand {
   private static final String RESULTS = "quorate-grades";
   private static final Duration CLEAN_UP = Duration.ofMinutes(4);
-
-  /** What Docker needs. A Compose file could pass any other variable to a student's code. */
-  private static final String VARIABLES =
-      "PATH|HOME|USER|TMPDIR|LANG|(LC|XDG|DOCKER|BUILDKIT|BUILDX)_.*|COMPOSE_(PROFILES|DOCKER_CLI_BUILD)";
 
   @Parameters(paramLabel = "DIR", description = "a student's folder (default: the current one)")
   private List<Path> given = List.of(Path.of("."));
@@ -101,8 +97,7 @@ final class GradeCommand extends LoadCommand {
                   RESULTS));
     }
     List<Submission> stores = submissions(List.copyOf(folders), results);
-    var grader =
-        new Grader(compose(terminal), trust, each, excused, context(), commandLine(terminal));
+    var grader = new Grader(compose(terminal), trust, each, excused, context(), terminal.program());
     context().stop().allowCleanUp(CLEAN_UP);
     AtomicFile.createDirectories(results);
     try (var lock =
@@ -157,8 +152,7 @@ final class GradeCommand extends LoadCommand {
   }
 
   private static ComposeProgram compose(Terminal terminal) throws CommandException {
-    Map<String, String> variables = new HashMap<>(terminal.variables());
-    variables.keySet().removeIf(name -> !name.matches(VARIABLES));
+    Map<String, String> variables = DockerVariables.forRunning(terminal.variables());
     ComposeProgram compose = ComposeProgram.installed(variables);
     if (compose == null) {
       throw CommandException.badUsage("found no Docker Compose; install it, or use sweep --target");

@@ -34,6 +34,7 @@ import picocli.CommandLine;
  * Takes one store from its folder to its report.
  *
  * @param limit for one store, with its build
+ * @param program the name by which the user has called Quorate
  */
 record Grader(
     ComposeProgram compose,
@@ -41,7 +42,7 @@ record Grader(
     Duration limit,
     Advisory advisory,
     CommandContext context,
-    List<String> commandLine) {
+    String program) {
   private static final int LOG_BYTES = 16 << 10;
 
   /** A reason may quote the store, and the class table reads only a small file. */
@@ -88,21 +89,22 @@ record Grader(
           throw CommandException.badUsage(
               "without a Compose file, quorate.target runs outside containers; read it, and allow it with --trust");
         }
-        sweep(new TargetFile(own), store.results(), client, stop, () -> {});
+        sweep(new TargetFile(own), store, client, stop, () -> {});
         return;
       }
       try (Deployment deployment = new Deployment(store, compose, trusted, this::print)) {
         print("building");
         deployment.build(stop);
         print("starting");
-        sweep(deployment.start(client, stop), store.results(), client, stop, deployment::saveLogs);
+        sweep(deployment.start(client, stop), store, client, stop, deployment::saveLogs);
       }
     }
   }
 
   private void sweep(
-      TargetFile file, Path results, HttpClient client, StopSignal stop, Runnable beforeStep)
+      TargetFile file, Submission store, HttpClient client, StopSignal stop, Runnable beforeStep)
       throws CommandException, TargetException, IOException {
+    Path results = store.results();
     var flags = CommandLine.populateCommand(new SweepFlags(), "--lab", "--verdicts-only");
     try (var log = new PrintStream(results.resolve("sweep.log").toFile(), StandardCharsets.UTF_8);
         var output = SweepOutput.of(new CommandContext(log, false, stop, List.of()), true);
@@ -113,11 +115,19 @@ record Grader(
             beforeStep.run();
           });
       SweepCommand.sweepOtherStore(
-          file, flags.settings(file), directory, client, output, commandLine);
+          file, flags.settings(file), directory, client, output, commandLine(store));
     }
     if (stop.isRequested()) {
       throw CommandException.failed(StopSignal.STOPPED);
     }
+  }
+
+  /** For the report, which the student gets. The real command names the classmates' folders. */
+  private List<String> commandLine(Submission store) {
+    String folder = String.valueOf(store.folder().getFileName());
+    return trusted
+        ? List.of(program, "grade", "--trust", folder)
+        : List.of(program, "grade", folder);
   }
 
   /** Enters the student's name and what counts. Neither needs the experiments to be repeated. */

@@ -3,6 +3,7 @@ package io.quorate.loadgen;
 import io.quorate.charts.AtomicFile;
 import io.quorate.checker.compose.ComposeProgram;
 import io.quorate.checker.compose.ComposeProject;
+import io.quorate.checker.compose.SourceCheck;
 import io.quorate.checker.compose.TargetDraft;
 import io.quorate.checker.external.CommandTemplate;
 import io.quorate.checker.external.RouteFinder;
@@ -58,8 +59,7 @@ final class TargetCommand extends LoadCommand {
   protected int call(Terminal terminal) throws CommandException {
     Map<String, String> variables = terminal.variables();
     var project =
-        new ComposeProject(
-            given, ComposeProgram.installed(variables), variables, (sources, unresolved) -> {});
+        new ComposeProject(given, ComposeProgram.installed(variables), variables, SourceCheck.NONE);
     Path directory =
         out != null
             ? out

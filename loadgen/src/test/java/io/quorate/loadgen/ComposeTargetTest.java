@@ -3,6 +3,7 @@ package io.quorate.loadgen;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.checker.compose.ComposeProject;
+import io.quorate.checker.compose.SourceCheck;
 import io.quorate.checker.compose.TargetDraft;
 import io.quorate.checker.external.TargetFile;
 import io.quorate.command.CommandException;
@@ -68,9 +69,7 @@ final class ComposeTargetTest {
   private TargetDraft draft() throws CommandException, IOException {
     TargetDraft draft =
         TargetDraft.inPlace(
-            new ComposeProject(directory, null, Map.of(), (sources, unresolved) -> {}),
-            directory,
-            "");
+            new ComposeProject(directory, null, Map.of(), SourceCheck.NONE), directory, "");
     draft.complete(null);
     return draft;
   }
@@ -328,7 +327,7 @@ final class ComposeTargetTest {
                 "quorum.command = NEED={w+1} ./restart"));
     TargetDraft draft =
         TargetDraft.ofCopy(
-            new ComposeProject(directory, null, Map.of(), (sources, unresolved) -> {}),
+            new ComposeProject(directory, null, Map.of(), SourceCheck.NONE),
             List.of("compose"),
             own);
     draft.complete(null);

@@ -35,7 +35,7 @@ final class GraderTest {
     var store = new Submission("<script>", folder, folder.resolveSibling("results"));
     var compose = new ComposeProgram(List.of("sh", "-c", script), Map.of());
     var context = new CommandContext(System.out, false, new StopSignal(), List.of());
-    new Grader(compose, false, Duration.ofMinutes(1), Advisory.parse(List.of()), context, List.of())
+    new Grader(compose, false, Duration.ofMinutes(1), Advisory.parse(List.of()), context, "quorate")
         .grade(store);
     assertThat(ResultFolders.row("ann", store.results()).outcome()).isEqualTo("none");
     assertThat(Files.readString(store.results().resolve("report.html"))).doesNotContain("<script>");

@@ -3,30 +3,20 @@ package io.quorate.checker.compose;
 import io.quorate.checker.external.CommandTemplate;
 import io.quorate.checker.external.SettingsFile;
 import io.quorate.command.CommandException;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.yaml.snakeyaml.DumperOptions;
-import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
-import org.yaml.snakeyaml.constructor.SafeConstructor;
-import org.yaml.snakeyaml.error.MarkedYAMLException;
-import org.yaml.snakeyaml.error.YAMLException;
-import org.yaml.snakeyaml.nodes.Tag;
-import org.yaml.snakeyaml.representer.Representer;
-import org.yaml.snakeyaml.resolver.Resolver;
 
 /** Reads the services of Compose files, or of what {@code docker compose config} makes of them. */
 final class ComposeFile {
@@ -35,40 +25,62 @@ final class ComposeFile {
       Pattern.compile("(?:(?:(.*):)?(?:(\\d+)(?:-\\d+)?)?:)?(\\d+)(?:-(\\d+))?(?:/tcp)?");
 
   private static final List<String> LOOPBACK = List.of("", "0.0.0.0", "127.0.0.1");
-  private static final int MAX_ALIASES = 500;
+
   private static final int MAX_EXTENDS = 10;
+  private static final int MAX_LAYERS = 100;
   private static final int MAX_RANGE = 50;
   private static final int MAX_SERVICES = 64;
   private static final int MAX_PORT = 65_535;
 
+  /**
+   * Where a definition comes from.
+   *
+   * @param anchor the file from whose folder its relative paths start
+   */
+  private record Origin(Path source, Path anchor, List<Map<?, ?>> documents) {}
+
   private final Path file;
   private final Variables variables;
 
-  /** Every file that was read, or that Compose would read. */
-  final Set<Path> sources = new LinkedHashSet<>();
+  private final SourceCheck check;
+  private final boolean ignoresMergeTags;
 
-  /** References that Compose may resolve to files which {@link #sources} lacks. */
-  final List<String> unresolved = new ArrayList<>();
+  /** The services whose variables or labels are in a refused file, which was not read. */
+  final Map<String, CommandException> refusals = new LinkedHashMap<>();
+
+  /** The variables that each service has from {@code env_file}. */
+  private final Map<String, Map<String, String>> fromFiles = new LinkedHashMap<>();
 
   /** The definitions of each service; a later one overrides an earlier one. */
   private final Map<String, List<Map<?, ?>>> definitions = new LinkedHashMap<>();
 
   /**
    * @param file the main file, which messages name and relative paths start from
+   * @param ignoresMergeTags whether Compose will apply {@code !reset} and {@code !override}, which
+   *     this class cannot
    */
-  ComposeFile(Path file, Variables variables) {
+  ComposeFile(Path file, Variables variables, SourceCheck check, boolean ignoresMergeTags) {
     this.file = file;
     this.variables = variables;
+    this.check = check;
+    this.ignoresMergeTags = ignoresMergeTags;
   }
 
-  void add(Path source, Map<?, ?> document) throws CommandException {
-    if (document.containsKey("include")) {
-      unresolved.add("include");
+  void add(Path source) throws CommandException, IOException {
+    for (Map<?, ?> document : read(source.toString(), source)) {
+      add(source, document);
+    }
+  }
+
+  void add(Path source, Map<?, ?> document) throws CommandException, IOException {
+    if (!list(document.get("include")).isEmpty()) {
+      check.checkUnresolved("include");
     }
     Map<?, ?> services = map(document.get("services"));
-    if (services.size() > MAX_SERVICES) {
+    services.keySet().forEach(name -> definitions.putIfAbsent(text(name), new ArrayList<>()));
+    if (definitions.size() > MAX_SERVICES) {
       throw new IllegalArgumentException(
-          "has " + services.size() + " services; keep at most " + MAX_SERVICES);
+          "has " + definitions.size() + " services; keep at most " + MAX_SERVICES);
     }
     for (Map.Entry<?, ?> service : services.entrySet()) {
       String name = text(service.getKey());
@@ -76,86 +88,86 @@ final class ComposeFile {
         throw CommandException.flag(
             source + ": services", name, "a name of letters, digits, '.', '_' and '-'");
       }
-      definitions
-          .computeIfAbsent(name, first -> new ArrayList<>())
-          .addAll(withBases(source, services, map(service.getValue()), 0));
+      define(name, new Origin(source, file, List.of(document)), map(service.getValue()), 0);
     }
   }
 
-  private List<Map<?, ?>> withBases(Path source, Map<?, ?> services, Map<?, ?> service, int depth)
-      throws CommandException {
-    List<Map<?, ?>> all = new ArrayList<>();
-    sources.add(source);
-    for (String name : variableFiles(service)) {
-      sources.add((depth == 0 ? file : source).resolveSibling(name));
-    }
+  private List<Map<?, ?>> read(String origin, Path source) throws CommandException, IOException {
+    check.checkPath(source);
+    String yaml = SettingsFile.text(origin, source, "Compose file");
+    return ComposeYaml.parse(
+        source, ignoresMergeTags ? yaml.replaceAll("(?<=\\s)!(reset|override)\\b", "!") : yaml);
+  }
+
+  /** Adds a definition to a service, after those that it extends. */
+  private void define(String name, Origin origin, Map<?, ?> service, int depth)
+      throws CommandException, IOException {
+    Path source = origin.source();
+    List<Map<?, ?>> layers = Objects.requireNonNull(definitions.get(name));
     Object base = service.get("extends");
     if (base != null) {
-      if (depth == MAX_EXTENDS) {
+      if (depth == MAX_EXTENDS || layers.size() > MAX_LAYERS) {
         throw CommandException.badUsage(
-            source + ": services extend each other in a circle; remove one extends");
+            source + ": services extend each other in a circle, or too often; remove one extends");
       }
       String other = path(map(base).get("file"));
-      Path from = other.isEmpty() ? source : source.resolveSibling(other);
-      Map<?, ?> among =
-          other.isEmpty()
-              ? services
-              : map(
-                  parse(from, SettingsFile.text(source + ": extends", from, "Compose file"))
-                      .get("services"));
-      String name = text(base instanceof Map<?, ?> reference ? reference.get("service") : base);
-      all.addAll(withBases(from, among, map(among.get(name)), depth + 1));
+      if (!other.isEmpty()
+          && !origin.anchor().resolveSibling(other).equals(source.resolveSibling(other))) {
+        // Versions of Compose differ in the folder from which they start.
+        check.checkUnresolved("extends in a Compose file of a second folder");
+      }
+      Path from = source.resolveSibling(other);
+      Origin among =
+          other.isEmpty() ? origin : new Origin(from, from, read(source + ": extends", from));
+      String baseName = text(base instanceof Map<?, ?> reference ? reference.get("service") : base);
+      for (Map<?, ?> document : among.documents()) {
+        for (var each : map(document.get("services")).entrySet()) {
+          if (text(each.getKey()).equals(baseName)) {
+            define(name, among, map(each.getValue()), depth + 1);
+          }
+        }
+      }
     }
-    all.add(service);
-    return all;
+    layers.add(service);
+    for (Path each : variableFiles(name, service, origin.anchor())) {
+      fromFiles.computeIfAbsent(name, first -> new LinkedHashMap<>()).putAll(variables.read(each));
+    }
   }
 
-  private List<String> variableFiles(Map<?, ?> service) {
-    return list(service.get("env_file")).stream()
-        .map(entry -> path(entry instanceof Map<?, ?> fields ? fields.get("path") : entry))
-        .toList();
+  /** Checks the files of variables and of labels. A refusal matters only if the service runs. */
+  private List<Path> variableFiles(String name, Map<?, ?> service, Path source) throws IOException {
+    try {
+      checkedFiles(service.get("label_file"), source);
+      return checkedFiles(service.get("env_file"), source);
+    } catch (CommandException refused) {
+      refusals.putIfAbsent(name, refused);
+      return List.of();
+    }
+  }
+
+  private List<Path> checkedFiles(@Nullable Object entries, Path source)
+      throws CommandException, IOException {
+    List<Path> files = new ArrayList<>();
+    for (Object entry : list(entries)) {
+      Path each =
+          source.resolveSibling(
+              path(entry instanceof Map<?, ?> fields ? fields.get("path") : entry));
+      check.checkPath(each);
+      files.add(each);
+    }
+    return files;
   }
 
   /** Compose expands a tilde, fetches a URL, and knows more variables than this class. */
-  private String path(@Nullable Object value) {
+  private String path(@Nullable Object value) throws CommandException {
     if (value != null && !(value instanceof String name && name.matches("[^~$:!]*"))) {
-      unresolved.add(text(value) + " by a path that is not literal");
+      check.checkUnresolved(value + " by a path that is not literal");
     }
     return text(value);
   }
 
-  static Map<?, ?> parse(Path source, String yaml) throws CommandException {
-    LoaderOptions options = new LoaderOptions();
-    options.setMaxAliasesForCollections(MAX_ALIASES);
-    DumperOptions unused = new DumperOptions();
-    // Scalars keep their spelling: YAML 1.1 would read the ports 8001:22 as a number in base 60.
-    Resolver resolver =
-        new Resolver() {
-          @Override
-          protected void addImplicitResolvers() {
-            addImplicitResolver(Tag.BOOL, Pattern.compile("true|false"), "tf");
-            addImplicitResolver(Tag.INT, Pattern.compile("0|-?[1-9]\\d{0,17}"), "-0123456789");
-            addImplicitResolver(Tag.MERGE, MERGE, "<");
-            addImplicitResolver(Tag.NULL, NULL, "~nN\0");
-            addImplicitResolver(Tag.NULL, EMPTY, null);
-          }
-        };
-    try {
-      return map(
-          new Yaml(new SafeConstructor(options), new Representer(unused), unused, options, resolver)
-              .load(yaml));
-    } catch (YAMLException invalid) {
-      String problem =
-          invalid instanceof MarkedYAMLException marked && marked.getProblemMark() != null
-              ? ":" + (marked.getProblemMark().getLine() + 1) + ": " + marked.getProblem()
-              : ": " + invalid.getMessage();
-      throw CommandException.badUsage(
-          source + problem.replaceAll("\\p{Cc}+", " ") + "; correct the YAML");
-    }
-  }
-
   /** The services that start: those without a profile, or with one in COMPOSE_PROFILES. */
-  List<Service> services() throws CommandException {
+  List<Service> services() {
     List<String> active = List.of(inherited("COMPOSE_PROFILES").split(" *, *"));
     List<Service> services = new ArrayList<>();
     for (Map.Entry<String, List<Map<?, ?>>> each : definitions.entrySet()) {
@@ -171,15 +183,13 @@ final class ComposeFile {
     return services;
   }
 
-  private Service service(String name, List<Map<?, ?>> layers) throws CommandException {
+  private Service service(String name, List<Map<?, ?>> layers) {
     Map<Object, @Nullable Object> merged = new LinkedHashMap<>();
-    Map<String, String> environment = new LinkedHashMap<>();
+    Map<String, String> environment = new LinkedHashMap<>(fromFiles.getOrDefault(name, Map.of()));
     List<Service.Port> ports = new ArrayList<>();
     for (Map<?, ?> layer : layers) {
       merged.putAll(layer);
-      for (String path : variableFiles(layer)) {
-        environment.putAll(variables.read(file.resolveSibling(path)));
-      }
+
       list(layer.get("ports")).forEach(port -> ports.addAll(ports(port)));
       list(layer.get("expose")).forEach(port -> ports.addAll(ports(port)));
     }

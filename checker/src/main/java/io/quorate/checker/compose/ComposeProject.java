@@ -2,17 +2,17 @@ package io.quorate.checker.compose;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.charts.json.Json;
-import io.quorate.checker.external.SettingsFile;
 import io.quorate.command.CommandException;
+import io.quorate.loadgen.cluster.ScratchDirectory;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -34,10 +34,11 @@ public final class ComposeProject {
 
   private final ComposeProgram.@Nullable Result config;
 
-  /** May refuse the files, and those that they refer to, before Compose opens or fetches any. */
-  public interface SourceCheck {
-    void check(Set<Path> sources, List<String> unresolved) throws CommandException, IOException;
-  }
+  private final Path dotEnv;
+  private final Map<String, String> environment;
+  private final SourceCheck check;
+  private final boolean hasCompose;
+  private final Map<String, CommandException> refusals;
 
   /** Reads a file, or the files that Compose would use in a directory. */
   public ComposeProject(
@@ -46,30 +47,29 @@ public final class ComposeProject {
       Map<String, String> environment,
       SourceCheck check)
       throws CommandException {
-    Path dotEnv = Files.isDirectory(given) ? given.resolve(".env") : given.resolveSibling(".env");
+    this.environment = environment;
+    this.check = check;
+    hasCompose = compose != null;
+    dotEnv = Files.isDirectory(given) ? given.resolve(".env") : given.resolveSibling(".env");
     program = compose == null ? ComposeProgram.PLUGIN : compose.words();
     try {
-      Variables shell = new Variables(environment);
-      Variables variables = shell.over(shell.read(dotEnv));
+      check.checkPath(dotEnv);
+      Variables variables = withDotEnv(environment);
       files = locate(given, variables.values());
       Path main = files.get(0);
+      check.checkPath(main.resolveSibling(".env"));
       // Our own parser goes first, because it refuses what would keep Compose busy for minutes.
-      ComposeFile file = new ComposeFile(main, variables);
-      for (Path each : files) {
-        String yaml = SettingsFile.text(each.toString(), each, "Compose file");
-        Map<?, ?> document =
-            ComposeFile.parse(
-                each, compose == null ? yaml : yaml.replaceAll(" !(reset|override)\\b", " !"));
-        file.add(each, document);
-      }
-      file.sources.addAll(List.of(dotEnv, main.resolveSibling(".env")));
-      check.check(file.sources, file.unresolved);
+      ComposeFile file = read(variables);
+      refusals = file.refusals;
       List<Service> unmerged = file.services();
-      config = compose == null ? null : compose.config(files, environment);
+      if (!refusals.isEmpty()) {
+        checkFilesOf(likelyNodes(unmerged));
+      }
+      config = compose == null ? null : config(compose);
       String name = String.join(" ", program);
       if (config != null && config.succeeded()) {
-        file = new ComposeFile(main, variables);
-        file.add(main, ComposeFile.parse(main, config.output()));
+        file = new ComposeFile(main, variables, SourceCheck.NONE, false);
+        file.add(main, ComposeYaml.parse(main, config.output()).get(0));
         services = file.services();
         origin = "From " + main.getFileName() + ", as " + name + " config reads it.";
       } else {
@@ -90,6 +90,61 @@ public final class ComposeProject {
     }
   }
 
+  private Variables withDotEnv(Map<String, String> values) throws CommandException {
+    Variables shell = new Variables(values);
+    return shell.over(shell.read(dotEnv));
+  }
+
+  private ComposeFile read(Variables variables) throws CommandException, IOException {
+    ComposeFile file = new ComposeFile(files.get(0), variables, check, hasCompose);
+    for (Path each : files) {
+      file.add(each);
+    }
+    return file;
+  }
+
+  private List<String> likelyNodes(List<Service> all) {
+    try {
+      return Roles.of(files.get(0), all).nodes().stream().map(Service::name).toList();
+    } catch (CommandException noRoles) {
+      return all.stream().map(Service::name).toList();
+    }
+  }
+
+  /** Has Compose merge the files, with a last one that keeps it from opening what was refused. */
+  private ComposeProgram.Result config(ComposeProgram compose)
+      throws CommandException, IOException {
+    if (refusals.isEmpty()) {
+      return compose.config(files, environment);
+    }
+    try (var scratch = new ScratchDirectory(Files.createTempDirectory("quorate-compose"))) {
+      StringBuilder yaml = new StringBuilder("services:\n");
+      refusals
+          .keySet()
+          .forEach(
+              name ->
+                  yaml.append("  '" + name + "': {env_file: !reset [], label_file: !reset []}\n"));
+      Path reset = Files.writeString(scratch.path().resolve("reset.yml"), yaml);
+      ComposeProgram.Result result =
+          compose.config(Stream.concat(files.stream(), Stream.of(reset)).toList(), environment);
+      if (!result.succeeded()) {
+        // An old Compose lacks !reset, and its error may quote a refused file.
+        checkFilesOf(refusals.keySet());
+      }
+      return result;
+    }
+  }
+
+  /** Fails if one of these services takes variables or labels from a refused file. */
+  public void checkFilesOf(Collection<String> running) throws CommandException {
+    for (String name : running) {
+      CommandException refusal = refusals.get(name);
+      if (refusal != null) {
+        throw refusal;
+      }
+    }
+  }
+
   public static Optional<Path> mainFile(Path directory) {
     return NAMES.stream().map(directory::resolve).filter(Files::isRegularFile).findFirst();
   }
@@ -105,7 +160,7 @@ public final class ComposeProject {
     if (!Files.isRegularFile(main)) {
       throw CommandException.badUsage(
           given.toAbsolutePath().normalize()
-              + ": found no Compose file; name one, or the folder that has it");
+              + ": found no Compose file; name the folder that has it, and if the file has an unusual name, set COMPOSE_FILE in that folder's .env");
     }
     Stream<Path> override =
         NAMES.stream()
@@ -121,7 +176,8 @@ public final class ComposeProject {
     if (!Objects.requireNonNull(config).succeeded()) {
       throw CommandException.badUsage("Compose rejects the file; correct it\n" + config.output());
     }
-    ObjectNode merged = Json.MAPPER.valueToTree(ComposeFile.parse(files.get(0), config.output()));
+    ObjectNode merged =
+        Json.MAPPER.valueToTree(ComposeYaml.parse(files.get(0), config.output()).get(0));
     merged.withObjectProperty("services").retain(services.stream().map(Service::name).toList());
     return merged;
   }

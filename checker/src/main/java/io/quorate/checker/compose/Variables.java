@@ -14,15 +14,16 @@ import java.util.regex.Pattern;
 /** Compose's substitution of variables, for a machine without Docker. */
 record Variables(Map<String, String> values) {
   private static final int MAX_LENGTH = 64 << 10;
+  private static final int MAX_LINE = 16 << 10;
 
   /** A default may contain one further reference. */
   private static final Pattern REFERENCE =
       Pattern.compile(
-          "\\$(?:\\$|([A-Za-z_]\\w*)|\\{(\\w+)(?:(:?)([-+?])((?:\\$\\{[^}]*+}|[^}])*+))?})");
+          "\\$(?:\\$|([A-Za-z_]\\w*)|\\{(\\w+)(?:(:?)([-+?])((?:\\$\\{[^}]*+}?|[^}])*+))?})");
 
   private static final Pattern ASSIGNMENT =
       Pattern.compile(
-          "\\s*(?:export\\s+)?([\\w.-]+)\\s*[=:]\\s*(?:\"([^\"]*)\"|'([^']*)'|(.*?))\\s*(?:\\s#.*)?");
+          "\\s*+(?:export\\s++)?([\\w.-]++)\\s*+[=:]\\s*+(?:\"([^\"]*+)\"\\s*+|'([^']*+)'\\s*+|(.*?))(?:(?<=\\s)#.*)?");
 
   /** The assignments of a file such as {@code .env}; none if the file does not exist. */
   Map<String, String> read(Path file) throws CommandException {
@@ -30,15 +31,24 @@ record Variables(Map<String, String> values) {
     if (!Files.isRegularFile(file)) {
       return found;
     }
+    Variables known = over(Map.of());
+    int number = 0;
     for (String line :
         SettingsFile.text(file.toString(), file, "file of variables").lines().toList()) {
+      number++;
+      if (line.length() > MAX_LINE) {
+        throw CommandException.badUsage(
+            file + ":" + number + ": the line is longer than 16 KiB; shorten it");
+      }
       Matcher parts = ASSIGNMENT.matcher(line);
       if (parts.matches()) {
-        found.put(
-            parts.group(1),
+        String name = parts.group(1);
+        String value =
             parts.group(3) != null
                 ? parts.group(3)
-                : over(found).fill(Objects.requireNonNullElse(parts.group(2), parts.group(4))));
+                : known.fill(parts.group(2) != null ? parts.group(2) : parts.group(4).strip());
+        found.put(name, value);
+        known.values.put(name, values.getOrDefault(name, value));
       }
     }
     return found;

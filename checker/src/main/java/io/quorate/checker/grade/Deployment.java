@@ -5,6 +5,7 @@ import io.quorate.charts.AtomicFile;
 import io.quorate.charts.json.Json;
 import io.quorate.checker.compose.ComposeProgram;
 import io.quorate.checker.compose.ComposeProject;
+import io.quorate.checker.compose.SourceCheck;
 import io.quorate.checker.compose.TargetDraft;
 import io.quorate.checker.external.CommandTemplate;
 import io.quorate.checker.external.RouteFinder;
@@ -21,7 +22,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -57,21 +57,21 @@ public final class Deployment implements AutoCloseable {
     results = store.results();
     ownTarget = store.ownTarget();
     Path directory = store.composeDirectory();
-    Map<String, String> variables = new HashMap<>(program.environment());
-    variables.put("PWD", directory.toString());
+    Map<String, String> variables = DockerVariables.forReading(program.environment(), directory);
     Privileges privileges = new Privileges(store.folder());
-    ComposeProject project =
-        trusted
-            ? new ComposeProject(directory, program, variables, (sources, unresolved) -> {})
-            : new ComposeProject(directory, program, variables, privileges::checkSources);
+    // Compose cannot derive a project's name from a folder without Latin letters or digits.
+    ComposeProgram named = program.with("-p", store.project());
+    var project =
+        new ComposeProject(directory, named, variables, trusted ? SourceCheck.NONE : privileges);
     merged = project.merged();
+    Path file = results.resolve(FILE);
+    Path override = results.resolve(TargetDraft.OVERRIDE);
+    compose = named.with("-f", file.toString(), "-f", override.toString());
+    draft = TargetDraft.ofCopy(project, compose.words(), ownTarget);
+    project.checkFilesOf(RunningPart.retain(merged, draft.services()));
     if (!trusted) {
       privileges.check(merged);
     }
-    Path file = results.resolve(FILE);
-    Path override = results.resolve(TargetDraft.OVERRIDE);
-    compose = program.with("-p", store.project(), "-f", file.toString(), "-f", override.toString());
-    draft = TargetDraft.ofCopy(project, compose.words(), ownTarget);
     mounts = Files.createTempDirectory(results.getParent(), ".mounts-");
     isolated = new IsolatedFile(store.folder(), mounts);
   }

@@ -49,25 +49,11 @@ final class IsolatedFile {
   void rewrite(ObjectNode project, StopSignal stop) throws IOException {
     project.remove(List.of("name", "version"));
     for (String kind : RESOURCES) {
-      for (JsonNode each : project.path(kind)) {
-        if (each instanceof ObjectNode resource) {
-          resource.remove(List.of("name", "external", "internal"));
-        }
-      }
-    }
-    Map<String, JsonNode> builds = new HashMap<>();
-    for (JsonNode service : project.path("services")) {
-      if (service.has("build") && service.has("image")) {
-        builds.put(imageName(service.get("image")), service.get("build"));
-      }
+      project.path(kind).forEach(AllowedKeys.RESOURCE::removeDropped);
     }
     boolean awaitsHealth = project.findValuesAsText("condition").contains("service_healthy");
     for (JsonNode each : project.path("services")) {
       ObjectNode service = (ObjectNode) each;
-      // Without a tag, an image is named after the project, and is removed with it.
-      if (service.has("image") && builds.containsKey(imageName(service.path("image")))) {
-        service.putIfAbsent("build", builds.get(imageName(service.remove("image"))));
-      }
       // Each restart would wait for a whole interval, which is 30 s by default.
       if (awaitsHealth
           && service.get("healthcheck") instanceof ObjectNode check
@@ -75,15 +61,23 @@ final class IsolatedFile {
         check.put("interval", "3s").put("retries", 40);
       }
       // A variable without a value would be taken from the grader's environment.
-      service.withObjectProperty("environment").removeNulls();
+      for (String key : List.of("environment", "args")) {
+        service.findValues(key).forEach(IsolatedFile::removeUnset);
+      }
       replaceContainerName(service);
-      service.remove(List.of("ports", "profiles", "logging", "pull_policy"));
+      AllowedKeys.SERVICE.removeDropped(service);
+      AllowedKeys.BUILD.removeDropped(service.path("build"));
+      service.at("/deploy/resources").forEach(AllowedKeys.SERVICE::removeDropped);
       copyMounts(service.withArrayProperty("volumes"), stop);
     }
   }
 
-  private static String imageName(JsonNode image) {
-    return image.asText().replaceFirst(":latest$", "");
+  private static void removeUnset(JsonNode variables) {
+    if (variables instanceof ObjectNode byName) {
+      byName.removeNulls();
+    } else if (variables instanceof ArrayNode list) {
+      list.removeIf(entry -> !entry.asText().contains("="));
+    }
   }
 
   private static void replaceContainerName(ObjectNode service) {

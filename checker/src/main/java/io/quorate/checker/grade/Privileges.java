@@ -2,79 +2,80 @@ package io.quorate.checker.grade;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.checker.compose.Folders;
+import io.quorate.checker.compose.SourceCheck;
 import io.quorate.command.CommandException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 
 /** Refuses more than a container usually has. A key that is not known to be harmless counts. */
-record Privileges(Path folder) {
-  private static final String SERVICE_KEYS =
-      "x-.*|build|image|pull_policy|platform|profiles|command|entrypoint|working_dir|user|init|"
-          + "environment|labels|container_name|hostname|ports|expose|networks|links|dns.*|"
-          + "extra_hosts|depends_on|healthcheck|restart|stop_.*|tty|stdin_open|logging|volumes|"
-          + "tmpfs|read_only|secrets|configs|cap_drop|deploy|develop|scale|ulimits|cpus|cpu_shares|"
-          + "mem.*|shm_size|pids_limit";
-  private static final String BUILD_KEYS =
-      "context|dockerfile(_inline)?|args|target|labels|no_cache|pull";
-  private static final String RESOURCE_KEYS =
-      "x-.*|name|external|labels|ipam|internal|attachable|enable_ipv6|file|content";
-  private static final String HARMLESS_VALUES =
-      "\\w+: false|driver: \"(bridge|local)\"|network_mode: \"(none|service:.*)\"|"
-          + "security_opt: \\[\"no-new-privileges([:=]true)?\"]";
-
-  void checkSources(Set<Path> sources, List<String> unresolved)
-      throws CommandException, IOException {
-    if (!unresolved.isEmpty()) {
-      throw refusal(unresolved.get(0));
-    }
-    for (Path source : sources) {
-      checkInside(source);
-    }
+record Privileges(Path folder) implements SourceCheck {
+  @Override
+  public void checkUnresolved(String reference) throws CommandException {
+    throw refusal(reference);
   }
 
   /** Checks what {@code compose config} has printed, in which all paths are absolute. */
   void check(JsonNode project) throws CommandException, IOException {
     for (JsonNode service : project.path("services")) {
-      checkKeys(service, SERVICE_KEYS);
+      checkKeys(service, AllowedKeys.SERVICE);
+      for (String key : List.of("post_start", "pre_stop")) {
+        for (JsonNode hook : service.path(key)) {
+          checkKeys(hook, AllowedKeys.HOOK);
+        }
+      }
+      for (String other : RunningPart.names(service.path("volumes_from"))) {
+        if (other.startsWith("container:")
+            || !project.path("services").has(RunningPart.serviceIn(other))) {
+          throw refusal("volumes_from: " + other);
+        }
+      }
       if (service.path("deploy").findValue("devices") != null) {
         throw refusal("devices");
       }
-      JsonNode build = service.path("build");
-      checkKeys(build, BUILD_KEYS);
-      if (build.has("context")) {
-        Path context = Path.of(build.path("context").asText());
-        checkInside(context);
-        checkInside(context.resolve(build.path("dockerfile").asText("Dockerfile")));
-      }
+      checkBuild(service.path("build"));
       for (JsonNode volume : service.path("volumes")) {
         Path source = IsolatedFile.hostPath(volume);
         if (source != null) {
-          checkInside(source);
+          checkPath(source);
         }
       }
     }
     for (String kind : IsolatedFile.RESOURCES) {
       for (JsonNode resource : project.path(kind)) {
-        checkKeys(resource, RESOURCE_KEYS);
+        checkKeys(resource, AllowedKeys.RESOURCE);
         if (resource.has("file")) {
-          checkInside(Path.of(resource.path("file").asText()));
+          checkPath(Path.of(resource.path("file").asText()));
         }
       }
     }
   }
 
-  private static void checkKeys(JsonNode definition, String allowed) throws CommandException {
-    for (var field : definition.properties()) {
-      String line = field.getKey() + ": " + field.getValue();
-      if (!field.getKey().matches(allowed) && !line.matches(HARMLESS_VALUES)) {
-        throw refusal(line);
+  private void checkBuild(JsonNode build) throws CommandException, IOException {
+    checkKeys(build, AllowedKeys.BUILD);
+    if (build.has("context")) {
+      Path context = Path.of(build.path("context").asText());
+      checkPath(context);
+      checkPath(context.resolve(build.path("dockerfile").asText("Dockerfile")));
+    }
+    for (JsonNode each : build.path("additional_contexts")) {
+      String context = each.asText();
+      if (!context.startsWith(RunningPart.SERVICE) && !context.startsWith("docker-image://")) {
+        checkPath(Path.of(context));
       }
     }
   }
 
-  private void checkInside(Path path) throws CommandException, IOException {
+  private static void checkKeys(JsonNode definition, AllowedKeys allowed) throws CommandException {
+    for (var field : definition.properties()) {
+      if (!allowed.allows(field.getKey(), field.getValue())) {
+        throw refusal(field.getKey() + ": " + field.getValue());
+      }
+    }
+  }
+
+  @Override
+  public void checkPath(Path path) throws CommandException, IOException {
     // Compose reads $$ as $, and so would open another path than the one that is checked here.
     Path opened = Path.of(path.toString().replace("$$", "$"));
     for (Path each : List.of(path, opened)) {

@@ -30,6 +30,12 @@ public record Submission(String name, Path folder, Path results) {
 
   private static final int MAX_DEPTH = 3;
 
+  /**
+   * Results of another edition are not reused. Those of the first name classmates, and only one
+   * cause of a failure.
+   */
+  private static final int EDITION = 2;
+
   /** The stores that earlier runs have begun to grade into this directory. */
   public static List<Submission> in(Path directory) throws IOException {
     List<Submission> stores = new ArrayList<>();
@@ -79,7 +85,7 @@ public record Submission(String name, Path folder, Path results) {
 
   /** Changes when a file of the folder does. */
   public String fingerprint() {
-    return fingerprint(folder.toFile());
+    return EDITION + " " + fingerprint(folder.toFile());
   }
 
   private static String fingerprint(File file) {

@@ -45,6 +45,14 @@ final class IsolationTest {
         "services: {a: {volumes: [{type: bind, source: HERE/link/new}]}}",
         "services: {a: {build: {context: HERE/..}}}",
         "services: {a: {build: {context: HERE, network: host}}}",
+        "services: {a: {build: {additional_contexts: {c: HERE/..}}}}",
+        "services: {a: {build: {ssh: [default]}}}",
+        "services: {a: {credential_spec: {file: key}}}",
+        "services: {a: {security_opt: [no-new-privileges, 'seccomp=file']}}",
+        "services: {a: {volumes_from: ['container:a']}}",
+        "services: {a: {post_start: [{privileged: true}]}}",
+        "services: {a: {use_api_socket: true}}",
+        "configs: {c: {environment: HOME}}",
         "volumes: {v: {driver_opts: {o: bind}}}",
         "networks: {n: {driver: macvlan}}",
         "secrets: {s: {file: HERE-other/key}}"
@@ -66,6 +74,7 @@ final class IsolationTest {
               a: {build: {context: HERE}, image: shared, container_name: one, networks: {net: null}}
               b: {image: 'shared:latest', privileged: false, ports: ['80:80'], volumes: ['HERE:/app:rw', 'data:/d']}
             """);
+    RunningPart.retain(project, List.of("a", "b"));
     new Privileges(folder).check(project);
     Path mounts = folder.resolveSibling("mounts");
     new IsolatedFile(folder, mounts).rewrite(project, new StopSignal());
@@ -108,6 +117,9 @@ final class IsolationTest {
         "env_file: '${FILE:-x}'}}",
         "env_file: 'x !reset'}}",
         "env_file: ../variables}}",
+        "label_file: ../labels}}",
+        "extends: {file: ../other.yml, service: a}}}",
+        "}}\n---\nservices: {leader: {env_file: ../variables}}",
         "ports: !reset [], image: !override x}}\ninclude: [other.yml]"
       })
   void composeOpensOtherFilesOnlyWithTrust(String end) throws Exception {
@@ -135,5 +147,56 @@ final class IsolationTest {
     assertThat(store.composeDirectory()).isEqualTo(folder.resolve("pr/lab 4"));
     AtomicFile.write(folder.resolve("pr/lab 3/compose.yml"), "");
     assertThatThrownBy(store::composeDirectory).hasMessageContaining("several folders");
+  }
+
+  @Test
+  void limitsAndWhatDoesNotRunNeedNoTrust() throws Exception {
+    ObjectNode project =
+        project(
+            """
+            volumes: {gone: {driver_opts: {o: bind}}, data: {}}
+            services:
+              a: {image: 'gone:1', cpuset: gone, domainname: lab, cap_add: [], links: ['db:alias']}
+              db: {volumes: ['data:/d', '/etc/localtime:/gone:ro'], deploy: {resources: {limits: {cpus: gone}}}}
+              base: {build: {context: HERE, tags: ['gone:1'], cache_to: [gone], args: {gone: null}}}
+              monitor: {privileged: true, volumes: ['gone:/g']}
+            """);
+    assertThat(RunningPart.retain(project, List.of("a"))).containsExactly("a", "db");
+    new Privileges(folder).check(project);
+    new IsolatedFile(folder, folder.resolveSibling("mounts")).rewrite(project, new StopSignal());
+    assertThat(project.toString())
+        .contains("context", "domainname", "\"data\":")
+        .doesNotContain("gone");
+  }
+
+  @Test
+  void refusedFileMattersOnlyIfItsServiceRuns() throws Exception {
+    Files.writeString(
+        folder.resolve("compose.yml"),
+        "services: {leader: {}, follower: {}, tests: {env_file: ../variables}}");
+    var store = new Submission("ann", folder, folder.resolveSibling("results"));
+    store.clearResults();
+    var compose =
+        new ComposeProgram(
+            List.of("sh", "-c", "echo \"services: {leader: $0, follower: {}, tests: {}}\""),
+            Map.of());
+    new Deployment(store, compose.with("{}"), false, line -> {}).close();
+    assertThatThrownBy(
+            () -> new Deployment(store, compose.with("{depends_on: [tests]}"), false, line -> {}))
+        .hasMessageEndingWith("--trust");
+  }
+
+  @Test
+  void composeReadsTheFileWithAProjectNameAndWithoutSecrets() throws Exception {
+    Files.writeString(folder.resolve("compose.yml"), "services: {leader: {}}");
+    var variables =
+        DockerVariables.forRunning(Map.of("DOCKER_PASSWORD", "secret", "DOCKER_CONTEXT", "secret"));
+    assertThat(variables).containsOnlyKeys("DOCKER_CONTEXT");
+    var compose =
+        new ComposeProgram(
+            List.of("sh", "-c", "echo \"[$DOCKER_CONTEXT] $*\"; exit 1", "sh"), variables);
+    var store = new Submission("ann", folder, folder.resolveSibling("results"));
+    assertThatThrownBy(() -> new Deployment(store, compose, false, line -> {}))
+        .hasMessageContaining("[] -p " + store.project());
   }
 }
