@@ -12,10 +12,10 @@ import io.quorate.checker.compose.ComposeProject;
 import io.quorate.checker.external.TargetException;
 import io.quorate.checker.external.TargetFile;
 import io.quorate.checker.grade.Deployment;
+import io.quorate.checker.grade.StoreLog;
 import io.quorate.checker.grade.Submission;
 import io.quorate.command.CommandException;
 import io.quorate.command.Durations;
-import io.quorate.command.process.Launcher;
 import io.quorate.loadgen.client.CommandContext;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.StopSignal;
@@ -26,6 +26,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import picocli.CommandLine;
@@ -43,7 +44,6 @@ record Grader(
     Advisory advisory,
     CommandContext context,
     String program) {
-  private static final int LOG_BYTES = 16 << 10;
 
   /** A reason may quote the store, and the class table reads only a small file. */
   private static final int MAX_REASON_CHARS = 8 << 10;
@@ -57,9 +57,10 @@ record Grader(
       return;
     }
     store.clearResults();
+    List<String> setup = new ArrayList<>();
     StopSignal stop = context.stop().orAfter(limit);
     try {
-      examine(store, stop);
+      examine(store, stop, setup);
       if (relabel(store).complete()) {
         store.markDone(fingerprint);
       }
@@ -75,12 +76,17 @@ record Grader(
                 + Durations.format(limit)
                 + "; look for a hang in the log, or raise --limit";
       }
-      String log = Launcher.tail(store.results().resolve(Deployment.LOG), LOG_BYTES);
-      FailureReport.write(store.results(), store.name(), reason, log);
+      StoreLog log = StoreLog.read(store.results().resolve(Deployment.LOG));
+      FailureReport.write(
+          store.results(),
+          store.name(),
+          reason,
+          new FailureReport.Context(setup, log.errors(), log.end()));
     }
   }
 
-  private void examine(Submission store, StopSignal stop)
+  /** Adds to the setup what a report without verdicts can say about the guesses. */
+  private void examine(Submission store, StopSignal stop, List<String> setup)
       throws CommandException, TargetException, IOException {
     Path own = store.ownTarget();
     try (HttpClient client = new HttpClient()) {
@@ -96,7 +102,11 @@ record Grader(
         print("building");
         deployment.build(stop);
         print("starting");
-        sweep(deployment.start(client, stop), store, client, stop, deployment::saveLogs);
+        try {
+          sweep(deployment.start(client, stop), store, client, stop, deployment::saveLogs);
+        } finally {
+          setup.addAll(deployment.comments());
+        }
       }
     }
   }

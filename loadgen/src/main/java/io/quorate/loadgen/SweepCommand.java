@@ -98,7 +98,8 @@ final class SweepCommand extends LoadCommand {
     } catch (TargetException failedTrial) {
       String reason = String.valueOf(failedTrial.getMessage());
       terminal.err().println(reason);
-      FailureReport.write(settings.out(), Objects.requireNonNull(file).name, reason, "");
+      FailureReport.write(
+          settings.out(), Objects.requireNonNull(file).name, reason, FailureReport.Context.NONE);
       return ExitStatus.BAD_USAGE;
     }
   }

@@ -6,6 +6,7 @@ import io.quorate.checker.compose.ComposeProject;
 import io.quorate.checker.compose.SourceCheck;
 import io.quorate.checker.compose.TargetDraft;
 import io.quorate.checker.external.CommandTemplate;
+import io.quorate.checker.external.Corrections;
 import io.quorate.checker.external.RouteFinder;
 import io.quorate.command.CommandException;
 import io.quorate.command.ExitStatus;
@@ -77,7 +78,7 @@ final class TargetCommand extends LoadCommand {
               ? Files.readString(override, StandardCharsets.ISO_8859_1)
               : "";
       TargetDraft draft = TargetDraft.inPlace(project, directory, previous);
-      RouteFinder finder = new RouteFinder(client, context().stop());
+      RouteFinder finder = new RouteFinder(client, context().stop(), new Corrections(null));
       finder.awaitStart(draft.urls());
       boolean running = finder.responds(draft.urls().get(0));
       draft.complete(running ? finder : null);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.checker.compose.ComposeProject;
 import io.quorate.checker.compose.SourceCheck;
 import io.quorate.checker.compose.TargetDraft;
+import io.quorate.checker.external.Corrections;
 import io.quorate.checker.external.TargetFile;
 import io.quorate.command.CommandException;
 import io.quorate.command.ExitStatus;
@@ -329,7 +330,7 @@ final class ComposeTargetTest {
         TargetDraft.ofCopy(
             new ComposeProject(directory, null, Map.of(), SourceCheck.NONE),
             List.of("compose"),
-            own);
+            new Corrections(own));
     draft.complete(null);
     assertThat(draft.services()).containsExactly("b", "a");
     assertThat(draft.overrideText()).contains("NEED: ${QUORATE_W:-1}");

@@ -67,10 +67,11 @@ final class GraderTest {
     for (String name : List.of("bob", "ann.lee")) {
       var store = new Submission(name, folder, results.resolve(name.replace('.', '_')));
       store.clearResults();
-      FailureReport.write(store.results(), name, "does not build", "");
+      FailureReport.write(store.results(), name, "does not build", FailureReport.Context.NONE);
     }
     new Submission("killed", folder, results.resolve("killed")).clearResults();
-    FailureReport.write(results.resolve("foreign"), "foreign", "not graded here", "");
+    FailureReport.write(
+        results.resolve("foreign"), "foreign", "not graded here", FailureReport.Context.NONE);
     AtomicFile.write(results.resolve(VerdictTable.CSV), "");
     assertThat(ResultFolders.graded(results).values())
         .map(row -> row.name() + " " + row.summary())

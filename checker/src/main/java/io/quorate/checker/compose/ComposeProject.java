@@ -103,6 +103,16 @@ public final class ComposeProject {
     return file;
   }
 
+  /** The services as our own parser reads them if the shell has this variable. */
+  List<Service> servicesWith(String name, String value) throws CommandException {
+    try {
+      return read(withDotEnv(new Variables(Map.of(name, value)).over(environment).values()))
+          .services();
+    } catch (IllegalArgumentException | IOException impossible) {
+      throw CommandException.badUsage(files.get(0) + ": " + impossible.getMessage());
+    }
+  }
+
   private List<String> likelyNodes(List<Service> all) {
     try {
       return Roles.of(files.get(0), all).nodes().stream().map(Service::name).toList();

@@ -1,9 +1,12 @@
 package io.quorate.checker.compose;
 
+import io.quorate.checker.external.Corrections;
 import io.quorate.checker.verdict.Guess;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.stream.Stream;
 
 /** Decides a draft's delay, and raises one that is too short for a verdict. */
 record DelayDraft(Roles roles, OverrideFile override, TargetText text) {
@@ -23,17 +26,19 @@ record DelayDraft(Roles roles, OverrideFile override, TargetText text) {
         .toList();
   }
 
-  /**
-   * @param own the delay in the student's target file, if any
-   */
-  void add(OptionalDouble deliveryMs, List<String> own) {
+  void add(OptionalDouble deliveryMs, Corrections own) {
     List<DelayGuess> delays = candidates();
     DelayGuess delay = delays.isEmpty() ? null : verified(delays.get(0), deliveryMs);
-    boolean isShort = delay != null && delay.maxMs().doubleValue() < SHORT_DELAY_MS;
-    // Without its unit, a raised delay of 0 could be minutes.
-    boolean raises = delay != null && isShort && (delay.hasUnit() || !delay.isNone());
-    if (!raises && !own.isEmpty()) {
-      text.set("delay", own.get(0));
+    if (own.maxDelayMs().isPresent()) {
+      List<DelayGuess> readings =
+          Stream.concat(Stream.ofNullable(delay), delays.stream().flatMap(DelayDraft::inEachUnit))
+              .toList();
+      text.set(
+          "delay",
+          sourceOf(own.maxDelayMs().getAsDouble(), readings)
+              .filter(DelayDraft::needsRaise)
+              .map(this::raise)
+              .orElse(own.values("delay").get(0)));
       return;
     }
     if (delay == null) {
@@ -50,7 +55,30 @@ record DelayDraft(Roles roles, OverrideFile override, TargetText text) {
         .anyMatch(other -> !other.isNone() && !other.range().equals(delays.get(0).range()))) {
       text.doubt(Guess.DELAY, "other variables or flags give another delay.");
     }
-    text.set("delay", raises ? raise(delay) : delay.range());
+    text.set("delay", needsRaise(delay) ? raise(delay) : delay.range());
+  }
+
+  private static boolean needsRaise(DelayGuess delay) {
+    // Without its unit, a raised delay of 0 could be minutes.
+    return delay.maxMs().doubleValue() < SHORT_DELAY_MS && (delay.hasUnit() || !delay.isNone());
+  }
+
+  private static Stream<DelayGuess> inEachUnit(DelayGuess delay) {
+    return delay.hasUnit() || delay.isNone()
+        ? Stream.of(delay)
+        : Stream.of(delay.in("s"), delay.in("ms"));
+  }
+
+  /** The parameters that give a stated delay. A copy of a draft states the raised one. */
+  private static Optional<DelayGuess> sourceOf(double maxMs, List<DelayGuess> readings) {
+    return readings.stream()
+        .filter(each -> each.maxMs().doubleValue() == maxMs)
+        .findFirst()
+        .or(
+            () ->
+                readings.stream()
+                    .findFirst()
+                    .filter(first -> maxMs == DelayGuess.RAISED_MS.doubleValue()));
   }
 
   /** Seconds and milliseconds are far enough apart for a few writes to tell. */
@@ -84,7 +112,7 @@ record DelayDraft(Roles roles, OverrideFile override, TargetText text) {
             + range
             + ".";
     text.comments.add(note);
-    text.set("note", note);
+    text.note(note);
     return range;
   }
 }

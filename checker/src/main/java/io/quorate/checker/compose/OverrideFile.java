@@ -1,6 +1,7 @@
 package io.quorate.checker.compose;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.charts.json.Json;
 import io.quorate.command.LoopbackPort;
@@ -95,8 +96,44 @@ final class OverrideFile {
 
   /** Replaces a node's quorum with the sweep's. Without a sweep, the node keeps its own. */
   void setQuorum(Service node, Service.Parameter quorum) {
-    String value = "${" + QUORUM + ":-" + (quorum.value().isEmpty() ? "1" : quorum.value()) + "}";
-    set(node, new Service.Parameter(quorum.name(), value));
+    set(node, new Service.Parameter(quorum.name(), quorumOr(quorum.value())));
+  }
+
+  private static String quorumOr(String preset) {
+    return "${" + QUORUM + ":-" + (preset.matches("\\d+") ? preset : "1") + "}";
+  }
+
+  /**
+   * Puts the sweep's quorum wherever a variant of the node has the marker in its variables or
+   * commands.
+   */
+  void setQuorumAt(String marker, Service variant, Service node) {
+    variant
+        .environment()
+        .forEach(
+            (name, value) -> {
+              if (value.contains(marker)) {
+                set(
+                    node,
+                    new Service.Parameter(
+                        name,
+                        escaped(value)
+                            .replace(marker, quorumOr(node.environment().getOrDefault(name, "")))));
+              }
+            });
+    variant
+        .commands()
+        .forEach(
+            (key, marked) -> {
+              if (marked.stream().anyMatch(word -> word.contains(marker))) {
+                ArrayNode words = of(node).putArray(key);
+                marked.forEach(word -> words.add(escaped(word).replace(marker, quorumOr(""))));
+              }
+            });
+  }
+
+  private static String escaped(String text) {
+    return text.replace("$", "$$");
   }
 
   /** Compose cannot override one flag, so the whole command is copied. */
@@ -115,7 +152,7 @@ final class OverrideFile {
           flag.matcher(
               copied.isArray()
                   ? String.join("\0", copied.valueStream().map(JsonNode::asText).toList())
-                  : String.join("\0", command.getValue()).replace("$", "$$"));
+                  : escaped(String.join("\0", command.getValue())));
       if (found.find()) {
         String line = found.replaceAll("$1" + Matcher.quoteReplacement(parameter.value()));
         List.of(line.split("\0", -1)).forEach(of(node).putArray(command.getKey())::add);

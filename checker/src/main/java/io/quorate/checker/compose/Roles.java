@@ -1,6 +1,5 @@
 package io.quorate.checker.compose;
 
-import io.quorate.checker.external.TargetFile;
 import io.quorate.command.CommandException;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -23,15 +22,26 @@ record Roles(Service leader, List<Service> followers, List<Service> disputed) {
   private static final String HELPER = "(?i)(.*[^a-z])?((py)?test|client|bench|analy|perf|load).*";
 
   static Roles of(Path file, List<Service> all) throws CommandException {
+    return of(file, all, List.of(), List.of());
+  }
+
+  /** Guesses only the roles that are not given. */
+  static Roles of(
+      Path file, List<Service> all, List<Endpoint> givenLeader, List<Endpoint> givenFollowers)
+      throws CommandException {
+    List<Service> given = givenFollowers.stream().map(Endpoint::service).distinct().toList();
     List<Service> services = all.stream().sorted(Comparator.comparing(Roles::sortKey)).toList();
-    int best = services.stream().mapToInt(Roles::leaderScore).max().orElse(0);
-    List<Service> leaders = services.stream().filter(each -> leaderScore(each) == best).toList();
-    if (leaders.size() != 1 || best <= 0) {
+    Service leader =
+        givenLeader.isEmpty()
+            ? guessLeader(file, services.stream().filter(each -> !given.contains(each)).toList())
+            : givenLeader.get(0).service();
+    if (given.contains(leader)) {
       throw CommandException.badUsage(
           file
-              + ": cannot tell which service is the leader; give exactly one the name leader or ROLE=leader, or write the target file by hand (see docs/learn/target.md)");
+              + ": the target file makes "
+              + leader.name()
+              + " both the leader and a follower; give the leader a service of its own");
     }
-    Service leader = leaders.get(0);
     List<Service> others = services.stream().filter(service -> !service.equals(leader)).toList();
     Predicate<Service> listed = service -> address(leader, service).isPresent();
     Predicate<Service> alike = service -> service.image().equals(leader.image());
@@ -42,16 +52,21 @@ record Roles(Service leader, List<Service> followers, List<Service> disputed) {
                 declaresFollower(service)
                     || (isNamed(service, FOLLOWER) && service.isBuilt() == leader.isBuilt()));
     List<Service> followers =
-        firstMatch(
-            others,
-            List.of(
-                listed.and(marked.or(alike)),
-                marked,
-                listed.and(Service::isBuilt),
-                noHelper.and(alike.or(service -> isNamed(service, FOLLOWER)))));
+        !given.isEmpty()
+            ? given
+            : firstMatch(
+                others,
+                List.of(
+                    listed.and(marked.or(alike)),
+                    marked,
+                    listed.and(Service::isBuilt),
+                    noHelper.and(alike.or(service -> isNamed(service, FOLLOWER)))));
     if (followers.isEmpty()) {
       throw CommandException.badUsage(
-          file + ": found no follower; give each a name such as follower1, or ROLE=follower");
+          file
+              + ": found no follower; give each a name such as follower1, or ROLE=follower, or name them in a "
+              + TargetDraft.TARGET
+              + " (see docs/learn/target.md)");
     }
     if (followers.stream().anyMatch(Service::isScaled)) {
       throw CommandException.badUsage(
@@ -60,23 +75,26 @@ record Roles(Service leader, List<Service> followers, List<Service> disputed) {
     }
     Predicate<Service> rival =
         service ->
-            (declaresLeader(service) && !declaresLeader(leader))
-                || (isNamedLeader(service) && !isNamedLeader(leader));
-    Predicate<Service> leftOut = marked.and(service -> !followers.contains(service));
+            givenLeader.isEmpty()
+                && ((declaresLeader(service) && !declaresLeader(leader))
+                    || (isNamedLeader(service) && !isNamedLeader(leader)));
+    Predicate<Service> leftOut =
+        marked.and(service -> given.isEmpty() && !followers.contains(service));
     return new Roles(
         leader, followers, others.stream().filter(noHelper.and(rival).or(leftOut)).toList());
   }
 
-  /** The roles that a target file gives, if each of its URLs is the port of another service. */
-  static Optional<Roles> of(TargetFile file, List<Service> all) {
-    List<Service> nodes =
-        Stream.concat(Stream.of(file.leader), file.followers.stream())
-            .flatMap(url -> all.stream().filter(service -> service.publishes(url.port())).limit(1))
-            .distinct()
-            .toList();
-    return nodes.size() == file.topology().followers() + 1
-        ? Optional.of(new Roles(nodes.get(0), nodes.subList(1, nodes.size()), List.of()))
-        : Optional.empty();
+  private static Service guessLeader(Path file, List<Service> services) throws CommandException {
+    int best = services.stream().mapToInt(Roles::leaderScore).max().orElse(0);
+    List<Service> leaders = services.stream().filter(each -> leaderScore(each) == best).toList();
+    if (leaders.size() != 1 || best <= 0) {
+      throw CommandException.badUsage(
+          file
+              + ": cannot tell which service is the leader; give exactly one the name leader or ROLE=leader, or name it in a "
+              + TargetDraft.TARGET
+              + " (see docs/learn/target.md)");
+    }
+    return leaders.get(0);
   }
 
   private static int leaderScore(Service service) {

@@ -83,8 +83,4 @@ record Service(
   boolean has(String key, String value) {
     return !findAll(key, value).isEmpty();
   }
-
-  boolean publishes(int number) {
-    return ports.stream().anyMatch(port -> port.published() == number);
-  }
 }

@@ -1,7 +1,7 @@
 package io.quorate.checker.compose;
 
+import io.quorate.checker.external.Corrections;
 import io.quorate.checker.external.RouteFinder;
-import io.quorate.checker.external.SettingsFile;
 import io.quorate.checker.external.TargetFile;
 import io.quorate.checker.verdict.Guess;
 import io.quorate.client.http.NodeUrl;
@@ -14,8 +14,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -31,17 +29,16 @@ public final class TargetDraft {
   public static final String CHECK = "CHECK: ";
 
   private static final int USUAL_PORT = 8000;
-  private static final String QUORUM =
-      "(?!.*(READ|ELECT|VOTE|MAX|USE_|ENABLE)).*QUORUM(_?(SIZE|COUNT|WRITE|W|N))?|W|.*WRITE_CONCERN|(MIN|REQUIRED)_(ACKS|CONFIRMATIONS)|ACKS_REQUIRED";
-  private static final String MAYBE_QUORUM = "(?!.*(READ|TIME|_MS)).*(QUORUM|ACKS).*";
 
   private final List<String> compose;
+  private final boolean inPlace;
   private final boolean builds;
-  private final @Nullable SettingsFile own;
+  private final Corrections own;
   private final Roles roles;
   private final OverrideFile override;
+  private final List<Endpoint> endpoints = new ArrayList<>();
   private final List<NodeUrl> urls = new ArrayList<>();
-  private final TargetText text = new TargetText();
+  private final TargetText text;
 
   /**
    * Drafts the nodes and the commands for a store that its author runs.
@@ -58,69 +55,98 @@ public final class TargetDraft {
       words.addAll(List.of("-f", path.startsWith("-") ? "./" + path : path));
     }
     words.addAll(List.of("-f", OVERRIDE));
-    return new TargetDraft(project, words, previousOverride, null);
+    return new TargetDraft(project, words, previousOverride, new Corrections(null));
   }
 
   /**
    * The same for a copy of the project that publishes no ports, and that the caller builds.
    *
    * @param compose the start of each command, which names the copy and the override file
-   * @param ownFile the student's target file, if there is one
    */
-  public static TargetDraft ofCopy(
-      ComposeProject project, List<String> compose, @Nullable Path ownFile)
+  public static TargetDraft ofCopy(ComposeProject project, List<String> compose, Corrections own)
       throws CommandException {
-    return new TargetDraft(project, compose, null, ownFile);
+    return new TargetDraft(project, compose, null, own);
   }
 
   private TargetDraft(
       ComposeProject project,
       List<String> compose,
       @Nullable String previousOverride,
-      @Nullable Path ownFile)
+      Corrections own)
       throws CommandException {
     this.compose = compose;
     Path main = project.files.get(0);
-    own = ownFile == null ? null : new SettingsFile(ownFile);
-    Optional<Roles> given =
-        ownFile == null ? Optional.empty() : Roles.of(new TargetFile(ownFile), project.services);
-    roles = given.isPresent() ? given.get() : Roles.of(main, project.services);
-    builds = previousOverride != null && roles.nodes().stream().anyMatch(Service::isBuilt);
+    this.own = own;
+    inPlace = previousOverride != null;
+    List<Endpoint> leader = Endpoint.of(own.leader().stream().toList(), project.services);
+    List<Endpoint> followers = Endpoint.of(own.followers(), project.services);
+    roles = Roles.of(main, project.services, leader, followers);
+    text =
+        new TargetText(
+            inPlace
+                ? "Written by quorate target"
+                : "Each run of quorate grade replaces this file in its results. Corrections go into "
+                    + Corrections.PLACE);
+    builds = inPlace && roles.nodes().stream().anyMatch(Service::isBuilt);
     override = new OverrideFile(roles, project.services, previousOverride);
-    text.comment(project.origin);
+    if (inPlace) {
+      text.comment(project.origin);
+    }
     String name = Folders.name(main.resolveSibling("."));
     text.set("name", '"' + name.replaceAll("[^\\p{L}\\p{N} ._-]", "_") + '"');
-    if (own != null) {
-      text.adopt(own);
+    text.adopt(own);
+    boolean unmatched =
+        (own.has("leader") && leader.isEmpty()) || followers.size() < own.followers().size();
+    if (unmatched && !isDraft(own)) {
+      text.note(
+          "A URL in "
+              + Corrections.PLACE
+              + " matches no service, so its line was ignored. Write each as http://SERVICE:PORT, with the port inside the container.");
     }
     try {
-      addNodes();
+      addNodes(Stream.concat(leader.stream(), followers.stream()).toList());
     } catch (IllegalArgumentException impossible) {
       throw CommandException.badUsage(main + ": " + impossible.getMessage());
     }
     if (!text.isAdopted("quorum.request")) {
-      addQuorum();
+      addQuorum(project);
     }
     text.set("startup", "5m");
     addOutage();
   }
 
-  private List<String> own(String... names) {
-    return own == null ? List.of() : own.values(names);
+  /**
+   * Whether the file began as a draft. Its ports are then stale, and it confirms each guess whose
+   * line {@code unverified} is gone.
+   */
+  static boolean isDraft(Corrections own) {
+    return own.quorumName().equals(Optional.of(OverrideFile.QUORUM));
   }
 
-  private void addNodes() {
+  private void addNodes(List<Endpoint> given) {
     int usual =
         roles.nodes().stream()
             .flatMap(node -> override.innerPort(node).stream())
             .findFirst()
-            .orElse(USUAL_PORT);
+            .orElse(given.isEmpty() ? USUAL_PORT : given.get(0).port());
+    List<Service> guessed = new ArrayList<>();
     for (Service node : roles.nodes()) {
-      List<Integer> several = roles.sharedBy(node);
-      for (int port :
-          several.isEmpty() ? List.of(override.clientPort(node).orElse(usual)) : several) {
-        urls.add(new NodeUrl(OverrideFile.HOST, override.reach(node, port)));
+      List<Endpoint> ofNode = given.stream().filter(each -> each.service().equals(node)).toList();
+      if (ofNode.isEmpty()) {
+        List<Integer> several = roles.sharedBy(node);
+        List<Integer> ports =
+            several.isEmpty() ? List.of(override.clientPort(node).orElse(usual)) : several;
+        ofNode = ports.stream().map(port -> new Endpoint(node, port, "")).toList();
+        if (override.innerPort(node).isEmpty()) {
+          guessed.add(node);
+        }
       }
+      endpoints.addAll(ofNode);
+    }
+    for (Endpoint each : endpoints) {
+      urls.add(
+          new NodeUrl(
+              OverrideFile.HOST, override.reach(each.service(), each.port()), false, each.path()));
     }
     text.paragraph();
     text.comment(
@@ -129,54 +155,26 @@ public final class TargetDraft {
             + "; the followers are "
             + names(roles.followers())
             + ".");
-    List<Service> guessed =
-        roles.nodes().stream().filter(node -> override.innerPort(node).isEmpty()).toList();
+
     if (!guessed.isEmpty()) {
       text.comment(CHECK + "guessed port " + usual + " inside " + names(guessed) + ".");
     }
     text.set("leader", urls.get(0).toString());
     text.set(
         "followers",
-        urls.stream().skip(1).map(NodeUrl::toString).collect(Collectors.joining(", ")));
+        own.countsFollowers()
+            ? own.values("followers").get(0)
+            : urls.stream().skip(1).map(NodeUrl::toString).collect(Collectors.joining(", ")));
   }
 
   private static String names(List<Service> services) {
     return services.stream().map(Service::name).collect(Collectors.joining(", "));
   }
 
-  private void addQuorum() {
-    String ownCommand = String.join(" ", own("quorum.command", "quorum.server"));
-    Matcher variable = Pattern.compile("(\\w+)=\\{w").matcher(ownCommand);
-    String known = variable.find() ? QUORUM + "|" + variable.group(1) : QUORUM;
-    Service leader = roles.leader();
-    boolean certain = leader.has(known, "\\d*");
-    String key = certain ? known : MAYBE_QUORUM;
-    for (Service node : roles.nodes()) {
-      node.findAll(key, "\\d*").forEach(quorum -> override.setQuorum(node, quorum));
-    }
-    List<Service.Parameter> found = leader.findAll(key, "\\d*");
+  private void addQuorum(ComposeProject project) throws CommandException {
     text.paragraph();
-    if (found.isEmpty()) {
-      override.setQuorum(leader, new Service.Parameter("WRITE_QUORUM", ""));
-      text.doubt(
-          Guess.QUORUM,
-          "found no quorum setting. " + OVERRIDE + " sets WRITE_QUORUM; the store must read that.");
-    } else {
-      text.comment(
-          OVERRIDE
-              + " replaces "
-              + found
-              + " for each quorum. If that counts the leader, write {w+1}.");
-      // Compose may have filled the variable into an argument, where the override cannot reach it.
-      Service.Parameter first = found.get(0);
-      if (!certain
-          || (!first.isFlag()
-              && leader.words().stream()
-                  .anyMatch(word -> word.matches("(.*=)?" + first.value())))) {
-        text.doubt(Guess.QUORUM, "the leader may take its quorum from elsewhere.");
-      }
-    }
-    String assignment = OverrideFile.QUORUM + (ownCommand.contains("{w+1}") ? "={w+1}" : "={w}");
+    new QuorumDraft(roles, override, text).add(project, own);
+    String assignment = OverrideFile.QUORUM + (own.quorumCountsLeader() ? "={w+1}" : "={w}");
     text.set("quorum.command", Stream.concat(Stream.of(assignment), up().stream()).toList());
   }
 
@@ -184,7 +182,8 @@ public final class TargetDraft {
     Service victim = roles.followers().get(roles.followers().size() - 1);
     String last = victim.name();
     text.paragraph();
-    if (!roles.sharedBy(victim).isEmpty()) {
+    if (!roles.sharedBy(victim).isEmpty()
+        || endpoints.stream().filter(each -> each.service().equals(victim)).count() > 1) {
       text.comment("The sweep stops no follower, because " + last + " runs several.");
       return;
     }
@@ -227,8 +226,9 @@ public final class TargetDraft {
     RouteFinder.Routes routes = new RouteFinder.Routes(null, null, null, false);
     OptionalDouble deliveryMs = OptionalDouble.empty();
     if (finder != null) {
-      List<NodeUrl> followers = urls.subList(1, urls.size());
+      List<NodeUrl> followers = own.countsFollowers() ? List.of() : urls.subList(1, urls.size());
       long longestMs = delays.isEmpty() ? 1000 : delays.get(0).maxMs().longValue();
+      longestMs = Math.max(longestMs, Math.round(own.maxDelayMs().orElse(0)));
       routes = finder.find(urls.get(0), followers, Duration.ofMillis(longestMs));
       if (!delays.stream().allMatch(DelayGuess::hasUnit)) {
         deliveryMs =
@@ -237,11 +237,11 @@ public final class TargetDraft {
       }
     }
     text.paragraph();
-    if (!roles.disputed().isEmpty()) {
+    if (!roles.disputed().isEmpty() && !isDraft(own)) {
       text.doubt(Guess.ROLES, "the signs of the role of " + names(roles.disputed()) + " conflict.");
     }
-    delay.add(deliveryMs, own("unverified").contains("delay") ? List.of() : own("delay"));
-    if (override.copiesCommand()) {
+    delay.add(deliveryMs, own);
+    if (override.copiesCommand() && inPlace) {
       text.comment(
           OVERRIDE + " copies a command. If you change its flags, repeat quorate target --force.");
     }
@@ -257,7 +257,7 @@ public final class TargetDraft {
     } else if (routes.read() == null) {
       text.comment(
           CHECK + "the store accepted " + routes.write() + ", but no read found the value.");
-    } else if (routes.inDoubt() && !text.isAdopted("write")) {
+    } else if (routes.inDoubt() && !own.values("write").contains(routes.write())) {
       text.doubt(
           Guess.ROUTES,
           routes.write() + " was not seen to reach a follower; it may not be for clients.");
@@ -273,7 +273,7 @@ public final class TargetDraft {
     text.set("read", Objects.requireNonNullElse(routes.read(), TargetFile.READ_EXAMPLE));
     if (routes.followerRead() != null
         && !routes.followerRead().equals(routes.read())
-        && !text.isAdopted("read")) {
+        && !text.isAdopted("follower.read")) {
       text.comment("The followers need " + routes.followerRead() + ".");
       text.set("follower.read", routes.followerRead());
     }

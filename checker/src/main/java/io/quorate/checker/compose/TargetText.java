@@ -2,11 +2,10 @@ package io.quorate.checker.compose;
 
 import io.quorate.charts.EnumNames;
 import io.quorate.charts.json.Json;
-import io.quorate.checker.external.SettingsFile;
-import io.quorate.checker.external.TargetFile;
+import io.quorate.checker.external.Corrections;
 import io.quorate.checker.verdict.Guess;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -26,25 +25,41 @@ final class TargetText {
           "quorum.request",
           "header",
           "startup",
-          "settle");
+          "settle",
+          "note");
 
   final List<String> comments = new ArrayList<>();
-  private final StringBuilder text =
-      new StringBuilder(
-          "# Written by quorate target; docs/learn/target.md explains the settings.\n");
-  private final Set<String> adopted = new HashSet<>();
+  private final StringBuilder text = new StringBuilder();
+  private final Set<String> adopted = new LinkedHashSet<>();
 
-  void adopt(SettingsFile own) {
-    comment("From the store's own " + TargetDraft.TARGET + ":");
+  TargetText(String heading) {
+    text.append("# " + heading + "; docs/learn/target.md explains the settings.\n");
+  }
+
+  void adopt(Corrections own) {
     for (String name : ADOPTED) {
       for (String value : own.values(name)) {
-        // A draft for a stopped store has the examples. If they are right, they are found again.
-        if (!value.equals(TargetFile.WRITE_EXAMPLE) && !value.equals(TargetFile.READ_EXAMPLE)) {
+        // The search for routes tries an example first.
+        if (!(List.of("write", "read").contains(name) && Corrections.isExample(value))) {
           text.append(name + " = " + value + "\n");
           adopted.add(name);
         }
       }
     }
+    if (!adopted.isEmpty()) {
+      comment(
+          "From the store's own " + TargetDraft.TARGET + ": " + String.join(", ", adopted) + ".");
+    }
+    // An unverified delay is not adopted, and is derived again.
+    for (Guess guess : List.of(Guess.ROLES, Guess.ROUTES, Guess.QUORUM)) {
+      if (own.doubts(guess)) {
+        doubt(guess, "the store's own target file has unverified = " + EnumNames.of(guess) + ".");
+      }
+    }
+  }
+
+  void note(String sentence) {
+    text.append("note = " + sentence + "\n");
   }
 
   boolean isAdopted(String name) {

@@ -6,9 +6,11 @@ import io.quorate.command.CommandException;
 import io.quorate.command.process.Launcher;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A command with placeholders: a JSON list of arguments, or words that quotes may group. Leading
@@ -61,11 +63,14 @@ public record CommandTemplate(Setting setting, List<String> words) {
         .toList();
   }
 
-  /** Prepares the command to run in the target file's directory. */
-  ProcessBuilder builder(int quorum) {
+  /**
+   * Prepares the command to run in the target file's directory. A null environment is inherited.
+   */
+  ProcessBuilder builder(int quorum, @Nullable Map<String, String> environment) {
     List<String> filled = fill(quorum);
+    List<String> command = filled.stream().dropWhile(VARIABLE.asMatchPredicate()).toList();
     ProcessBuilder builder =
-        Launcher.builder(filled.stream().dropWhile(VARIABLE.asMatchPredicate()).toList());
+        environment == null ? Launcher.builder(command) : Launcher.builder(command, environment);
     filled.stream()
         .takeWhile(VARIABLE.asMatchPredicate())
         .map(word -> word.split("=", 2))
@@ -74,7 +79,7 @@ public record CommandTemplate(Setting setting, List<String> words) {
   }
 
   TargetException failure(String problem) {
-    return new TargetException(problem + "\n  check " + setting);
+    return new TargetException(problem + setting.advice());
   }
 
   String describe(int quorum) {

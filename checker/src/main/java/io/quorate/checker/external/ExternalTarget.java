@@ -92,7 +92,7 @@ public final class ExternalTarget implements SweepTarget, AutoCloseable {
     StopSignal stop = output.context().stop();
     StoreClient client = new StoreClient(http, file, plan.settings().timeout(), stop);
     StoreCommands commands =
-        new StoreCommands(commandLog, file.startup, file.ownStart == null, stop, output::print);
+        new StoreCommands(commandLog, file.startup, file.owner, stop, output::print);
     QuorumSwitch quorumSwitch = new QuorumSwitch(file, client, commands);
     try {
       store =
@@ -101,7 +101,9 @@ public final class ExternalTarget implements SweepTarget, AutoCloseable {
       quorumSwitch.close();
       String message = failed.getMessage() + commands.outputTail();
       // The corrected file can then be run with the same --out.
-      commandLog.toFile().delete();
+      if (file.owner == null) {
+        commandLog.toFile().delete();
+      }
       throw new TargetException(stop.isRequested() ? StopSignal.STOPPED : message);
     }
     evidence = new Evidence(file.topology(), plan.quorums(), file.restarts());
@@ -283,7 +285,18 @@ public final class ExternalTarget implements SweepTarget, AutoCloseable {
     List<String> notes = new ArrayList<>(file.notes);
     List<NodeUrl> reachable = store.followers().stream().map(StoreNode::url).toList();
     int followers = file.topology().followers();
-    if (reachable.size() < followers) {
+    if (reachable.size() < followers && file.owner != null) {
+      notes.add(
+          "The checks are reduced: "
+              + (followers - reachable.size())
+              + " of "
+              + Numbers.count(followers, "follower")
+              + (file.followers.isEmpty()
+                  ? " were not read. To have them read, remove the line followers from "
+                  : " could not be read. They have no read route, or get no writes. If they have a route, add a line such as follower.read = GET /copy/{key} to ")
+              + Corrections.PLACE
+              + ".");
+    } else if (reachable.size() < followers) {
       String urls =
           file.followers.stream()
               .filter(url -> !reachable.contains(url))

@@ -65,7 +65,7 @@ final class FollowerWriteExperiment {
       return new Audit.Verdict(
           Audit.Outcome.INCONCLUSIVE,
           "followers_unreachable",
-          "No follower responded to a write.",
+          followers.isEmpty() ? "No follower could be read." : "No follower responded to a write.",
           evidence);
     }
     Optional<Map<String, String>> forwarded = leader.read(keys);

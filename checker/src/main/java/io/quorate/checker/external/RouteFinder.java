@@ -47,9 +47,11 @@ public final class RouteFinder {
 
   private final HttpClient http;
   private final StopSignal stop;
+  private final Corrections own;
   private Duration timeout = SLACK;
 
-  public RouteFinder(HttpClient http, StopSignal stop) {
+  public RouteFinder(HttpClient http, StopSignal stop, Corrections own) {
+    this.own = own;
     this.http = http;
     this.stop = stop;
   }
@@ -82,15 +84,18 @@ public final class RouteFinder {
     JsonNode api = describe(leader).json();
     String accepted = null;
     List<Routes> working = new ArrayList<>();
-    for (String write : RouteCandidates.writes(api)) {
+    for (String write : own.routes("write", RouteCandidates.writes(api))) {
       String key = newKey();
       if (working.size() == MAX_WORKING_WRITES || !writes(leader, write, key, VALUE)) {
         continue;
       }
       accepted = accepted == null ? write : accepted;
-      String read = findRead(leader, RouteCandidates.reads(api), key).orElse(null);
+      String read =
+          findRead(leader, own.routes("read", RouteCandidates.reads(api)), key).orElse(null);
       if (read != null) {
-        String followerRead = followerRead(followers, read, key, longestDelay);
+        String followerRead =
+            followerRead(
+                followers, own.routes("follower.read", List.of(read)).get(0), key, longestDelay);
         boolean inDoubt = followerRead == null && !RouteCandidates.isUsual(write);
         Routes routes = new Routes(write, read, followerRead, inDoubt);
         String newer = TextValues.label(1);
@@ -140,15 +145,15 @@ public final class RouteFinder {
   }
 
   private @Nullable String followerRead(
-      List<NodeUrl> followers, String leaders, String key, Duration longestDelay) {
+      List<NodeUrl> followers, String likely, String key, Duration longestDelay) {
     List<NodeUrl> running = followers.stream().filter(this::responds).toList();
     if (running.isEmpty()) {
       return null;
     }
     BooleanSupplier arrived =
-        () -> running.stream().anyMatch(node -> has(node, leaders, key, VALUE));
+        () -> running.stream().anyMatch(node -> has(node, likely, key, VALUE));
     if (poll(arrived, Deadline.after(longestDelay.plus(SLACK)))) {
-      return leaders;
+      return likely;
     }
     NodeUrl first = running.get(0);
     return findRead(first, RouteCandidates.reads(describe(first).json()), key).orElse(null);
@@ -167,7 +172,7 @@ public final class RouteFinder {
   }
 
   private boolean writes(NodeUrl node, String write, String key, String value) {
-    return Acknowledgements.isSuccess(send(node, write, key, value), null);
+    return Acknowledgements.isSuccess(send(node, write, key, value), own.success());
   }
 
   private Response describe(NodeUrl node) {
@@ -181,7 +186,7 @@ public final class RouteFinder {
     byte[] request;
     try {
       request =
-          new RequestTemplate(new Setting(Path.of(""), 0, "route", route), Map.of(), route)
+          new RequestTemplate(new Setting(Path.of(""), 0, "route", route), own.headers(), route)
               .encode(node, Map.of("key", key, "value", value));
     } catch (CommandException invalid) {
       return Response.none(invalid.line());

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -28,8 +29,15 @@ public final class SettingsFile {
   private static final Pattern QUOTED_OR_COMMENT =
       Pattern.compile("(\"(?:[^\"\\\\]++|\\\\.)*+\"|'[^']*')|(?:^|\\s)#.*");
 
-  private final Path file;
+  static final SettingsFile EMPTY = new SettingsFile(Path.of(""), List.of());
+
+  final Path file;
   private final List<Setting> settings = new ArrayList<>();
+
+  private SettingsFile(Path file, List<Setting> settings) {
+    this.file = file;
+    this.settings.addAll(settings);
+  }
 
   /** Reads the file, and refuses an unknown name. */
   public SettingsFile(Path file) throws CommandException {
@@ -102,6 +110,31 @@ public final class SettingsFile {
         .replaceAll("\\h", " ")
         .replaceAll("[“”„]", "\"")
         .replaceAll("[‘’]", "'");
+  }
+
+  SettingsFile without(String... names) {
+    SettingsFile rest = new SettingsFile(file, settings);
+    rest.settings.removeAll(all(names));
+    return rest;
+  }
+
+  SettingsFile withDefaults(Map<String, String> defaults) {
+    SettingsFile complete = new SettingsFile(file, settings);
+    defaults.forEach(
+        (name, value) -> {
+          if (all(name).isEmpty()) {
+            complete.settings.add(new Setting(file, 0, name, value));
+          }
+        });
+    return complete;
+  }
+
+  SettingsFile asDerived() {
+    return new SettingsFile(
+        file,
+        settings.stream()
+            .map(each -> new Setting(file, each.line(), each.name(), each.value(), true))
+            .toList());
   }
 
   /** The values of the settings with any of these names. */

@@ -10,16 +10,21 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the commands of a target file.
  *
  * @param log receives their output
  * @param limit how long a command may take
- * @param keepsStore false if the store is removed after Ctrl-C, which no command may then outlive
+ * @param owner removes the store after Ctrl-C, which no command may then outlive
  */
 record StoreCommands(
-    Path log, Duration limit, boolean keepsStore, StopSignal stop, Consumer<String> print) {
+    Path log,
+    Duration limit,
+    TargetFile.@Nullable Owner owner,
+    StopSignal stop,
+    Consumer<String> print) {
   private static final int TAIL_BYTES = 600;
 
   /** After Ctrl-C: longer than Docker takes to stop a container, but the JVM waits only 20 s. */
@@ -30,7 +35,7 @@ record StoreCommands(
     print.accept("running: " + command.describe(quorum));
     try {
       return command
-          .builder(quorum)
+          .builder(quorum, owner == null ? null : owner.environment())
           .redirectErrorStream(true)
           .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
           .start();
@@ -55,7 +60,7 @@ record StoreCommands(
   }
 
   private Duration grace() {
-    return keepsStore ? Collections.min(List.of(STOP_GRACE, limit)) : Duration.ZERO;
+    return owner == null ? Collections.min(List.of(STOP_GRACE, limit)) : Duration.ZERO;
   }
 
   private void end(Process process, CommandTemplate command) throws TargetException {
@@ -79,7 +84,7 @@ record StoreCommands(
       try {
         Process process = start(command, quorum);
         await(process);
-        if (process.isAlive() && stop.isRequested() && keepsStore) {
+        if (process.isAlive() && stop.isRequested() && owner == null) {
           print.accept("the command continues in the background, to restore the store");
         } else {
           end(process, command);
@@ -94,8 +99,14 @@ record StoreCommands(
     }
   }
 
-  /** The end of the commands' output, as lines to append to a message. */
+  /**
+   * The end of the commands' output, as lines to append to a message. An owner shows the logs
+   * itself.
+   */
   String outputTail() {
+    if (owner != null) {
+      return "";
+    }
     return Launcher.tail(log, TAIL_BYTES)
         .lines()
         .map(line -> "\n  output: " + TargetException.printable(line))

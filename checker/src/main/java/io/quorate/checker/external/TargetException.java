@@ -19,7 +19,7 @@ public final class TargetException extends Exception {
             + request
             + "\n  response: "
             + printable(response.describe())
-            + (line == null ? "" : "\n  check " + line));
+            + (line == null ? "" : line.advice()));
   }
 
   /** A store's text without the characters that would control a terminal. */

@@ -77,6 +77,20 @@ public final class TargetFile {
   /** Stop one follower, and start it again. Both commands exit. */
   record FollowerCommands(CommandTemplate stop, CommandTemplate start) {}
 
+  /**
+   * What a caller knows that has derived the file and started the store, and will remove the store.
+   *
+   * @param start how long the store took to start
+   * @param environment all that the file's commands get
+   * @param followers those that have responded, whether or not they can be read
+   * @param comments what was found or guessed, for the report
+   */
+  public record Owner(
+      Duration start,
+      Map<String, String> environment,
+      List<NodeUrl> followers,
+      List<String> comments) {}
+
   public final String name;
   final Setting leaderLine;
   public final NodeUrl leader;
@@ -96,27 +110,29 @@ public final class TargetFile {
   final List<Guess> unverified = new ArrayList<>();
   final List<String> notes;
 
-  /** How long the store took to start, if the caller has started it and will remove it. */
-  final @Nullable Duration ownStart;
+  final @Nullable Owner owner;
 
   private final Topology topology;
-  private final Map<String, String> headers = new LinkedHashMap<>();
+  final Map<String, String> headers = new LinkedHashMap<>();
 
   /** Reads and validates the file. */
   public TargetFile(Path path) throws CommandException {
-    this(path, null);
+    this(new SettingsFile(path), null);
   }
 
   /** The same for a store that the caller owns, which need not be restored after Ctrl-C. */
-  public TargetFile(Path path, @Nullable Duration ownStart) throws CommandException {
-    this.ownStart = ownStart;
-    SettingsFile file = new SettingsFile(path);
+  public static TargetFile ownedBy(Owner owner, Path path) throws CommandException {
+    return new TargetFile(new SettingsFile(path).asDerived(), owner);
+  }
+
+  TargetFile(SettingsFile file, @Nullable Owner owner) throws CommandException {
+    this.owner = owner;
     for (Setting guess : file.all("unverified")) {
       unverified.add(Flags.enumValue(guess.place(), guess.value(), Guess.class));
     }
-    notes = file.all("note").stream().map(Setting::unquoted).toList();
+    notes = file.all("note").stream().map(Setting::unquoted).distinct().toList();
     Setting named = file.optional("name");
-    name = named == null ? String.valueOf(path.getFileName()) : named.unquoted();
+    name = named == null ? String.valueOf(file.file.getFileName()) : named.unquoted();
     leaderLine = file.required("leader", "http://localhost:8000");
     leader = url(leaderLine, leaderLine.unquoted());
     int count = parseFollowers(file.required("followers", "http://localhost:8001-8005"));
@@ -231,12 +247,16 @@ public final class TargetFile {
     if (setting == null) {
       return new Fixed();
     }
-    if (Collections.disjoint(Placeholders.in(setting.value()), Placeholders.ofQuorum(1).keySet())) {
-      throw setting.invalid("{w} where the quorum goes, or {w+1} if the store counts its leader");
-    }
+    checkHasQuorum(setting);
     return setting.name().equals("quorum.request")
         ? new ByRequest(new RequestTemplate(setting, headers, "POST /config {\"quorum\": {w}}"))
         : new ByCommand(CommandTemplate.parse(setting), setting.name().equals("quorum.server"));
+  }
+
+  static void checkHasQuorum(Setting setting) throws CommandException {
+    if (Collections.disjoint(Placeholders.in(setting.value()), Placeholders.ofQuorum(1).keySet())) {
+      throw setting.invalid("{w} where the quorum goes, or {w+1} if the store counts its leader");
+    }
   }
 
   private static Duration duration(@Nullable Setting setting, Duration preset)
@@ -262,6 +282,9 @@ public final class TargetFile {
       lines.add(by.request().setting().text());
     }
     lines.add("The test values are fruit names, such as " + Trial.VALUE + ".");
+    if (owner != null) {
+      lines.addAll(owner.comments());
+    }
     return lines;
   }
 
@@ -279,8 +302,8 @@ public final class TargetFile {
     if (!(quorum instanceof ByCommand by)) {
       return 0;
     }
-    if (ownStart != null) {
-      return ownStart.toMillis() / 1e3;
+    if (owner != null) {
+      return owner.start().toMillis() / 1e3;
     }
     return by.command().setting().value().contains("compose") ? topology.followers() + 2 : 1;
   }

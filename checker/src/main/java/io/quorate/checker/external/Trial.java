@@ -55,6 +55,10 @@ final class Trial {
     if (leader.isEmpty()) {
       throw failure(NO_LEADER, file.leader, file.leaderRead, file.leaderLine);
     }
+    if (file.owner != null) {
+      // A follower that is never read must be up too, or it would count as a second stopped one.
+      awaitNodes(file.owner.followers(), file.followerRead, started);
+    }
     Map<NodeUrl, Integer> followers;
     if (earlier == null) {
       if (file.restarts()) {
@@ -87,14 +91,26 @@ final class Trial {
       quorum.checkRunning();
       return;
     }
-    learn(leader, file.leaderRead, "the trial read did not return the value that was just written");
-    learn(
-        followers,
-        file.followerRead,
-        "no follower returned the value that the leader has; "
-            + (earlier == null
-                ? "the store does not replicate, or its followers need another request (follower.read)"
-                : "have the command restart the followers too"));
+    if (!learn(leader, file.leaderRead)) {
+      throw readFailure(
+          "the trial read did not return the value that was just written", leader, file.leaderRead);
+    }
+    // A graded store gets the verdicts that need no followers, unless they are known to have a
+    // route.
+    boolean optional =
+        earlier == null
+            && file.owner != null
+            && file.followerRead.request().equals(file.leaderRead.request());
+    if (!followers.isEmpty() && !learn(followers, file.followerRead) && !optional) {
+      throw readFailure(
+          "no follower returned the value that the leader has; "
+              + (earlier == null
+                  ? "the store does not replicate, or its followers need another request (follower.read); if they serve no reads, write followers = "
+                      + file.followers.size()
+                  : "have the command restart the followers too"),
+          followers,
+          file.followerRead);
+    }
     quorum.checkRunning();
   }
 
@@ -170,13 +186,16 @@ final class Trial {
         null);
   }
 
-  /** Adds nodes of one role, once any of them shows where its responses have the value. */
-  private void learn(Map<NodeUrl, Integer> missingStatuses, TargetFile.Read read, String problem)
+  /**
+   * Adds nodes of one role, once any of them shows where its responses have the value. Returns
+   * whether one did.
+   */
+  private boolean learn(Map<NodeUrl, Integer> missingStatuses, TargetFile.Read read)
       throws TargetException {
-    if (missingStatuses.isEmpty()) {
-      return;
+    ValuePath path = awaitValue(List.copyOf(missingStatuses.keySet()), read);
+    if (path == null) {
+      return false;
     }
-    ValuePath path = awaitValue(List.copyOf(missingStatuses.keySet()), read, problem);
     int usual =
         Collections.max(
             missingStatuses.values(),
@@ -193,9 +212,10 @@ final class Trial {
         witnesses.add(node);
       }
     }
+    return true;
   }
 
-  private ValuePath awaitValue(List<NodeUrl> urls, TargetFile.Read read, String problem)
+  private @Nullable ValuePath awaitValue(List<NodeUrl> urls, TargetFile.Read read)
       throws TargetException {
     Deadline deadline =
         Deadline.after(urls.contains(file.leader) ? file.longestDelay() : file.settle);
@@ -218,7 +238,7 @@ final class Trial {
         }
       }
       if (last) {
-        throw failure(problem, urls.get(0), read, read.request().setting());
+        return null;
       }
       client.pause(StoreClient.POLL);
     }
@@ -235,6 +255,11 @@ final class Trial {
 
   private Response read(NodeUrl url, TargetFile.Read read, String wanted) {
     return client.await(client.send(url, read.request(), Map.of("key", wanted)));
+  }
+
+  private TargetException readFailure(
+      String problem, Map<NodeUrl, Integer> statuses, TargetFile.Read read) {
+    return failure(problem, statuses.keySet().iterator().next(), read, read.request().setting());
   }
 
   private TargetException failure(String problem, NodeUrl url, TargetFile.Read read, Setting line) {

@@ -8,8 +8,10 @@ import io.quorate.checker.compose.ComposeProject;
 import io.quorate.checker.compose.SourceCheck;
 import io.quorate.checker.compose.TargetDraft;
 import io.quorate.checker.external.CommandTemplate;
+import io.quorate.checker.external.Corrections;
 import io.quorate.checker.external.RouteFinder;
 import io.quorate.checker.external.TargetFile;
+import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
 import io.quorate.command.credentials.FileText;
 import io.quorate.loadgen.client.HttpClient;
@@ -26,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One student's store in containers. Closing saves their logs, and removes all that was created.
@@ -35,7 +36,7 @@ public final class Deployment implements AutoCloseable {
   public static final String LOG = "store.log";
 
   private static final String FILE = "compose.json";
-  private static final Duration STARTUP = Duration.ofMinutes(2);
+
   private static final Duration POLL = Duration.ofMillis(250);
   private static final Duration EXIT_CHECK = Duration.ofSeconds(8);
 
@@ -44,7 +45,7 @@ public final class Deployment implements AutoCloseable {
   private final Path results;
   private final Path mounts;
   private final Consumer<String> warn;
-  private final @Nullable Path ownTarget;
+  private final Corrections own;
   private final ComposeProgram compose;
   private final TargetDraft draft;
   private boolean started;
@@ -55,7 +56,7 @@ public final class Deployment implements AutoCloseable {
       throws CommandException, IOException {
     this.warn = warn;
     results = store.results();
-    ownTarget = store.ownTarget();
+    own = new Corrections(store.ownTarget());
     Path directory = store.composeDirectory();
     Map<String, String> variables = DockerVariables.forReading(program.environment(), directory);
     Privileges privileges = new Privileges(store.folder());
@@ -67,7 +68,7 @@ public final class Deployment implements AutoCloseable {
     Path file = results.resolve(FILE);
     Path override = results.resolve(TargetDraft.OVERRIDE);
     compose = named.with("-f", file.toString(), "-f", override.toString());
-    draft = TargetDraft.ofCopy(project, compose.words(), ownTarget);
+    draft = TargetDraft.ofCopy(project, compose.words(), own);
     project.checkFilesOf(RunningPart.retain(merged, draft.services()));
     if (!trusted) {
       privileges.check(merged);
@@ -90,22 +91,40 @@ public final class Deployment implements AutoCloseable {
   /** Starts the nodes, waits until they respond, and derives their target file. */
   public TargetFile start(HttpClient client, StopSignal stop) throws CommandException, IOException {
     long startNanos = System.nanoTime();
-    RouteFinder finder = new RouteFinder(client, stop);
+    RouteFinder finder = new RouteFinder(client, stop, own);
     up(finder, stop);
     Duration startup = Duration.ofNanos(System.nanoTime() - startNanos);
     boolean hasRoutes = draft.complete(finder);
     Path target = results.resolve(TargetDraft.TARGET);
     AtomicFile.write(results.resolve(TargetDraft.OVERRIDE), draft.overrideText());
     AtomicFile.write(target, draft.targetText());
-    if (!hasRoutes && ownTarget == null) {
+    if (!hasRoutes && !(own.has("write") && own.has("read"))) {
       throw CommandException.failed(
-          "found no routes that write a key and read it back; look for an error in the log, or name them in a quorate.target in the store's folder");
+          "found no routes that write a key and read it back; look for an error in the log, or name them in "
+              + Corrections.PLACE
+              + "\nFor example:\nwrite = "
+              + TargetFile.WRITE_EXAMPLE
+              + "\nread = "
+              + TargetFile.READ_EXAMPLE);
     }
-    TargetFile file = new TargetFile(target, startup);
+    List<NodeUrl> followers = draft.urls().stream().skip(1).filter(finder::responds).toList();
+    TargetFile file =
+        TargetFile.ownedBy(
+            new TargetFile.Owner(startup, compose.environment(), followers, comments()), target);
     if (!file.restarts()) {
       up(finder, stop); // applies a raised delay
     }
     return file;
+  }
+
+  /** For the report: what was found or guessed so far, and how to correct it. */
+  public List<String> comments() {
+    List<String> comments = new ArrayList<>(draft.comments());
+    comments.add(
+        "The target file is "
+            + Corrections.PLACE
+            + ". To correct a setting, create that file with the right line, and grade again. To repeat an unchanged store, delete its results.");
+    return comments;
   }
 
   private void up(RouteFinder finder, StopSignal stop) throws CommandException {
@@ -113,7 +132,7 @@ public final class Deployment implements AutoCloseable {
     if (!log(new ComposeProgram(draft.up(), compose.environment()).run(stop))) {
       throw CommandException.failed("the store does not start; correct the error in the log");
     }
-    awaitNodes(finder, stop.orAfter(STARTUP));
+    awaitNodes(finder, stop.orAfter(own.startup()));
   }
 
   /** Followers that never respond only reduce the checks. */
@@ -139,7 +158,10 @@ public final class Deployment implements AutoCloseable {
     }
     if (!finder.responds(draft.urls().get(0))) {
       throw CommandException.failed(
-          "the leader does not respond; let it serve HTTP on 0.0.0.0, at the port in the Compose file");
+          "the leader does not respond; let it serve HTTP on 0.0.0.0, at the port in the Compose file\nFor another port or a slow start, put a line such as leader = http://"
+              + draft.services().get(0)
+              + ":5000 or startup = 5m into "
+              + Corrections.PLACE);
     }
   }
 

@@ -153,7 +153,11 @@ public final class Evidence {
     String doubt =
         " But the cause may be a wrong guess of the "
             + EnumNames.of(guess)
-            + ". Correct the target file at CHECK, and remove its line \"unverified\".";
+            + ". Check it, and give the target file in the store's folder "
+            + guess.correction
+            + ". Remove any line \"unverified = "
+            + EnumNames.of(guess)
+            + "\" there.";
     verdicts.replaceAll(
         (question, verdict) ->
             verdict.outcome() == Audit.Outcome.FAIL && guess.affects(question)

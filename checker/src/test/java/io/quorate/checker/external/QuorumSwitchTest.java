@@ -39,7 +39,7 @@ final class QuorumSwitchTest {
             new QuorumSwitch(
                 file,
                 new StoreClient(http, file, limit, stop),
-                new StoreCommands(directory.resolve("log"), limit, true, stop, printed::add))) {
+                new StoreCommands(directory.resolve("log"), limit, null, stop, printed::add))) {
       quorum.set(5);
       Files.move(directory.resolve("set5"), directory.resolve("hold"));
       stop.request();
