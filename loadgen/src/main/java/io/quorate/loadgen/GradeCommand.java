@@ -96,7 +96,7 @@ final class GradeCommand extends LoadCommand {
                   terminal.variables().getOrDefault("HOME", System.getProperty("user.home")),
                   RESULTS));
     }
-    List<Submission> stores = submissions(List.copyOf(folders), results);
+    List<Submission> stores = Roster.submissions(List.copyOf(folders), results);
     var grader = new Grader(compose(terminal), trust, each, excused, context(), terminal.program());
     context().stop().allowCleanUp(CLEAN_UP);
     AtomicFile.createDirectories(results);
@@ -107,48 +107,9 @@ final class GradeCommand extends LoadCommand {
         throw CommandException.badUsage(
             results + ": another run uses it; wait, or choose another --out");
       }
+      Roster.dropSuperseded(stores, results);
       return grade(stores, grader, results);
     }
-  }
-
-  /** A folder keeps the name of an earlier run, and takes no other folder's results. */
-  static List<Submission> submissions(List<Path> folders, Path results)
-      throws CommandException, IOException {
-    List<Submission> earlier = Submission.in(results);
-    List<String> paths = ResultFolders.names(folders);
-    List<String> owners = paths.stream().map(path -> path.split("/", 2)[0]).distinct().toList();
-    List<Submission> stores = new ArrayList<>();
-    for (Path folder : folders) {
-      String name =
-          folders.size() == 1
-              ? Folders.name(folder)
-              : (owners.size() == paths.size() ? owners : paths).get(stores.size());
-      Submission store = submission(name, folder, results);
-      for (Submission other : earlier) {
-        if (other.folder().equals(folder)) {
-          store = other;
-          break;
-        }
-        if (other.results().equals(store.results()) && Files.exists(other.folder())) {
-          store = submission(folder.toString(), folder, results);
-        }
-      }
-      Path directory = store.results();
-      if (folders.stream()
-          .anyMatch(each -> directory.startsWith(each) || each.startsWith(directory))) {
-        throw CommandException.flag(
-            "--out", results.toString(), "a directory apart from the students' folders");
-      }
-      stores.add(store);
-    }
-    return stores;
-  }
-
-  private static Submission submission(String name, Path folder, Path results) {
-    // Compose cannot take every character in a path, and the table's files have a dot.
-    String safe = name.replaceAll("[^\\p{L}\\p{N} _-]", "_");
-    String directory = safe.equals(name) ? name : safe + "-" + Integer.toHexString(name.hashCode());
-    return new Submission(name.replaceAll("\\p{Cc}", "?"), folder, results.resolve(directory));
   }
 
   private static ComposeProgram compose(Terminal terminal) throws CommandException {

@@ -48,16 +48,15 @@ final class GraderTest {
     for (String student : List.of("ann", "bob", "cy", "di")) {
       folders.add(Files.createDirectories(top.resolve(student).resolve("kvstore")));
     }
-    List<Submission> pair = GradeCommand.submissions(folders.subList(0, 2), results);
+    List<Submission> pair = Roster.submissions(folders.subList(0, 2), results);
     for (Submission store : pair) {
       store.clearResults();
     }
-    assertThat(GradeCommand.submissions(folders.subList(1, 2), results))
-        .containsExactly(pair.get(1));
+    assertThat(Roster.submissions(folders.subList(1, 2), results)).containsExactly(pair.get(1));
 
-    Submission alone = GradeCommand.submissions(folders.subList(2, 3), results).get(0);
+    Submission alone = Roster.submissions(folders.subList(2, 3), results).get(0);
     alone.clearResults();
-    Submission namesake = GradeCommand.submissions(folders.subList(3, 4), results).get(0);
+    Submission namesake = Roster.submissions(folders.subList(3, 4), results).get(0);
     assertThat(namesake.results()).isNotEqualTo(alone.results());
   }
 
@@ -84,5 +83,27 @@ final class GraderTest {
         .isEqualTo(new Advisory(List.of(Audit.Question.OUTAGE), List.of("writes_missing")));
     assertThatThrownBy(() -> Advisory.parse(List.of("race")))
         .hasMessageContainingAll("'race'", "agreement", "older_overwrites_newer");
+  }
+
+  @Test
+  void correctedFolderReplacesItsRow(@TempDir Path top) throws Exception {
+    Path results = top.resolve("grades");
+    for (String lab : List.of("ann/web", "ann/kv", "bob/web", "bob/kv")) {
+      AtomicFile.write(top.resolve(lab).resolve("compose.yml"), "");
+    }
+    for (Submission store :
+        Roster.submissions(List.of(top.resolve("ann"), top.resolve("bob")), results)) {
+      store.clearResults();
+      FailureReport.write(
+          store.results(), store.name(), "several folders", FailureReport.Context.NONE);
+    }
+    assertThat(Roster.submissions(List.of(top.resolve("ann/kv")), results))
+        .containsExactly(new Submission("ann", top.resolve("ann/kv"), results.resolve("ann")));
+
+    List<Submission> both =
+        Roster.submissions(List.of(top.resolve("bob/web"), top.resolve("bob/kv")), results);
+    Roster.dropSuperseded(both, results);
+    assertThat(both).map(Submission::name).containsExactly("web", "kv");
+    assertThat(Submission.in(results)).map(Submission::name).containsExactly("ann");
   }
 }

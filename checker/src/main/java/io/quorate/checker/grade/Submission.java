@@ -115,11 +115,15 @@ public record Submission(String name, Path folder, Path results) {
 
   /** Empties the results of an earlier run, and refuses to touch any other files. */
   public void clearResults() throws CommandException, IOException {
-    if (Files.exists(results.resolve(MARKER))) {
-      ScratchDirectory.delete(results);
-    }
+    deleteResults();
     SweepDirectory.at(results).create();
     AtomicFile.write(results.resolve(MARKER), "");
     AtomicFile.write(results.resolve(ORIGIN), name + "\n" + folder);
+  }
+
+  public void deleteResults() throws CommandException {
+    if (Files.exists(results.resolve(MARKER))) {
+      ScratchDirectory.delete(results);
+    }
   }
 }
