@@ -4,6 +4,7 @@ import io.quorate.charts.Audit;
 import io.quorate.charts.EnumNames;
 import io.quorate.checker.verdict.Remedies;
 import io.quorate.command.CommandException;
+import io.quorate.loadgen.flags.Flags;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -16,7 +17,7 @@ record Advisory(List<Audit.Question> questions, List<String> findings) {
     List<String> findings = new ArrayList<>();
     for (String name : names.stream().map(String::strip).toList()) {
       if (known.contains(name)) {
-        questions.add(Audit.Question.values()[known.indexOf(name)]);
+        questions.add(Flags.enumValue("--advisory", name, Audit.Question.class));
       } else if (Remedies.existsFor(name)) {
         findings.add(name);
       } else {

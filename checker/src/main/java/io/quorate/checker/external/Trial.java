@@ -35,6 +35,9 @@ final class Trial {
   private final Response confirmation;
   private final List<StoreNode> nodes = new ArrayList<>();
 
+  /** The followers of a graded store that are up, whether or not they can be read. */
+  private final List<NodeUrl> responding;
+
   /** The nodes that have shown the trial's value. */
   private final List<StoreNode> witnesses = new ArrayList<>();
 
@@ -55,10 +58,7 @@ final class Trial {
     if (leader.isEmpty()) {
       throw failure(NO_LEADER, file.leader, file.leaderRead, file.leaderLine);
     }
-    if (file.owner != null) {
-      // A follower that is never read must be up too, or it would count as a second stopped one.
-      awaitNodes(file.owner.followers(), file.followerRead, started);
-    }
+    responding = awaitOwnedFollowers(earlier);
     Map<NodeUrl, Integer> followers;
     if (earlier == null) {
       if (file.restarts()) {
@@ -112,6 +112,17 @@ final class Trial {
           file.followerRead);
     }
     quorum.checkRunning();
+  }
+
+  /** A follower that is never read must be up too, or it would count as a second stopped one. */
+  private List<NodeUrl> awaitOwnedFollowers(@Nullable Trial earlier) throws TargetException {
+    if (file.owner == null) {
+      return List.of();
+    }
+    List<NodeUrl> expected = earlier == null ? file.owner.followers() : earlier.responding;
+    Deadline deadline =
+        earlier == null ? Deadline.after(file.owner.start().plus(file.settle)) : started;
+    return List.copyOf(awaitNodes(expected, file.followerRead, deadline).keySet());
   }
 
   /**

@@ -8,6 +8,7 @@ import io.quorate.client.http.NodeUrl;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.StopSignal;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +27,8 @@ final class GradedStoreTest {
 
   private final HttpClient http = new HttpClient();
   private final StopSignal stop = new StopSignal();
-  private final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+  private final HttpServer server =
+      HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
   private final Path path;
 
   GradedStoreTest(@TempDir Path directory) throws IOException {

@@ -58,7 +58,7 @@ final class TargetFileTest {
       assertThat(file.topology()).isEqualTo(Topology.uniform(3, 0.1, 1));
       assertThat(file.write.describe(file.leader, Map.of("key", "k", "value", "v")))
           .isEqualTo("PUT http://localhost:8000/kv/k {\"value\": \"v\", \"tag\": \" #1\"}");
-      ProcessBuilder command = ((TargetFile.ByCommand) file.quorum).command().builder(2);
+      ProcessBuilder command = ((TargetFile.ByCommand) file.quorum).command().builder(2, null);
       assertThat(command.command()).containsExactly("./start", "two words");
       assertThat(command.environment().get("W")).isEqualTo("2");
     }

@@ -126,6 +126,7 @@ final class IsolationTest {
     Files.createSymbolicLink(
         folder.resolve("deep"), Files.createDirectories(folder.resolve("a/b")));
     Files.writeString(folder.resolve("compose.yml"), "services: {leader: {" + end);
+    Files.writeString(folder.resolveSibling("other.yml"), "services: {a: {}}");
     Path ran = folder.resolveSibling("ran");
     String script = ": > \"$0\"; echo 'services: {leader: {privileged: true}, follower1: {}}'";
     var compose = new ComposeProgram(List.of("sh", "-c", script, ran.toString()), Map.of());
