@@ -323,19 +323,30 @@ public final class FileSystemStorage implements Storage {
     try {
       // Otherwise a crash could bring back the name with a part of the content.
       fsyncDirectory();
-    } catch (NoSpaceException full) {
-      return;
-    }
-    try {
-      for (long size = channel.size() - SHRINK_BYTES;
-          size > 0 && !urgent.getAsBoolean();
-          size -= SHRINK_BYTES) {
-        channel.truncate(size);
+      while (!urgent.getAsBoolean() && tryShrink(channel)) {
         // A journal would otherwise gather many steps into one commit.
         channel.force(false);
       }
+    } catch (IOException error) {
+      // On a full disk, closing the file frees the rest. Any other failed fsync is fatal.
+      if (!(error instanceof NoSpaceException || translate(error, 0) instanceof NoSpaceException)) {
+        throw error;
+      }
+    }
+  }
+
+  /** Frees one step's space. Returns false if the rest is left to the closing of the file. */
+  private static boolean tryShrink(FileChannel channel) {
+    try {
+      long size = channel.size() - SHRINK_BYTES;
+      if (size <= 0) {
+        return false;
+      }
+      channel.truncate(size);
+      return true;
     } catch (IOException unsupported) {
-      // Not every file system can change a deleted file. Closing the file frees the rest.
+      // Not every file system can change a deleted file.
+      return false;
     }
   }
 
