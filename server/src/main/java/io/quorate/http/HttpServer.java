@@ -31,6 +31,7 @@ import io.quorate.replication.api.Replica;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Serves a node's replica over HTTP/1.1. */
@@ -174,9 +175,11 @@ public final class HttpServer {
     return budgets.counts().transferBytes.sum();
   }
 
-  /** The number of reads that have returned a value. */
+  /** The number of reads of a key that this node has served. */
   public long servedReads() {
-    return budgets.counts().responses(RequestKind.READ, RequestOutcome.OK);
+    return Stream.of(RequestOutcome.OK, RequestOutcome.NOT_MODIFIED, RequestOutcome.NOT_FOUND)
+        .mapToLong(outcome -> budgets.counts().responses(RequestKind.READ, outcome))
+        .sum();
   }
 
   private void dispatchToCurrentRole(Exchange exchange) {

@@ -38,9 +38,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs a failover among three throwaway nodes in this process, so that a real one finds its code
- * loaded and linked. A list of classes would not do: Java links a lambda or a string concatenation
- * only by running it. The nodes have no sockets and no files, and share only the JVM with the real
- * one.
+ * loaded and linked. A list of classes would not do: Java links a lambda only by running it. The
+ * nodes have no sockets and no files, and share only the JVM with the real one.
  */
 final class FailoverRehearsal {
   private static final Logger LOG = LoggerFactory.getLogger(FailoverRehearsal.class);
@@ -50,7 +49,8 @@ final class FailoverRehearsal {
   private static final String HOST = "127.0.0.1";
   private static final List<Integer> PORTS = List.of(1, 2, 3);
   private static final String KEY_PATH = "/v1/kv/key";
-  private static final long TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(1) + RehearsalThrottle.MAX_PAUSED_NANOS;
+  private static final long TIMEOUT_NANOS =
+      TimeUnit.MINUTES.toNanos(1) + RehearsalThrottle.MAX_PAUSED_NANOS;
   private static final long RETRY_MILLIS = 50;
   private static final long MIN_FREE_HEAP_BYTES = 16 << 20;
 

@@ -45,8 +45,11 @@ final class RehearsalTrigger implements Consumer<Replica> {
   /** The number of samples in a row that have found no new work. */
   private int idleSamples;
 
-  /** True at first, because clients may have been waiting for this node to become ready. */
-  private volatile boolean busy = true;
+  /**
+   * True at the start of an attempt, because clients may have been waiting for this node to become
+   * ready.
+   */
+  private volatile boolean busy;
 
   /**
    * @param clientWork a number that changes when the node works for a client; read on the loop
@@ -78,6 +81,8 @@ final class RehearsalTrigger implements Consumer<Replica> {
       return;
     }
     started = true;
+    busy = true;
+    idleSamples = 0;
     sampledWork = clientWork.getAsLong();
     Future<?> sampling =
         loop.scheduleWithFixedDelay(

@@ -18,15 +18,15 @@ final class RehearsalThrottleTest {
   private final RehearsalThrottle throttle = new RehearsalThrottle(() -> pace, this::sleep);
 
   @Test
-  void longStepsGetATenthOfABusyNodesTime() {
+  void pausesGrowWithTheWaitsForACpu() {
     throttle.pauseAfter(MILLISECONDS.toNanos(30));
     throttle.pauseAfter(MILLISECONDS.toNanos(70));
 
-    assertThat(sleptNanos).isEqualTo(MILLISECONDS.toNanos(900));
+    assertThat(sleptNanos).isEqualTo(MILLISECONDS.toNanos(1_500));
   }
 
   @Test
-  void shortStepCausesNoPause() {
+  void shortWaitCausesNoPause() {
     throttle.pauseAfter(MILLISECONDS.toNanos(1));
 
     assertThat(sleptNanos).isZero();

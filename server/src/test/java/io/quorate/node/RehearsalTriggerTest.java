@@ -22,7 +22,8 @@ final class RehearsalTriggerTest {
   private long clientWork = 7;
   private Optional<String> notReadyReason = Optional.empty();
   private final EmbeddedChannel clock = new EmbeddedChannel();
-  private final RehearsalTrigger trigger = new RehearsalTrigger(clock.eventLoop(), () -> clientWork, this::start);
+  private final RehearsalTrigger trigger =
+      new RehearsalTrigger(clock.eventLoop(), () -> clientWork, this::start);
 
   @Test
   void followerRehearsesOnlyOnceAndNotBeforeItIsReady() {
