@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class ReportTest {
   private static final Pattern SVG = Pattern.compile("<svg .*?</svg>", Pattern.DOTALL);
   private static final Pattern ID = Pattern.compile(" id=\"([^\"]+)\"");
