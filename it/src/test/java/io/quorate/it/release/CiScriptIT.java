@@ -46,6 +46,30 @@ final class CiScriptIT {
   }
 
   @Test
+  void skippedTestFailsTheSummaryOnlyIfItsClassIsCited() {
+    shell.output(
+        """
+        cd checkout
+        cp "$CHECKOUT/.ci/summary" .ci
+        mkdir -p it/target/failsafe-reports
+        cat >it/target/failsafe-reports/TEST-disks.xml <<'XML'
+        <testsuite name="disks" time="1" tests="2" errors="0" skipped="1" failures="0">
+          <testcase name="restarts" classname="io.quorate.RestartIT"/>
+          <testcase name="fills" classname="io.quorate.DiskIT$Full">
+            <skipped/>
+          </testcase>
+        </testsuite>
+        XML
+        echo 'See `RestartIT` and `SlowDiskIT`.' >others.md
+        echo 'See `DiskIT`.' >cites.md
+        """);
+
+    assertThat(shell.output("checkout/.ci/summary others.md"))
+        .contains("skipped: io.quorate.DiskIT$Full.fills");
+    assertThat(shell.output(1, "checkout/.ci/summary cites.md")).contains("cites.md cites DiskIT");
+  }
+
+  @Test
   void missingEngineIsReportedBeforeTheBuild() {
     assertThat(shell.output(1, "rm bin/docker; " + RUN))
         .startsWith("cannot reach a Docker engine")
