@@ -75,6 +75,10 @@ final class ImageIT {
     assertThat(strict.getStdout().lines())
         .anyMatch(line -> line.endsWith("io.quorate.cli.Main source: shared objects file"))
         .noneMatch(line -> line.contains("AOT code entries"));
+    assertThat(strict.getStdout().lines())
+        .as("the cache has the classes of a follower and of its rehearsal")
+        .anyMatch(line -> line.endsWith(".ReplicationResponse source: shared objects file"))
+        .anyMatch(line -> line.endsWith(".ThrottledEventLoop source: shared objects file"));
   }
 
   private static List<String> publishedAt(ContainerNode node) {
