@@ -95,8 +95,9 @@ final class ComposeFile {
   private List<Map<?, ?>> read(String origin, Path source) throws CommandException, IOException {
     check.checkPath(source);
     String yaml = SettingsFile.text(origin, source, "Compose file");
-    return ComposeYaml.parse(
-        source, ignoresMergeTags ? yaml.replaceAll("(?<=\\s)!(reset|override)\\b", "!") : yaml);
+    return ignoresMergeTags
+        ? ComposeYaml.parseWithMergeTags(source, yaml)
+        : ComposeYaml.parse(source, yaml);
   }
 
   /** Adds a definition to a service, after those that it extends. */
@@ -110,7 +111,7 @@ final class ComposeFile {
         throw CommandException.badUsage(
             source + ": services extend each other in a circle, or too often; remove one extends");
       }
-      String other = path(map(base).get("file"));
+      String other = literal(map(base).get("file"));
       if (!other.isEmpty()
           && !origin.anchor().resolveSibling(other).equals(source.resolveSibling(other))) {
         // Versions of Compose differ in the folder from which they start.
@@ -119,7 +120,8 @@ final class ComposeFile {
       Path from = source.resolveSibling(other);
       Origin among =
           other.isEmpty() ? origin : new Origin(from, from, read(source + ": extends", from));
-      String baseName = text(base instanceof Map<?, ?> reference ? reference.get("service") : base);
+      String baseName =
+          literal(base instanceof Map<?, ?> reference ? reference.get("service") : base);
       for (Map<?, ?> document : among.documents()) {
         for (var each : map(document.get("services")).entrySet()) {
           if (text(each.getKey()).equals(baseName)) {
@@ -151,7 +153,7 @@ final class ComposeFile {
     for (Object entry : list(entries)) {
       Path each =
           source.resolveSibling(
-              path(entry instanceof Map<?, ?> fields ? fields.get("path") : entry));
+              literal(entry instanceof Map<?, ?> fields ? fields.get("path") : entry));
       check.checkPath(each);
       files.add(each);
     }
@@ -159,9 +161,9 @@ final class ComposeFile {
   }
 
   /** Compose expands a tilde, fetches a URL, and knows more variables than this class. */
-  private String path(@Nullable Object value) throws CommandException {
+  private String literal(@Nullable Object value) throws CommandException {
     if (value != null && !(value instanceof String name && name.matches("[^~$:!]*"))) {
-      check.checkUnresolved(value + " by a path that is not literal");
+      check.checkUnresolved(value + " by a name that is not literal");
     }
     return text(value);
   }

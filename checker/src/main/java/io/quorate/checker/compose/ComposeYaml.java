@@ -43,15 +43,41 @@ final class ComposeYaml {
         }
       };
 
+  private static final Tag RESET = new Tag("!reset");
+  private static final List<Tag> KEY_TAGS = List.of(Tag.STR, Tag.INT, Tag.BOOL, Tag.NULL);
+
+  private final boolean dropsResets;
+
   /** In the documents so far, with each alias expanded. */
   private int values;
 
-  private ComposeYaml() {}
+  private ComposeYaml(boolean dropsResets) {
+    this.dropsResets = dropsResets;
+  }
 
   /** The documents, of which a later one overrides an earlier one. There is at least one. */
   static List<Map<?, ?>> parse(Path source, String yaml) throws CommandException {
+    return new ComposeYaml(false).read(source, yaml);
+  }
+
+  /**
+   * Also accepts {@code !reset} and {@code !override}. A file with {@code !reset} is returned in
+   * both of its readings, because either may name a file: an old Compose ignores the tag, and a new
+   * one drops the entry, which uncovers a value from {@code <<}.
+   */
+  static List<Map<?, ?>> parseWithMergeTags(Path source, String yaml) throws CommandException {
+    String withResets = yaml.replaceAll("(?<=\\s)!override\\b", "!");
+    String untagged = withResets.replaceAll("(?<=\\s)!reset\\b", "!");
+    List<Map<?, ?>> documents = new ArrayList<>(parse(source, untagged));
+    if (!untagged.equals(withResets)) {
+      documents.addAll(new ComposeYaml(true).read(source, withResets));
+    }
+    return documents;
+  }
+
+  private List<Map<?, ?>> read(Path source, String yaml) throws CommandException {
     try {
-      return new ComposeYaml().documents(yaml);
+      return documents(yaml);
     } catch (YAMLException invalid) {
       String problem =
           invalid instanceof MarkedYAMLException marked && marked.getProblemMark() != null
@@ -71,7 +97,7 @@ final class ComposeYaml {
           @Override
           public Node getNode() {
             Node document = super.getNode();
-            count(document, 0);
+            visit(document, 0);
             return document;
           }
         });
@@ -85,7 +111,7 @@ final class ComposeYaml {
     return documents.isEmpty() ? List.of(Map.of()) : documents;
   }
 
-  private void count(Node node, int depth) {
+  private void visit(Node node, int depth) {
     values +=
         1 + (node instanceof ScalarNode text ? text.getValue().length() / CHARS_PER_VALUE : 0);
     if (values > MAX_VALUES || depth > MAX_DEPTH) {
@@ -93,12 +119,34 @@ final class ComposeYaml {
           "its aliases expand to more than " + MAX_VALUES + " values or " + MAX_DEPTH + " levels");
     }
     if (node instanceof SequenceNode list) {
-      list.getValue().forEach(item -> count(item, depth + 1));
+      checkTag(list, List.of(Tag.SEQ));
+      list.getValue().removeIf(this::isDropped);
+      list.getValue().forEach(item -> visit(item, depth + 1));
     } else if (node instanceof MappingNode map) {
+      checkTag(map, List.of(Tag.MAP));
+      map.getValue().removeIf(entry -> isDropped(entry.getValueNode()));
       for (NodeTuple entry : map.getValue()) {
-        count(entry.getKeyNode(), depth + 1);
-        count(entry.getValueNode(), depth + 1);
+        if (!(entry.getKeyNode() instanceof ScalarNode key && key.getValue().equals("<<"))) {
+          checkTag(entry.getKeyNode(), KEY_TAGS);
+        }
+        visit(entry.getKeyNode(), depth + 1);
+        visit(entry.getValueNode(), depth + 1);
       }
+    }
+  }
+
+  private boolean isDropped(Node node) {
+    return dropsResets && node.getTag().equals(RESET);
+  }
+
+  /** SnakeYAML and Compose read other tags differently, so {@code !!set} could hide an env_file. */
+  private static void checkTag(Node node, List<Tag> allowed) {
+    if (!allowed.contains(node.getTag())) {
+      throw new YAMLException(
+          "line "
+              + (node.getStartMark().getLine() + 1)
+              + " has the unsupported tag "
+              + node.getTag().getValue().replace(Tag.PREFIX, "!!"));
     }
   }
 }

@@ -27,6 +27,25 @@ final class ComposeSyntaxTest {
     assertThat(ComposeYaml.parse(FILE, yaml)).isEqualTo(List.of(Map.of("a", Map.of("b", "x\ty"))));
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "a: !!set {env_file: x}",
+        "a: !!pairs [path: x]",
+        "!!binary ZW52X2ZpbGU=: x",
+        "!!merge env_file: [path: x]"
+      })
+  void tagThatCouldHideAKeyIsRefused(String yaml) {
+    assertThatThrownBy(() -> ComposeYaml.parse(FILE, yaml))
+        .hasMessageContaining("line 1 has the unsupported tag !!");
+  }
+
+  @Test
+  void ordinaryTagsAreAccepted() throws Exception {
+    assertThat(ComposeYaml.parseWithMergeTags(FILE, "!!merge <<: {a: !!str 1}\nb: !override [x]"))
+        .isEqualTo(List.of(Map.of("a", "1", "b", List.of("x"))));
+  }
+
   @Test
   void tabDoesNotIndent() {
     assertThatThrownBy(() -> ComposeYaml.parse(FILE, "a:\n\tb: 1"))
