@@ -30,6 +30,10 @@ final class RunningPart {
     nodes.forEach(node -> addWithDependencies(node, services, running));
     services.retain(running);
     for (JsonNode service : services) {
+      // Compose rejects even an optional dependency on a service that the copy does not have.
+      if (service.get("depends_on") instanceof ObjectNode dependencies) {
+        dependencies.retain(running);
+      }
       if (service.get("volumes") instanceof ArrayNode volumes) {
         volumes.removeIf(volume -> TIME_ZONE.contains(source(volume)));
       }

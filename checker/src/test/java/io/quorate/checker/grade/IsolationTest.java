@@ -174,6 +174,14 @@ final class IsolationTest {
   }
 
   @Test
+  void dependencyOnAnInactiveProfileIsDropped() {
+    ObjectNode project =
+        project("services: {a: {depends_on: {db: {}, monitor: {required: false}}}, db: {}}");
+    RunningPart.retain(project, List.of("a"));
+    assertThat(RunningPart.names(project.at("/services/a/depends_on"))).containsExactly("db");
+  }
+
+  @Test
   void refusedFileMattersOnlyIfItsServiceRuns() throws Exception {
     Files.writeString(
         folder.resolve("compose.yml"),
