@@ -65,6 +65,23 @@ final class AllowedKeys {
           only("ipc", "none", "private", "shareable", "service:"),
           only("pid", "service:"),
           only("cgroup", "private"),
+          // Docker grants these by default. A hardened service adds them back after cap_drop.
+          only(
+              "cap_add",
+              "AUDIT_WRITE",
+              "CHOWN",
+              "DAC_OVERRIDE",
+              "FOWNER",
+              "FSETID",
+              "KILL",
+              "MKNOD",
+              "NET_BIND_SERVICE",
+              "NET_RAW",
+              "SETFCAP",
+              "SETGID",
+              "SETPCAP",
+              "SETUID",
+              "SYS_CHROOT"),
           // The default, or less.
           only("runtime", "runc"),
           only(

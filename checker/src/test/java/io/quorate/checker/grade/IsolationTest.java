@@ -39,7 +39,7 @@ final class IsolationTest {
         "services: {a: {privileged: true}}",
         "services: {a: {network_mode: host}}",
         "services: {a: {pid: host}}",
-        "services: {a: {cap_add: [NET_ADMIN]}}",
+        "services: {a: {cap_add: [CHOWN, NET_ADMIN]}}",
         "services: {a: {unknown_key: 1}}",
         "services: {a: {volumes: ['HERE/../engine.sock:/s:ro']}}",
         "services: {a: {volumes: [{type: bind, source: HERE/link/new}]}}",
@@ -179,6 +179,12 @@ final class IsolationTest {
         project("services: {a: {depends_on: {db: {}, monitor: {required: false}}}, db: {}}");
     RunningPart.retain(project, List.of("a"));
     assertThat(RunningPart.names(project.at("/services/a/depends_on"))).containsExactly("db");
+  }
+
+  @Test
+  void defaultCapabilitiesNeedNoTrust() throws Exception {
+    new Privileges(folder)
+        .check(project("services: {a: {cap_drop: [ALL], cap_add: [NET_BIND_SERVICE, CHOWN]}}"));
   }
 
   @Test
