@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +40,23 @@ final class GraderTest {
         .grade(store);
     assertThat(ResultFolders.row("ann", store.results()).outcome()).isEqualTo("none");
     assertThat(Files.readString(store.results().resolve("report.html"))).doesNotContain("<script>");
+  }
+
+  @Test
+  @Tag("slow")
+  void reportsCommandNamesOnlyTheStudentsFolder(@TempDir Path top) throws Exception {
+    var store = new Submission("ann", top.resolve("ann"), top.resolve("results"));
+    var context = new CommandContext(System.out, false, new StopSignal(), List.of());
+    var compose = new ComposeProgram(List.of("false"), Map.of());
+    try (var lab = new LabStore(LabStore.Switch.CORRECT, 1)) {
+      AtomicFile.write(store.folder().resolve("quorate.target"), lab.targetFile());
+      new Grader(
+              compose, true, Duration.ofMinutes(5), Advisory.parse(List.of()), context, "quorate")
+          .grade(store);
+    }
+    assertThat(Files.readString(store.results().resolve("report.html")))
+        .contains("quorate grade --trust ann<")
+        .doesNotContain(top.toString());
   }
 
   @Test
