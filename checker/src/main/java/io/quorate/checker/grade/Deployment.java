@@ -80,6 +80,12 @@ public final class Deployment implements AutoCloseable {
   /** Writes an isolated copy of the Compose file into the results, and builds its nodes. */
   public void build(StopSignal stop) throws CommandException, IOException {
     isolated.rewrite(merged, stop);
+    PrivateProxies proxies = PrivateProxies.read(compose.environment());
+    proxies.withholdFrom(merged);
+    if (!proxies.protocols().isEmpty()) {
+      warn.accept(
+          "a proxy in Docker's config.json may have a password, so the store does not get it; if the build needs a proxy, name one without credentials");
+    }
     AtomicFile.write(results.resolve(FILE), Json.pretty(merged));
     AtomicFile.write(results.resolve(TargetDraft.OVERRIDE), draft.overrideText());
     String[] nodes = draft.services().toArray(String[]::new);

@@ -64,4 +64,9 @@ public final class DockerVariables {
     kept.put("PWD", directory.toString());
     return kept;
   }
+
+  static Path home(Map<String, String> all) {
+    String home = all.getOrDefault("HOME", "");
+    return Path.of(home.isEmpty() ? System.getProperty("user.home") : home);
+  }
 }

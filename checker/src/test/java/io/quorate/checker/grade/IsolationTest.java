@@ -217,4 +217,40 @@ final class IsolationTest {
     assertThatThrownBy(() -> new Deployment(store, compose, false, line -> {}))
         .hasMessageContaining("[] -p " + store.project());
   }
+
+  @Test
+  void onlyProxiesWithCredentialsAreWithheld() throws Exception {
+    Path home = folder.resolveSibling("home");
+    Path config = home.resolve(".docker/config.json");
+    AtomicFile.write(
+        config,
+        project(
+                "proxies: {default: {HttpProxy: 'http://me:secret@proxy', ftpProxy: 'http://proxy'}}")
+            .toString());
+    String yaml =
+        "services: {leader: {build: {args: {http_proxy: null}}}, follower: {environment: {HTTP_PROXY: own}}}";
+    Files.writeString(folder.resolve("compose.yml"), yaml);
+    var compose =
+        new ComposeProgram(
+            List.of("sh", "-c", "echo \"$0\"", yaml), Map.of("HOME", home.toString()));
+    var store = new Submission("ann", folder, folder.resolveSibling("results"));
+    store.clearResults();
+    try (var deployment = new Deployment(store, compose, true, line -> {})) {
+      deployment.build(new StopSignal());
+    }
+    var copy = Json.MAPPER.readTree(store.results().resolve("compose.json").toFile());
+    ObjectNode empty = project("{http_proxy: '', HTTP_PROXY: ''}");
+    assertThat(copy.at("/services/leader/build/args")).isEqualTo(empty);
+    assertThat(copy.at("/services/leader/environment")).isEqualTo(empty);
+    assertThat(copy.at("/services/follower/environment"))
+        .isEqualTo(project("{http_proxy: '', HTTP_PROXY: own}"));
+  }
+
+  @Test
+  void unreadableDockerConfigWithholdsAllProxies() throws Exception {
+    var variables = Map.of("DOCKER_CONFIG", folder.toString());
+    assertThat(PrivateProxies.read(variables).protocols()).isEmpty();
+    Files.writeString(folder.resolve("config.json"), "{");
+    assertThat(PrivateProxies.read(variables).protocols()).contains("http", "https", "ftp", "all");
+  }
 }
