@@ -12,6 +12,7 @@ import io.quorate.checker.compose.ComposeProject;
 import io.quorate.checker.external.TargetException;
 import io.quorate.checker.external.TargetFile;
 import io.quorate.checker.grade.Deployment;
+import io.quorate.checker.grade.ReportPaths;
 import io.quorate.checker.grade.StoreLog;
 import io.quorate.checker.grade.Submission;
 import io.quorate.command.CommandException;
@@ -66,7 +67,9 @@ record Grader(
       }
     } catch (CommandException | TargetException | IOException | RuntimeException failed) {
       // Even a bug that one store provokes must not cost the rest of the class their verdicts.
-      String reason = Objects.requireNonNullElse(failed.getMessage(), failed.toString());
+      var paths = new ReportPaths(store, compose.environment());
+      String reason =
+          paths.shorten(Objects.requireNonNullElse(failed.getMessage(), failed.toString()));
       reason = reason.substring(0, Math.min(reason.length(), MAX_REASON_CHARS));
       if (context.stop().isRequested()) {
         reason = StopSignal.STOPPED;
@@ -81,7 +84,10 @@ record Grader(
           store.results(),
           store.name(),
           reason,
-          new FailureReport.Context(setup, log.errors(), log.end()));
+          new FailureReport.Context(
+              setup.stream().map(paths::shorten).toList(),
+              log.errors().stream().map(paths::shorten).toList(),
+              paths.shorten(log.end())));
     }
   }
 

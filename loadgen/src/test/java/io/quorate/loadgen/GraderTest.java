@@ -124,4 +124,20 @@ final class GraderTest {
     assertThat(both).map(Submission::name).containsExactly("web", "kv");
     assertThat(Submission.in(results)).map(Submission::name).containsExactly("ann");
   }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"services: {leader: {env_file: ../x}}", "services: [", "services: {a: {}}"})
+  void failureReportHasNoPathOfTheTeacher(String yaml, @TempDir Path directory) throws Exception {
+    Path top = directory.toRealPath();
+    var store = new Submission("ann", top.resolve("lab4"), top.resolve("results"));
+    AtomicFile.write(store.folder().resolve("compose.yml"), yaml);
+    var compose = new ComposeProgram(List.of("sh", "-c", "echo \"$*\"; exit 1"), Map.of());
+    var context = new CommandContext(System.out, false, new StopSignal(), List.of());
+    new Grader(compose, false, Duration.ofMinutes(1), Advisory.parse(List.of()), context, "quorate")
+        .grade(store);
+    assertThat(Files.readString(store.results().resolve("report.html")))
+        .contains("lab4/")
+        .doesNotContain(top.toString());
+  }
 }

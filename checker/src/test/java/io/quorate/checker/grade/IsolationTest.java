@@ -253,4 +253,14 @@ final class IsolationTest {
     Files.writeString(folder.resolve("config.json"), "{");
     assertThat(PrivateProxies.read(variables).protocols()).contains("http", "https", "ftp", "all");
   }
+
+  @Test
+  void onlyTheGradersPathsAreShortened() {
+    var store = new Submission("ann", Path.of("/var/me/class/a$b"), Path.of("/var/me/out/ann"));
+    var paths = new ReportPaths(store, Map.of("HOME", "/var/me"));
+    assertThat(
+            paths.shorten(
+                "/var/me/class/a$$b/x /var/me/class/a$b2 /var/me/x /var/me/out/ann /var/x"))
+        .isEqualTo("a$b/x a$b/../a$b2 ~/x RESULTS /var/x");
+  }
 }
