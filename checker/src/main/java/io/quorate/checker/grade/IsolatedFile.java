@@ -34,15 +34,20 @@ final class IsolatedFile {
     this.mounts = mounts;
   }
 
+  /** The path that Compose opens for a text of the merged file, in which $$ stands for $. */
+  static Path path(String escaped) {
+    return Path.of(escaped.replace("$$", "$"));
+  }
+
   /** The source of a bind mount, in the short or the long syntax; null for any other volume. */
   static @Nullable Path hostPath(JsonNode volume) {
     if (volume.isTextual()) {
       String[] parts = volume.asText().split(":", 2);
-      return parts.length == 1 || parts[0].matches("\\w[\\w.-]*") ? null : Path.of(parts[0]);
+      return parts.length == 1 || parts[0].matches("\\w[\\w.-]*") ? null : path(parts[0]);
     }
     return volume.path("type").asText().matches("volume|tmpfs")
         ? null
-        : Path.of(volume.path("source").asText());
+        : path(volume.path("source").asText());
   }
 
   /** The copies are incomplete if the signal has come. */

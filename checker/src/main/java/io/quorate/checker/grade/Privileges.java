@@ -45,7 +45,7 @@ record Privileges(Path folder) implements SourceCheck {
       for (JsonNode resource : project.path(kind)) {
         checkKeys(resource, AllowedKeys.RESOURCE);
         if (resource.has("file")) {
-          checkPath(Path.of(resource.path("file").asText()));
+          checkPath(IsolatedFile.path(resource.path("file").asText()));
         }
       }
     }
@@ -54,14 +54,14 @@ record Privileges(Path folder) implements SourceCheck {
   private void checkBuild(JsonNode build) throws CommandException, IOException {
     checkKeys(build, AllowedKeys.BUILD);
     if (build.has("context")) {
-      Path context = Path.of(build.path("context").asText());
+      Path context = IsolatedFile.path(build.path("context").asText());
       checkPath(context);
-      checkPath(context.resolve(build.path("dockerfile").asText("Dockerfile")));
+      checkPath(context.resolve(IsolatedFile.path(build.path("dockerfile").asText("Dockerfile"))));
     }
     for (JsonNode each : build.path("additional_contexts")) {
       String context = each.asText();
       if (!context.startsWith(RunningPart.SERVICE) && !context.startsWith("docker-image://")) {
-        checkPath(Path.of(context));
+        checkPath(IsolatedFile.path(context));
       }
     }
   }
@@ -76,16 +76,12 @@ record Privileges(Path folder) implements SourceCheck {
 
   @Override
   public void checkPath(Path path) throws CommandException, IOException {
-    // Compose reads $$ as $, and so would open another path than the one that is checked here.
-    Path opened = Path.of(path.toString().replace("$$", "$"));
-    for (Path each : List.of(path, opened)) {
-      if (!each.isAbsolute() || !Folders.real(each).startsWith(folder)) {
-        throw refusal(path + ", which is outside its folder");
-      }
-      // Compose drops link/.. from a path, whereas the file system follows the link first.
-      if (!Folders.real(each).equals(Folders.real(each.normalize()))) {
-        throw refusal(path + ", which has .. after a symbolic link");
-      }
+    if (!path.isAbsolute() || !Folders.real(path).startsWith(folder)) {
+      throw refusal(path + ", which is outside its folder");
+    }
+    // Compose drops link/.. from a path, whereas the file system follows the link first.
+    if (!Folders.real(path).equals(Folders.real(path.normalize()))) {
+      throw refusal(path + ", which has .. after a symbolic link");
     }
   }
 

@@ -263,4 +263,26 @@ final class IsolationTest {
                 "/var/me/class/a$$b/x /var/me/class/a$b2 /var/me/x /var/me/out/ann /var/x"))
         .isEqualTo("a$b/x a$b/../a$b2 ~/x RESULTS /var/x");
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a$b", "a$$b"})
+  void folderMayHaveADollarSign(String name) throws Exception {
+    Path own = Files.createDirectory(folder.resolve(name));
+    var privileges = new Privileges(own);
+    privileges.checkPath(Files.writeString(own.resolve("app.py"), "code"));
+    String printed = "HERE/" + name.replace("$", "$$");
+    ObjectNode project =
+        project(
+            "{services: {a: {build: {context: OWN}, volumes: ['OWN:/app']}}, secrets: {s: {file: OWN/s}}}"
+                .replace("OWN", printed));
+    privileges.check(project);
+    Path mounts = folder.resolveSibling("mounts");
+    new IsolatedFile(own, mounts).rewrite(project, new StopSignal());
+    assertThat(mounts.resolve("m0/app.py")).hasContent("code");
+
+    Files.createSymbolicLink(own.resolve("$out"), folder);
+    ObjectNode outside =
+        project("services: {a: {build: {context: " + printed + ", dockerfile: $$out/x}}}");
+    assertThatThrownBy(() -> privileges.check(outside)).hasMessageContaining("outside its folder");
+  }
 }
