@@ -30,6 +30,10 @@ public record Submission(String name, Path folder, Path results) {
 
   private static final int MAX_DEPTH = 3;
 
+  /** Folders of installed libraries, which may ship Compose files of their own. */
+  private static final List<String> LIBRARIES =
+      List.of("node_modules", "bower_components", "vendor", "venv", "site-packages");
+
   /**
    * Results of another edition are not reused. Those of the first name classmates, and only one
    * cause of a failure.
@@ -54,7 +58,7 @@ public record Submission(String name, Path folder, Path results) {
     return "quorate-" + hash(results.toString()).substring(0, 8);
   }
 
-  /** The outermost folder with a Compose file, apart from hidden ones. */
+  /** The outermost folder with a Compose file, apart from hidden ones and libraries. */
   public Path composeDirectory() throws CommandException, IOException {
     if (ComposeProject.mainFile(folder).isPresent()) {
       return folder;
@@ -64,7 +68,7 @@ public record Submission(String name, Path folder, Path results) {
           below
               .filter(path -> ComposeProject.mainFile(path).isPresent())
               .map(folder::relativize)
-              .filter(path -> !(File.separator + path).contains(File.separator + "."))
+              .filter(path -> !isHiddenOrLibrary(path))
               .sorted()
               .toList();
       if (!found.stream().allMatch(path -> path.startsWith(found.get(0)))) {
@@ -73,6 +77,23 @@ public record Submission(String name, Path folder, Path results) {
       }
       return found.isEmpty() ? folder : folder.resolve(found.get(0));
     }
+  }
+
+  private boolean isHiddenOrLibrary(Path relative) {
+    Path directory = folder;
+    for (Path step : relative) {
+      directory = directory.resolve(step);
+      // A student may have made the store's own folder a virtual environment.
+      boolean isVirtualEnvironment =
+          Files.exists(directory.resolve("pyvenv.cfg"))
+              && ComposeProject.mainFile(directory).isEmpty();
+      if (step.toString().startsWith(".")
+          || LIBRARIES.contains(step.toString())
+          || isVirtualEnvironment) {
+        return true;
+      }
+    }
+    return false;
   }
 
   public @Nullable Path ownTarget() throws CommandException, IOException {

@@ -285,4 +285,15 @@ final class IsolationTest {
         project("services: {a: {build: {context: " + printed + ", dockerfile: $$out/x}}}");
     assertThatThrownBy(() -> privileges.check(outside)).hasMessageContaining("outside its folder");
   }
+
+  @Test
+  void composeFileOfALibraryIsNotAStore() throws Exception {
+    for (String each : List.of("kv", "web/node_modules/x", "vendor/x", ".venv/x", "py/share")) {
+      AtomicFile.write(folder.resolve(each).resolve("compose.yml"), "");
+    }
+    AtomicFile.write(folder.resolve("py/pyvenv.cfg"), "");
+    AtomicFile.write(folder.resolve("kv/pyvenv.cfg"), "");
+    var store = new Submission("ann", folder, folder.resolveSibling("results"));
+    assertThat(store.composeDirectory()).isEqualTo(folder.resolve("kv"));
+  }
 }
