@@ -3,11 +3,33 @@ package io.quorate.checker.grade;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The keys of a Compose file that need no trust, each with its reason. Any other key is refused.
  */
 final class AllowedKeys {
+  /** Would join or create an interface of the host by that name, so it is dropped. */
+  private static final String BRIDGE_NAME = "com.docker.network.bridge.name";
+
+  /** Limits and permissions. With {@code bind}, the kernel would ignore the type tmpfs. */
+  private static final List<String> TMPFS_OPTIONS =
+      List.of(
+          "",
+          "defaults",
+          "size",
+          "nr_inodes",
+          "uid",
+          "gid",
+          "mode",
+          "rw",
+          "ro",
+          "exec",
+          "noexec",
+          "nosuid",
+          "nodev",
+          "noatime");
+
   static final AllowedKeys SERVICE =
       new AllowedKeys(
           // What runs inside the container.
@@ -129,8 +151,8 @@ final class AllowedKeys {
           drop("internal"),
           // Other drivers reach the host's devices.
           only("driver", "bridge", "local"),
-          // A limit. Other options can mount any folder of the host.
-          only("driver_opts", "com.docker.network.driver.mtu"));
+          // A limit and a name. Apart from a tmpfs, other options can mount any folder of the host.
+          only("driver_opts", "com.docker.network.driver.mtu", BRIDGE_NAME));
 
   /**
    * What happens to some keys.
@@ -172,8 +194,16 @@ final class AllowedKeys {
     List<String> given = value.isValueNode() ? List.of(value.asText()) : RunningPart.names(value);
     return requestsNothing
         || key.startsWith("x-")
+        || (key.equals("driver_opts") && isTmpfs(value))
         || rules.stream()
             .anyMatch(rule -> rule.keys().contains(key) && given.stream().allMatch(rule::allows));
+  }
+
+  private static boolean isTmpfs(JsonNode options) {
+    return List.of("type", "device", "o").containsAll(RunningPart.names(options))
+        && options.path("type").asText().equals("tmpfs")
+        && Stream.of(options.path("o").asText().split(",", -1))
+            .allMatch(option -> TMPFS_OPTIONS.contains(option.split("=", 2)[0]));
   }
 
   /**
@@ -183,6 +213,9 @@ final class AllowedKeys {
     if (definition instanceof ObjectNode fields) {
       rules.stream().filter(Rule::dropped).forEach(rule -> fields.remove(rule.keys()));
       fields.properties().removeIf(field -> field.getKey().startsWith("x-"));
+      if (fields.get("driver_opts") instanceof ObjectNode options) {
+        options.remove(BRIDGE_NAME);
+      }
     }
   }
 }

@@ -54,6 +54,8 @@ final class IsolationTest {
         "services: {a: {use_api_socket: true}}",
         "configs: {c: {environment: HOME}}",
         "volumes: {v: {driver_opts: {o: bind}}}",
+        "volumes: {v: {driver_opts: {type: tmpfs, device: HERE/.., o: 'size=1m,rbind'}}}",
+        "volumes: {v: {driver_opts: {type: ext4, device: tmpfs}}}",
         "networks: {n: {driver: macvlan}}",
         "secrets: {s: {file: HERE-other/key}}"
       })
@@ -295,5 +297,18 @@ final class IsolationTest {
     AtomicFile.write(folder.resolve("kv/pyvenv.cfg"), "");
     var store = new Submission("ann", folder, folder.resolveSibling("results"));
     assertThat(store.composeDirectory()).isEqualTo(folder.resolve("kv"));
+  }
+
+  @Test
+  void tmpfsVolumeIsKeptAndBridgeNameIsDropped() throws Exception {
+    ObjectNode project =
+        project(
+            """
+            volumes: {v: {driver_opts: {type: tmpfs, device: tmpfs, o: 'size=9m,uid=1000'}}}
+            networks: {n: {driver_opts: {com.docker.network.bridge.name: gone}}}
+            """);
+    new Privileges(folder).check(project);
+    new IsolatedFile(folder, folder.resolveSibling("mounts")).rewrite(project, new StopSignal());
+    assertThat(project.toString()).contains("size=9m,uid=1000").doesNotContain("gone");
   }
 }
