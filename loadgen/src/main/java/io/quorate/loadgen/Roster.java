@@ -81,10 +81,25 @@ final class Roster {
     if (store.folder().startsWith(other.folder())) {
       return folders.stream().filter(each -> each.startsWith(other.folder())).count() == 1;
     }
+    Path owner = namesake(other);
+    if (store.folder().startsWith(owner)
+        && folders.stream().filter(each -> each.startsWith(owner)).count() == 1) {
+      return true;
+    }
     boolean near =
         other.folder().startsWith(store.folder())
             || Objects.equals(store.folder().getParent(), other.folder().getParent());
     return near && store.name().equals(other.name());
+  }
+
+  /** The folder that a store is named after, such as ann for ann/web, or else its own. */
+  private static Path namesake(Submission store) {
+    for (Path each = store.folder(); each != null; each = each.getParent()) {
+      if (String.valueOf(each.getFileName()).equals(store.name())) {
+        return each;
+      }
+    }
+    return store.folder();
   }
 
   private static boolean haveSameComposeFile(Submission one, Submission other) {

@@ -140,4 +140,19 @@ final class GraderTest {
         .contains("lab4/")
         .doesNotContain(top.toString());
   }
+
+  @Test
+  void onlyTheSameStudentsFolderReplacesAFailedRow(@TempDir Path top) throws Exception {
+    Path results = top.resolve("grades");
+    var failed = new Submission("ann", top.resolve("ann/web"), results.resolve("ann"));
+    failed.clearResults();
+    List<Path> corrected = List.of(top.resolve("ann/kv"));
+    assertThat(Roster.submissions(corrected, results)).map(Submission::name).containsExactly("kv");
+    FailureReport.write(failed.results(), "ann", "no leader", FailureReport.Context.NONE);
+    assertThat(Roster.submissions(corrected, results))
+        .containsExactly(new Submission("ann", corrected.get(0), failed.results()));
+    assertThat(Roster.submissions(List.of(top.resolve("bob/kv")), results))
+        .map(Submission::name)
+        .containsExactly("kv");
+  }
 }
