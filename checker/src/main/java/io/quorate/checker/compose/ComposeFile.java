@@ -96,8 +96,8 @@ final class ComposeFile {
     check.checkPath(source);
     String yaml = SettingsFile.text(origin, source, "Compose file");
     return ignoresMergeTags
-        ? ComposeYaml.parseWithMergeTags(source, yaml)
-        : ComposeYaml.parse(source, yaml);
+        ? ComposeYaml.parseWithMergeTags(source, yaml, check)
+        : ComposeYaml.parse(source, yaml, check);
   }
 
   /** Adds a definition to a service, after those that it extends. */

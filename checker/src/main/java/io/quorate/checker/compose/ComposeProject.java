@@ -69,7 +69,7 @@ public final class ComposeProject {
       String name = String.join(" ", program);
       if (config != null && config.succeeded()) {
         file = new ComposeFile(main, variables, SourceCheck.NONE, false);
-        file.add(main, ComposeYaml.parse(main, config.output()).get(0));
+        file.add(main, ComposeYaml.parse(main, config.output(), check).get(0));
         services = file.services();
         origin = "From " + main.getFileName() + ", as " + name + " config reads it.";
       } else {
@@ -187,7 +187,7 @@ public final class ComposeProject {
       throw CommandException.badUsage("Compose rejects the file; correct it\n" + config.output());
     }
     ObjectNode merged =
-        Json.MAPPER.valueToTree(ComposeYaml.parse(files.get(0), config.output()).get(0));
+        Json.MAPPER.valueToTree(ComposeYaml.parse(files.get(0), config.output(), check).get(0));
     merged.withObjectProperty("services").retain(services.stream().map(Service::name).toList());
     return merged;
   }

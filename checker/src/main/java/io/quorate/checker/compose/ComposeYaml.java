@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.composer.Composer;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
@@ -51,13 +52,17 @@ final class ComposeYaml {
   /** In the documents so far, with each alias expanded. */
   private int values;
 
+  /** Describes the first tag that could hide a key. */
+  private @Nullable String unusualTag;
+
   private ComposeYaml(boolean dropsResets) {
     this.dropsResets = dropsResets;
   }
 
   /** The documents, of which a later one overrides an earlier one. There is at least one. */
-  static List<Map<?, ?>> parse(Path source, String yaml) throws CommandException {
-    return new ComposeYaml(false).read(source, yaml);
+  static List<Map<?, ?>> parse(Path source, String yaml, SourceCheck check)
+      throws CommandException {
+    return new ComposeYaml(false).read(source, yaml, check);
   }
 
   /**
@@ -65,19 +70,25 @@ final class ComposeYaml {
    * both of its readings, because either may name a file: an old Compose ignores the tag, and a new
    * one drops the entry, which uncovers a value from {@code <<}.
    */
-  static List<Map<?, ?>> parseWithMergeTags(Path source, String yaml) throws CommandException {
+  static List<Map<?, ?>> parseWithMergeTags(Path source, String yaml, SourceCheck check)
+      throws CommandException {
     String withResets = yaml.replaceAll("(?<=\\s)!override\\b", "!");
     String untagged = withResets.replaceAll("(?<=\\s)!reset\\b", "!");
-    List<Map<?, ?>> documents = new ArrayList<>(parse(source, untagged));
+    List<Map<?, ?>> documents = new ArrayList<>(parse(source, untagged, check));
     if (!untagged.equals(withResets)) {
-      documents.addAll(new ComposeYaml(true).read(source, withResets));
+      documents.addAll(new ComposeYaml(true).read(source, withResets, check));
     }
     return documents;
   }
 
-  private List<Map<?, ?>> read(Path source, String yaml) throws CommandException {
+  private List<Map<?, ?>> read(Path source, String yaml, SourceCheck check)
+      throws CommandException {
     try {
-      return documents(yaml);
+      List<Map<?, ?>> documents = documents(yaml);
+      if (unusualTag != null) {
+        check.checkUnresolved(unusualTag);
+      }
+      return documents;
     } catch (YAMLException invalid) {
       String problem =
           invalid instanceof MarkedYAMLException marked && marked.getProblemMark() != null
@@ -119,15 +130,15 @@ final class ComposeYaml {
           "its aliases expand to more than " + MAX_VALUES + " values or " + MAX_DEPTH + " levels");
     }
     if (node instanceof SequenceNode list) {
-      checkTag(list, List.of(Tag.SEQ));
+      noteTag(list, List.of(Tag.SEQ));
       list.getValue().removeIf(this::isDropped);
       list.getValue().forEach(item -> visit(item, depth + 1));
     } else if (node instanceof MappingNode map) {
-      checkTag(map, List.of(Tag.MAP));
+      noteTag(map, List.of(Tag.MAP));
       map.getValue().removeIf(entry -> isDropped(entry.getValueNode()));
       for (NodeTuple entry : map.getValue()) {
         if (!(entry.getKeyNode() instanceof ScalarNode key && key.getValue().equals("<<"))) {
-          checkTag(entry.getKeyNode(), KEY_TAGS);
+          noteTag(entry.getKeyNode(), KEY_TAGS);
         }
         visit(entry.getKeyNode(), depth + 1);
         visit(entry.getValueNode(), depth + 1);
@@ -140,13 +151,13 @@ final class ComposeYaml {
   }
 
   /** SnakeYAML and Compose read other tags differently, so {@code !!set} could hide an env_file. */
-  private static void checkTag(Node node, List<Tag> allowed) {
-    if (!allowed.contains(node.getTag())) {
-      throw new YAMLException(
-          "line "
-              + (node.getStartMark().getLine() + 1)
-              + " has the unsupported tag "
-              + node.getTag().getValue().replace(Tag.PREFIX, "!!"));
+  private void noteTag(Node node, List<Tag> usual) {
+    if (unusualTag == null && !usual.contains(node.getTag())) {
+      unusualTag =
+          "the tag "
+              + node.getTag().getValue().replace(Tag.PREFIX, "!!")
+              + " in line "
+              + (node.getStartMark().getLine() + 1);
     }
   }
 }

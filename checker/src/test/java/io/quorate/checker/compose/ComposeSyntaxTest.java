@@ -24,7 +24,8 @@ final class ComposeSyntaxTest {
         "a:\n  b: |-\t\n    x\ty\n"
       })
   void tabSeparatesTokensAndStaysInValues(String yaml) throws Exception {
-    assertThat(ComposeYaml.parse(FILE, yaml)).isEqualTo(List.of(Map.of("a", Map.of("b", "x\ty"))));
+    assertThat(ComposeYaml.parse(FILE, yaml, SourceCheck.NONE))
+        .isEqualTo(List.of(Map.of("a", Map.of("b", "x\ty"))));
   }
 
   @ParameterizedTest
@@ -35,20 +36,21 @@ final class ComposeSyntaxTest {
         "!!binary ZW52X2ZpbGU=: x",
         "!!merge env_file: [path: x]"
       })
-  void tagThatCouldHideAKeyIsRefused(String yaml) {
-    assertThatThrownBy(() -> ComposeYaml.parse(FILE, yaml))
-        .hasMessageContaining("line 1 has the unsupported tag !!");
+  void tagThatCouldHideAKeyIsAcceptedInATrustedFile(String yaml) throws Exception {
+    assertThat(ComposeYaml.parse(FILE, yaml, SourceCheck.NONE)).hasSize(1);
   }
 
   @Test
   void ordinaryTagsAreAccepted() throws Exception {
-    assertThat(ComposeYaml.parseWithMergeTags(FILE, "!!merge <<: {a: !!str 1}\nb: !override [x]"))
+    assertThat(
+            ComposeYaml.parseWithMergeTags(
+                FILE, "!!merge <<: {a: !!str 1}\nb: !override [x]", SourceCheck.NONE))
         .isEqualTo(List.of(Map.of("a", "1", "b", List.of("x"))));
   }
 
   @Test
   void tabDoesNotIndent() {
-    assertThatThrownBy(() -> ComposeYaml.parse(FILE, "a:\n\tb: 1"))
+    assertThatThrownBy(() -> ComposeYaml.parse(FILE, "a:\n\tb: 1", SourceCheck.NONE))
         .hasMessageContaining("compose.yml:2");
   }
 
@@ -69,7 +71,7 @@ final class ComposeSyntaxTest {
           "x-" + level + ": &a" + level + " [" + ("*a" + (level - 1) + ", ").repeat(9) + "]\n");
     }
     for (String yaml : List.of(nested.toString(), "a: &a [*a]")) {
-      assertThatThrownBy(() -> ComposeYaml.parse(FILE, yaml))
+      assertThatThrownBy(() -> ComposeYaml.parse(FILE, yaml, SourceCheck.NONE))
           .hasMessageContaining("aliases expand");
     }
   }
