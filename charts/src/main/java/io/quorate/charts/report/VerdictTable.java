@@ -234,12 +234,20 @@ public record VerdictTable(List<Row> rows) {
       html.element("td", "–", "title", "not examined", "data-question", heading(question));
       return;
     }
+    String findings =
+        verdict.findings().stream()
+            .map(
+                each ->
+                    audit.counts(question) && audit.advisoryFindings().contains(each)
+                        ? each + " (advice)"
+                        : each)
+            .collect(Collectors.joining(", "));
     String style = VerdictSection.style(audit, question, verdict);
     html.open("td", "class", style, "title", verdict.summary(), "data-question", heading(question))
         .text(
             verdict.outcome() == Audit.Outcome.INCONCLUSIVE ? "Unknown" : verdict.outcome().label())
         .text(audit.counts(question) ? "" : " (advice)")
-        .element("small", String.join(", ", verdict.findings()).replace('_', ' '))
+        .element("small", findings.replace('_', ' '))
         .close("td");
   }
 

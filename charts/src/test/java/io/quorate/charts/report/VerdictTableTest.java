@@ -115,6 +115,6 @@ final class VerdictTableTest {
         .contains(",fail,race,")
         .containsOnlyOnce("agreement also has writes_missing");
     assertThat(Files.readString(directory.resolve(VerdictTable.PAGE)))
-        .contains("race, writes missing");
+        .contains(">race<", "race (advice), writes missing");
   }
 }
