@@ -38,6 +38,7 @@ final class ArchitectureTest {
           "io.quorate.http.metrics",
           "io.quorate.http.peer",
           "io.quorate.http.watch",
+          "io.quorate.http.gather",
           "io.quorate.http.forward",
           "io.quorate.http.keys.batch",
           "io.quorate.http.keys.list",

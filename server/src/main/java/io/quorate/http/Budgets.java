@@ -3,6 +3,8 @@ package io.quorate.http;
 import io.quorate.http.admin.SnapshotAction;
 import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.exchange.HttpOptions;
+import io.quorate.http.forward.LeaderConnections;
+import io.quorate.http.gather.Gatherer;
 import io.quorate.http.watch.EventEncoder;
 import io.quorate.http.watch.WatchLimiter;
 import io.quorate.memory.MemoryAccount;
@@ -10,6 +12,7 @@ import io.quorate.memory.MemoryUse;
 import io.quorate.memory.NodeMemory;
 import io.quorate.replication.api.EventTexts;
 import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Limits and counters shared by all connections of a node. They outlive a role change, because
@@ -21,6 +24,7 @@ import java.util.concurrent.Semaphore;
  * @param snapshots permits for snapshot downloads
  * @param watches permits for open watches
  * @param events cache of encoded events, shared by all watches
+ * @param gatherer gathers a bounded number of reports from the other members
  * @param counts response counters
  */
 record Budgets(
@@ -29,6 +33,7 @@ record Budgets(
     Semaphore snapshots,
     WatchLimiter watches,
     EventTexts events,
+    Gatherer gatherer,
     HttpCounts counts) {
 
   /** The event cache may use the heap size divided by this. */
@@ -37,7 +42,7 @@ record Budgets(
   /** The same for the keys that watches list. */
   private static final int WATCHED_KEYS_HEAP_SHARE = 12;
 
-  static Budgets of(HttpOptions options, NodeMemory memory) {
+  static Budgets of(HttpOptions options, NodeMemory memory, @Nullable LeaderConnections toMembers) {
     // Fit two requests of maximum size, because a leader sends on several connections. What it
     // really sends is limited by its window, for which the memory's plan sets heap aside.
     long replication =
@@ -52,6 +57,7 @@ record Budgets(
             memory.open(MemoryUse.WATCHED_KEYS, heapBytes / WATCHED_KEYS_HEAP_SHARE)),
         new EventTexts(
             EventEncoder.FORMAT, memory.open(MemoryUse.EVENTS, heapBytes / EVENTS_HEAP_SHARE)),
+        new Gatherer(toMembers),
         new HttpCounts());
   }
 

@@ -87,7 +87,7 @@ public final class HttpServer {
                 new ForwardQueues(toLeader),
                 Budgets.bodies(MemoryUse.FORWARDED_BODIES, options, memory),
                 this::dispatchToCurrentRole);
-    this.budgets = Budgets.of(options, memory);
+    this.budgets = Budgets.of(options, memory, toLeader);
     this.pipeline =
         new HttpChannelInitializer(
             currentRoutes,
@@ -107,7 +107,11 @@ public final class HttpServer {
   /** Returns the routes of an unauthenticated node that redirects clients to the leader. */
   public static Routes routes(Replica replica, HttpOptions options) {
     return routes(
-        replica, options, Credentials.UNSECURED, Budgets.of(options, NodeMemory.unlimited()), null);
+        replica,
+        options,
+        Credentials.UNSECURED,
+        Budgets.of(options, NodeMemory.unlimited(), null),
+        null);
   }
 
   private static Routes routes(

@@ -16,6 +16,7 @@ import io.quorate.peer.format.ReplicationResponse;
 import io.quorate.replication.api.ClusterChangeResult;
 import io.quorate.replication.api.EventTexts;
 import io.quorate.replication.api.LeaderSearch;
+import io.quorate.replication.api.MemberDirectory;
 import io.quorate.replication.api.NodeServices;
 import io.quorate.replication.api.SnapshotStream;
 import io.quorate.replication.api.WatchStart;
@@ -124,6 +125,11 @@ final class LocalServices implements NodeServices {
   @Override
   public LeaderSearch leaderSearch() {
     return driver.publisher().leaderSearch();
+  }
+
+  @Override
+  public MemberDirectory memberDirectory() {
+    return driver.knownMembers();
   }
 
   @Override

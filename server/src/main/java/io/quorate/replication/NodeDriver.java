@@ -80,6 +80,7 @@ public final class NodeDriver {
   private final DiskHealth diskHealth;
   private final Health health;
   private final HealthLog healthLog = new HealthLog();
+  private final KnownMembers knownMembers = new KnownMembers(this);
   private final RolePublisher publisher;
   private final NodeServices services;
 
@@ -155,7 +156,7 @@ public final class NodeDriver {
             core,
             identity,
             digests,
-            this::logNewLeader,
+            this::onNewLeader,
             this::afterPeerRequest,
             failover,
             problems);
@@ -367,7 +368,8 @@ public final class NodeDriver {
         : null;
   }
 
-  private void logNewLeader(LeaderInfo leaderInfo) {
+  private void onNewLeader(LeaderInfo leaderInfo) {
+    knownMembers.rememberLeader(leaderInfo);
     LOG.info("following {} of epoch {}", leaderInfo.id(), core.state().votedFor().epoch());
   }
 
@@ -550,6 +552,10 @@ public final class NodeDriver {
 
   Health health() {
     return health;
+  }
+
+  KnownMembers knownMembers() {
+    return knownMembers;
   }
 
   Digests digests() {

@@ -14,6 +14,7 @@ import io.quorate.peer.format.ReplicationResponse;
 import io.quorate.replication.api.ClusterChangeResult;
 import io.quorate.replication.api.EventTexts;
 import io.quorate.replication.api.LeaderSearch;
+import io.quorate.replication.api.MemberDirectory;
 import io.quorate.replication.api.NodeServices;
 import io.quorate.replication.api.NodeServices.Alteration;
 import io.quorate.replication.api.SnapshotStream;
@@ -69,6 +70,8 @@ public class TestNode implements NodeServices {
   WatchStart watchStart = new WatchStart.Started(watch, new Revision(3, 16));
 
   public final TestLeaderSearch leaderSearch = new TestLeaderSearch();
+
+  public final TestMembers members = new TestMembers();
 
   TestNode(Supplier<Store> store) {
     this.store = store;
@@ -130,6 +133,11 @@ public class TestNode implements NodeServices {
       @Nullable Revision after, WatchedKeys keys, long heartbeatNanos, EventTexts texts) {
     watches.add(after + " " + keys.commonPrefix() + " " + heartbeatNanos);
     return CompletableFuture.completedFuture(watchStart);
+  }
+
+  @Override
+  public MemberDirectory memberDirectory() {
+    return members;
   }
 
   @Override

@@ -137,6 +137,11 @@ public final class JsonObject {
     return fields.get(name) instanceof Boolean flag ? flag : fallback;
   }
 
+  /** A nested object; null if it is missing. */
+  public @Nullable JsonObject getObject(String name) {
+    return fields.get(name) instanceof JsonObject object ? object : null;
+  }
+
   /** The strings in an array; empty if it is missing. */
   public List<String> getStrings(String name) {
     return fields.get(name) instanceof String[] strings ? List.of(strings) : List.of();

@@ -38,6 +38,8 @@ public final class LeaderConnections {
     STREAM,
     /** Writes that wait for their condition. Each has a connection to itself. */
     WAIT,
+    /** Requests for the reports of other members, which may be frozen. */
+    REPORT,
     /** The requests of administrators and of this node itself. */
     CONTROL
   }
@@ -138,7 +140,11 @@ public final class LeaderConnections {
   }
 
   private ConnectionPool pool(PoolKey key) {
-    int capacity = key.lane() == Lane.CONTROL ? MAX_CONTROL_POOL_SIZE : poolSize;
+    int capacity =
+        switch (key.lane()) {
+          case DATA, STREAM, WAIT -> poolSize;
+          case REPORT, CONTROL -> MAX_CONTROL_POOL_SIZE;
+        };
     return pools.computeIfAbsent(
         key,
         absent -> new ConnectionPool(capacity, () -> connect(key), LeaderConnections::isUsable));

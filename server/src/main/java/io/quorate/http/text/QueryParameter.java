@@ -41,7 +41,10 @@ public enum QueryParameter {
   TO,
   ADD,
   REMOVE,
-  MAX_LAG;
+  MAX_LAG,
+  LOCAL,
+  SINCE,
+  TIMELINE;
 
   private final String text = name().toLowerCase(Locale.ROOT);
 

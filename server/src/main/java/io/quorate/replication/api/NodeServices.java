@@ -36,6 +36,8 @@ public interface NodeServices {
   /** Finds the cluster's leader. */
   LeaderSearch leaderSearch();
 
+  MemberDirectory memberDirectory();
+
   /** A digest computed from the stored bytes now, on a separate thread. */
   CompletionStage<StoreDigest> digest();
 
