@@ -181,3 +181,22 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations: {summary: "the heap of a is nearly full: 95% of it was live after its last full collection"}
+  - name: watches near the limit, below it, in a short burst, and turned off
+    interval: 5s
+    input_series:
+      - {series: 'quorate_watchers{instance="a"}', values: "800x100"}
+      - {series: 'quorate_watchers_limit{instance="a"}', values: "1000x100"}
+      - {series: 'quorate_watchers{instance="b"}', values: "1599x100"}
+      - {series: 'quorate_watchers_limit{instance="b"}', values: "2000x100"}
+      - {series: 'quorate_watchers{instance="c"}', values: "10x60 1000x39"}
+      - {series: 'quorate_watchers_limit{instance="c"}', values: "1000x100"}
+      - {series: 'quorate_watchers{instance="d"}', values: "0x100"}
+      - {series: 'quorate_watchers_limit{instance="d"}', values: "0x100"}
+    alert_rule_test:
+      - eval_time: 400s
+        alertname: WatchesNearLimit
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "the open watches of a are at 80% of its limit"
+              description: Close unused watches, spread them over the nodes, or raise MAX_WATCHES.

@@ -102,6 +102,13 @@ groups:
         annotations:
           summary: "the store of {{ $labels.instance }} has reached 80 % of its limit"
           description: Delete keys, or give all nodes more heap or MAX_STORE_BYTES.
+      - alert: WatchesNearLimit
+        expr: quorate_watchers / quorate_watchers_limit >= 0.8
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "the open watches of {{ $labels.instance }} are at {{ $value | humanizePercentage }} of its limit"
+          description: Close unused watches, spread them over the nodes, or raise MAX_WATCHES.
       - alert: WritesBlocked
         expr: quorate_problem{kind=~"too_few_followers|too_few_zones|store_full|writes_stalled|too_many_writes|idempotency_keys_full"} == 1 and on(instance) quorate_serving == 1
         for: 2m
