@@ -4,11 +4,11 @@ import io.netty.util.internal.logging.InternalLoggerFactory;
 import io.netty.util.internal.logging.JdkLoggerFactory;
 import io.quorate.command.CommandException;
 import io.quorate.command.CommandRunner;
+import io.quorate.command.Screen;
 import io.quorate.command.Subcommand;
 import io.quorate.command.Terminal;
 import io.quorate.loadgen.client.CommandContext;
 import io.quorate.loadgen.client.StopSignal;
-import io.quorate.loadgen.monitor.ProgressLine;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,7 +51,7 @@ public abstract class LoadCommand implements Subcommand {
     context =
         new CommandContext(
             json ? terminal.err() : terminal.printer(),
-            !json && ProgressLine.onTerminal(),
+            !json && Screen.isAttached(),
             stop,
             nodeCommand);
     return call(terminal);

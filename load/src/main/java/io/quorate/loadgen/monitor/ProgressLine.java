@@ -1,6 +1,6 @@
 package io.quorate.loadgen.monitor;
 
-import java.io.Console;
+import io.quorate.command.Screen;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -14,7 +14,6 @@ import java.util.function.Supplier;
 public final class ProgressLine {
   private static final Duration LIVE_INTERVAL = Duration.ofMillis(200);
   private static final Duration PLAIN_INTERVAL = Duration.ofSeconds(5);
-  public static final String ERASE_LINE = "\r\u001b[K";
 
   private final PrintStream out;
   private final boolean live;
@@ -23,7 +22,7 @@ public final class ProgressLine {
   private boolean lineVisible;
 
   public ProgressLine(PrintStream out, boolean live) {
-    this(out, live, live ? TerminalWidth.columns() : Integer.MAX_VALUE);
+    this(out, live, live ? Screen.measure().columns() : Integer.MAX_VALUE);
   }
 
   /**
@@ -50,7 +49,7 @@ public final class ProgressLine {
     lastNanos = nowNanos;
     if (live) {
       String text = line.get();
-      out.print(ERASE_LINE + text.substring(0, Math.min(text.length(), columns - 1)));
+      out.print(Screen.ERASE_LINE + text.substring(0, Math.min(text.length(), columns - 1)));
       out.flush();
       lineVisible = true;
     } else {
@@ -61,26 +60,10 @@ public final class ProgressLine {
   /** Prints a permanent line. */
   public void print(String line) {
     if (lineVisible) {
-      out.print(ERASE_LINE);
+      out.print(Screen.ERASE_LINE);
       lineVisible = false;
     }
     out.println(line);
     lastNanos = System.nanoTime();
-  }
-
-  /** Whether output goes to a terminal: from JDK 22 on, a console alone does not prove that. */
-  @SuppressWarnings("SystemConsoleNull")
-  public static boolean onTerminal() {
-    Console console = System.console();
-    if (console == null || "dumb".equals(System.getenv("TERM"))) {
-      return false;
-    }
-    try {
-      return (Boolean) Console.class.getMethod("isTerminal").invoke(console);
-    } catch (NoSuchMethodException olderThan22) {
-      return true;
-    } catch (ReflectiveOperationException failed) {
-      throw new IllegalStateException(failed);
-    }
   }
 }

@@ -1,7 +1,7 @@
 package io.quorate.loadgen.sweep.progress;
 
 import io.quorate.client.http.Threads;
-import io.quorate.loadgen.monitor.ProgressLine;
+import io.quorate.command.Screen;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.util.concurrent.Executors;
@@ -51,7 +51,7 @@ final class BarScreen extends OutputStream {
 
   private synchronized void draw() {
     if (bar != null && line != Line.TEXT) {
-      out.print(ProgressLine.ERASE_LINE + bar.line(columns));
+      out.print(Screen.ERASE_LINE + bar.line(columns));
       out.flush();
       line = Line.BAR;
     }
@@ -59,7 +59,7 @@ final class BarScreen extends OutputStream {
 
   private void erase() {
     if (line == Line.BAR) {
-      out.print(ProgressLine.ERASE_LINE);
+      out.print(Screen.ERASE_LINE);
       out.flush();
       line = Line.EMPTY;
     }

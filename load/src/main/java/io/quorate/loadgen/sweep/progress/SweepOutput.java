@@ -1,8 +1,8 @@
 package io.quorate.loadgen.sweep.progress;
 
+import io.quorate.command.Screen;
 import io.quorate.loadgen.client.CommandContext;
 import io.quorate.loadgen.monitor.ProgressLine;
-import io.quorate.loadgen.monitor.TerminalWidth;
 import io.quorate.loadgen.sweep.plan.SweepPlan;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -39,7 +39,7 @@ public final class SweepOutput implements AutoCloseable {
     if (verbose || !context.terminal()) {
       return new SweepOutput(context, new ProgressLine(context.out(), context.terminal()), null);
     }
-    BarScreen screen = new BarScreen(context.out(), TerminalWidth.columns());
+    BarScreen screen = new BarScreen(context.out(), Screen.measure().columns());
     PrintStream out = new PrintStream(screen, true, StandardCharsets.UTF_8);
     return new SweepOutput(
         new CommandContext(out, true, context.stop(), context.nodeCommand()),

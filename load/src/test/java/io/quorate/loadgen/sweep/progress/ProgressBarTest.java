@@ -2,7 +2,7 @@ package io.quorate.loadgen.sweep.progress;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.loadgen.monitor.ProgressLine;
+import io.quorate.command.Screen;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -38,7 +38,6 @@ final class ProgressBarTest {
       screen.start(100);
       screen.write('!');
     }
-    assertThat(out.toString(StandardCharsets.UTF_8))
-        .endsWith("starting" + ProgressLine.ERASE_LINE + "!");
+    assertThat(out.toString(StandardCharsets.UTF_8)).endsWith("starting" + Screen.ERASE_LINE + "!");
   }
 }

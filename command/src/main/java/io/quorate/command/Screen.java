@@ -1,0 +1,59 @@
+package io.quorate.command;
+
+import java.io.Console;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
+
+/** The size of the terminal's window, which Java does not report. */
+public record Screen(int rows, int columns) {
+  public static final String ERASE_LINE = "\r\u001b[K";
+
+  private static final Pattern LENGTH = Pattern.compile("[1-9]\\d{1,3}");
+  private static final int DEFAULT_ROWS = 24;
+  private static final int DEFAULT_COLUMNS = 80;
+
+  /** Whether output goes to a terminal: from JDK 22 on, a console alone does not prove that. */
+  @SuppressWarnings("SystemConsoleNull")
+  public static boolean isAttached() {
+    Console console = System.console();
+    if (console == null || "dumb".equals(System.getenv("TERM"))) {
+      return false;
+    }
+    try {
+      return (Boolean) Console.class.getMethod("isTerminal").invoke(console);
+    } catch (NoSuchMethodException olderThan22) {
+      return true;
+    } catch (ReflectiveOperationException failed) {
+      throw new IllegalStateException(failed);
+    }
+  }
+
+  /** From the variables LINES and COLUMNS, which few shells export, or else from {@code stty}. */
+  public static Screen measure() {
+    String[] size = fromStty().split(" ", -1);
+    return new Screen(
+        length("LINES", size[0], DEFAULT_ROWS),
+        length("COLUMNS", size[size.length - 1], DEFAULT_COLUMNS));
+  }
+
+  private static int length(String variable, String measured, int fallback) {
+    String exported = System.getenv(variable);
+    String text = exported != null && LENGTH.matcher(exported).matches() ? exported : measured;
+    return LENGTH.matcher(text).matches() ? Integer.parseInt(text) : fallback;
+  }
+
+  /** The rows and the columns. Empty if there is no stty, or standard input is no terminal. */
+  private static String fromStty() {
+    ProcessBuilder stty =
+        new ProcessBuilder("stty", "size")
+            .redirectInput(ProcessBuilder.Redirect.INHERIT)
+            .redirectError(ProcessBuilder.Redirect.DISCARD);
+    try (InputStream out = stty.start().getInputStream()) {
+      return new String(out.readAllBytes(), StandardCharsets.US_ASCII).strip();
+    } catch (IOException missing) {
+      return "";
+    }
+  }
+}
