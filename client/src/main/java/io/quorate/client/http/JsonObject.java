@@ -51,6 +51,7 @@ public final class JsonObject {
         case START_ARRAY -> object.fields.put(name, readArray(parser));
         case VALUE_STRING -> object.fields.put(name, parser.getText());
         case VALUE_NUMBER_INT -> object.fields.put(name, parser.getLongValue());
+        case VALUE_NUMBER_FLOAT -> object.fields.put(name, parser.getDoubleValue());
         case VALUE_TRUE, VALUE_FALSE -> object.fields.put(name, parser.getBooleanValue());
         case VALUE_NULL -> object.fields.put(name, JsonToken.VALUE_NULL);
         default -> {}
@@ -104,7 +105,7 @@ public final class JsonObject {
 
   /** Whether the field is present, and neither null nor a floating-point number. */
   public boolean has(String name) {
-    return fields.containsKey(name) && !isNull(name);
+    return fields.containsKey(name) && !isNull(name) && !(fields.get(name) instanceof Double);
   }
 
   /** Whether the field is an explicit null. */
@@ -130,6 +131,11 @@ public final class JsonObject {
   /** An integer; the fallback if it is missing. */
   public long getLong(String name, long fallback) {
     return fields.get(name) instanceof Long number ? number : fallback;
+  }
+
+  /** Any number; the fallback if it is missing. */
+  public double getDouble(String name, double fallback) {
+    return fields.get(name) instanceof Number number ? number.doubleValue() : fallback;
   }
 
   /** A boolean; the fallback if it is missing. */
