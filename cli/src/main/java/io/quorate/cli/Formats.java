@@ -7,11 +7,19 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.HexFormat;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Formats keys and values for output. */
-final class Formats {
+/** Formats keys, values and times for output. */
+public final class Formats {
+  /**
+   * Invisible characters, such as those that reverse the direction of text, and line separators.
+   */
+  private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cf}\\p{Zl}\\p{Zp}]");
+
   private Formats() {}
 
   /**
@@ -39,6 +47,24 @@ final class Formats {
   static String escaped(byte[] value) {
     String text = utf8(value);
     return text == null ? hex(value) : escaped(text);
+  }
+
+  /** As {@link #escaped(String)}, for a report in which one name must not pass for another. */
+  public static String visible(String text) {
+    return INVISIBLE
+        .matcher(escaped(text))
+        .replaceAll(
+            match -> Matcher.quoteReplacement(hex(match.group().getBytes(StandardCharsets.UTF_8))));
+  }
+
+  /** A time in whole seconds, minutes, hours or days. */
+  public static String rounded(Duration time) {
+    if (time.toMinutes() < 2) {
+      return time.toSeconds() + " s";
+    } else if (time.toHours() < 2) {
+      return time.toMinutes() + " min";
+    }
+    return time.toDays() < 2 ? time.toHours() + " h" : time.toDays() + " d";
   }
 
   private static String hex(byte[] bytes) {

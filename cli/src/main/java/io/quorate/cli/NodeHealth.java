@@ -1,7 +1,6 @@
 package io.quorate.cli;
 
 import io.quorate.client.ClusterStatus;
-import java.time.Duration;
 
 /** A node's state in the words of an operator instead of those of the replication protocol. */
 record NodeHealth(ClusterStatus.Node node) {
@@ -45,15 +44,8 @@ record NodeHealth(ClusterStatus.Node node) {
     if (downtime.duration().isZero()) {
       return "down";
     }
-    return "down for " + rounded(downtime.duration()) + (downtime.lowerBound() ? " or more" : "");
-  }
-
-  private static String rounded(Duration time) {
-    if (time.toMinutes() < 2) {
-      return time.toSeconds() + " s";
-    } else if (time.toHours() < 2) {
-      return time.toMinutes() + " min";
-    }
-    return time.toDays() < 2 ? time.toHours() + " h" : time.toDays() + " d";
+    return "down for "
+        + Formats.rounded(downtime.duration())
+        + (downtime.lowerBound() ? " or more" : "");
   }
 }

@@ -53,6 +53,12 @@ final class UsageTest {
         "lock name --ttl 1ms true | a second",
         "get k --timeout 1h | 300s",
         "get k --ca missing.pem | no file",
+        "top --limit 0 | 1 to 100",
+        "top --interval 1m | 1ms to 10s",
+        "du --limit 1001 | 1 to 1000",
+        "holder | KEY",
+        "events --since 10 | its unit",
+        "events --key config/a | without a flag",
         "backup missing/file | directory"
       })
   void mistakeGetsOneLineAndStatusTwo(String line, String cause) throws IOException {

@@ -64,6 +64,13 @@ public final class ClusterOptions {
     return !urls.isEmpty();
   }
 
+  /** Whether {@code --key} has no effect, because there is no client certificate. */
+  public boolean hasUnusedKeyFlag(Terminal terminal) {
+    return key != null
+        && certificate == null
+        && terminal.variable(CommandCredentials.CERTIFICATE) == null;
+  }
+
   /** Whether the user has named a node, by flag or variable. */
   public boolean hasUrl(Terminal terminal) {
     return hasUrlFlag() || terminal.variable(URL_VARIABLE) != null;

@@ -38,7 +38,7 @@ public record CommandCredentials(
   /** This variable and the following ones are optional fallbacks for the corresponding flags. */
   private static final String CA = "QUORATE_CA";
 
-  private static final String CERTIFICATE = "QUORATE_CERT";
+  public static final String CERTIFICATE = "QUORATE_CERT";
   private static final String KEY = "QUORATE_KEY";
   private static final String TOKEN = "QUORATE_TOKEN";
   private static final String TOKEN_FILE = "QUORATE_TOKEN_FILE";

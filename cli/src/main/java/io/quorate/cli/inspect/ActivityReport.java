@@ -1,0 +1,109 @@
+package io.quorate.cli.inspect;
+
+import io.quorate.client.http.JsonObject;
+import io.quorate.command.table.Cell;
+import io.quorate.command.table.Table;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** A response of {@code /v1/activity} as tables. Keys come last, because they can be long. */
+record ActivityReport(JsonObject activity) {
+  /** A row of a ranking, which is one of "reads" or of "writes". */
+  private record Ranked(String type, JsonObject row) {}
+
+  /** The report with at most {@code limit} rows of each ranking. */
+  List<String> lines(int limit) {
+    List<String> lines = new ArrayList<>();
+    lines.add(summary());
+    lines.addAll(Cells.section(keys(limit)));
+    lines.addAll(Cells.section(clients(limit)));
+    lines.addAll(Cells.section(slowest(limit)));
+    lines.addAll(Cells.section(refused(limit)));
+    return lines;
+  }
+
+  private String summary() {
+    List<JsonObject> nodes = activity.getObjects("nodes");
+    return String.format(
+        Locale.ROOT,
+        "%s reads/s, %s writes/s, %s refused/s in the last %.1f s on %d of %s",
+        total("reads"),
+        total("writes"),
+        Cells.decimal(activity, "refused_per_second"),
+        activity.getDouble("window_ms", 0) / 1000,
+        nodes.stream().filter(Omissions::hasReported).count(),
+        Cells.count(nodes.size(), "node"));
+  }
+
+  private String total(String type) {
+    JsonObject traffic = activity.getObject(type);
+    return traffic == null ? Cells.MISSING : Cells.decimal(traffic, "per_second");
+  }
+
+  private Table<Ranked> keys(int limit) {
+    return ranking("keys", limit)
+        .column("BUSIEST CLIENT", Table.LEFT, ranked -> busiestClient(ranked.row()))
+        .column("KEY", Table.LEFT, ranked -> key(ranked.row()));
+  }
+
+  private Table<Ranked> clients(int limit) {
+    return ranking("clients", limit)
+        .column("CLIENT", Table.LEFT, ranked -> Cells.client(ranked.row()));
+  }
+
+  private Table<Ranked> ranking(String field, int limit) {
+    List<Ranked> rows = new ArrayList<>();
+    for (String type : List.of("reads", "writes")) {
+      JsonObject traffic = activity.getObject(type);
+      if (traffic != null) {
+        first(traffic, field, limit).forEach(row -> rows.add(new Ranked(type, row)));
+      }
+    }
+    return new Table<>(rows)
+        .cells("PER SECOND", ranked -> sampled(Cells.decimal(ranked.row(), "per_second")))
+        .column("TYPE", Table.LEFT, Ranked::type);
+  }
+
+  private Table<JsonObject> slowest(int limit) {
+    return withRequestColumns(
+        new Table<>(first(activity, "slowest", limit))
+            .column("SLOWEST", row -> Cells.decimal(row, "duration_ms") + " ms")
+            .column("STATUS", Table.LEFT, row -> Cells.number(row, "status")));
+  }
+
+  private Table<JsonObject> refused(int limit) {
+    return withRequestColumns(
+        new Table<>(first(activity, "refused", limit))
+            .cells("REFUSED", row -> sampled(Cells.number(row, "count")))
+            .column("REASON", Table.LEFT, row -> Cells.text(row, "reason")));
+  }
+
+  private static Table<JsonObject> withRequestColumns(Table<JsonObject> table) {
+    return table
+        .column("NODE", Table.LEFT, row -> Cells.text(row, "node"))
+        .column("CLIENT", Table.LEFT, Cells::client)
+        .column("REQUEST", Table.LEFT, row -> Cells.text(row, "operation") + " " + key(row));
+  }
+
+  private Cell sampled(String figure) {
+    return Cell.of(figure).unreliableIf(activity.getBoolean("estimated", false));
+  }
+
+  private static String busiestClient(JsonObject row) {
+    double total = row.getDouble("per_second", 0);
+    if (!row.has("client") || total <= 0) {
+      return Cells.client(row);
+    }
+    long percent = Math.round(100 * row.getDouble("client_per_second", 0) / total);
+    return Cells.client(row) + " (" + percent + "%)";
+  }
+
+  private static String key(JsonObject row) {
+    return Cells.text(row, "key") + (row.getBoolean("prefix", false) ? " (prefix)" : "");
+  }
+
+  private static List<JsonObject> first(JsonObject parent, String field, int limit) {
+    return parent.getObjects(field).stream().limit(limit).toList();
+  }
+}

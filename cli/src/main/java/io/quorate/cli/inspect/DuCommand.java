@@ -1,0 +1,68 @@
+package io.quorate.cli.inspect;
+
+import io.quorate.client.http.JsonObject;
+import io.quorate.client.http.Request;
+import io.quorate.command.CommandException;
+import io.quorate.command.Screen;
+import io.quorate.command.Terminal;
+import java.io.IOException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    description = {
+      "Prints the largest folders and values. A folder's size is that of its keys and values, without the node's overhead.",
+      "The scan is not a snapshot: it may miss writes that arrive while it runs."
+    })
+final class DuCommand extends InspectCommand {
+  private static final int MAX_LIMIT = 1000;
+
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "PREFIX",
+      description = "the folder to look into, such as users/ (default: all keys)")
+  private String prefix = "";
+
+  @Option(
+      names = "--delimiter",
+      paramLabel = "TEXT",
+      description = "what ends the name of a folder (default: /)")
+  private String delimiter = "/";
+
+  @Option(
+      names = "--limit",
+      paramLabel = "N",
+      description = "print this many folders, and this many values (default: 10)")
+  private int limit = 10;
+
+  @Override
+  void report(ReportClient client, Terminal terminal)
+      throws CommandException, IOException, InterruptedException {
+    UsageReport report = new UsageReport(scan(client, terminal));
+    print(terminal, report.lines(), report::writeFields);
+  }
+
+  private UsageTotals scan(ReportClient client, Terminal terminal)
+      throws CommandException, InterruptedException {
+    Request first =
+        withLimit(Request.get("/v1/usage"), limit, MAX_LIMIT)
+            .withParameter("prefix", prefix)
+            .withParameter("delimiter", delimiter);
+    UsageTotals totals = new UsageTotals(limit);
+    Screen screen = Screen.isAttached() ? Screen.measure() : null;
+    try (ScanProgress progress = new ScanProgress(terminal.err(), screen, System::nanoTime)) {
+      Request request = first;
+      while (true) {
+        JsonObject page = client.get(request, "folders").json();
+        totals.add(page);
+        String next = page.getString("next");
+        if (next == null) {
+          return totals;
+        }
+        progress.update(totals.all().keys(), page.getLong("remaining_keys", 0));
+        request = first.withParameter("after", next);
+      }
+    }
+  }
+}

@@ -1,0 +1,154 @@
+package io.quorate.cli.inspect;
+
+import io.quorate.cli.Formats;
+import io.quorate.client.cluster.LeaderSearch;
+import io.quorate.client.cluster.NodeReport;
+import io.quorate.client.cluster.Router;
+import io.quorate.client.http.Diagnosis;
+import io.quorate.client.http.NodeUrl;
+import io.quorate.client.http.Request;
+import io.quorate.client.http.Response;
+import io.quorate.client.http.Transport;
+import io.quorate.command.Advice;
+import io.quorate.command.CommandException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Requests reports from one node, and moves to another if that node fails or is too old. Prefers
+ * the leader, but needs none. Used by one thread.
+ */
+final class ReportClient {
+  private static final Duration RETRY_PAUSE = Duration.ofMillis(250);
+
+  private sealed interface Outcome {}
+
+  private record Received(Response response) implements Outcome {}
+
+  /**
+   * A failure that another node may not have.
+   *
+   * @param temporary whether the same node may succeed soon
+   */
+  private record Failed(String reason, boolean temporary) implements Outcome {}
+
+  private final Transport transport;
+  private final List<NodeUrl> given;
+  private final Duration timeout;
+  private final Router router;
+
+  /** The node that served the last request; null if none did. */
+  private @Nullable NodeUrl current;
+
+  ReportClient(Transport transport, List<NodeUrl> given, Duration timeout) {
+    this.transport = transport;
+    this.given = given;
+    this.timeout = timeout;
+    this.router = new Router(transport, given);
+  }
+
+  /**
+   * Returns a successful response. Retries until the timeout while nodes are busy or electing.
+   *
+   * @param requiredField tells the report from a page that a proxy sends in its place
+   */
+  Response get(Request request, String requiredField)
+      throws CommandException, InterruptedException {
+    if (current != null && send(current, request, requiredField) instanceof Received received) {
+      return received.response();
+    }
+    long deadlineNanos = System.nanoTime() + timeout.toNanos();
+    while (true) {
+      Outcome outcome = sendToAny(request, requiredField, deadlineNanos);
+      if (outcome instanceof Received received) {
+        return received.response();
+      }
+      if (outcome instanceof Failed failed && (!failed.temporary() || hasPassed(deadlineNanos))) {
+        throw CommandException.failed(failed.reason());
+      }
+      Thread.sleep(RETRY_PAUSE.toMillis());
+    }
+  }
+
+  /** If all nodes fail, returns a temporary failure, or else that of the preferred node. */
+  private Outcome sendToAny(Request request, String requiredField, long deadlineNanos)
+      throws CommandException, InterruptedException {
+    LeaderSearch.Result found = router.search(timeout);
+    NodeReport best = found.best();
+    if (best == null) {
+      return new Failed(Formats.visible(found.describe()) + Advice.on(found.diagnosis()), false);
+    }
+    Outcome outcome = send(best.url(), request, requiredField);
+    if (outcome instanceof Received) {
+      return outcome;
+    }
+    for (NodeUrl node : alternatives(found, best)) {
+      if (hasPassed(deadlineNanos)) {
+        break;
+      }
+      Outcome other = send(node, request, requiredField);
+      if (other instanceof Received) {
+        return other;
+      }
+      if (other instanceof Failed failed && failed.temporary()) {
+        outcome = failed;
+      }
+    }
+    return outcome;
+  }
+
+  /** Nodes that have just responded come first. */
+  private Set<NodeUrl> alternatives(LeaderSearch.Result found, NodeReport tried)
+      throws InterruptedException {
+    Set<NodeUrl> nodes = new LinkedHashSet<>();
+    found.others().forEach(node -> nodes.add(node.url()));
+    router.followersOf(tried).forEach(node -> nodes.add(node.url()));
+    nodes.addAll(given);
+    nodes.remove(tried.url());
+    return nodes;
+  }
+
+  /** Throws for a refusal that every node would repeat. */
+  private Outcome send(NodeUrl node, Request request, String requiredField)
+      throws CommandException {
+    current = null;
+    Response response;
+    try {
+      response = transport.send(node, request, timeout);
+    } catch (IOException failed) {
+      return new Failed(Diagnosis.describe(node, failed) + Advice.on(Diagnosis.of(failed)), false);
+    }
+    if (response.status() == 200 && response.json().has(requiredField)) {
+      current = node;
+      return new Received(response);
+    }
+    String detail = Formats.visible(response.describe());
+    boolean temporary = response.status() >= 500;
+    if (!response.isProblem()) {
+      return new Failed(
+          node + " responded with " + detail + Advice.on(Diagnosis.NOT_A_NODE), temporary);
+    }
+    return switch (response.status()) {
+      case 400, 414 -> throw CommandException.badUsage(detail);
+      case 401 -> throw CommandException.failed(detail + Advice.on(Diagnosis.UNAUTHORIZED));
+      case 403 -> throw CommandException.failed("permission denied: " + detail);
+      case 404 ->
+          new Failed(
+              "the cluster at "
+                  + node
+                  + " is too old for this command; upgrade its nodes to "
+                  + Omissions.FIRST_RELEASE
+                  + " or later",
+              false);
+      default -> new Failed(node + " is unavailable: " + detail, temporary);
+    };
+  }
+
+  private static boolean hasPassed(long deadlineNanos) {
+    return System.nanoTime() - deadlineNanos >= 0;
+  }
+}

@@ -1,0 +1,57 @@
+package io.quorate.cli.inspect;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class EventsCommandTest {
+  @AutoClose private final ScriptedNode node = new ScriptedNode("leader");
+
+  @Test
+  void eachEventIsOneLineWithItsAgeByTheNodesClock() {
+    node.respond(
+        """
+        {'now_ms':300000,'truncated':true,'events':[
+          {'time_ms':1500,'node':'','text':'no leader'},
+          {'time_ms':290000,'node':'b','text':'one\\ntwo','count':3,'last_time_ms':298000}]}
+        """);
+    Run run = Run.of(node.url(), "events");
+    assertThat(run.rows())
+        .containsExactly(
+            "TIME (UTC) AGO NODE EVENT",
+            "1970-01-01 00:00:01.500 4 min - no leader",
+            "1970-01-01 00:04:50.000 10 s b one\\ntwo (3 times, last 2 s ago)");
+    assertThat(run.err()).contains("older events are left out");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--since 10m, since=600s",
+    "a&b, key=a%26b",
+    "a --prefix, prefix=a",
+    "--prefix, prefix="
+  })
+  void argumentsSelectTheEvents(String arguments, String query) {
+    node.respond("{'events':[],'nodes':[{'state':'ok','audited':true}]}");
+    assertThat(Run.of(node.url(), "events " + arguments).status()).isZero();
+    assertThat(node.requests()).containsExactly("/v1/events?limit=200&" + query);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "false, false, 1, set AUDIT_PREFIXES on all nodes",
+    "true, false, 0, this key is not audited on b;",
+    "true, true, 0, search their logs"
+  })
+  void absenceOfWritesIsExplained(boolean onA, boolean onB, int exit, String explanation) {
+    String first = "{'id':'a','state':'ok','audited':" + onA + "}";
+    String second = "{'id':'b','state':'ok','audited':" + onB + "}";
+    node.respond("{'events':[],'nodes':[" + first + "," + second + "]}");
+    Run run = Run.of(node.url(), "events k");
+    assertThat(run.status()).isEqualTo(exit);
+    assertThat(run.err()).contains(explanation);
+  }
+}

@@ -1,0 +1,75 @@
+package io.quorate.cli.inspect;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.command.ExitStatus;
+import io.quorate.command.LoopbackPort;
+import java.io.IOException;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class ReportClientTest {
+  private static final String NO_EVENTS = "{'events':[]}";
+
+  @AutoClose private final ScriptedNode leader = new ScriptedNode("leader");
+  @AutoClose private final ScriptedNode follower = new ScriptedNode("follower");
+
+  @ParameterizedTest
+  @CsvSource({
+    "top, 404, 1, too old for this command; upgrade its nodes to 1.4",
+    "du, 403, 1, permission denied: the cause",
+    "holder k, 401, 1, the cause; give a valid token",
+    "events, 400, 2, the cause"
+  })
+  void refusalGetsOneLineAndNoRetry(String command, int status, int exit, String message) {
+    leader.refuse(status, "the cause");
+    Run run = Run.of(leader.url(), command);
+    assertThat(run.status()).isEqualTo(exit);
+    assertThat(run.err()).hasLineCount(1).contains(message);
+    assertThat(run.out()).isEmpty();
+    assertThat(leader.requests()).hasSize(1);
+  }
+
+  @Test
+  void oneRunningNodeIsEnoughEvenWithoutALeader() throws IOException {
+    follower.respond(NO_EVENTS);
+    try (LoopbackPort unused = LoopbackPort.reserve()) {
+      String down = "http://127.0.0.1:" + unused.number();
+      assertThat(Run.of(down, "events").err()).contains(down + " does not respond");
+      assertThat(Run.of(down + "," + follower.url(), "events").status()).isZero();
+    }
+  }
+
+  @Test
+  void upgradedFollowerStandsInForAnOldLeader() {
+    leader.refuse(404, "no such route");
+    follower.respond(NO_EVENTS);
+    assertThat(Run.of(leader.url() + "," + follower.url(), "events").status()).isZero();
+  }
+
+  @Test
+  void busyNodeIsRetried() {
+    leader.refuse(503, "busy");
+    leader.respond(NO_EVENTS);
+    assertThat(Run.of(leader.url(), "events").status()).isZero();
+  }
+
+  @Test
+  void scanContinuesOnAnotherNode() {
+    leader.respond("{'keys':2,'bytes':20,'folders':[],'next':'b'}");
+    leader.refuse(503, "stopping");
+    follower.respond("{'keys':1,'bytes':10,'folders':[]}");
+    assertThat(Run.of(leader.url() + "," + follower.url(), "du").rows()).contains("30 B in 3 keys");
+    assertThat(follower.requests()).singleElement().asString().endsWith("&after=b");
+  }
+
+  @Test
+  void pageOfAProxyIsNotAnEmptyReport() {
+    leader.respond("<h1>Sign in</h1>");
+    Run run = Run.of(leader.url(), "du");
+    assertThat(run.status()).isEqualTo(ExitStatus.FAILED);
+    assertThat(run.err()).contains("Sign in", "check the URL and any proxy");
+  }
+}

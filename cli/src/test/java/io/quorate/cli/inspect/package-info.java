@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.cli.inspect;
+
+import org.jspecify.annotations.NullMarked;
