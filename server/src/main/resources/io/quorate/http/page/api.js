@@ -1,11 +1,23 @@
 // Requests to this node, which forwards leader-only requests to the leader.
 
-/** Sends a request. Resolves to the status, the parsed JSON and the error text, if any. */
-export async function request(method, path, body, headers) {
+/** A node responds to a read within the read's timeout, unless the node is frozen. */
+const READ_TIMEOUT_MS = 30_000;
+
+/**
+ * Sends a request. Resolves to the status, the parsed JSON and the error text, if any.
+ * @param {string} method
+ * @param {string} path
+ * @param {BodyInit} [body]
+ * @param {Record<string, string>} [headers]
+ * @param {AbortSignal} [signal]
+ * @returns {Promise<{ok: boolean, status: number, json: unknown, problem: string}>}
+ */
+export async function request(method, path, body, headers, signal) {
   try {
     const response = await fetch(path, {
       method,
       body,
+      signal,
       headers: { Accept: 'application/json', 'Follower-Writes': 'forward', ...headers },
     });
     const text = await response.text();
@@ -15,15 +27,17 @@ export async function request(method, path, body, headers) {
     } catch {
       // Not JSON: the raw text is shown instead.
     }
-    return { ok: response.ok, status: response.status, json, problem: json?.detail ?? text };
-  } catch (error) {
-    return { ok: false, status: 0, json: null, problem: `no response: ${error.message}` };
+    const isProxyPage = response.headers.get('Content-Type')?.startsWith('text/html');
+    const problem = json?.detail ?? (isProxyPage ? `a proxy responded with status ${response.status}` : text);
+    return { ok: response.ok, status: response.status, json, problem };
+  } catch {
+    return { ok: false, status: 0, json: null, problem: 'no response from this node' };
   }
 }
 
 /** Reads the confirmed state or, if no leader serves it, this node's own. The result then has `local`. */
 export async function readNewest(path, parameters) {
-  const read = consistency => request('GET', `${path}?${new URLSearchParams({ ...parameters, consistency, timeout: '2s' })}`);
+  const read = consistency => request('GET', `${path}?${new URLSearchParams({ ...parameters, consistency, timeout: '2s' })}`, undefined, {}, AbortSignal.timeout(READ_TIMEOUT_MS));
   const confirmed = await read('confirmed');
   return confirmed.status >= 500 ? { ...(await read('local')), local: true } : confirmed;
 }

@@ -3,6 +3,7 @@
 import { onWidth, shape, textWidth } from './dom.js';
 import { Journey } from './journey.js';
 import { NodeMenu } from './menu.js';
+import { compareIds, learnNames, shortName } from './names.js';
 
 const ROW = 58;
 const ZONE_LINE = 16;
@@ -62,12 +63,20 @@ export class ClusterPicture {
 
   show({ status, writes }) {
     const followers = status.followers ?? [];
+    this.isStale = false;
     this.leader = { id: status.id, epoch: status.epoch };
     this.zones = new Map([status, ...followers].map(node => [node.id, node.zone]));
     this.names = new Map(followers.map(follower => [follower.id, follower.name]));
     this.reported = new Map([[status.id, 'leads'], ...followers.map(follower => [follower.id, stateOf(follower)])]);
     this.update();
     this.journey.queue(writes.findLast(write => write.ack_us.length === followers.length), followers.map(follower => follower.id));
+  }
+
+  /** Marks the states as old, until the leader reports again. */
+  markStale() {
+    this.isStale = true;
+    this.journey.queue(null, []);
+    this.update();
   }
 
   /** Shows the cluster without a leader. */
@@ -83,17 +92,19 @@ export class ClusterPicture {
    */
   showFaults(faults) {
     this.faults = faults;
+    learnNames(faults.nodes.keys());
     this.update();
   }
 
   nodes() {
-    const ids = [...new Set([...this.reported.keys(), ...(this.faults?.nodes.keys() ?? [])])].sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
+    const ids = [...new Set([...this.reported.keys(), ...(this.faults?.nodes.keys() ?? [])])].sort(compareIds);
     return ids.map(id => {
       const { state: process = 'runs', cutFrom = [] } = this.faults?.nodes.get(id) ?? {};
       const leads = id === this.leader?.id;
       const reported = leads ? `leads, epoch ${this.leader.epoch}` : this.leader ? this.reported.get(id) ?? 'unreachable' : 'has no leader';
-      const state = process === 'runs' ? reported : process;
-      return { id, name: this.names.get(id) ?? id, zone: this.zones.get(id), leads, state, gone: process !== 'runs' || state === 'unreachable', cutFrom };
+      const known = this.isStale && this.leader ? `was ${leads ? 'the leader' : reported}` : reported;
+      const state = process === 'runs' ? known : process;
+      return { id, name: shortName(this.names.get(id) ?? id), zone: this.zones.get(id), leads, state, gone: process !== 'runs' || reported === 'unreachable', cutFrom };
     });
   }
 
@@ -165,7 +176,7 @@ export class ClusterPicture {
     name.style.fontSize = `${size}px`;
     const state = shape('text', { x, y: y + 19, class: node.gone ? 'quiet bad' : 'quiet' }, node.state);
     const zone = node.zone ? shape('text', { x, y: y + 19 + ZONE_LINE, class: 'quiet' }, elided(`zone ${node.zone}`, nodes.map(one => one.zone ?? ''), width - 14, 13)) : null;
-    const shapes = [shape('title', {}, node.name), rect, name, state, zone];
+    const shapes = [shape('title', {}, node.id), rect, name, state, zone];
     const label = `${node.name}, ${node.zone ? `zone ${node.zone}, ` : ''}${node.state}`;
     if (node.leads && !this.faults) return { group: shape('g', { role: 'img', 'aria-label': label }, ...shapes) };
     const open = () => this.menu.open(node, this.actions(node), frame, node.leads);
@@ -184,7 +195,7 @@ export class ClusterPicture {
     const cut = node.cutFrom.includes(leader.id);
     const cx = x2 - Math.min(46, (x2 - x1) * 0.25);
     const cy = y1 + ((y2 - y1) * (cx - x1)) / (x2 - x1);
-    const label = `${cut ? 'Repair' : 'Cut'} the link between ${leader.id} and ${node.id}`;
+    const label = `${cut ? 'Repair' : 'Cut'} the link between ${leader.name} and ${node.name}`;
     return control({ 'data-link': node.id, 'aria-label': label }, () => this.faults.toggle(leader.id, node.id),
       shape('title', {}, label),
       shape('circle', { cx, cy, r: 21, fill: 'transparent' }),

@@ -30,8 +30,12 @@ function describeEntry(entry) {
 }
 
 export class KeyEditor {
-  /** @param {() => void} changed called after a write or a delete */
-  constructor(container, changed) {
+  /**
+   * @param {() => void} changed called after a write or a delete
+   * @param {(key: string) => void} selected called with the key of each action, and with '' while the user types another
+   */
+  constructor(container, changed, selected) {
+    this.selected = selected;
     this.changed = changed;
     /** The key and revision that the user has last read or written; null if there is none. */
     this.seen = null;
@@ -63,6 +67,7 @@ export class KeyEditor {
       return;
     }
     this.report('Waiting for the response…');
+    this.selected(this.name);
     this.key.readOnly = true;
     this.running = run(this.name).finally(() => (this.key.readOnly = false));
     await this.running;
@@ -86,15 +91,16 @@ export class KeyEditor {
 
   rename() {
     this.name = this.key.value;
+    this.selected('');
     this.report('');
   }
 
   async open(key) {
     await this.cancelUnconfirmedWrite();
-    if (this.key.readOnly) return;
+    await this.running;
     this.name = this.key.value = key;
-    this.key.scrollIntoView({ block: 'nearest' });
-    this.perform(() => this.read(key));
+    await this.perform(() => this.read(key));
+    this.key.closest('section').scrollIntoView({ block: 'nearest' });
   }
 
   seenOf(key) {

@@ -3,6 +3,7 @@
 import { request } from './api.js';
 import { button, counted, element, setText } from './dom.js';
 import { guard } from './guard.js';
+import { shortName } from './names.js';
 import { missingVoters } from './outage.js';
 
 /** How many nodes may fail, and why. Empty if the leader is of a release that does not report it. */
@@ -39,9 +40,9 @@ export class Leadership {
     const explanation =
       status.failover === 'automatic'
         ? status.spare_nodes > 0
-          ? `A switchover loses no writes; new writes pause briefly. If ${status.id} fails, the others elect a new leader.`
+          ? `A switchover loses no writes; new writes pause briefly. If ${shortName(status.id)} fails, the others elect a new leader.`
           : 'If one more node fails, too few remain to elect a leader.'
-        : `If ${status.id} fails, an operator must promote another node.`;
+        : `If ${shortName(status.id)} fails, an operator must promote another node.`;
     setText(this.tolerance, toleranceOf(status));
     if (this.leaderless) this.more.replaceChildren();
     this.leaderless = false;
@@ -64,7 +65,7 @@ export class Leadership {
     this.leaderless = true;
     this.tolerance.textContent = '';
     setText(this.text, `Writes are unavailable without a leader. ${outlook}`);
-    setText(this.promotion, `Promote ${status.id}`);
+    setText(this.promotion, `Promote ${shortName(status.id)}`);
     this.promotion.hidden = short || !manual;
     this.forcing.hidden = !short || status.election.reachable <= followersToServe;
   }
@@ -83,7 +84,7 @@ export class Leadership {
     if (force ? guard.blocks(this.more) : !(await guard.confirm(this.more, 'This node will start an election, and replace the leader if it wins.'))) return;
     this.report('Requesting votes…');
     const { ok, json, problem } = await request('POST', `v1/promote?timeout=5s${force ? '&force=true' : ''}`);
-    this.report(ok ? `${json.id} leads now, with epoch ${json.epoch}.` : problem, ok ? 'good' : 'bad');
+    this.report(ok ? `${shortName(json.id)} leads now, with epoch ${json.epoch}.` : problem, ok ? 'good' : 'bad');
     if (json?.needed > json?.grants && !force) this.offerForce();
   }
 

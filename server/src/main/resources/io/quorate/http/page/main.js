@@ -1,16 +1,25 @@
 // Shows the cluster that this node belongs to.
 
+import { ActivityView } from './activity.js';
 import { request } from './api.js';
 import { ArrivalsTable } from './arrivals.js';
 import { byId, counted, setText } from './dom.js';
 import { ClusterPicture } from './cluster.js';
+import { followEvents } from './eventfeed.js';
+import { EventList } from './eventlist.js';
 import { follow } from './feed.js';
-import { guard } from './guard.js';
+import { sentence } from './format.js';
+import { guard, injectsDelay } from './guard.js';
+import { ClusterHistory } from './history.js';
 import { Keys } from './keys.js';
 import { Leadership } from './leadership.js';
+import { learnNames, shortName, withShortNames } from './names.js';
 import { electionShortfall, otherProblems, writeShortfall } from './outage.js';
 import { QuorumChart } from './quorums.js';
 import { Settings } from './settings.js';
+import { StaleNotice } from './stale.js';
+import { Timeline } from './timeline.js';
+import { setDefaultView } from './views.js';
 import { ZoneTable } from './zones.js';
 
 /** Shows the outcome of an action below the cluster picture. */
@@ -20,28 +29,36 @@ export function reportAction(text, kind = '') {
 }
 
 async function handOver(id) {
-  if (!(await guard.confirm(byId('cluster'), `${id} will become the leader. The writes of all clients will pause briefly.`))) return;
-  reportAction(`Transferring leadership to ${id}. No write is lost; new writes pause briefly.`);
+  if (!(await guard.confirm(byId('cluster'), `${shortName(id)} will become the leader. The writes of all clients will pause briefly.`))) return;
+  reportAction(`Transferring leadership to ${shortName(id)}. No write is lost; new writes pause briefly.`);
   const { ok, json, problem } = await request('POST', `v1/switchover?to=${encodeURIComponent(id)}`);
-  reportAction(ok ? `${json.to} leads now. Writes waited ${Math.round(json.paused_ms)} ms.` : problem, ok ? 'good' : 'bad');
+  reportAction(ok ? `${shortName(json.to)} leads now. Writes waited ${Math.round(json.paused_ms)} ms.` : problem, ok ? 'good' : 'bad');
 }
 
 export const picture = new ClusterPicture(byId('cluster'), byId('journey-text'), handOver);
 const leadership = new Leadership(byId('leadership'));
+export const quorumChart = new QuorumChart(byId('cost'), byId('cost-text'));
+export const settings = new Settings(byId('settings'));
 const parts = [
   picture,
   new ArrivalsTable(byId('arrivals')),
-  new QuorumChart(byId('cost'), byId('cost-text')),
+  quorumChart,
   new ZoneTable(byId('zones')),
-  new Settings(byId('settings')),
+  settings,
   leadership,
 ];
-new Keys(byId('keys')).list();
+const clusterHistory = new ClusterHistory();
+export const timeline = new Timeline(clusterHistory);
+const eventList = new EventList(clusterHistory);
+const staleNotice = new StaleNotice();
+new ActivityView();
+new Keys(byId('listing'), byId('editor'));
 
 function setSummary(text, outage = '', status = {}) {
-  setText(byId('summary'), text);
+  // Outside a playground, the headline is where an operator finds the leader's full id.
+  setText(byId('summary'), picture.faults ? withShortNames(text) : text);
   setText(byId('outage'), outage);
-  setText(byId('problems'), otherProblems(status, outage));
+  setText(byId('problems'), withShortNames(otherProblems(status, outage)));
 }
 
 function showStoreSize({ store_bytes: bytes, store_limit_bytes: limit }) {
@@ -59,6 +76,7 @@ function nameFollowers({ id, leader_url: url, followers = [] }) {
     if (follower.last_contact_ms != null) idsByUrl.set(follower.url, follower.id);
     follower.name = idsByUrl.get(follower.url) ?? follower.id;
   }
+  learnNames([id, ...followers.map(follower => follower.name)]);
 }
 
 /** Under load, every follower lacks the newest writes. One is behind if it lacks any that are this old. */
@@ -86,16 +104,26 @@ function headline({ id, serving, health = [], followers = [] }) {
   return `${id} leads, and ${streaming === followers.length ? all : some} ${current > 1 ? 'have' : 'has'} its writes`;
 }
 
-/** Explains why no figures arrive: there is no leader, or this node cannot reach it. */
+/** A frozen node accepts the connection, and never responds. */
+const STATUS_TIMEOUT_MS = 3000;
 let statusPending = false;
+let figuresArrived = 0;
+
+/** Explains why no figures arrive: there is no leader, this node cannot reach it, or this node is down. */
 async function explain(silence) {
+  staleNotice.markStale(!picture.faults);
+  picture.markStale();
   if (statusPending) return;
   statusPending = true;
-  const { json } = await request('GET', 'v1/status');
+  const arrivedBefore = figuresArrived;
+  const { ok, json, problem } = await request('GET', 'v1/status', undefined, {}, AbortSignal.timeout(STATUS_TIMEOUT_MS));
   statusPending = false;
+  if (figuresArrived !== arrivedBefore) return;
   guard.start();
   if (!json) {
     setSummary(picture.faults ? 'No node responds' : 'This node does not respond');
+  } else if (!ok) {
+    setSummary('This node does not report its status', sentence(problem));
   } else if (json.leader && !json.election) {
     setSummary(`Waiting for data from ${json.leader}`);
     if (json.failover === 'manual' && json.role === 'follower') leadership.showNone(json);
@@ -107,7 +135,10 @@ async function explain(silence) {
 
 follow(
   figures => {
+    figuresArrived++;
+    staleNotice.markFresh();
     guard.start(figures);
+    setDefaultView(guard.isLab || injectsDelay(figures.config) ? 'lab' : 'cluster');
     nameFollowers(figures.status);
     markBehind(figures.status);
     setSummary(headline(figures.status), writeShortfall(figures.status, remedy()), figures.status);
@@ -115,3 +146,16 @@ follow(
     parts.forEach(part => part.show(figures));
   },
   silence => explain(silence));
+
+followEvents(
+  report => {
+    clusterHistory.merge(report);
+    learnNames(report.nodes.map(node => node.id));
+    staleNotice.setMembers(report.nodes);
+    timeline.show();
+    eventList.show();
+  },
+  problem => {
+    timeline.showFailure(problem);
+    eventList.showFailure();
+  });

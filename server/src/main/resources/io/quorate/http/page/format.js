@@ -1,0 +1,73 @@
+// Texts for times, rates, clients and users' keys.
+
+/** @import { Client } from './types.js' */
+
+/** Characters that are invisible, or reorder the text around them. */
+const UNPRINTABLE = /[\p{Control}\p{Bidi_Control}\p{Zl}\p{Zp}]/gu;
+
+const CLOCK = new Intl.DateTimeFormat('en-GB', { timeStyle: 'medium' });
+const DAY = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'short' });
+
+/** @param {string} text */
+export function printable(text) {
+  return text.replace(UNPRINTABLE, character => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
+}
+
+/** @param {string} text */
+export function capitalized(text) {
+  return text.charAt(0).toUpperCase() + text.slice(1);
+}
+
+/** @param {string} text */
+export function sentence(text) {
+  return capitalized(printable(text)).replace(/\.?$/, '.');
+}
+
+/** @param {number} ms */
+export function duration(ms) {
+  const seconds = ms / 1000;
+  if (seconds < 1) {
+    return `${Math.round(ms)} ms`;
+  }
+  if (seconds < 120) {
+    return `${seconds.toFixed(seconds < 10 ? 1 : 0)} s`;
+  }
+  return seconds < 7200 ? `${Math.round(seconds / 60)} min` : `${Math.round(seconds / 3600)} h`;
+}
+
+/**
+ * The time of day in the browser's time zone.
+ * @param {number} unixMs
+ * @param {number} [decimals] of the second
+ */
+export function clockTime(unixMs, decimals = 0) {
+  const millis = String(new Date(unixMs).getMilliseconds()).padStart(3, '0');
+  return CLOCK.format(unixMs) + (decimals > 0 ? `.${millis.slice(0, decimals)}` : '');
+}
+
+/**
+ * The time of day, with the date unless that is today.
+ * @param {number} unixMs
+ * @param {number} [decimals] of the second
+ */
+export function timestamp(unixMs, decimals) {
+  const day = DAY.format(unixMs);
+  return (day === DAY.format(Date.now()) ? '' : `${day} `) + clockTime(unixMs, decimals);
+}
+
+/** @param {number} perSecond */
+export function rate(perSecond) {
+  return perSecond.toLocaleString('en', { maximumFractionDigits: perSecond < 10 ? 1 : 0 });
+}
+
+/** @param {Client | null | undefined} client absent if it is unknown, or hidden from this user */
+export function clientName(client) {
+  if (!client?.address) {
+    return printable(client?.name || 'an unidentified client');
+  }
+  const { name, address, forwarded } = client;
+  if (forwarded) {
+    return printable(`${name || 'a client'} via ${address}`);
+  }
+  return printable(name ? `${name} at ${address}` : address);
+}

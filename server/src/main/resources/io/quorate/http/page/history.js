@@ -1,0 +1,142 @@
+// Accumulates the responses of /v1/events. A node's history dies with the node, so the page keeps what it has seen.
+
+/** @import { ClusterEvent, EventReport, Interval, Outage, RoleSpan, TimelineNode, WriteSecond } from './types.js' */
+/** @typedef {TimelineNode & {roles: RoleSpan[], isMember: boolean}} NodeHistory */
+
+const KEPT_MS = 660_000;
+const MAX_EVENTS = 500;
+
+/**
+ * @param {Interval} one
+ * @param {Interval} other
+ */
+export function overlap(one, other) {
+  return one.from_ms <= other.to_ms && other.from_ms <= one.to_ms;
+}
+
+export class ClusterHistory {
+  /** The time of the latest response; 0 before the first. */
+  nowMs = 0;
+
+  /** @type {Map<string, NodeHistory>} By URL, because a node's id is unknown until it responds. */
+  nodes = new Map();
+
+  /** @type {ClusterEvent[]} Oldest first. */
+  events = [];
+
+  /** @type {Outage[]} */
+  outages = [];
+
+  /** @type {WriteSecond[]} */
+  writes = [];
+
+  /** @param {EventReport} response */
+  merge(response) {
+    const report = structuredClone(response);
+    this.#adoptClock(report.nodes);
+    this.nowMs = report.now_ms;
+    this.#mergeNodes(report.nodes);
+    this.#mergeEvents(report.events);
+    this.#mergeOutages(report.outages);
+    this.#mergeWrites(report.writes);
+  }
+
+  /**
+   * Behind a load balancer, responses come from nodes with different clocks. Both nodes report when each member
+   * started, which gives the difference.
+   * @param {TimelineNode[]} nodes
+   */
+  #adoptClock(nodes) {
+    if (nodes.some(node => node.self && this.nodes.get(node.url)?.self)) {
+      return;
+    }
+    const [shift = 0] = nodes
+      .filter(node => (node.started_ms ?? Infinity) < this.nowMs)
+      .map(node => (node.started_ms ?? NaN) - (this.nodes.get(node.url)?.started_ms ?? NaN))
+      .filter(Number.isFinite)
+      .toSorted((one, other) => Math.abs(one) - Math.abs(other));
+    for (const interval of [...this.outages, ...[...this.nodes.values()].flatMap(node => node.roles)]) {
+      interval.from_ms += shift;
+      interval.to_ms += shift;
+    }
+    this.events.forEach(event => (event.time_ms += shift));
+    this.writes.forEach(second => (second.time_ms += 1000 * Math.round(shift / 1000)));
+  }
+
+  /** @param {Interval} interval */
+  #isKept(interval) {
+    return overlap(interval, { from_ms: this.nowMs - KEPT_MS, to_ms: this.nowMs });
+  }
+
+  /** @param {TimelineNode[]} nodes */
+  #mergeNodes(nodes) {
+    for (const [url, known] of this.nodes) {
+      known.isMember = false;
+      known.roles = known.roles.filter(span => this.#isKept(span));
+      if (known.roles.length === 0) {
+        this.nodes.delete(url);
+      }
+    }
+    for (const node of nodes) {
+      const known = this.nodes.get(node.url);
+      const id = node.state === 'ok' ? node.id : (known?.id ?? node.id);
+      const reported = node.roles ?? [];
+      const earlier = (known?.roles ?? []).filter(span => !isReplaced(span, reported));
+      this.nodes.set(node.url, { ...node, id, roles: [...earlier, ...reported], isMember: true });
+    }
+  }
+
+  /** @param {ClusterEvent[]} events */
+  #mergeEvents(events) {
+    // An outage is derived from the nodes that respond, so its id can change.
+    const outages = events.filter(event => event.kind === 'outage').map(intervalOf);
+    const earlier = this.events
+      .filter(event => event.time_ms <= this.nowMs && !event.ongoing)
+      .filter(event => event.kind !== 'outage' || !outages.some(outage => overlap(outage, intervalOf(event))));
+    const byId = new Map(earlier.map(event => [event.id, event]));
+    for (const event of events) {
+      // The first time stays: each response corrects the skew anew, which would reorder close events.
+      const known = byId.get(event.id);
+      byId.set(event.id, { ...known, ...event, time_ms: known?.time_ms ?? event.time_ms });
+    }
+    this.events = [...byId.values()].toSorted((one, other) => one.time_ms - other.time_ms).slice(-MAX_EVENTS);
+  }
+
+  /** @param {Outage[]} outages */
+  #mergeOutages(outages) {
+    const ended = this.outages.filter(known => !known.ongoing && this.#isKept(known));
+    this.outages = [...ended.filter(known => !outages.some(outage => overlap(outage, known))), ...outages];
+  }
+
+  /** @param {WriteSecond[]} writes */
+  #mergeWrites(writes) {
+    /** @type {Map<string, WriteSecond>} */
+    const merged = new Map();
+    for (const second of [...this.writes, ...writes]) {
+      const id = `${Math.round(second.time_ms / 1000)} ${second.leader}`;
+      const replacesMeasurement = second.estimated && merged.get(id)?.estimated === false;
+      if (!replacesMeasurement && this.#isKept(intervalOf(second))) {
+        merged.set(id, second);
+      }
+    }
+    this.writes = [...merged.values()];
+  }
+}
+
+/**
+ * @param {{time_ms: number, duration_ms?: number}} event
+ * @returns {Interval}
+ */
+export function intervalOf({ time_ms: time, duration_ms: length = 0 }) {
+  return { from_ms: time, to_ms: time + length };
+}
+
+/**
+ * An estimate never replaces a node's own report. Compares the span's middle, because its ends vary between responses.
+ * @param {RoleSpan} span
+ * @param {RoleSpan[]} reported
+ */
+function isReplaced(span, reported) {
+  const middle = (span.from_ms + span.to_ms) / 2;
+  return reported.some(newer => newer.from_ms <= middle && (span.estimated || !newer.estimated));
+}

@@ -1,0 +1,127 @@
+// Who holds the open key as a lock or a lease, who waits for it, and who has written or deleted it.
+
+import { byId, counted, element } from './dom.js';
+import { clientName, duration, sentence, timestamp } from './format.js';
+import { inspect, Poller } from './poll.js';
+import { render } from './render.js';
+import { currentView } from './views.js';
+import { keyLink, missingNodes, note, table, withDetail } from './widgets.js';
+
+/** @import { AuditReport, Holders } from './types.js' */
+
+const HOLDER_INTERVAL_MS = 1000;
+const AUDIT_INTERVAL_MS = 3000;
+const SHOWN_WRITES = 8;
+const RESTRICTED = 'Only an administrator sees other clients.';
+
+/** @type {Record<string, string>} */
+const OPERATIONS = {
+  put: 'Written',
+  delete: 'Deleted',
+  renew: 'Renewed',
+  add: 'Added to',
+  delete_prefix: 'Deleted with its prefix',
+  expire: 'Expired',
+  revoke: 'Deleted with its lease',
+};
+
+export class KeyDetails {
+  #key = '';
+
+  #pollers = [
+    new Poller({
+      intervalMs: () => (this.#isVisible() ? HOLDER_INTERVAL_MS : null),
+      load: () => inspect('v1/holders', { key: this.#key }),
+      arrived: showHolders,
+      failed: problem => {
+        render(byId('holder'), note(`Whether a client holds this key is not known. ${sentence(problem)}`));
+        render(byId('waiters'));
+      },
+    }),
+    new Poller({
+      intervalMs: () => (this.#isVisible() ? AUDIT_INTERVAL_MS : null),
+      load: () => inspect('v1/events', { key: this.#key, limit: String(SHOWN_WRITES) }),
+      arrived: showWrites,
+      failed: problem => render(byId('key-history'), note(`The recent writes are not known. ${sentence(problem)}`)),
+    }),
+  ];
+
+  /** @param {string} key empty to show none */
+  show(key) {
+    if (key !== this.#key) {
+      ['holder', 'waiters', 'key-history'].forEach(id => render(byId(id)));
+    }
+    this.#key = key;
+    byId('key-hint').hidden = key !== '';
+    this.#pollers.forEach(poller => poller.restart());
+  }
+
+  #isVisible() {
+    return this.#key !== '' && currentView() === 'keys';
+  }
+}
+
+/** @param {Holders} holders */
+function showHolders(holders) {
+  const { waiters, waiting } = holders;
+  const rows = waiters.map(({ client, waiting_ms: ms }, index) => [
+    `${index + 1}. ${clientName(client)}`,
+    duration(ms),
+  ]);
+  const isLock = holders.expires_in_ms !== undefined || waiting > 0;
+  render(byId('holder'), ...(isLock ? [element('h3', {}, 'Lock or lease'), describeHolder(holders)] : []));
+  render(
+    byId('waiters'),
+    table(['waiting, in order', 'for'], rows, isLock ? 'Nobody waits.' : ''),
+    note(waiting > rows.length ? `And ${counted(waiting - rows.length, 'more client')}.` : ''),
+    note(isLock && holders.restricted ? RESTRICTED : ''),
+  );
+}
+
+/** @param {Holders} holders */
+function describeHolder({ held, holder, lease, expires_in_ms: expiresIn, attached_keys: attached }) {
+  if (expiresIn === undefined) {
+    return note(held ? 'The key does not expire, so it is held until somebody deletes it.' : 'Nobody holds it.');
+  }
+  const title = element(
+    'strong',
+    {},
+    holder ? `Held by ${clientName(holder.client)}` : 'The holder is not known until its next renewal',
+    ...(lease ? [', through the lease ', keyLink(lease)] : []),
+  );
+  const facts = [
+    holder ? `Renewed ${duration(holder.renewed_ms_ago)} ago.` : '',
+    `Expires in ${duration(expiresIn)}.`,
+    attached ? `${counted(attached, 'key is', 'keys are')} attached.` : '',
+  ];
+  return withDetail(title, facts.join(' '));
+}
+
+/** @param {AuditReport} report */
+function showWrites({ events, nodes, restricted, truncated, now_ms: now }) {
+  const rows = events
+    .toReversed()
+    .map(({ operation, client, revision, outcome, time_ms: time }) => [
+      withDetail(
+        `${OPERATIONS[operation] ?? operation}${client ? ` by ${clientName(client)}` : ''}`,
+        `revision ${revision}, ${outcome === 'unknown' ? 'outcome unknown' : outcome}`,
+      ),
+      withDetail(timestamp(time), `${duration(Math.max(0, now - time))} ago`),
+    ]);
+  const isAudited = nodes.some(node => node.audited);
+  const whenEmpty = isAudited
+    ? 'No node remembers a write to this key. Older writes are in the audit log of the node that led.'
+    : 'This key is not audited. To see who writes and deletes it, add its prefix to AUDIT_PREFIXES on all nodes.';
+  const notes = [
+    isAudited && nodes.some(node => node.audited === false) ? 'AUDIT_PREFIXES covers this key only on some nodes.' : '',
+    isAudited ? missingNodes(nodes) : '',
+    truncated ? 'For earlier writes, run quorate events with the key.' : '',
+    restricted && rows.length > 0 ? RESTRICTED : '',
+  ];
+  render(
+    byId('key-history'),
+    element('h3', {}, 'Recent writes'),
+    table(['newest first', 'when'], rows, whenEmpty),
+    note(notes.join(' ').trim()),
+  );
+}

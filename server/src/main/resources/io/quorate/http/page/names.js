@@ -1,0 +1,53 @@
+// Short names for nodes. By default, a node's id is its host and port, most of which all nodes share.
+
+const ADDRESS = /^(.+):(\d+)$/;
+const IP_ADDRESS = /^[\d.]+$|^\[/;
+
+/** A word that may be a node's id or URL. */
+const WORD = /(?:https?:\/\/)?([\w[][\w.:[\]-]*\w)/g;
+
+/** @type {Map<string, string>} */
+let shortNames = new Map();
+
+/** @param {string} id */
+function withoutDomain(id) {
+  const host = ADDRESS.exec(id)?.[1];
+  if (host === undefined) {
+    return id;
+  }
+  return IP_ADDRESS.test(host) ? host : host.replace(/\..*/, '');
+}
+
+/** @param {string} id */
+function byPort(id) {
+  return id.replace(ADDRESS, 'node $2');
+}
+
+/**
+ * Adds nodes, and chooses the first form of name that tells all of them apart.
+ * @param {Iterable<string>} ids
+ */
+export function learnNames(ids) {
+  const all = [...new Set([...shortNames.keys(), ...ids])];
+  const shorten = [withoutDomain, byPort].find(form => new Set(all.map(form)).size === all.length);
+  shortNames = new Map(all.map(id => [id, shorten?.(id) ?? id]));
+}
+
+/** @param {string} id */
+export function shortName(id) {
+  return shortNames.get(id) ?? id;
+}
+
+/** @param {string} text a sentence that may name nodes */
+export function withShortNames(text) {
+  return text.replace(WORD, (word, /** @type {string} */ id) => shortNames.get(id) ?? word);
+}
+
+/**
+ * Sorts node-2 before node-10.
+ * @param {string} one
+ * @param {string} other
+ */
+export function compareIds(one, other) {
+  return one.localeCompare(other, 'en', { numeric: true });
+}

@@ -1,0 +1,122 @@
+// The parts of the nodes' responses that the page reads; see openapi.yaml. Only the type checker loads this module.
+// oxlint-disable unicorn/no-empty-file
+
+/**
+ * @template T
+ * @typedef {{ok: true, body: T} | {ok: false, problem: string}} Reply
+ */
+
+/** @typedef {{name: string, address: string, forwarded?: boolean}} Client */
+
+/**
+ * @typedef {object} GatheredNode
+ * @property {string} id
+ * @property {string} url
+ * @property {string} [advertise_url]
+ * @property {boolean} self
+ * @property {'ok' | 'unreachable' | 'too_old' | 'refused'} state
+ */
+
+// GET /v1/events. Times are Unix milliseconds on the clock of the node that responds.
+
+/** @typedef {{from_ms: number, to_ms: number}} Interval */
+/** @typedef {'leader' | 'stalled' | 'follower' | 'candidate' | 'leaderless' | 'paused' | 'removed'} Role */
+/** @typedef {Interval & {role: Role, epoch: number, estimated: boolean}} RoleSpan */
+/** @typedef {Interval & {ongoing: boolean, estimated: boolean}} Outage */
+/** @typedef {{time_ms: number, count: number, leader: string, estimated: boolean, mean_us?: number, p99_us?: number}} WriteSecond */
+/** @typedef {GatheredNode & {started_ms?: number, roles?: RoleSpan[]}} TimelineNode */
+
+/**
+ * @typedef {object} ClusterEvent
+ * @property {string} id
+ * @property {number} time_ms
+ * @property {string} node
+ * @property {string} kind
+ * @property {boolean} warning
+ * @property {string} text
+ * @property {number} count
+ * @property {number} [epoch]
+ * @property {string} [candidate]
+ * @property {number} [duration_ms]
+ * @property {boolean} [ongoing]
+ */
+
+/**
+ * @typedef {object} EventReport
+ * @property {number} now_ms
+ * @property {ClusterEvent[]} events
+ * @property {TimelineNode[]} nodes
+ * @property {Outage[]} outages
+ * @property {WriteSecond[]} writes
+ */
+
+/** @typedef {{time_ms: number, operation: string, revision: string, outcome: string, client?: Client}} AuditedWrite */
+
+/**
+ * @typedef {object} AuditReport
+ * @property {number} now_ms
+ * @property {boolean} restricted
+ * @property {boolean} truncated
+ * @property {AuditedWrite[]} events
+ * @property {(GatheredNode & {audited?: boolean})[]} nodes
+ */
+
+// GET /v1/activity
+
+/** @typedef {{operation: string, key: string | null, client: Client | null, status: number, age_ms: number, node: string}} SampledRequest */
+
+/**
+ * @typedef {object} Traffic
+ * @property {number} per_second
+ * @property {{key: string, prefix?: boolean, per_second: number, client: Client | null, client_per_second: number}[]} keys
+ * @property {{client: Client | null, per_second: number}[]} clients
+ */
+
+/**
+ * @typedef {object} Activity
+ * @property {number} window_ms
+ * @property {boolean} restricted
+ * @property {boolean} estimated
+ * @property {Traffic} reads
+ * @property {Traffic} writes
+ * @property {number} refused_per_second
+ * @property {(SampledRequest & {duration_ms: number})[]} slowest
+ * @property {(SampledRequest & {reason: string, count: number})[]} refused
+ * @property {(GatheredNode & {reads_per_second?: number, writes_per_second?: number, refused_per_second?: number})[]} nodes
+ */
+
+// GET /v1/holders
+
+/**
+ * @typedef {object} Holders
+ * @property {boolean} held
+ * @property {boolean} restricted
+ * @property {string | null} [lease]
+ * @property {number} [expires_in_ms]
+ * @property {number} [attached_keys]
+ * @property {{client: Client | null, renewed_ms_ago: number} | null} holder
+ * @property {number} waiting
+ * @property {{client: Client | null, waiting_ms: number}[]} waiters
+ */
+
+// GET /v1/usage
+
+/** @typedef {{keys: number, bytes: number}} Size */
+
+/**
+ * @typedef {object} UsagePage
+ * @property {number} keys
+ * @property {number} bytes
+ * @property {number} direct_keys
+ * @property {number} direct_bytes
+ * @property {(Size & {prefix: string})[]} folders
+ * @property {number} omitted_folders
+ * @property {{key: string, bytes: number}[]} largest
+ * @property {number} remaining_keys
+ * @property {string | null} next
+ */
+
+/**
+ * A fault that the user of a playground has injected or undone. A fault without nodes concerns all.
+ * @typedef {{at_ms: number, nodes: string[], text: string, state?: 'stopped' | 'paused' | 'runs'}} Fault
+ */

@@ -1,0 +1,128 @@
+// Draws the rate and the latency of writes, above the timeline's lanes.
+
+import { inMs, shape } from './dom.js';
+import { clockTime, rate } from './format.js';
+
+/** @import { TimeScale } from './timescale.js' */
+/** @import { Interval, WriteSecond } from './types.js' */
+
+/** @typedef {Interval & {perSecond: number, meanMs: number, p99Ms: number, estimated: boolean}} Column */
+
+const TITLE = 22;
+const PLOT = 38;
+const STRIP = TITLE + PLOT + 6;
+const MIN_COLUMN_WIDTH = 3;
+
+/** A second is reported only after it has ended. */
+const REPORT_DELAY_MS = 2500;
+
+export const WRITE_CHART_HEIGHT = 2 * STRIP;
+
+/**
+ * @param {WriteSecond[]} writes
+ * @param {TimeScale} scale
+ */
+export function drawWrites(writes, scale) {
+  const columns = columnsOf(writes, scale);
+  const latest = columns.findLast(column => column.to_ms > scale.range.to_ms - REPORT_DELAY_MS);
+  const topRate = roundUp(Math.max(1, ...columns.map(column => column.perSecond)));
+  const topMs = roundUp(Math.max(1, ...columns.map(column => column.p99Ms)));
+  const bars = columns.map(column => {
+    const { x, width } = scale.extent(column, 1);
+    /** @type {(kind: string, top: number, share: number) => SVGElement} */
+    const bar = (kind, top, share) => {
+      const height = share > 0 ? Math.max(1, Math.min(1, share) * PLOT) : 0;
+      return shape('rect', { class: kind, x, width: width - 0.6, y: top + TITLE + PLOT - height, height });
+    };
+    return shape(
+      'g',
+      {},
+      shape('title', {}, `${clockTime(column.from_ms)}: ${rateOf(column)} ${latencyOf(column)}`),
+      bar(column.estimated ? 'figure faint' : 'figure', 0, column.perSecond / topRate),
+      bar('figure faint', STRIP, column.p99Ms / topMs),
+      bar('figure', STRIP, column.meanMs / topMs),
+    );
+  });
+  return shape(
+    'g',
+    { class: 'writes' },
+    frame(scale, 0, 'Writes', latest ? rateOf(latest) : 'none', `${rate(topRate)}/s`),
+    frame(scale, STRIP, 'Latency', latest ? latencyOf(latest) : '', `${rate(topMs)} ms`),
+    ...bars,
+  );
+}
+
+/** @param {Column} column */
+function rateOf({ perSecond, estimated }) {
+  return `${estimated ? 'about ' : ''}${rate(perSecond)}/s`;
+}
+
+/** @param {Column} column */
+function latencyOf({ meanMs, p99Ms }) {
+  return p99Ms > 0 ? `mean ${inMs(meanMs)}, p99 ≤ ${rate(p99Ms)} ms` : '';
+}
+
+/** @param {number} value */
+function roundUp(value) {
+  const power = 10 ** Math.floor(Math.log10(value));
+  return power * Math.ceil(value / power);
+}
+
+/**
+ * @param {TimeScale} scale
+ * @param {number} top
+ * @param {string} title
+ * @param {string} current
+ * @param {string} maximum
+ */
+function frame({ left, right }, top, title, current, maximum) {
+  const [upper, lower] = [top + TITLE, top + TITLE + PLOT];
+  return shape(
+    'g',
+    {},
+    shape('text', { class: 'small strong', x: 0, y: top + 15 }, title),
+    shape('text', { class: 'small', x: right, y: top + 15, 'text-anchor': 'end' }, current),
+    shape('text', { class: 'tick', x: left - 8, y: upper + 9, 'text-anchor': 'end' }, maximum),
+    shape('text', { class: 'tick', x: left - 8, y: lower, 'text-anchor': 'end' }, '0'),
+    shape('line', { class: 'grid', x1: left, x2: right, y1: upper, y2: upper }),
+    shape('line', { class: 'axis', x1: left, x2: right, y1: lower, y2: lower }),
+  );
+}
+
+/**
+ * Combines seconds until a column is wide enough to see. A latency of 0 is unknown.
+ * @param {WriteSecond[]} writes
+ * @param {TimeScale} scale
+ * @returns {Column[]}
+ */
+function columnsOf(writes, scale) {
+  const stepMs = 1000 * Math.ceil((MIN_COLUMN_WIDTH * scale.msPerPixel) / 1000);
+  const visible = writes
+    .filter(second => scale.contains(second.time_ms))
+    .toSorted((one, other) => one.time_ms - other.time_ms);
+  const endMs = Math.max((visible.at(-1)?.time_ms ?? 0) + 1000, scale.range.to_ms - REPORT_DELAY_MS);
+  /** @type {Map<number, WriteSecond[]>} */
+  const groups = new Map();
+  for (const second of visible) {
+    const from = Math.floor(second.time_ms / stepMs) * stepMs;
+    groups.set(from, [...(groups.get(from) ?? []), second]);
+  }
+  return [...groups].map(([from, seconds]) => {
+    const to = Math.min(from + stepMs, endMs);
+    const timed = seconds.filter(second => second.mean_us !== undefined);
+    const totalMicros = timed.reduce((sum, second) => sum + second.count * (second.mean_us ?? 0), 0);
+    return {
+      from_ms: from,
+      to_ms: to,
+      perSecond: (1000 * countOf(seconds)) / (to - from),
+      meanMs: totalMicros / Math.max(1, countOf(timed)) / 1000,
+      p99Ms: Math.max(...seconds.map(second => second.p99_us ?? 0)) / 1000,
+      estimated: seconds.some(second => second.estimated),
+    };
+  });
+}
+
+/** @param {WriteSecond[]} seconds */
+function countOf(seconds) {
+  return seconds.reduce((sum, second) => sum + second.count, 0);
+}
