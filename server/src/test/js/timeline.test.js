@@ -1,0 +1,93 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { ClusterHistory } from '../../main/resources/io/quorate/http/page/history.js';
+import { incidentsOf } from '../../main/resources/io/quorate/http/page/incidents.js';
+import { lanesOf } from '../../main/resources/io/quorate/http/page/lanes.js';
+
+/** @import { EventReport, Fault, Role, RoleSpan, TimelineNode } from '../../main/resources/io/quorate/http/page/types.js' */
+
+const ALWAYS = { from_ms: 0, to_ms: Infinity };
+
+/** @type {(role: Role, from: number, to: number) => RoleSpan} */
+const span = (role, from, to) => ({ role, from_ms: from, to_ms: to, epoch: 1, estimated: false });
+
+/** @type {(id: string, fields: Partial<TimelineNode>) => TimelineNode} */
+const node = (id, fields) => ({ id, url: id, self: false, state: 'ok', ...fields });
+
+/** @param {Partial<EventReport>[]} reports */
+function merged(...reports) {
+  const history = new ClusterHistory();
+  reports.forEach(report => history.merge({ now_ms: 9000, nodes: [], events: [], outages: [], writes: [], ...report }));
+  return history;
+}
+
+/**
+ * @param {ClusterHistory} history
+ * @param {Fault[]} faults
+ */
+function firstLane(history, faults = []) {
+  return lanesOf(history, faults, ALWAYS)[0]
+    ?.segments.toSorted((one, other) => one.from_ms - other.from_ms)
+    .map(segment => `${segment.estimated ? '~' : ''}${segment.kind} ${segment.from_ms}-${segment.to_ms}`);
+}
+
+test('a dead node keeps its roles, and an estimate fills only the rest', () => {
+  const history = merged(
+    { now_ms: 5000, nodes: [node('a', { roles: [span('follower', 1000, 2000), span('leader', 2000, 5000)] })] },
+    { nodes: [node('a', { state: 'unreachable', roles: [{ ...span('leader', 2010, 5400), estimated: true }] })] },
+  );
+  assert.deepEqual(firstLane(history), [
+    'follower 1000-2000',
+    'leader 2000-5000',
+    '~leader 5000-5400',
+    'down 5400-9000',
+  ]);
+});
+
+test('a span that is reported again with other skew is kept once', () => {
+  const history = merged(
+    { nodes: [node('a', { roles: [span('leader', 2000, 5000)] })] },
+    { nodes: [node('a', { roles: [span('leader', 2003, 9000)] })] },
+  );
+  assert.deepEqual(firstLane(history), ['leader 2003-9000']);
+});
+
+test("a playground's fault covers what the node reports", () => {
+  const history = merged({ nodes: [node('a', { roles: [span('follower', 1000, 9000)] })] });
+  const lane = firstLane(history, [
+    { at_ms: 3000, nodes: ['a'], text: 'paused', state: 'paused' },
+    { at_ms: 4000, nodes: ['a'], text: 'resumed', state: 'runs' },
+  ]);
+  assert.deepEqual(lane, ['follower 1000-3000', 'paused 3000-4000', 'follower 4000-9000']);
+});
+
+test("a follower's estimate does not replace the dead leader's measurement", () => {
+  const measured = { time_ms: 1000, count: 8, leader: 'a', estimated: false, mean_us: 900 };
+  const estimate = { time_ms: 1000, count: 7, leader: 'a', estimated: true };
+  assert.deepEqual(merged({ writes: [measured] }, { writes: [estimate] }).writes, [measured]);
+});
+
+test('the history moves to the clock of the node that responds', () => {
+  const history = merged(
+    { nodes: [node('a', { self: true, roles: [span('leader', 1000, 9000)] }), node('b', { started_ms: 500 })] },
+    { now_ms: 13_000, nodes: [node('a', { state: 'unreachable' }), node('b', { self: true, started_ms: 3500 })] },
+  );
+  assert.deepEqual(firstLane(history), ['leader 4000-12000', 'down 12000-13000']);
+});
+
+test('an outage that has ended is one incident, which fills most of its close-up', () => {
+  const history = merged(
+    { outages: [{ from_ms: 5000, to_ms: 5200, ongoing: true, estimated: true }] },
+    { outages: [{ from_ms: 5000, to_ms: 5600, ongoing: false, estimated: true }] },
+    {},
+  );
+  assert.deepEqual(
+    incidentsOf(history, ALWAYS).map(incident => incident.range),
+    [{ from_ms: 4800, to_ms: 5800 }],
+  );
+});
+
+test('seeking back in a saved session forgets what came later', () => {
+  const outages = [{ from_ms: 5000, to_ms: 5600, ongoing: false, estimated: false }];
+  assert.deepEqual(merged({ outages }, { now_ms: 4000 }).outages, []);
+});
