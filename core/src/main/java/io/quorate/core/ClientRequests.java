@@ -3,6 +3,7 @@ package io.quorate.core;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
 import io.quorate.core.kv.WriteRequest;
+import io.quorate.core.queue.KeyWaiters;
 import io.quorate.core.queue.WaitingWrite;
 import io.quorate.core.queue.WriteQueue;
 import io.quorate.core.response.VersionWaitOutcome;
@@ -59,6 +60,11 @@ public final class ClientRequests {
   /** The places that waiting writes take in the queue. */
   public int queuedWrites() {
     return queue.places();
+  }
+
+  /** Counts the writes that wait for this key, and lists up to {@code limit} of them. */
+  public KeyWaiters waiters(Key key, int limit) {
+    return queue.waiters(key, limit);
   }
 
   /**

@@ -3,7 +3,9 @@ package io.quorate.access;
 import io.quorate.access.Secrets.Hash;
 import io.quorate.command.credentials.UnusableFileException;
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 
 /**
@@ -17,6 +19,7 @@ record ClusterTokens(String header, List<Hash> accepted, boolean optional) {
   static final ClusterTokens NONE = new ClusterTokens("", List.of(), false);
 
   private static final String OPTIONAL = "optional";
+  private static final int SIGNATURE_BYTES = 16;
 
   static ClusterTokens read(String text) throws UnusableFileException {
     List<String> tokens = new ArrayList<>();
@@ -41,7 +44,29 @@ record ClusterTokens(String header, List<Hash> accepted, boolean optional) {
   }
 
   private static Hash hash(String token) {
-    byte[] bytes = token.getBytes(StandardCharsets.US_ASCII);
+    byte[] bytes = ascii(token);
     return Secrets.hash(bytes, 0, bytes.length);
+  }
+
+  /** Signs an IP address with the token that this node sends; empty if there is no token. */
+  String sign(String address) {
+    return accepted.isEmpty() ? "" : signature(accepted.get(0), address);
+  }
+
+  boolean verifies(String address, String signature) {
+    byte[] presented = ascii(signature);
+    return accepted.stream()
+        .anyMatch(token -> MessageDigest.isEqual(ascii(signature(token, address)), presented));
+  }
+
+  /** A digest of the secret and the address. The truncation prevents length extension. */
+  private static String signature(Hash token, String address) {
+    MessageDigest digest = Secrets.sha256();
+    digest.update(token.bytes());
+    return HexFormat.of().formatHex(digest.digest(ascii(address)), 0, SIGNATURE_BYTES);
+  }
+
+  private static byte[] ascii(String text) {
+    return text.getBytes(StandardCharsets.US_ASCII);
   }
 }

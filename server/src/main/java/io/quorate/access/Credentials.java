@@ -292,6 +292,20 @@ public final class Credentials {
     return clusterTokens().header();
   }
 
+  /**
+   * Proves to other nodes that a node has named this client address. Empty without a cluster token.
+   */
+  public String signAddress(String address) {
+    return clusterTokens().sign(address);
+  }
+
+  /**
+   * Whether {@link #signAddress} has returned this signature, for a token that this node accepts.
+   */
+  public boolean verifiesAddress(String address, String signature) {
+    return clusterTokens().verifies(address, signature);
+  }
+
   /** Whether this node encrypts all its connections to others, regardless of their URL schemes. */
   public boolean alwaysEncrypts() {
     return settings.tls() == Tls.REQUIRED;

@@ -39,4 +39,13 @@ public record Login(String name, Role role, boolean node, Key prefix, String has
   public boolean covers(Key key) {
     return key.startsWith(prefix);
   }
+
+  /** Whether the caller may learn the names and addresses of other tokens' clients. */
+  public boolean maySeeAllClients() {
+    return role == Role.ADMIN;
+  }
+
+  public boolean maySee(Client client) {
+    return maySeeAllClients() || name.equals(client.name());
+  }
 }

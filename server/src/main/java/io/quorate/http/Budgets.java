@@ -1,5 +1,7 @@
 package io.quorate.http;
 
+import io.quorate.audit.Holders;
+import io.quorate.audit.WriteAudit;
 import io.quorate.http.admin.SnapshotAction;
 import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.exchange.HttpOptions;
@@ -26,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  * @param events cache of encoded events, shared by all watches
  * @param gatherer gathers a bounded number of reports from the other members
  * @param counts response counters
+ * @param audit the recent audited writes
+ * @param holders the clients that renew locks and leases
  */
 record Budgets(
     MemoryAccount clientBodies,
@@ -34,13 +38,20 @@ record Budgets(
     WatchLimiter watches,
     EventTexts events,
     Gatherer gatherer,
-    HttpCounts counts) {
+    HttpCounts counts,
+    WriteAudit audit,
+    Holders holders) {
 
   /** The event cache may use the heap size divided by this. */
   private static final int EVENTS_HEAP_SHARE = 32;
 
   /** The same for the keys that watches list. */
   private static final int WATCHED_KEYS_HEAP_SHARE = 12;
+
+  /** A larger heap gets no larger audit, because a request scans all of it on an event loop. */
+  private static final long MAX_AUDIT_BYTES = 8 << 20;
+
+  private static final long MAX_HOLDERS_BYTES = 8 << 20;
 
   static Budgets of(HttpOptions options, NodeMemory memory, @Nullable LeaderConnections toMembers) {
     // Fit two requests of maximum size, because a leader sends on several connections. What it
@@ -58,7 +69,10 @@ record Budgets(
         new EventTexts(
             EventEncoder.FORMAT, memory.open(MemoryUse.EVENTS, heapBytes / EVENTS_HEAP_SHARE)),
         new Gatherer(toMembers),
-        new HttpCounts());
+        new HttpCounts(),
+        new WriteAudit(
+            options.audited(), memory.setAside(MemoryUse.AUDITED_WRITES, MAX_AUDIT_BYTES)),
+        new Holders(memory.setAside(MemoryUse.HOLDERS, MAX_HOLDERS_BYTES)));
   }
 
   /** Opens an account for client request bodies that fits at least one body of maximum size. */

@@ -11,6 +11,7 @@ import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import io.quorate.access.Credentials;
+import io.quorate.audit.WriteAttribution;
 import io.quorate.core.identity.ClusterHeader;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpOptions;
@@ -161,14 +162,17 @@ public final class HttpServer {
   }
 
   /**
-   * Starts accepting connections; the server must be bound. Call again, from any thread, when the
-   * node's role changes. The new role then handles all new requests, also on existing connections,
-   * while the previous role finishes those it has accepted.
+   * Starts accepting connections; the server must be bound. Call again, on the core's loop, when
+   * the node's role changes. The new role then handles all new requests, also on existing
+   * connections, while the previous role finishes those it has accepted.
    *
    * @param replica a {@link LeaderReplica} or a {@link FollowerReplica}, which determines the
    *     routes
    */
   public void serve(Replica replica) {
+    if (replica instanceof LeaderReplica leader) {
+      leader.observeWrites(new WriteAttribution(budgets.audit(), budgets.holders()));
+    }
     Routes routes = routes(replica, options, credentials, budgets, forwarding);
     currentRoutes.set(CurrentRoutes.RoleRoutes.of(routes, options));
     accept();

@@ -2,6 +2,7 @@ package io.quorate.http;
 
 import io.netty.handler.codec.http.HttpMethod;
 import io.quorate.access.Credentials;
+import io.quorate.http.activity.HoldersAction;
 import io.quorate.http.admin.ConfigActions;
 import io.quorate.http.admin.MembersActions;
 import io.quorate.http.admin.PromoteAction;
@@ -110,6 +111,7 @@ final class RouteTable {
             options.bodies().maxValueBytes(),
             bodies)
         .get(Paths.WRITES, Permission.READ_FOUND_KEY, new WriteReports(leader))
+        .get(Paths.HOLDERS, Permission.READ_FOUND_KEY, new HoldersAction(leader, budgets.holders()))
         .get(Paths.CONVERGENCE, Permission.READ_ALL, new ConvergenceAction(leader))
         .get(Paths.ARRIVALS, Permission.METRICS, new ArrivalsAction(leader))
         .get(Paths.CONFIG, Permission.METRICS, config::get)
@@ -200,6 +202,7 @@ final class RouteTable {
             maxBodyBytes,
             bodies)
         .get(Paths.WRITES, Permission.READ_FOUND_KEY, toLeader)
+        .get(Paths.HOLDERS, Permission.READ_FOUND_KEY, alwaysForward)
         .get(Paths.CONVERGENCE, Permission.READ_ALL, toLeader)
         .get(Paths.ARRIVALS, Permission.METRICS, toLeader)
         .get(Paths.CONFIG, Permission.METRICS, toLeader)

@@ -21,6 +21,9 @@ public final class StandardError extends OutputStream {
   /** How long an exiting process waits for its last lines. */
   private static final long DRAIN_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+  /** How often dropped lines are reported while the queue never runs empty. */
+  private static final long REPORT_NANOS = TimeUnit.SECONDS.toNanos(10);
+
   /** The stream of this process. */
   public static final StandardError INSTANCE = new StandardError(MAX_QUEUED_BYTES);
 
@@ -48,7 +51,8 @@ public final class StandardError extends OutputStream {
   }
 
   /**
-   * @param onDropped is told how many lines were dropped, once the queue is empty again
+   * @param onDropped is told how many lines were dropped, once the queue is empty again or after
+   *     {@link #REPORT_NANOS}
    */
   synchronized void startQueueing(OutputStream out, LongConsumer onDropped) {
     queueing = true;
@@ -77,8 +81,26 @@ public final class StandardError extends OutputStream {
     }
   }
 
+  /**
+   * Whether to log a line of a kind that clients can cause in any number. Such lines get half of
+   * the queue, so that they cannot displace warnings. A line that is not admitted counts as
+   * dropped.
+   */
+  public synchronized boolean admitBulkLine() {
+    if (queuedBytes > maxQueuedBytes / 2) {
+      dropped++;
+      return false;
+    }
+    return true;
+  }
+
+  private synchronized boolean hasSpaceForReport() {
+    return queuedBytes <= maxQueuedBytes / 4 * 3;
+  }
+
   private void copyTo(OutputStream out, LongConsumer onDropped) {
     long reported = 0;
+    long reportedNanos = System.nanoTime();
     try {
       while (true) {
         byte[] line = take();
@@ -87,10 +109,13 @@ public final class StandardError extends OutputStream {
         } catch (IOException closed) {
           // Nobody is left to tell.
         }
-        long total = written(line) ? droppedLines() : reported;
+        boolean overdue = System.nanoTime() - reportedNanos > REPORT_NANOS;
+        boolean empty = written(line);
+        long total = empty || (overdue && hasSpaceForReport()) ? droppedLines() : reported;
         if (total > reported) {
           onDropped.accept(total - reported);
           reported = total;
+          reportedNanos = System.nanoTime();
         }
       }
     } catch (InterruptedException stop) {

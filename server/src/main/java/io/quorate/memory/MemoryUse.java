@@ -19,7 +19,13 @@ public enum MemoryUse {
   /** The keys and prefixes that watches name. */
   WATCHED_KEYS(1024),
   /** Encoded events, which all watches share. */
-  EVENTS(1024);
+  EVENTS(1024),
+  /** The samples of requests, while somebody reads them. */
+  ACTIVITY(2048),
+  /** The recent audited writes. */
+  AUDITED_WRITES(256),
+  /** The clients that have last written the keys with a time to live. */
+  HOLDERS(512);
 
   private static final long SMALL_BODY_BYTES = 4 << 10;
 

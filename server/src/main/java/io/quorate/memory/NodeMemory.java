@@ -40,6 +40,17 @@ public final class NodeMemory {
     return heap.open(limitBytes, plan.reserveBytes(use), use.smallBytes(), kindOf(use));
   }
 
+  /**
+   * Sets heap aside for a table that never gives memory back, and so must not borrow any.
+   *
+   * @return the size that the table may have: its reserve, up to {@code maxBytes}
+   */
+  public long setAside(MemoryUse use, long maxBytes) {
+    long bytes = Math.min(maxBytes, plan.reserveBytes(use));
+    open(use, bytes).add(bytes);
+    return bytes;
+  }
+
   /** The same outside the heap, for a kind of load that takes memory there too. */
   public MemoryAccount openOffHeap(MemoryUse use) {
     return offHeap.open(Long.MAX_VALUE, plan.reserveBytes(use), 0, kindOf(use));
@@ -50,7 +61,7 @@ public final class NodeMemory {
       case CONNECTIONS -> kindOf(MemoryPlan.Limit.CONNECTIONS);
       case RESPONSES -> kindOf(MemoryPlan.Limit.RESPONSES);
       case HEADS, BODIES, FORWARDED_BODIES, WAITS, WATCHED_KEYS -> Kind.PER_CONNECTION;
-      case HANDOFFS, EVENTS -> Kind.TRANSIENT;
+      case HANDOFFS, EVENTS, ACTIVITY, AUDITED_WRITES, HOLDERS -> Kind.TRANSIENT;
     };
   }
 

@@ -6,10 +6,12 @@ import io.quorate.cluster.Settings;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
 import io.quorate.core.kv.Change;
+import io.quorate.core.kv.WriteObserver;
 import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.membership.ClusterChangeOutcome;
 import io.quorate.core.membership.QuorumChange;
+import io.quorate.core.queue.KeyWaiters;
 import io.quorate.core.queue.WaitingWrite;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.ReadLease;
@@ -195,6 +197,18 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
     } catch (RejectedExecutionException stopped) {
       // Connections may close after the core's loop has ended, and the queue with it.
     }
+  }
+
+  @Override
+  public KeyWaiters waiters(Key key, int limit) {
+    assert loop.inEventLoop();
+    return driver.core().clients().waiters(key, limit);
+  }
+
+  @Override
+  public void observeWrites(WriteObserver observer) {
+    assert loop.inEventLoop();
+    leader.writes().setObserver(observer);
   }
 
   /** Keeps the same order as {@link #write}, which spells this out to save an allocation. */

@@ -42,6 +42,11 @@ public interface Waiter {
     return 0;
   }
 
+  /** The waiter that stands for the client: this one, unless it wraps another. */
+  default Waiter origin() {
+    return this;
+  }
+
   /** The heap that this waiter retains now, beyond the request's changes. */
   default long heapBytes() {
     return 0;

@@ -411,6 +411,11 @@ final class Dispatcher {
     }
 
     @Override
+    public Waiter origin() {
+      return waiter.origin();
+    }
+
+    @Override
     public void onDuplicate() {
       waiter.onDuplicate();
     }

@@ -42,6 +42,11 @@ final class Line {
     return writes.first();
   }
 
+  boolean hasConditionOn(Key key) {
+    return requirements.stream()
+        .anyMatch(required -> required.key().equals(key) && !required.condition().isNone());
+  }
+
   /** The rarest trigger of the requirements that fail for the newest entries; null if all hold. */
   @Nullable Trigger unmet(Store store) {
     Trigger rarest = null;

@@ -16,6 +16,7 @@ import io.quorate.core.store.Store;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -93,6 +94,16 @@ final class QueuedWrites {
 
   boolean anyHeld() {
     return !held.isEmpty();
+  }
+
+  KeyWaiters waiters(Key key, int limit) {
+    List<QueuedWrite> all = lines.waitingFor(key);
+    return new KeyWaiters(
+        all.size(), all.stream().limit(limit).map(QueuedWrites::placeOf).toList());
+  }
+
+  private static KeyWaiters.Place placeOf(QueuedWrite write) {
+    return new KeyWaiters.Place(write.request.waiter(), write.ticket / TICKETS_PER_MILLI);
   }
 
   /** Tickets follow the cluster time, so that they keep their order at the next leader. */

@@ -101,6 +101,18 @@ final class WaitLines implements WaitingConditions {
         .toList();
   }
 
+  /** The writes that wait for a condition on this key, in the order of their turns. */
+  List<QueuedWrite> waitingFor(Key key) {
+    if (!involves(key)) {
+      return List.of();
+    }
+    return lines.values().stream()
+        .filter(line -> line.hasConditionOn(key))
+        .flatMap(line -> line.writes.stream())
+        .sorted(QueuedWrite.ORDER)
+        .toList();
+  }
+
   void add(QueuedWrite write) {
     Line line = lines.computeIfAbsent(write.requirements(), Line::new);
     write.line = line;

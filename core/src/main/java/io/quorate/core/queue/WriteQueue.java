@@ -58,6 +58,11 @@ public final class WriteQueue {
     return queued.places();
   }
 
+  /** As {@code ClientRequests.waiters}. */
+  public KeyWaiters waiters(Key key, int limit) {
+    return queued.waiters(key, limit);
+  }
+
   public boolean isEmpty() {
     return queued.isEmpty();
   }

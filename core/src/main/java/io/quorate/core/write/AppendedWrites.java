@@ -9,6 +9,7 @@ import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Detachments;
 import io.quorate.core.kv.Mutations;
 import io.quorate.core.kv.Results;
+import io.quorate.core.kv.WriteObserver;
 import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.replicate.Zones;
 import io.quorate.core.state.Backlog;
@@ -41,6 +42,7 @@ final class AppendedWrites {
   private final Barriers barriers;
   private final Detachments detachments;
   private Predicate<Key> appendListener = key -> false;
+  private WriteObserver observer = WriteObserver.NONE;
 
   /** How many expired values the pending writes delete. */
   private int pendingExpiries;
@@ -64,6 +66,7 @@ final class AppendedWrites {
     Write write = new Write(mutations, request.writeQuorum());
     write.requireZones(request.zones(), zones);
     append(write, request.changes(), results, request.skipsLog());
+    observer.onAppended(request, mutations);
     return write;
   }
 
@@ -80,6 +83,7 @@ final class AppendedWrites {
     List<Change> read = new ArrayList<>(Change.dependingOn(keys));
     read.addAll(Change.dependingOn(detachments.from(lease)));
     append(write, read, Results.NONE, false);
+    observer.onExpired(deletes);
     return write;
   }
 
@@ -118,6 +122,7 @@ final class AppendedWrites {
     for (int i = 0; i < mutations.size(); i++) {
       detachments.onVisible(mutations.get(i));
     }
+    observer.onVisible(mutations);
   }
 
   /** Returns the pending writes' share of the budget, because the leadership has ended. */
@@ -125,11 +130,16 @@ final class AppendedWrites {
     for (Write write : pending.all()) {
       budget.add(Account.PENDING, -write.chargedBytes);
       write.chargedBytes = 0;
+      observer.onAbandoned(write.mutations());
     }
   }
 
   void setAppendListener(Predicate<Key> listener) {
     appendListener = listener;
+  }
+
+  void setObserver(WriteObserver next) {
+    observer = next;
   }
 
   private long epoch() {

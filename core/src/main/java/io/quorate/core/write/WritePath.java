@@ -4,6 +4,7 @@ import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.kv.Expirer;
 import io.quorate.core.kv.WaitingConditions;
+import io.quorate.core.kv.WriteObserver;
 import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.quorum.DefaultQuorum;
 import io.quorate.core.replicate.Followers;
@@ -99,6 +100,11 @@ public final class WritePath {
    */
   public void setAppendListener(Predicate<Key> listener) {
     writes.setAppendListener(listener);
+  }
+
+  /** Call this before the first write. */
+  public void setObserver(WriteObserver observer) {
+    writes.setObserver(observer);
   }
 
   /** Lets a list find the waiting writes that must come between its items. */

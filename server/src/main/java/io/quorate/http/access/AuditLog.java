@@ -1,12 +1,10 @@
 package io.quorate.http.access;
 
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.netty.util.NetUtil;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Permission;
 import io.quorate.http.text.PercentEncoding;
 import io.quorate.http.text.QueryParameter;
-import java.net.InetAddress;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,7 +45,7 @@ public final class AuditLog {
   }
 
   private static String address(Exchange exchange) {
-    InetAddress address = exchange.caller().address();
-    return address == null ? "an unknown address" : NetUtil.toAddressString(address);
+    String address = exchange.client().address();
+    return address.isEmpty() ? "an unknown address" : address;
   }
 }

@@ -1,5 +1,7 @@
 package io.quorate.http.exchange;
 
+import io.netty.util.NetUtil;
+import io.quorate.access.Client;
 import io.quorate.access.Credentials;
 import io.quorate.access.Login;
 import java.net.InetAddress;
@@ -8,6 +10,7 @@ import java.net.SocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +36,16 @@ public final class Caller {
 
   private Login login = Login.UNKNOWN;
   private int generation = -1;
+
+  private record Identified(@Nullable String forwardedFor, int generation, Client client) {}
+
+  /** The last result of {@link #client}. */
+  private volatile @Nullable Identified identified;
+
+  /** The result of {@link #forwardedFor()} for {@link #signedGeneration}. */
+  private String signedAddress = ForwardedFor.UNNAMED;
+
+  private int signedGeneration = -1;
 
   /**
    * @param address the remote address; null if the connection has none
@@ -118,6 +131,47 @@ public final class Caller {
   /** The address without the port; null if the connection has none. */
   public @Nullable InetAddress address() {
     return withoutPort(address);
+  }
+
+  /**
+   * Returns the client of a request on this connection. Any thread may call.
+   *
+   * @param forwardedFor as {@link ForwardedFor#find} returns it
+   */
+  Client client(String name, @Nullable String forwardedFor) {
+    int current = credentials.generation();
+    Identified last = identified;
+    if (last == null
+        || last.generation() != current
+        || !last.client().name().equals(name)
+        || !Objects.equals(last.forwardedFor(), forwardedFor)) {
+      last = new Identified(forwardedFor, current, identify(name, forwardedFor));
+      identified = last;
+    }
+    return last.client();
+  }
+
+  /** Only a node may name another address, or a client could blame others for its writes. */
+  private Client identify(String name, @Nullable String forwardedFor) {
+    ForwardedFor claim = forwardedFor == null ? null : ForwardedFor.parse(forwardedFor);
+    if (claim != null
+        && (login().node() || credentials.verifiesAddress(claim.address(), claim.signature()))) {
+      return new Client(name, claim.address(), /* forwarded= */ false);
+    }
+    InetAddress from = address();
+    return new Client(
+        name, from == null ? "" : NetUtil.toAddressString(from), forwardedFor != null);
+  }
+
+  /** Returns the value of {@link Exchange#FORWARDED} that names this caller to another node. */
+  public String forwardedFor() {
+    InetAddress from = address();
+    if (from != null && signedGeneration != credentials.generation()) {
+      signedGeneration = credentials.generation();
+      String text = NetUtil.toAddressString(from);
+      signedAddress = new ForwardedFor(text, credentials.signAddress(text)).value();
+    }
+    return signedAddress;
   }
 
   /** Whether the connection comes from this node's host. */

@@ -8,6 +8,7 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpUtil;
+import io.quorate.access.Client;
 import io.quorate.access.Login;
 import io.quorate.core.data.Key;
 import io.quorate.core.kv.WriteRequest;
@@ -382,6 +383,11 @@ public final class Exchange {
   /** Returns the caller's identity and permissions. */
   public Login login() {
     return login;
+  }
+
+  /** Returns who has sent the request. Any thread may call, until the response is set. */
+  public Client client() {
+    return caller().client(login.name(), ForwardedFor.find(headers));
   }
 
   /** Returns the values of the Authorization header. */

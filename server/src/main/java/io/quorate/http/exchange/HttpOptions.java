@@ -1,5 +1,6 @@
 package io.quorate.http.exchange;
 
+import io.quorate.audit.AuditPrefixes;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -7,6 +8,7 @@ import java.util.concurrent.TimeUnit;
  * number is set by its name.
  *
  * @param origins the CORS policy
+ * @param audited the keys whose writes are audited
  * @param faultInjection whether the fault injection endpoints under {@code /v1/test/} are served
  */
 public record HttpOptions(
@@ -16,6 +18,7 @@ public record HttpOptions(
     Timeouts timeouts,
     Watching watching,
     AllowedOrigins origins,
+    AuditPrefixes audited,
     boolean faultInjection) {
 
   /** The defaults of a node, without fault injection. */
@@ -27,6 +30,7 @@ public record HttpOptions(
           Timeouts.DEFAULT,
           Watching.DEFAULT,
           AllowedOrigins.NONE,
+          AuditPrefixes.NONE,
           /* faultInjection= */ false);
 
   /**
@@ -174,30 +178,37 @@ public record HttpOptions(
   }
 
   public HttpOptions with(Bodies other) {
-    return new HttpOptions(other, heads, load, timeouts, watching, origins, faultInjection);
+    return new HttpOptions(
+        other, heads, load, timeouts, watching, origins, audited, faultInjection);
   }
 
   public HttpOptions with(Heads other) {
-    return new HttpOptions(bodies, other, load, timeouts, watching, origins, faultInjection);
+    return new HttpOptions(
+        bodies, other, load, timeouts, watching, origins, audited, faultInjection);
   }
 
   public HttpOptions with(Load other) {
-    return new HttpOptions(bodies, heads, other, timeouts, watching, origins, faultInjection);
+    return new HttpOptions(
+        bodies, heads, other, timeouts, watching, origins, audited, faultInjection);
   }
 
   public HttpOptions with(Timeouts other) {
-    return new HttpOptions(bodies, heads, load, other, watching, origins, faultInjection);
+    return new HttpOptions(bodies, heads, load, other, watching, origins, audited, faultInjection);
   }
 
   public HttpOptions with(Watching other) {
-    return new HttpOptions(bodies, heads, load, timeouts, other, origins, faultInjection);
+    return new HttpOptions(bodies, heads, load, timeouts, other, origins, audited, faultInjection);
   }
 
   public HttpOptions with(AllowedOrigins other) {
-    return new HttpOptions(bodies, heads, load, timeouts, watching, other, faultInjection);
+    return new HttpOptions(bodies, heads, load, timeouts, watching, other, audited, faultInjection);
+  }
+
+  public HttpOptions with(AuditPrefixes other) {
+    return new HttpOptions(bodies, heads, load, timeouts, watching, origins, other, faultInjection);
   }
 
   public HttpOptions withFaultInjection(boolean other) {
-    return new HttpOptions(bodies, heads, load, timeouts, watching, origins, other);
+    return new HttpOptions(bodies, heads, load, timeouts, watching, origins, audited, other);
   }
 }

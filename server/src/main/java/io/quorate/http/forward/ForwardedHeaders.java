@@ -88,7 +88,7 @@ final class ForwardedHeaders {
     headers
         .set(HttpHeaderNames.HOST, host)
         .add(HttpHeaderNames.VIA, VIA)
-        .set(Exchange.FORWARDED, "true");
+        .set(Exchange.FORWARDED, exchange.caller().forwardedFor()); // counts only after Via
     headers.add(HttpHeaderNames.AUTHORIZATION, exchange.authorizations());
     SequenceHeader sequence = exchange.fastPathSequence();
     if (sequence != null) {

@@ -2,13 +2,23 @@ package io.quorate.node.config;
 
 import io.quorate.access.Credentials;
 import io.quorate.access.Credentials.Tls;
+import io.quorate.audit.AuditPrefixes;
+import io.quorate.core.data.Key;
+import io.quorate.http.text.PercentEncoding;
+import io.quorate.http.text.ValidationErrors;
 import io.quorate.log.directory.SecuredFile;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
 /** Parses the variables for TLS, the cluster token and client accounts. */
 final class AccessVariables {
+
+  /** Every write is compared with each prefix. */
+  private static final int MAX_AUDIT_PREFIXES = 64;
 
   private AccessVariables() {}
 
@@ -52,6 +62,32 @@ final class AccessVariables {
       throw new InvalidVariableException(Variable.UNSECURED_START, given.get());
     }
     return policy;
+  }
+
+  static AuditPrefixes auditPrefixes(Environment environment) throws InvalidVariableException {
+    String text = environment.get(Variable.AUDIT_PREFIXES).orElse("");
+    if (text.isEmpty()) {
+      return AuditPrefixes.NONE;
+    }
+    if (text.equals("*")) {
+      return AuditPrefixes.ALL;
+    }
+    if (text.contains("*") || text.contains("\"")) {
+      // Taken literally, a pattern such as config/* would silently audit nothing.
+      throw new InvalidVariableException(
+          Variable.AUDIT_PREFIXES,
+          text,
+          "* alone, or prefixes without wildcards or quotes, such as config/,locks/");
+    }
+    ValidationErrors errors = new ValidationErrors();
+    List<Key> prefixes = new ArrayList<>();
+    for (String prefix : text.split(",", -1)) {
+      prefixes.add(PercentEncoding.key(prefix.strip().getBytes(StandardCharsets.UTF_8), errors));
+    }
+    if (errors.any() || prefixes.size() > MAX_AUDIT_PREFIXES) {
+      throw new InvalidVariableException(Variable.AUDIT_PREFIXES, text);
+    }
+    return new AuditPrefixes(prefixes);
   }
 
   private static Tls tls(Environment environment, boolean hasCertificate)

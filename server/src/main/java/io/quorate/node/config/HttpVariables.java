@@ -28,6 +28,7 @@ public final class HttpVariables {
         .with(timeouts(environment))
         .with(watching(environment))
         .with(origins(environment))
+        .with(AccessVariables.auditPrefixes(environment))
         .withFaultInjection(environment.flag(Variable.TEST_DOOR));
   }
 

@@ -194,6 +194,10 @@ public enum Variable {
       "the value stored in DATA_DIR, or warn",
       "warn, refuse or allow",
       "what a node does if it starts without AUTH_FILE, but its data was previously protected by one"),
+  AUDIT_PREFIXES(
+      "none",
+      "* or up to 64 key prefixes, percent-encoded and separated by commas, such as config/,locks/",
+      "the keys whose writes the leader adds to the audit log; set the same on all nodes"),
   HEADER_TIMEOUT_MS("10000", "1 to 3600000", "time to read a request head, from its first byte"),
   BODY_TIMEOUT_MS(
       "60000",

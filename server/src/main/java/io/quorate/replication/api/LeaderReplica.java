@@ -4,9 +4,11 @@ import io.quorate.cluster.HttpUrl;
 import io.quorate.cluster.Settings;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
+import io.quorate.core.kv.WriteObserver;
 import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.membership.ClusterChangeOutcome;
 import io.quorate.core.membership.QuorumChange;
+import io.quorate.core.queue.KeyWaiters;
 import io.quorate.core.queue.WaitingWrite;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.ServingState;
@@ -132,6 +134,16 @@ public interface LeaderReplica extends Replica {
 
   /** As {@code ClientRequests.withdraw}. Also works after this leadership has ended. */
   void withdraw(WaitingWrite write, boolean abandoned);
+
+  /** As {@code ClientRequests.waiters}; none without a queue. Call it within {@link #readState}. */
+  default KeyWaiters waiters(Key key, int limit) {
+    return KeyWaiters.NONE;
+  }
+
+  /**
+   * Reports this leadership's writes. Call it on the node's event loop, when the role is published.
+   */
+  default void observeWrites(WriteObserver observer) {}
 
   /**
    * Up to 200 writes a second, sampled after the first {@code after}; none if that is negative.

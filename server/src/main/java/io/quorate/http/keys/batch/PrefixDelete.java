@@ -247,6 +247,11 @@ public final class PrefixDelete implements Action {
     }
 
     @Override
+    public Waiter origin() {
+      return responder;
+    }
+
+    @Override
     public void onDuplicate() {
       replayed = true;
       responder.onDuplicate();

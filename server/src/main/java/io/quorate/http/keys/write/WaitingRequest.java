@@ -1,6 +1,8 @@
 package io.quorate.http.keys.write;
 
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.quorate.access.Client;
+import io.quorate.audit.WriteOrigin;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Waiter;
@@ -24,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Connects a write that waits for its condition with its HTTP request. The core calls it on the
  * leader's event loop. Refusals move to the connection's loop, because they use the query.
  */
-public final class WaitingRequest implements Waiter, WaitingWrite.Listener {
+public final class WaitingRequest implements WriteOrigin, WaitingWrite.Listener {
 
   /** How long a place is kept between polls. A free lock stays unused for at most this long. */
   private static final long RESERVE_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -39,6 +41,9 @@ public final class WaitingRequest implements Waiter, WaitingWrite.Listener {
   private final @Nullable Action redispatch;
   private final WriteResponder responder;
   private final long startNanos;
+
+  /** Kept here, because the place in the queue outlasts the headers of a poll. */
+  private final Client client;
 
   /** For {@link #redispatch}. Empty without one, and once the leader has taken the request. */
   private byte[] body;
@@ -64,6 +69,7 @@ public final class WaitingRequest implements Waiter, WaitingWrite.Listener {
       HttpCounts counts,
       @Nullable Action redispatch) {
     this.exchange = exchange;
+    this.client = exchange.client();
     this.parameters = parameters;
     this.format = format;
     this.redispatch = redispatch;
@@ -143,7 +149,26 @@ public final class WaitingRequest implements Waiter, WaitingWrite.Listener {
 
   @Override
   public Waiter onRevoking(int writeQuorum) {
-    return Waiter.NONE; // if the delete fails, the time to live releases the lock
+    return new Revocation(client);
+  }
+
+  /** Ignores the outcome: if the delete fails, the time to live releases the lock. */
+  private record Revocation(Client client) implements WriteOrigin {
+    @Override
+    public void completed(WriteResult write, Outcome outcome) {}
+
+    @Override
+    public void refused(Refusal refusal) {}
+  }
+
+  @Override
+  public Client client() {
+    return client;
+  }
+
+  @Override
+  public boolean isRenewal() {
+    return responder.isRenewal();
   }
 
   @Override

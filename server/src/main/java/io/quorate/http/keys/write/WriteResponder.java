@@ -1,6 +1,8 @@
 package io.quorate.http.keys.write;
 
 import io.netty.handler.codec.http.HttpMethod;
+import io.quorate.access.Client;
+import io.quorate.audit.WriteOrigin;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.kv.Waiter;
 import io.quorate.core.kv.WriteResult;
@@ -8,6 +10,7 @@ import io.quorate.core.store.Store;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpCounts;
+import io.quorate.http.exchange.Permission;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.Response;
 import io.quorate.process.Fatal;
@@ -15,7 +18,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Responds to a write once its outcome is known. Owned by the leader's event loop. */
-public final class WriteResponder implements Waiter {
+public final class WriteResponder implements WriteOrigin {
 
   /** Formats the responses for one kind of write request. */
   public interface ResponseFormat {
@@ -139,6 +142,21 @@ public final class WriteResponder implements Waiter {
   @Override
   public int connection() {
     return exchange.connectionNumber();
+  }
+
+  @Override
+  public Client client() {
+    return exchange.client();
+  }
+
+  @Override
+  public boolean isRenewal() {
+    return exchange.method().equals(HttpMethod.PATCH);
+  }
+
+  @Override
+  public boolean isPrefixDelete() {
+    return exchange.match().permission() == Permission.WRITE_KEYS;
   }
 
   @Override

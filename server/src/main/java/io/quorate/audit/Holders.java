@@ -1,0 +1,132 @@
+package io.quorate.audit;
+
+import io.quorate.access.Client;
+import io.quorate.core.data.Key;
+import io.quorate.core.data.Mutation;
+import io.quorate.core.data.Revision;
+import java.util.Arrays;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Remembers which client has last written each key that has a time to live. The table is a
+ * set-associative cache, so it has a fixed size, and a write allocates nothing. It holds no keys: a
+ * revision identifies a write, so a collision can lose a holder, but never names a wrong one. Owned
+ * by the core's event loop.
+ */
+public final class Holders {
+  /**
+   * The last write of a key.
+   *
+   * @param writtenNanos a {@link System#nanoTime}
+   */
+  public record Holder(Client client, long writtenNanos) {}
+
+  private static final int SLOT_BYTES = 56 + Client.HEAP_BYTES;
+  private static final int SLOTS_PER_SET = 8;
+
+  /**
+   * Writes without a condition use only this many slots of a set, and the others use the rest.
+   * Locks and renewals have a condition, so the writes of a cache cannot evict their holders.
+   */
+  private static final int UNCONDITIONAL_SLOTS = 2;
+
+  /** Spreads the hash codes of similar keys. */
+  private static final int MULTIPLIER = 0x9e3779b9;
+
+  private static final class Slot {
+    /** Null while the slot is free. */
+    @Nullable Client client;
+
+    int keyHash;
+    long epoch;
+    long version;
+    long writtenNanos;
+  }
+
+  private final int sets;
+
+  /** Empty until the first write with a time to live. */
+  private Slot[] slots = {};
+
+  public Holders(long maxBytes) {
+    this.sets = (int) Math.max(1, maxBytes / SLOT_BYTES / SLOTS_PER_SET);
+  }
+
+  void put(Mutation mutation, Client client, boolean conditional, long nowNanos) {
+    if (slots.length == 0) {
+      slots = new Slot[sets * SLOTS_PER_SET];
+      Arrays.setAll(slots, index -> new Slot());
+    }
+    int hash = hash(mutation.key());
+    free(hash);
+    int first = firstSlot(hash);
+    Slot slot =
+        conditional
+            ? freeOrOldest(first + UNCONDITIONAL_SLOTS, first + SLOTS_PER_SET)
+            : freeOrOldest(first, first + UNCONDITIONAL_SLOTS);
+    slot.client = client;
+    slot.keyHash = hash;
+    slot.epoch = mutation.epoch();
+    slot.version = mutation.version();
+    slot.writtenNanos = nowNanos;
+  }
+
+  void remove(Key key) {
+    if (slots.length > 0) {
+      free(hash(key));
+    }
+  }
+
+  /** Returns who has written this revision of the key; null if that is not known. */
+  public @Nullable Holder find(Key key, Revision revision) {
+    Slot slot = slots.length == 0 ? null : slotOf(hash(key));
+    if (slot == null || slot.epoch != revision.epoch() || slot.version != revision.version()) {
+      return null;
+    }
+    return new Holder(Objects.requireNonNull(slot.client), slot.writtenNanos);
+  }
+
+  private void free(int hash) {
+    Slot slot = slotOf(hash);
+    if (slot != null) {
+      slot.client = null;
+    }
+  }
+
+  private @Nullable Slot slotOf(int hash) {
+    int first = firstSlot(hash);
+    for (int i = first; i < first + SLOTS_PER_SET; i++) {
+      if (slots[i].client != null && slots[i].keyHash == hash) {
+        return slots[i];
+      }
+    }
+    return null;
+  }
+
+  private Slot freeOrOldest(int from, int to) {
+    Slot oldest = slots[from];
+    for (int i = from; i < to; i++) {
+      if (slots[i].client == null) {
+        return slots[i];
+      }
+      if (slots[i].writtenNanos - oldest.writtenNanos < 0) {
+        oldest = slots[i];
+      }
+    }
+    return oldest;
+  }
+
+  /** Not {@link Key#hashCode}, which is the same for keys as ordinary as "Aa" and "BB". */
+  private static int hash(Key key) {
+    int hash = 0;
+    for (byte next : key.bytes()) {
+      hash = (hash + next) * MULTIPLIER;
+    }
+    return hash;
+  }
+
+  private int firstSlot(int hash) {
+    return (int) ((Integer.toUnsignedLong(hash) * sets) >>> Integer.SIZE) * SLOTS_PER_SET;
+  }
+}

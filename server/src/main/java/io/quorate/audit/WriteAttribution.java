@@ -1,0 +1,103 @@
+package io.quorate.audit;
+
+import io.quorate.audit.AuditedWrite.Operation;
+import io.quorate.audit.AuditedWrite.Outcome;
+import io.quorate.core.data.Mutation;
+import io.quorate.core.kv.Change;
+import io.quorate.core.kv.WriteObserver;
+import io.quorate.core.kv.WriteRequest;
+import java.util.List;
+
+/**
+ * Passes a leader's writes, with their clients, to the audit and the table of holders. The source
+ * is the leader's log and not the responses, so a retry counts once, a refused write never, and a
+ * write whose client has disconnected like any other. Runs on the core's event loop.
+ */
+public final class WriteAttribution implements WriteObserver {
+  private final WriteAudit audit;
+  private final Holders holders;
+  private final boolean auditing;
+
+  public WriteAttribution(WriteAudit audit, Holders holders) {
+    this.audit = audit;
+    this.holders = holders;
+    this.auditing = audit.isEnabled();
+  }
+
+  @Override
+  public void onAppended(WriteRequest request, List<Mutation> mutations) {
+    if ((auditing || concernsHolders(mutations))
+        && request.waiter().origin() instanceof WriteOrigin origin) {
+      List<Change> changes = request.writes();
+      for (int i = 0; i < mutations.size(); i++) {
+        attribute(mutations.get(i), changes.get(i), origin);
+      }
+    }
+  }
+
+  private static boolean concernsHolders(List<Mutation> mutations) {
+    for (int i = 0; i < mutations.size(); i++) {
+      if (expires(mutations.get(i)) || mutations.get(i).isDelete()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean expires(Mutation mutation) {
+    return mutation.attributes().expiresAtMillis() != 0;
+  }
+
+  private void attribute(Mutation mutation, Change change, WriteOrigin origin) {
+    if (expires(mutation)) {
+      holders.put(mutation, origin.client(), !change.condition().isNone(), System.nanoTime());
+    } else if (mutation.isDelete()) {
+      holders.remove(mutation.key());
+    }
+    if (audit.covers(mutation.key())) {
+      audit.add(origin.client(), operationOf(change, origin), mutation);
+    }
+  }
+
+  private static Operation operationOf(Change change, WriteOrigin origin) {
+    Operation put = origin.isRenewal() ? Operation.RENEW : Operation.PUT;
+    Operation delete = origin.isPrefixDelete() ? Operation.DELETE_PREFIX : Operation.DELETE;
+    return switch (change.kind()) {
+      case ADD -> Operation.ADD;
+      case WRITE -> change.value() == null ? delete : put;
+      case UPDATE -> change.value() == null ? Operation.REVOKE : put;
+      case CHECK, GET, DEPEND, REQUIRE_LEASE ->
+          throw new IllegalArgumentException(change.kind() + " has no mutation");
+    };
+  }
+
+  @Override
+  public void onExpired(List<Mutation> deletes) {
+    for (Mutation delete : deletes) {
+      holders.remove(delete.key());
+      if (audit.covers(delete.key())) {
+        audit.add(null, Operation.EXPIRE, delete);
+      }
+    }
+  }
+
+  @Override
+  public void onVisible(List<Mutation> mutations) {
+    if (auditing) {
+      settle(mutations, Outcome.CONFIRMED);
+    }
+  }
+
+  @Override
+  public void onAbandoned(List<Mutation> mutations) {
+    settle(mutations, Outcome.UNKNOWN);
+  }
+
+  private void settle(List<Mutation> mutations, Outcome outcome) {
+    for (int i = 0; i < mutations.size(); i++) {
+      if (audit.covers(mutations.get(i).key())) {
+        audit.settle(mutations.get(i), outcome);
+      }
+    }
+  }
+}

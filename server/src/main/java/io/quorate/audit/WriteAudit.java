@@ -1,0 +1,109 @@
+package io.quorate.audit;
+
+import io.quorate.access.Client;
+import io.quorate.audit.AuditedWrite.Operation;
+import io.quorate.audit.AuditedWrite.Outcome;
+import io.quorate.core.data.Key;
+import io.quorate.core.data.Mutation;
+import io.quorate.core.data.Revision;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Logs the writes of the audited keys, and keeps the recent ones. Deletes can always use half of
+ * the memory, so that a busy key does not erase who has deleted another. Thread-safe.
+ */
+public final class WriteAudit {
+  /** A write with its revision, key object, client and place in a map. */
+  private static final int WRITE_BYTES = 176 + Client.HEAP_BYTES;
+
+  private final AuditPrefixes prefixes;
+  private final long maxBytes;
+  private final Recent deletes = new Recent();
+  private final Recent others = new Recent();
+
+  private long sequence;
+
+  /** The writes of one kind, oldest first. */
+  private static final class Recent {
+    final Map<Revision, AuditedWrite> writes = new LinkedHashMap<>();
+    long bytes;
+
+    void add(AuditedWrite write) {
+      writes.put(write.revision(), write);
+      bytes += heapBytes(write);
+    }
+
+    void removeOldest() {
+      Iterator<AuditedWrite> oldest = writes.values().iterator();
+      bytes -= heapBytes(oldest.next());
+      oldest.remove();
+    }
+
+    private static long heapBytes(AuditedWrite write) {
+      return WRITE_BYTES + (long) write.key().bytes().length;
+    }
+  }
+
+  public WriteAudit(AuditPrefixes prefixes, long maxBytes) {
+    this.prefixes = prefixes;
+    this.maxBytes = maxBytes;
+  }
+
+  public boolean isEnabled() {
+    return !prefixes.prefixes().isEmpty();
+  }
+
+  public boolean covers(Key key) {
+    return prefixes.covers(key);
+  }
+
+  /** Records a mutation of a covered key. */
+  synchronized void add(@Nullable Client client, Operation operation, Mutation mutation) {
+    var write =
+        new AuditedWrite(
+            ++sequence,
+            System.currentTimeMillis(),
+            System.nanoTime(),
+            client,
+            operation,
+            mutation.key(),
+            mutation.revision(),
+            Outcome.UNCONFIRMED);
+    AuditLines.appended(write);
+    (operation.deletes() ? deletes : others).add(write);
+    while (deletes.bytes + others.bytes > maxBytes) {
+      (deletes.bytes > others.bytes ? deletes : others).removeOldest();
+    }
+  }
+
+  /** Records the final outcome of a mutation that was added. */
+  synchronized void settle(Mutation mutation, Outcome outcome) {
+    if (outcome == Outcome.UNKNOWN) {
+      AuditLines.abandoned(mutation.key(), mutation.revision());
+    }
+    Recent kind = mutation.isDelete() ? deletes : others;
+    kind.writes.computeIfPresent(mutation.revision(), (revision, write) -> write.with(outcome));
+  }
+
+  /** Returns the newest writes of these keys, oldest first. */
+  public synchronized List<AuditedWrite> recent(Predicate<Key> keys, int limit) {
+    List<AuditedWrite> found =
+        Stream.concat(deletes.writes.values().stream(), others.writes.values().stream())
+            .filter(write -> keys.test(write.key()))
+            .sorted(Comparator.comparingLong(AuditedWrite::sequence))
+            .toList();
+    return List.copyOf(found.subList(Math.max(0, found.size() - limit), found.size()));
+  }
+
+  /** How many audited writes are no longer in memory. */
+  public synchronized long forgotten() {
+    return sequence - deletes.writes.size() - others.writes.size();
+  }
+}
