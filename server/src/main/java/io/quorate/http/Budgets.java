@@ -1,5 +1,6 @@
 package io.quorate.http;
 
+import io.quorate.activity.ActivitySampler;
 import io.quorate.audit.Holders;
 import io.quorate.audit.WriteAudit;
 import io.quorate.http.admin.SnapshotAction;
@@ -69,7 +70,7 @@ record Budgets(
         new EventTexts(
             EventEncoder.FORMAT, memory.open(MemoryUse.EVENTS, heapBytes / EVENTS_HEAP_SHARE)),
         new Gatherer(toMembers),
-        new HttpCounts(),
+        new HttpCounts(memory.open(MemoryUse.ACTIVITY, ActivitySampler.MAX_BYTES)),
         new WriteAudit(
             options.audited(), memory.setAside(MemoryUse.AUDITED_WRITES, MAX_AUDIT_BYTES)),
         new Holders(memory.setAside(MemoryUse.HOLDERS, MAX_HOLDERS_BYTES)));

@@ -2,6 +2,7 @@ package io.quorate.http;
 
 import io.netty.handler.codec.http.HttpMethod;
 import io.quorate.access.Credentials;
+import io.quorate.http.activity.ActivityAction;
 import io.quorate.http.activity.HoldersAction;
 import io.quorate.http.admin.ConfigActions;
 import io.quorate.http.admin.MembersActions;
@@ -251,7 +252,8 @@ final class RouteTable {
             .get(
                 "/metrics",
                 Permission.METRICS,
-                new MetricsAction(replica, credentials, budgets.counts()))
+                new MetricsAction(
+                    replica, credentials, budgets.counts(), options.watching().maxWatches()))
             .get("/openapi.yaml", Permission.NOTHING, Page::serveApiDescription)
             .at("/", Permission.METRICS, Page::serve)
             .get(Page.FILES, Permission.NOTHING, Page::serveFile)
@@ -264,6 +266,10 @@ final class RouteTable {
                 Paths.SNAPSHOT,
                 Permission.ADMIN,
                 orLeader.apply(new SnapshotAction(replica, budgets.snapshots())))
+            .get(
+                Paths.ACTIVITY,
+                Permission.READ_FOUND_KEY,
+                new ActivityAction(replica, budgets.counts().activity, budgets.gatherer()))
             .get(Paths.WATCH, Permission.READ_FOUND_KEY, watch)
             .withBody(
                 HttpMethod.POST,

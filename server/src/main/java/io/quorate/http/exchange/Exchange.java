@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * One request and its eventual response. Owned by the connection's event loop; only {@link
  * #response} may be called from other threads.
  */
-public final class Exchange {
+public sealed class Exchange permits SampledExchange {
 
   /**
    * The header that marks a forwarded request. {@code Via} cannot, because a proxy may have any
@@ -188,6 +188,11 @@ public final class Exchange {
    */
   public String locationAt(String url) {
     return target().at(caller().isEncrypted() ? url.replaceFirst("^http:", "https:") : url);
+  }
+
+  /** Returns the path, which for a fast-path request ends before the key. */
+  String routePath() {
+    return form == null ? target().path() : form.path();
   }
 
   public Query query() {

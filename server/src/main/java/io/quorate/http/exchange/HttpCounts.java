@@ -1,6 +1,8 @@
 package io.quorate.http.exchange;
 
+import io.quorate.activity.ActivitySampler;
 import io.quorate.core.replicate.Followers;
+import io.quorate.memory.MemoryAccount;
 import io.quorate.metrics.DurationCounts;
 import io.quorate.metrics.Durations;
 import java.util.EnumMap;
@@ -39,7 +41,16 @@ public final class HttpCounts {
 
   public final LongAdder failedHandshakes = new LongAdder();
 
+  /** Who sends which requests. */
+  public final ActivitySampler activity;
+
+  /** Creates counters whose samples share their memory with nothing else. */
   public HttpCounts() {
+    this(MemoryAccount.withLimit(ActivitySampler.MAX_BYTES));
+  }
+
+  public HttpCounts(MemoryAccount samples) {
+    this.activity = new ActivitySampler(samples);
     for (RequestKind kind : RequestKind.values()) {
       Map<RequestOutcome, LongAdder> byOutcome = new EnumMap<>(RequestOutcome.class);
       for (RequestOutcome outcome : RequestOutcome.values()) {

@@ -20,6 +20,7 @@ public final class Paths {
   public static final String SNAPSHOT = "/v1/snapshot";
   public static final String WATCH = "/v1/watch";
   public static final String HOLDERS = "/v1/holders";
+  public static final String ACTIVITY = "/v1/activity";
   public static final String FIGURES = "/v1/figures";
 
   /** Returns 200 if the process is alive. */

@@ -19,6 +19,7 @@ import static io.quorate.http.text.QueryParameter.KEY;
 import static io.quorate.http.text.QueryParameter.LEADER;
 import static io.quorate.http.text.QueryParameter.LEASE;
 import static io.quorate.http.text.QueryParameter.LIMIT;
+import static io.quorate.http.text.QueryParameter.LOCAL;
 import static io.quorate.http.text.QueryParameter.MAX_LAG;
 import static io.quorate.http.text.QueryParameter.METADATA;
 import static io.quorate.http.text.QueryParameter.MIN_VERSION;
@@ -111,6 +112,7 @@ public enum RouteParameters {
   WATCH(HttpMethod.GET, Paths.WATCH, PREFIX, KEY, FROM, AFTER, HEARTBEAT),
   WATCH_LIST(HttpMethod.POST, Paths.WATCH, FROM, AFTER, HEARTBEAT, DRY_RUN),
   HOLDERS(HttpMethod.GET, Paths.HOLDERS, KEY),
+  ACTIVITY(HttpMethod.GET, Paths.ACTIVITY, PREFIX, LIMIT, LOCAL),
   STATUS(HttpMethod.GET, Paths.STATUS, LEADER, TIMEOUT),
   SNAPSHOT(HttpMethod.GET, Paths.SNAPSHOT, LEADER, TIMEOUT),
   CONVERGENCE(HttpMethod.GET, Paths.CONVERGENCE, TIMEOUT),

@@ -10,6 +10,7 @@ import io.quorate.http.exchange.Permission;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.RequestOutcome;
 import io.quorate.http.exchange.Response;
+import io.quorate.http.exchange.SampledExchange;
 import io.quorate.http.exchange.WaitBudget;
 import io.quorate.http.request.BodyLimitHandler;
 import io.quorate.http.text.Parameters;
@@ -236,6 +237,9 @@ final class ForwardedRequest {
               + response.status()
               + ", but the first may still be applied");
     } else {
+      if (exchange instanceof SampledExchange sampled) {
+        sampled.markRelayed(waited);
+      }
       release();
       exchange.respond(response);
     }

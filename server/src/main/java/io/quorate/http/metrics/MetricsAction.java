@@ -34,12 +34,15 @@ public final class MetricsAction implements Action {
   private final Replica replica;
   private final Credentials credentials;
   private final HttpCounts counts;
+  private final int maxWatches;
   private final Background background = new Background("metrics");
 
-  public MetricsAction(Replica replica, Credentials credentials, HttpCounts counts) {
+  public MetricsAction(
+      Replica replica, Credentials credentials, HttpCounts counts, int maxWatches) {
     this.replica = replica;
     this.credentials = credentials;
     this.counts = counts;
+    this.maxWatches = maxWatches;
   }
 
   @Override
@@ -62,6 +65,8 @@ public final class MetricsAction implements Action {
     RequestMetrics.addTo(families, counts);
     NodeMetrics.addTo(families, measures, replica.notReadyReason().isEmpty());
     NodeMetrics.addTo(families, replica.store().clientSlots());
+    families.gauge(
+        "quorate_watchers_limit", "Watches that this node accepts: MAX_WATCHES.", maxWatches);
     AccessMetrics.addTo(families, credentials.status(), counts);
     RuntimeMetrics.addTo(families);
     ExpositionFormats formats = ExpositionFormats.init();

@@ -3,10 +3,12 @@ package io.quorate.http.text;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.quorate.access.Client;
 import io.quorate.access.Login;
+import io.quorate.client.http.JsonObject;
 import java.io.IOException;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Writes a client as all routes show it. */
+/** A client, as all routes show it. */
 public final class ClientJson {
   private ClientJson() {}
 
@@ -27,5 +29,16 @@ public final class ClientJson {
       json.writeBooleanField("forwarded", true);
     }
     json.writeEndObject();
+  }
+
+  /** Reads the field {@code client} of an object from another node. */
+  public static Optional<Client> read(JsonObject parent) {
+    return Optional.ofNullable(parent.getObject("client"))
+        .map(
+            client ->
+                new Client(
+                    client.getString("name", ""),
+                    client.getString("address", ""),
+                    client.getBoolean("forwarded", false)));
   }
 }

@@ -19,6 +19,7 @@ import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.exchange.HttpOptions;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.Response;
+import io.quorate.http.exchange.SampledExchange;
 import io.quorate.http.exchange.WaitBudget;
 import io.quorate.http.request.RequestDecoder;
 import java.util.concurrent.RejectedExecutionException;
@@ -104,14 +105,20 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
     }
     traffic.countPart();
     if (message instanceof FastPathRequest request) {
-      Exchange exchange = new Exchange(this, request);
+      Exchange exchange =
+          isSampling()
+              ? new SampledExchange(this, request, counts.activity)
+              : new Exchange(this, request);
       pending.add(exchange);
       dispatchFastPath(exchange);
       pauseIfDue(ctx);
       return;
     }
     if (message instanceof HttpRequest head) {
-      Exchange exchange = new Exchange(this, head);
+      Exchange exchange =
+          isSampling()
+              ? new SampledExchange(this, head, counts.activity)
+              : new Exchange(this, head);
       closing = !exchange.keepAlive();
       receiving = exchange;
       pending.add(exchange);
@@ -123,6 +130,10 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
     }
     ctx.fireChannelRead(message);
     pauseIfDue(ctx);
+  }
+
+  private boolean isSampling() {
+    return counts.activity.current() != null;
   }
 
   void checkFastPathWith(ExcessConnectionHandler handler) {
@@ -309,6 +320,9 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
     }
     Response response = nodeLoad.limit(exchange, result);
     counts.countResponse(exchange.kind(), response.outcome(), exchange.operations());
+    if (exchange instanceof SampledExchange sampled) {
+      sampled.sample(response);
+    }
     if (exchange.isAudited()) {
       AuditLog.completed(exchange, response.status());
     }

@@ -7,6 +7,7 @@ import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.exchange.Response;
+import io.quorate.http.exchange.SampledExchange;
 import io.quorate.http.keys.condition.UnsupportedConditions;
 import io.quorate.http.keys.write.LeaseParameter;
 import io.quorate.http.keys.write.WaitingRequest;
@@ -59,6 +60,7 @@ public final class BatchWrite implements Action {
     }
     var responses = new BatchResponses(changes, leader.store());
     if (responses.isReadOnly() && !exchange.isWaitingWrite()) {
+      countItems(exchange, changes);
       new BatchRead(exchange, leader, changes, responses).start();
       return;
     }
@@ -67,6 +69,7 @@ public final class BatchWrite implements Action {
       exchange.respond(forbidden);
       return;
     }
+    countItems(exchange, changes);
     if (exchange.isWaitingWrite()) {
       WaitingRequest.submit(
           exchange, changes, options, options.responses(responses), leader, counts, redispatch);
@@ -77,6 +80,12 @@ public final class BatchWrite implements Action {
         new WriteResponder(
             exchange, leader.store(), options.responses(responses), counts, now, redispatch);
     leader.write(options.request(changes, now, responder));
+  }
+
+  private static void countItems(Exchange exchange, List<Change> changes) {
+    if (exchange instanceof SampledExchange sampled) {
+      sampled.countItems(changes);
+    }
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.exchange.Response;
+import io.quorate.http.exchange.SampledExchange;
 import io.quorate.http.keys.condition.UnsupportedConditions;
 import io.quorate.http.keys.write.WriteOptions;
 import io.quorate.http.keys.write.WriteResponder;
@@ -42,6 +43,9 @@ public final class ListWrite implements Action {
       return;
     }
     exchange.countAs(items.size());
+    if (exchange instanceof SampledExchange sampled) {
+      sampled.countItems(items);
+    }
     long now = exchange.startNanos(System.nanoTime());
     WriteResponder.ResponseFormat format =
         options.responses(new ListResponses(exchange, items.size()));

@@ -1,0 +1,6 @@
+package io.quorate.activity;
+
+import io.quorate.core.data.Key;
+
+/** A key, or the prefix of a listing or a delete. */
+public record Subject(Key key, boolean prefix) {}

@@ -1,0 +1,131 @@
+package io.quorate.http.exchange;
+
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.quorate.activity.ActivitySampler;
+import io.quorate.activity.Interval;
+import io.quorate.activity.RequestSummary;
+import io.quorate.activity.Subject;
+import io.quorate.activity.TrafficSamples;
+import io.quorate.core.data.Key;
+import io.quorate.core.kv.Change;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A request that has arrived while the node samples its activity. The state of the sampling is in a
+ * subclass, so that other requests allocate nothing for it.
+ */
+public final class SampledExchange extends Exchange {
+  private enum Handling {
+    /** This node counts the request when it completes. */
+    LOCAL,
+    /** The items of the request have been counted. */
+    ITEMIZED,
+    /** The leader has counted and timed the request. */
+    RELAYED,
+    /** The leader has counted the request, but has not seen how long it waited here. */
+    RELAYED_LATE
+  }
+
+  private final ActivitySampler sampler;
+  private final long arrivalNanos = System.nanoTime();
+  private Handling handling = Handling.LOCAL;
+
+  /** The first key of a batch or a list. */
+  private @Nullable Key firstItem;
+
+  public SampledExchange(Connection connection, HttpRequest head, ActivitySampler sampler) {
+    super(connection, head);
+    this.sampler = sampler;
+  }
+
+  public SampledExchange(Connection connection, FastPathRequest request, ActivitySampler sampler) {
+    super(connection, request);
+    this.sampler = sampler;
+  }
+
+  /** Counts the items of a batch or a list at once, so that the request need not retain them. */
+  public void countItems(List<Change> items) {
+    Interval interval = sampler.current();
+    if (interval == null || handling == Handling.ITEMIZED || items.isEmpty()) {
+      return;
+    }
+    handling = Handling.ITEMIZED;
+    firstItem = items.get(0).key();
+    for (Change item : items) {
+      TrafficSamples samples = item.writes() ? interval.writes() : interval.reads();
+      int weight = samples.rate().draw();
+      if (weight > 0 && login().covers(item.key())) {
+        samples.add(new Subject(item.key(), /* prefix= */ false), client(), weight);
+      }
+    }
+  }
+
+  /**
+   * Notes that the response is the leader's.
+   *
+   * @param waited whether this node has held the request, for example during an election
+   */
+  public void markRelayed(boolean waited) {
+    handling = waited ? Handling.RELAYED_LATE : Handling.RELAYED;
+  }
+
+  /** Samples the completed request. A redirected one counts at the node that serves it. */
+  public void sample(Response response) {
+    Interval interval = sampler.current();
+    ClientOperation operation = ClientOperation.of(this);
+    RequestOutcome outcome = response.outcome();
+    if (interval == null
+        || operation == null
+        || handling == Handling.RELAYED
+        || outcome == RequestOutcome.REDIRECTED) {
+      return;
+    }
+    if (handling != Handling.RELAYED_LATE && isFailure(response)) {
+      int weight = interval.refusalRate().draw();
+      if (weight > 0) {
+        interval.addRefusal(summary(operation, response), weight);
+      }
+    }
+    boolean denied =
+        outcome == RequestOutcome.UNAUTHENTICATED || outcome == RequestOutcome.FORBIDDEN;
+    if (denied || operation == ClientOperation.WATCH) {
+      return;
+    }
+    if (handling == Handling.LOCAL) {
+      count(operation, isWrite() ? interval.writes() : interval.reads());
+    }
+    if (interval.isSlow(System.nanoTime() - arrivalNanos) && !isWaitingWrite()) {
+      interval.addSlow(summary(operation, response));
+    }
+  }
+
+  /** An absent key is a result, and so is the end of a wait for a lock. */
+  private boolean isFailure(Response response) {
+    return response.status().code() >= HttpResponseStatus.BAD_REQUEST.code()
+        && response.outcome() != RequestOutcome.NOT_FOUND
+        && !(response.outcome() == RequestOutcome.CONDITION_UNMET && isWaitingWrite());
+  }
+
+  private void count(ClientOperation operation, TrafficSamples samples) {
+    int weight = samples.rate().draw();
+    if (weight > 0) {
+      samples.add(operation.subject(this), client(), weight);
+    }
+  }
+
+  private RequestSummary summary(ClientOperation operation, Response response) {
+    long nowNanos = System.nanoTime();
+    Subject subject = operation.subject(this);
+    return new RequestSummary(
+        operation.label(),
+        subject == null ? firstItem : subject.key(),
+        client(),
+        response.status().code(),
+        response.outcome().label(),
+        nowNanos - arrivalNanos,
+        nowNanos,
+        /* node= */ "");
+  }
+}
