@@ -56,6 +56,7 @@ x-environment: &environment
   LOG_FORMAT: "${LOG_FORMAT:-text}"
   FAILOVER: "${FAILOVER:-}" # empty: the cluster's stored setting
   FOLLOWER_WRITES: "${FOLLOWER_WRITES:-redirect}"
+  AUDIT_PREFIXES: "${AUDIT_PREFIXES:-}"
   EVENT_LOOPS: 1 # the nodes share one machine
   DATA_DIR: /var/lib/quorate
 

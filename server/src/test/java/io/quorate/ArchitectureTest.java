@@ -69,6 +69,7 @@ final class ArchitectureTest {
           "io.quorate.peer.connect",
           "io.quorate.peer.format",
           "io.quorate.cluster",
+          "io.quorate.activity",
           "io.quorate.audit",
           "io.quorate.memory",
           "io.quorate.process",

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -44,5 +45,29 @@ final class StandardErrorTest {
     reads.countDown();
     assertThat(reported.get()).isEqualTo(3);
     assertThat(read.toString(StandardCharsets.UTF_8)).isEqualTo("1\n2\nfatal\n");
+  }
+
+  @Test
+  @Timeout(60)
+  void bulkLinesLeaveHalfOfTheQueueAndAreReportedAsDropped() throws Exception {
+    Semaphore reads = new Semaphore(0);
+    ByteArrayOutputStream stalled =
+        new ByteArrayOutputStream() {
+          @Override
+          public void write(byte[] line) {
+            reads.acquireUninterruptibly();
+          }
+        };
+    CompletableFuture<Long> reported = new CompletableFuture<>();
+    StandardError log = new StandardError(10);
+    log.startQueueing(stalled, reported::complete);
+
+    assertThat(log.admitBulkLine()).isTrue();
+    log.write(new byte[6]);
+    assertThat(log.admitBulkLine()).isFalse();
+    log.write(new byte[4]);
+    reads.release(2);
+
+    assertThat(reported.get()).isEqualTo(1);
   }
 }

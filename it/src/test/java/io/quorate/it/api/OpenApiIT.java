@@ -40,6 +40,10 @@ final class OpenApiIT {
           "?to=nobody:1",
           "DELETE /v1/kv",
           "?prefix=key",
+          "GET /v1/holders",
+          "?key=key",
+          "HEAD /v1/holders",
+          "?key=key",
           "PATCH /v1/kv/{key}",
           "?ttl=1s");
 
@@ -63,6 +67,9 @@ final class OpenApiIT {
           // more than sixteen scrapes at once
           "GET /metrics 503",
           "HEAD /metrics 503",
+          // more than sixteen viewers at once
+          "GET /v1/activity 503",
+          "HEAD /v1/activity 503",
           // a node that still reads its disk: SlowDiskIT
           "GET /v1/status 503",
           "HEAD /v1/status 503",
@@ -189,6 +196,7 @@ final class OpenApiIT {
             "/v1/arrivals",
             "/v1/config",
             "/v1/figures",
+            "/v1/holders?key=key",
             "/v1/members",
             "/v1/snapshot",
             "/readyz");

@@ -1,0 +1,70 @@
+package io.quorate.http.exchange;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.handler.codec.http.DefaultHttpHeaders;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.quorate.access.Client;
+import io.quorate.access.Credentials;
+import io.quorate.access.Secrets;
+import java.net.InetSocketAddress;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Which address the leader believes. No test opens a connection. */
+final class ForwardedForTest {
+  private static final String TOKEN = Secrets.newToken();
+  private static final Client ORIGINAL = new Client("shop", "192.0.2.7", false);
+  private static final Client VIA_SENDER = new Client("shop", "192.0.2.1", true);
+
+  private static Caller caller(String address, String clusterToken) throws Exception {
+    Credentials credentials =
+        Credentials.read(
+            new Credentials.Settings(
+                Credentials.Tls.OFF, null, null, null, clusterToken, null, null),
+            null);
+    credentials.close();
+    return new Caller(credentials, new InetSocketAddress(address, 1), null);
+  }
+
+  @Test
+  void clusterTokenSignsOneAddress() throws Exception {
+    String signed = caller("192.0.2.7", TOKEN).forwardedFor();
+    String foreign = caller("192.0.2.7", Secrets.newToken()).forwardedFor();
+    Caller sender = caller("192.0.2.1", TOKEN);
+
+    assertThat(signed).doesNotContain(TOKEN);
+    assertThat(sender.client("shop", signed)).isEqualTo(ORIGINAL);
+    for (String unproven : List.of("192.0.2.7", signed.replace(".7 ", ".8 "), foreign)) {
+      assertThat(sender.client("shop", unproven)).isEqualTo(VIA_SENDER);
+    }
+  }
+
+  @Test
+  void nodeCertificateNeedsNoSignature() throws Exception {
+    Caller sender = caller("192.0.2.1", TOKEN);
+    sender.encrypted(true);
+
+    assertThat(sender.client("shop", "192.0.2.7")).isEqualTo(ORIGINAL);
+  }
+
+  @Test
+  void onlyAnAddressIsAccepted() throws Exception {
+    Caller sender = caller("192.0.2.1", "");
+
+    assertThat(sender.client("shop", "fe80::1%text").address()).isEqualTo("fe80::1");
+    for (String other : List.of("true", "", "host.example", "1.2.3", "[", "[]", ":::", "%")) {
+      assertThat(sender.client("shop", other)).as(other).isEqualTo(VIA_SENDER);
+    }
+  }
+
+  @Test
+  void headerThatAnOldFollowerHasPassedOnNamesNobody() {
+    HttpHeaders headers =
+        new DefaultHttpHeaders().add("Quorate-Forwarded", "192.0.2.7").add("Via", "1.1 quorate");
+
+    assertThat(ForwardedFor.find(headers)).isEqualTo(ForwardedFor.UNNAMED);
+    assertThat(ForwardedFor.find(headers.set(Exchange.FORWARDED, "192.0.2.8")))
+        .isEqualTo("192.0.2.8");
+  }
+}
