@@ -101,8 +101,9 @@ function lint(copy) {
   for (const project of [".", TESTS]) {
     run(copy, "node_modules/typescript/bin/tsc", "--project", project);
   }
-  // The allowed rule accepts only TypeScript's syntax for types, not JSDoc.
-  const rules = ["--config", resolve(".oxlintrc.json"), "--allow", "typescript/explicit-module-boundary-types"];
+  // These rules do not see types that are written in JSDoc.
+  const allowed = ["typescript/explicit-module-boundary-types", "unicorn/no-empty-file"];
+  const rules = ["--config", resolve(".oxlintrc.json"), ...allowed.map((rule) => `--allow=${rule}`)];
   run(copy, "node_modules/oxlint/bin/oxlint", "--type-aware", "--deny-warnings", ...rules, ...checked);
 }
 

@@ -1,5 +1,4 @@
 // The parts of the nodes' responses that the page reads; see openapi.yaml. Only the type checker loads this module.
-// oxlint-disable unicorn/no-empty-file
 
 /**
  * @template T
