@@ -12,6 +12,7 @@ import io.quorate.access.Secrets;
 import io.quorate.client.http.JsonObject;
 import io.quorate.http.access.AuditLog;
 import io.quorate.http.text.ClientJson;
+import java.net.URI;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -84,22 +85,13 @@ final class ClientActivityTest {
         .set("FSYNC", "never")
         .set("SEGMENT_BYTES", "8388608");
     follower =
-        nodes
-            .start(
-                "ROLE",
-                "follower",
-                "NODE_ID",
-                "second:1",
-                "DATA_DIR",
-                files.resolve("second").toString())
-            .url();
+        nodes.start("ROLE", "follower", "DATA_DIR", files.resolve("second").toString()).url();
+
     leader =
         nodes
             .start(
                 "ROLE",
                 "leader",
-                "NODE_ID",
-                "first:1",
                 "FOLLOWER_URLS",
                 follower,
                 "DATA_DIR",
@@ -213,7 +205,7 @@ final class ClientActivityTest {
     List<JsonObject> refused = get("counted", "/v1/activity").getObjects("refused");
     assertThat(describe(refused)).containsExactly("once by counted at 127.0.0.1");
     assertThat(refused.get(0).getLong("count", 0)).isEqualTo(1);
-    assertThat(refused.get(0).getString("node")).isEqualTo("first:1");
+    assertThat(refused.get(0).getString("node")).endsWith(":" + URI.create(leader).getPort());
     assertThat(keys(get("admin", "/v1/activity?prefix=once&local=true"), "writes")).isEmpty();
   }
 
