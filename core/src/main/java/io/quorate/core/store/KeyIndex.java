@@ -108,6 +108,27 @@ final class KeyIndex {
     }
   }
 
+  /** How many keys have {@code from <= key < below}. Takes a step for each leaf, not each key. */
+  synchronized long count(Key from, Key below) {
+    if (from.compareTo(below) >= 0) {
+      return 0;
+    }
+    Slot lower = new Slot(from);
+    Slot upper = new Slot(below);
+    Map.Entry<Slot, ArrayList<Slot>> first = leafOf(lower);
+    Map.Entry<Slot, ArrayList<Slot>> last = leafOf(upper);
+    long count = 0;
+    for (List<Slot> leaf : leaves.subMap(first.getKey(), last.getKey()).values()) {
+      count += leaf.size();
+    }
+    return count - countBelow(first.getValue(), lower) + countBelow(last.getValue(), upper);
+  }
+
+  private static int countBelow(List<Slot> leaf, Slot bound) {
+    int at = Collections.binarySearch(leaf, bound);
+    return at < 0 ? -at - 1 : at;
+  }
+
   /** Copies a leaf up to this bound. Returns that leaf's own bound; null if there is no leaf. */
   private synchronized @Nullable Slot copyLeafBelow(Slot below, List<Slot> into) {
     Map.Entry<Slot, ArrayList<Slot>> found = leaves.lowerEntry(below);

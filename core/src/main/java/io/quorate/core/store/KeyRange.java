@@ -85,6 +85,11 @@ public final class KeyRange {
     return null;
   }
 
+  /** How many keys the store has in this range, including recently deleted ones. */
+  public long estimateKeys(Store store) {
+    return store.count(lower, upper);
+  }
+
   boolean contains(Key key) {
     return key.compareTo(lower) >= 0 && key.compareTo(upper) < 0;
   }

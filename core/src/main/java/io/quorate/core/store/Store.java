@@ -595,6 +595,11 @@ public final class Store {
     index.walk(from, visitor);
   }
 
+  /** How many keys {@link #walk} would visit below a bound. Any thread may call this method. */
+  long count(Key from, Key below) {
+    return index.count(from, below);
+  }
+
   /** As {@link #walk}, for the keys below a bound in descending order. */
   void walkDown(Key below, Predicate<Key> visitor) {
     index.walkDown(below, visitor);

@@ -40,6 +40,11 @@ final class KeyIndexTest {
           assertThat(from(index, from))
               .as("seed %s, from %s", seed, from)
               .containsExactlyElementsOf(model.tailSet(from));
+          Key below = key(random);
+          assertThat(index.count(from, below))
+              .as("seed %s, from %s below %s", seed, from, below)
+              .isEqualTo(
+                  model.tailSet(from).stream().filter(above -> above.compareTo(below) < 0).count());
         }
       }
       new ArrayList<>(model).forEach(key -> index.remove(new Slot(key)));
