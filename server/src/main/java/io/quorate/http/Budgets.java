@@ -8,6 +8,7 @@ import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.exchange.HttpOptions;
 import io.quorate.http.forward.LeaderConnections;
 import io.quorate.http.gather.Gatherer;
+import io.quorate.http.usage.UsageAction;
 import io.quorate.http.watch.EventEncoder;
 import io.quorate.http.watch.WatchLimiter;
 import io.quorate.memory.MemoryAccount;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param replicationBodies memory for peer request bodies and changes of the settings, which
  *     clients cannot exhaust
  * @param snapshots permits for snapshot downloads
+ * @param scans permits for scans of the usage
  * @param watches permits for open watches
  * @param events cache of encoded events, shared by all watches
  * @param gatherer gathers a bounded number of reports from the other members
@@ -36,6 +38,7 @@ record Budgets(
     MemoryAccount clientBodies,
     MemoryAccount replicationBodies,
     Semaphore snapshots,
+    Semaphore scans,
     WatchLimiter watches,
     EventTexts events,
     Gatherer gatherer,
@@ -64,6 +67,7 @@ record Budgets(
         bodies(MemoryUse.BODIES, options, memory),
         MemoryAccount.withLimit(replication),
         new Semaphore(SnapshotAction.MAX_CONCURRENT),
+        new Semaphore(UsageAction.MAX_CONCURRENT),
         new WatchLimiter(
             options.watching().maxWatches(),
             memory.open(MemoryUse.WATCHED_KEYS, heapBytes / WATCHED_KEYS_HEAP_SHARE)),

@@ -26,9 +26,11 @@ import io.quorate.http.wire.ConnectionEvictor;
 import io.quorate.log.recovery.ReadProgress;
 import io.quorate.memory.MemoryUse;
 import io.quorate.memory.NodeMemory;
+import io.quorate.metrics.DurationCounts;
 import io.quorate.replication.api.FollowerReplica;
 import io.quorate.replication.api.LeaderReplica;
 import io.quorate.replication.api.Replica;
+import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -181,6 +183,11 @@ public final class HttpServer {
   /** The bytes of large requests from peers, counted as they arrive. */
   public long transferBytes() {
     return budgets.counts().transferBytes.sum();
+  }
+
+  /** The latencies of the writes that this node has completed, for each quorum. */
+  public Collection<DurationCounts> writeLatencies() {
+    return budgets.counts().writes().values();
   }
 
   /** The number of reads of a key that this node has served. */

@@ -9,6 +9,7 @@ import io.quorate.http.admin.MembersActions;
 import io.quorate.http.admin.PromoteAction;
 import io.quorate.http.admin.SnapshotAction;
 import io.quorate.http.admin.SwitchoverAction;
+import io.quorate.http.events.EventsAction;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.HttpOptions;
 import io.quorate.http.exchange.Paths;
@@ -39,6 +40,7 @@ import io.quorate.http.peer.ReplicationAction;
 import io.quorate.http.status.ArrivalsAction;
 import io.quorate.http.status.ConvergenceAction;
 import io.quorate.http.status.NodeActions;
+import io.quorate.http.usage.UsageAction;
 import io.quorate.http.watch.WatchAction;
 import io.quorate.memory.MemoryAccount;
 import io.quorate.replication.api.FollowerReplica;
@@ -247,6 +249,11 @@ final class RouteTable {
                 budgets.replicationBodies())
             .get(Paths.STATUS, Permission.METRICS, orLeader.apply(node::status))
             .get("/v1/digest", Permission.READ_ALL, node::digest)
+            .get(
+                Paths.EVENTS,
+                Permission.METRICS,
+                new EventsAction(replica, budgets.gatherer(), budgets.audit()))
+            .get(Paths.USAGE, Permission.READ_KEYS, new UsageAction(replica, budgets.scans()))
             .get(Paths.LIVE, Permission.NOTHING, NodeActions::live)
             .get(Paths.READY, Permission.NOTHING, node::ready)
             .get(

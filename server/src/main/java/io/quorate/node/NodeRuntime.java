@@ -305,6 +305,7 @@ final class NodeRuntime {
     }
     monitorFollower(config, addresses.forNodes(), driver, http, toLeader, owner);
     driver.share(http.memory());
+    driver.readLatenciesFrom(http::writeLatencies);
     driver.start().toCompletableFuture().join();
     startingResponses.cancel(false);
 

@@ -1,5 +1,9 @@
 package io.quorate.replication;
 
+import io.quorate.events.Detail;
+import io.quorate.events.Event;
+import io.quorate.events.EventKind;
+import io.quorate.events.EventLog;
 import io.quorate.replication.api.HealthProblem;
 import io.quorate.replication.api.HealthProblem.Kind;
 import java.util.EnumMap;
@@ -11,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs when a kind of problem begins and ends. Runs on the core's loop. */
+/** Logs and records when a kind of problem begins and ends. Runs on the core's loop. */
 final class HealthLog {
 
   private static final Logger LOG = LoggerFactory.getLogger(HealthLog.class);
@@ -28,7 +32,12 @@ final class HealthLog {
   private final Map<Kind, Long> sinceNanos = new EnumMap<>(Kind.class);
 
   private final Set<Kind> logged = EnumSet.noneOf(Kind.class);
+  private final EventLog events;
   private long polledNanos = System.nanoTime();
+
+  HealthLog(EventLog events) {
+    this.events = events;
+  }
 
   boolean isDue(long nowNanos, boolean idle) {
     return nowNanos - polledNanos >= (idle && sinceNanos.isEmpty() ? IDLE_POLL_NANOS : POLL_NANOS);
@@ -49,13 +58,20 @@ final class HealthLog {
         sinceNanos.remove(kind);
         if (logged.remove(kind)) {
           LOG.info("{}: resolved", kind.label());
+          record(EventKind.PROBLEM_RESOLVED, kind, "resolved");
         }
       } else {
         long lastedNanos = nowNanos - sinceNanos.computeIfAbsent(kind, first -> nowNanos);
         if ((!kind.isOftenBrief() || lastedNanos >= BRIEF_NANOS) && logged.add(kind)) {
           LOG.warn("{}: {}; {}", kind.label(), String.join("; ", details), kind.remedy());
+          record(EventKind.PROBLEM, kind, String.join("; ", details) + "; " + kind.remedy());
         }
       }
     }
+  }
+
+  private void record(EventKind change, Kind problem, String text) {
+    events.add(
+        Event.of(change, problem.label() + ": " + text).with(Detail.PROBLEM, problem.label()));
   }
 }

@@ -45,6 +45,7 @@ final class LeaderReports {
   private final Leader leader;
   private final List<FollowerLink> links;
   private final VersionTimes versionTimes = new VersionTimes();
+  private final FollowerEvents followerEvents;
 
   /**
    * Reports on one leadership, even after it has ended.
@@ -56,6 +57,7 @@ final class LeaderReports {
     this.identity = driver.identity();
     this.leader = leader;
     this.links = links;
+    this.followerEvents = new FollowerEvents(driver.recorder().log());
   }
 
   NodeStatus status(LeaderFacade role, long nowNanos) {
@@ -102,10 +104,8 @@ final class LeaderReports {
     for (int follower = 0; follower < views.size(); follower++) {
       FollowerView view = views.get(follower);
       FollowerLink link = links.get(follower);
-      String problem = problem(view, link);
-      if (problem == null && downMillis(view, link, nowNanos) != null) {
-        problem = "does not respond";
-      } else if (problem == null && leader.targets().diskSpeed(follower).isSlow()) {
+      String problem = failure(view, link, nowNanos);
+      if (problem == null && leader.targets().diskSpeed(follower).isSlow()) {
         problem = "has a slow disk";
       } else if (problem == null && view.state() != FollowerState.STREAMING && !view.learner()) {
         problem = "has not caught up";
@@ -116,6 +116,28 @@ final class LeaderReports {
       }
     }
     return problems;
+  }
+
+  /** Records the followers that have come, begun to lag or gone since the previous call. */
+  void recordFollowers(long nowNanos) {
+    List<FollowerView> views = leader.followers().views(nowNanos);
+    for (int follower = 0; follower < views.size(); follower++) {
+      FollowerView view = views.get(follower);
+      FollowerLink link = links.get(follower);
+      String name =
+          view.lastContactNanos() == null
+              ? driver.knownMembers().at(link.url().toString()).id()
+              : link.nodeId();
+      followerEvents.observe(
+          follower, name, view, view.connected() ? null : failure(view, link, nowNanos), nowNanos);
+    }
+  }
+
+  private @Nullable String failure(FollowerView view, FollowerLink link, long nowNanos) {
+    String problem = problem(view, link);
+    return problem == null && downMillis(view, link, nowNanos) != null
+        ? "does not respond"
+        : problem;
   }
 
   boolean isStoreStillFull() {

@@ -11,6 +11,7 @@ import io.quorate.core.response.VersionWaitOutcome;
 import io.quorate.core.role.PromotionOutcome;
 import io.quorate.core.store.FaultInjector;
 import io.quorate.core.store.Store;
+import io.quorate.events.NodeHistory;
 import io.quorate.peer.convergence.StoreDigest;
 import io.quorate.peer.format.ReplicationResponse;
 import io.quorate.replication.api.ClusterChangeResult;
@@ -130,6 +131,11 @@ final class LocalServices implements NodeServices {
   @Override
   public MemberDirectory memberDirectory() {
     return driver.knownMembers();
+  }
+
+  @Override
+  public CompletionStage<NodeHistory> history(long windowMillis) {
+    return driver.onLoop(() -> driver.recorder().history(windowMillis));
   }
 
   @Override

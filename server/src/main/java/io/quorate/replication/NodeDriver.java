@@ -27,6 +27,7 @@ import io.quorate.core.store.Store;
 import io.quorate.core.view.FaultTolerance;
 import io.quorate.memory.MemoryAccount;
 import io.quorate.memory.NodeMemory;
+import io.quorate.metrics.DurationCounts;
 import io.quorate.peer.convergence.Digests;
 import io.quorate.peer.format.LeaderInfo;
 import io.quorate.peer.link.FollowerLink;
@@ -36,6 +37,7 @@ import io.quorate.replication.api.NodeStatus;
 import io.quorate.replication.api.Replica;
 import io.quorate.replication.export.StateExport;
 import io.quorate.replication.watch.Watches;
+import java.util.Collection;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -79,7 +81,8 @@ public final class NodeDriver {
   private final PeerProblems problems;
   private final DiskHealth diskHealth;
   private final Health health;
-  private final HealthLog healthLog = new HealthLog();
+  private final HealthLog healthLog;
+  private final HistoryRecorder recorder;
   private final KnownMembers knownMembers = new KnownMembers(this);
   private final RolePublisher publisher;
   private final NodeServices services;
@@ -150,6 +153,8 @@ public final class NodeDriver {
     this.export = new StateExport(loop, core, nodeSettings.initialMinimum());
     this.watches = new Watches(loop, core);
     this.problems = new PeerProblems(identity);
+    this.recorder = new HistoryRecorder(this, ticker, nodeSettings.limits().linkTimeoutNanos());
+    this.healthLog = new HealthLog(recorder.log());
     this.requests =
         new PeerRequestDispatcher(
             loop,
@@ -157,6 +162,7 @@ public final class NodeDriver {
             identity,
             digests,
             this::onNewLeader,
+            recorder::onHeartbeat,
             this::afterPeerRequest,
             failover,
             problems);
@@ -185,6 +191,11 @@ public final class NodeDriver {
   /** Makes the core share this memory with the node's clients. Call this before {@link #start}. */
   public void share(NodeMemory shared) {
     memory = new CoreMemory(core, shared, nodeSettings.limits());
+  }
+
+  /** Adds the latencies of writes to the node's history. Call this before {@link #start}. */
+  public void readLatenciesFrom(Supplier<Collection<DurationCounts>> histograms) {
+    recorder.readLatenciesFrom(histograms);
   }
 
   /** The account of writes on their way to the loop. Any thread may call. */
@@ -232,31 +243,40 @@ public final class NodeDriver {
     @Override
     public void onTransition() {
       publisher.onTransition();
+      recorder.observeRole(System.nanoTime());
     }
 
     @Override
     public void onVote(VoteRequest request, boolean forSelf) {
       RoleLog.logVote(request, forSelf);
+      recorder.observeRole(System.nanoTime());
+      recorder.elections().onVote(request.proposed(), forSelf);
     }
 
     @Override
     public void onStepDown(Leadership ending, String reason) {
       RoleLog.logStepDown(ending, reason);
+      knownMembers.rememberPeers();
+      recorder.observeRole(System.nanoTime());
+      recorder.elections().onStepDown(ending, reason);
     }
 
     @Override
     public void onMoveToZone(String zone) {
       RoleLog.logMoveToZone(zone);
+      recorder.elections().onMoveToZone(zone);
     }
 
     @Override
     public void onMoveFromFullDisk() {
       RoleLog.logMoveFromFullDisk();
+      recorder.elections().onMoveFromFullDisk();
     }
 
     @Override
     public void onMoveFromSlowDisk() {
       RoleLog.logMoveFromSlowDisk();
+      recorder.elections().onMoveFromSlowDisk();
     }
 
     @Override
@@ -326,6 +346,7 @@ public final class NodeDriver {
       if (publisher.published() instanceof LeaderFacade leading) {
         leading.tick(now);
       }
+      recorder.tick(System.nanoTime());
       if (healthLog.isDue(now, ticker.isIdle())) {
         healthLog.update(health.of(publisher.published(), now).problems(), now);
       }
@@ -556,6 +577,10 @@ public final class NodeDriver {
 
   KnownMembers knownMembers() {
     return knownMembers;
+  }
+
+  HistoryRecorder recorder() {
+    return recorder;
   }
 
   Digests digests() {

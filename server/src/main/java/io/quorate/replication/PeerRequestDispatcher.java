@@ -43,6 +43,7 @@ final class PeerRequestDispatcher {
   private final Node core;
   private final Identity identity;
   private final Consumer<LeaderInfo> onNewLeader;
+  private final Consumer<LeaderInfo> onHeartbeat;
   private final Digests digests;
   private final Runnable afterRequest;
   private final Failover failover;
@@ -62,6 +63,7 @@ final class PeerRequestDispatcher {
 
   /**
    * @param onNewLeader called when this node starts to follow another leader
+   * @param onHeartbeat called after each heartbeat of the leader that this node follows
    * @param afterRequest called after each request to the core, which may have changed the state
    */
   PeerRequestDispatcher(
@@ -70,6 +72,7 @@ final class PeerRequestDispatcher {
       Identity identity,
       Digests digests,
       Consumer<LeaderInfo> onNewLeader,
+      Consumer<LeaderInfo> onHeartbeat,
       Runnable afterRequest,
       Failover failover,
       PeerProblems problems) {
@@ -78,6 +81,7 @@ final class PeerRequestDispatcher {
     this.core = core;
     this.identity = identity;
     this.onNewLeader = onNewLeader;
+    this.onHeartbeat = onHeartbeat;
     this.digests = digests;
     this.afterRequest = afterRequest;
     this.failover = failover;
@@ -250,6 +254,7 @@ final class PeerRequestDispatcher {
       core.state().setMemberSupport(message.memberSupport());
       leaderFormat = onReply.format;
       recordLeader(leaderInfo);
+      onHeartbeat.accept(leaderInfo);
       if (catchUp != null && message.heartbeat() instanceof LeaderHeartbeat heartbeat) {
         catchUp.onHeartbeat(heartbeat, core.state(), now);
       }

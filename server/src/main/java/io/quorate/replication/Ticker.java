@@ -41,6 +41,10 @@ final class Ticker {
     return lateNanos > MIN_PAUSE_NANOS ? lateNanos : 0;
   }
 
+  boolean isRunning() {
+    return task != null;
+  }
+
   boolean isIdle() {
     return idle;
   }

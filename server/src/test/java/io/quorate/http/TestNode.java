@@ -9,6 +9,7 @@ import io.quorate.core.feed.WatchedKeys;
 import io.quorate.core.response.VersionWaitOutcome;
 import io.quorate.core.store.FaultInjector;
 import io.quorate.core.store.Store;
+import io.quorate.events.NodeHistory;
 import io.quorate.peer.convergence.StoreDigest;
 import io.quorate.peer.format.ReplicationResponse;
 import io.quorate.replication.api.ClusterChangeResult;
@@ -72,6 +73,8 @@ public class TestNode implements NodeServices {
   public final TestLeaderSearch leaderSearch = new TestLeaderSearch();
 
   public final TestMembers members = new TestMembers();
+
+  public NodeHistory history = new NodeHistory("n0", 0, List.of(), List.of(), List.of());
 
   TestNode(Supplier<Store> store) {
     this.store = store;
@@ -138,6 +141,11 @@ public class TestNode implements NodeServices {
   @Override
   public MemberDirectory memberDirectory() {
     return members;
+  }
+
+  @Override
+  public CompletionStage<NodeHistory> history(long windowMillis) {
+    return CompletableFuture.completedFuture(history);
   }
 
   @Override

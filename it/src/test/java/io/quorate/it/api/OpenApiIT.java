@@ -40,6 +40,10 @@ final class OpenApiIT {
           "?to=nobody:1",
           "DELETE /v1/kv",
           "?prefix=key",
+          "GET /v1/events",
+          "?key=key",
+          "HEAD /v1/events",
+          "?key=key",
           "GET /v1/holders",
           "?key=key",
           "HEAD /v1/holders",
@@ -70,6 +74,8 @@ final class OpenApiIT {
           // more than sixteen viewers at once
           "GET /v1/activity 503",
           "HEAD /v1/activity 503",
+          "GET /v1/events 503",
+          "HEAD /v1/events 503",
           // a node that still reads its disk: SlowDiskIT
           "GET /v1/status 503",
           "HEAD /v1/status 503",
@@ -194,6 +200,7 @@ final class OpenApiIT {
             "/v1/writes/1.1",
             "/v1/convergence",
             "/v1/arrivals",
+            "/v1/usage",
             "/v1/config",
             "/v1/figures",
             "/v1/holders?key=key",

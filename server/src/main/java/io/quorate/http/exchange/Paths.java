@@ -14,6 +14,8 @@ public final class Paths {
   public static final String CONFIG = "/v1/config";
   public static final String CONVERGENCE = "/v1/convergence";
   public static final String ARRIVALS = "/v1/arrivals";
+  public static final String EVENTS = "/v1/events";
+  public static final String USAGE = "/v1/usage";
   public static final String PROMOTE = "/v1/promote";
   public static final String SWITCHOVER = "/v1/switchover";
   public static final String MEMBERS = "/v1/members";

@@ -27,7 +27,9 @@ import static io.quorate.http.text.QueryParameter.POLL;
 import static io.quorate.http.text.QueryParameter.PREFIX;
 import static io.quorate.http.text.QueryParameter.REMOVE;
 import static io.quorate.http.text.QueryParameter.REVERSE;
+import static io.quorate.http.text.QueryParameter.SINCE;
 import static io.quorate.http.text.QueryParameter.TICKET;
+import static io.quorate.http.text.QueryParameter.TIMELINE;
 import static io.quorate.http.text.QueryParameter.TIMEOUT;
 import static io.quorate.http.text.QueryParameter.TO;
 import static io.quorate.http.text.QueryParameter.TTL;
@@ -117,6 +119,8 @@ public enum RouteParameters {
   SNAPSHOT(HttpMethod.GET, Paths.SNAPSHOT, LEADER, TIMEOUT),
   CONVERGENCE(HttpMethod.GET, Paths.CONVERGENCE, TIMEOUT),
   READY(HttpMethod.GET, Paths.READY, MAX_LAG),
+  EVENTS(HttpMethod.GET, Paths.EVENTS, SINCE, LIMIT, TIMELINE, KEY, PREFIX, LOCAL),
+  USAGE(HttpMethod.GET, Paths.USAGE, PREFIX, DELIMITER, AFTER, LIMIT),
   PROMOTE(HttpMethod.POST, Paths.PROMOTE, FORCE, TIMEOUT),
   SWITCHOVER(HttpMethod.POST, Paths.SWITCHOVER, TO, TIMEOUT),
   CHANGE_MEMBERS(HttpMethod.POST, Paths.MEMBERS, ADD, REMOVE, TIMEOUT);

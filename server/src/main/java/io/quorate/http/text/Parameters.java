@@ -101,6 +101,15 @@ public final class Parameters {
     };
   }
 
+  /** {@code limit} of a report: how many rows a list may have. */
+  public static int limit(Query query, int defaultLimit, int maxLimit, ValidationErrors errors) {
+    String text = query.parameter(QueryParameter.LIMIT, errors);
+    long number = text.isEmpty() ? defaultLimit : number(text);
+    return number >= 1 && number <= maxLimit
+        ? (int) number
+        : errors.invalid("limit", text, "a number from 1 to " + maxLimit, defaultLimit);
+  }
+
   /** {@code timeout}, in nanoseconds. */
   public static long timeoutNanos(Query query, long defaultNanos, ValidationErrors errors) {
     String text = query.parameter(QueryParameter.TIMEOUT, errors);

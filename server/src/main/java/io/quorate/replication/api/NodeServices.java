@@ -8,6 +8,7 @@ import io.quorate.core.feed.WatchedKeys;
 import io.quorate.core.identity.ClusterHeader;
 import io.quorate.core.response.VersionWaitOutcome;
 import io.quorate.core.store.Store;
+import io.quorate.events.NodeHistory;
 import io.quorate.peer.convergence.StoreDigest;
 import io.quorate.peer.format.Formats;
 import io.quorate.peer.format.ReplicationResponse;
@@ -37,6 +38,9 @@ public interface NodeServices {
   LeaderSearch leaderSearch();
 
   MemberDirectory memberDirectory();
+
+  /** This node's events, roles and write rates in so many recent milliseconds. */
+  CompletionStage<NodeHistory> history(long windowMillis);
 
   /** A digest computed from the stored bytes now, on a separate thread. */
   CompletionStage<StoreDigest> digest();

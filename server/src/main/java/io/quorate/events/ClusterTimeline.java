@@ -1,0 +1,179 @@
+package io.quorate.events;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * The roles, outages and writes of a cluster. A node's own history is the authority on that node.
+ * Where it is missing, as after a crash, the node's followers tell when it led and what it wrote.
+ */
+public final class ClusterTimeline {
+
+  private final List<NodeHistory> histories;
+  private final boolean complete;
+
+  /** The time of the latest report. Each node is taken to have kept its role until then. */
+  private final long endMillis;
+
+  /** From when each node's own history is known, by its id. */
+  private final Map<String, Long> knownSinceMillis = new HashMap<>();
+
+  private final List<RoleSpan> inferred;
+
+  /**
+   * @param histories of the nodes that have reported, on one clock
+   * @param members how many nodes should have reported
+   */
+  public ClusterTimeline(List<NodeHistory> histories, int members) {
+    this.histories = histories.stream().filter(history -> !history.roles().isEmpty()).toList();
+    this.complete = this.histories.size() == members;
+    this.endMillis =
+        this.histories.stream()
+            .mapToLong(history -> currentRole(history).toMillis())
+            .max()
+            .orElse(0);
+    for (NodeHistory history : this.histories) {
+      knownSinceMillis.merge(history.node(), history.roles().get(0).fromMillis(), Math::min);
+    }
+    this.inferred = inferLeaders();
+  }
+
+  private static RoleSpan currentRole(NodeHistory history) {
+    return history.roles().get(history.roles().size() - 1);
+  }
+
+  private long knownSince(String node) {
+    return knownSinceMillis.getOrDefault(node, Long.MAX_VALUE);
+  }
+
+  private Stream<RoleSpan> reportedRoles(NodeHistory history) {
+    return Stream.concat(
+        history.roles().stream().limit(history.roles().size() - 1L),
+        Stream.of(currentRole(history).until(endMillis)));
+  }
+
+  private Stream<RoleSpan> reported(ObservedRole role) {
+    return histories.stream().flatMap(this::reportedRoles).filter(span -> span.role() == role);
+  }
+
+  private List<RoleSpan> inferLeaders() {
+    List<RoleSpan> followed =
+        reported(ObservedRole.FOLLOWER)
+            .filter(span -> span.fromMillis() < knownSince(span.leader()))
+            .sorted(Comparator.comparing(RoleSpan::leader).thenComparingLong(RoleSpan::fromMillis))
+            .toList();
+    ArrayDeque<RoleSpan> leaders = new ArrayDeque<>();
+    for (RoleSpan span : followed) {
+      long toMillis = Math.min(span.toMillis(), knownSince(span.leader()));
+      RoleSpan last = leaders.peekLast();
+      if (last != null
+          && last.leader().equals(span.leader())
+          && last.epoch() == span.epoch()
+          && span.fromMillis() <= last.toMillis()) {
+        leaders.add(leaders.removeLast().until(Math.max(last.toMillis(), toMillis)));
+      } else {
+        leaders.add(
+            new RoleSpan(
+                span.id(),
+                ObservedRole.LEADER,
+                span.epoch(),
+                span.leader(),
+                span.fromMillis(),
+                toMillis,
+                true));
+      }
+    }
+    return List.copyOf(leaders);
+  }
+
+  /** The spans of the node with this id that end at or after this time. */
+  public List<RoleSpan> roles(String node, long fromMillis) {
+    return Stream.concat(
+            inferred.stream().filter(span -> span.leader().equals(node)),
+            histories.stream()
+                .filter(history -> history.node().equals(node))
+                .flatMap(this::reportedRoles))
+        .filter(span -> span.toMillis() >= Math.min(fromMillis, endMillis))
+        .toList();
+  }
+
+  /** The gaps between working leaders. The wait for the first leader counts only while it lasts. */
+  public List<Outage> outages(long fromMillis) {
+    List<RoleSpan> leaders =
+        Stream.concat(reported(ObservedRole.LEADER), inferred.stream())
+            .sorted(Comparator.comparingLong(RoleSpan::fromMillis))
+            .toList();
+    List<Outage> outages = new ArrayList<>();
+    RoleSpan latest = null;
+    for (RoleSpan next : leaders) {
+      if (latest != null && next.fromMillis() > Math.max(latest.toMillis(), fromMillis)) {
+        outages.add(
+            new Outage(
+                "outage-before-" + next.id(),
+                latest.toMillis(),
+                next.fromMillis(),
+                false,
+                isUncertain(latest.toMillis())));
+      }
+      if (latest == null || next.toMillis() > latest.toMillis()) {
+        latest = next;
+      }
+    }
+    if (hasMember()) {
+      long sinceMillis =
+          latest == null ? Collections.min(knownSinceMillis.values()) : latest.toMillis();
+      if (sinceMillis < endMillis) {
+        String id = "outage-after-" + (latest == null ? "start" : latest.id());
+        outages.add(new Outage(id, sinceMillis, endMillis, true, isUncertain(sinceMillis)));
+      }
+    }
+    return outages;
+  }
+
+  /** A removed node has no leader, which says nothing about its former cluster. */
+  private boolean hasMember() {
+    return histories.stream()
+        .anyMatch(history -> currentRole(history).role() != ObservedRole.REMOVED);
+  }
+
+  private boolean isUncertain(long timeMillis) {
+    return !complete || Collections.max(knownSinceMillis.values()) > timeMillis;
+  }
+
+  /** The seconds that end after this time. */
+  public List<WriteSecond> writes(long fromMillis) {
+    List<WriteSecond> writes = new ArrayList<>();
+    Map<Long, WriteSecond> estimates = new HashMap<>();
+    for (NodeHistory history : histories) {
+      for (WriteSecond second : history.writes()) {
+        if (!second.estimated()) {
+          writes.add(second);
+        } else if (second.timeMillis() + WriteSecond.MILLIS <= startOf(second.leader())) {
+          // A follower that catches up counts older writes, too.
+          estimates.merge(
+              second.timeMillis(),
+              second,
+              (one, other) -> one.count() <= other.count() ? one : other);
+        }
+      }
+    }
+    writes.addAll(estimates.values());
+    writes.removeIf(second -> second.timeMillis() + WriteSecond.MILLIS <= fromMillis);
+    writes.sort(Comparator.comparingLong(WriteSecond::timeMillis));
+    return writes;
+  }
+
+  private long startOf(String node) {
+    return histories.stream()
+        .filter(history -> history.node().equals(node))
+        .mapToLong(NodeHistory::startedMillis)
+        .min()
+        .orElse(Long.MAX_VALUE);
+  }
+}

@@ -1,0 +1,46 @@
+package io.quorate.events;
+
+import java.util.Locale;
+
+/** The kinds of events. Each has a row in docs/reference/events.md. */
+public enum EventKind {
+  STARTED,
+  PAUSED,
+  ELECTION_STARTED,
+  ELECTION_BLOCKED,
+  ELECTION_FAILED,
+  ELECTION_WON,
+  VOTE,
+  STEPPED_DOWN,
+  SWITCHOVER,
+  FOLLOWING,
+  LEADER_LOST,
+  OUTAGE,
+  FOLLOWER_UP,
+  FOLLOWER_LAGGING,
+  FOLLOWER_DOWN,
+  SETTING_CHANGED,
+  MEMBER_CHANGED,
+  PROBLEM,
+  PROBLEM_RESOLVED,
+  WRITE;
+
+  public String label() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  boolean isWarning() {
+    return switch (this) {
+      case PAUSED,
+          ELECTION_BLOCKED,
+          ELECTION_FAILED,
+          LEADER_LOST,
+          OUTAGE,
+          FOLLOWER_LAGGING,
+          FOLLOWER_DOWN,
+          PROBLEM ->
+          true;
+      default -> false;
+    };
+  }
+}

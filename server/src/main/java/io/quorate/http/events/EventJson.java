@@ -1,0 +1,87 @@
+package io.quorate.http.events;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.quorate.access.Client;
+import io.quorate.access.Login;
+import io.quorate.client.http.JsonObject;
+import io.quorate.events.Detail;
+import io.quorate.events.Event;
+import io.quorate.events.RecordedEvent;
+import io.quorate.http.text.ClientJson;
+import java.io.IOException;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An event as clients and other members read it. Its details follow the common fields:
+ *
+ * <pre>
+ *  {"id":"9f3c-17","time_ms":1800000000000,"node":"node-2","kind":"vote","warning":false,
+ *   "text":"voted for itself in epoch 2","count":1,"last_time_ms":1800000000000,"epoch":2}
+ * </pre>
+ */
+final class EventJson {
+
+  private static final List<Detail> DETAILS = List.of(Detail.values());
+
+  private EventJson() {}
+
+  static void write(JsonGenerator json, RecordedEvent recorded, Login viewer) throws IOException {
+    Event event = recorded.event();
+    json.writeStringField("id", recorded.id());
+    json.writeNumberField("time_ms", recorded.timeMillis());
+    json.writeStringField("node", recorded.node());
+    json.writeStringField("kind", event.kind());
+    json.writeBooleanField("warning", event.warning());
+    json.writeStringField("text", event.text());
+    json.writeNumberField("count", recorded.count());
+    json.writeNumberField("last_time_ms", recorded.lastMillis());
+    for (Detail detail : DETAILS) {
+      Object value = event.details().get(detail);
+      if (value != null) {
+        switch (detail.type()) {
+          case NUMBER -> json.writeNumberField(detail.label(), (long) value);
+          case FLAG -> json.writeBooleanField(detail.label(), (boolean) value);
+          case TEXT -> json.writeStringField(detail.label(), (String) value);
+          case CLIENT -> ClientJson.write(json, (Client) value, viewer);
+        }
+      }
+    }
+  }
+
+  static RecordedEvent read(JsonObject json) {
+    Map<Detail, Object> details = new EnumMap<>(Detail.class);
+    for (Detail detail : DETAILS) {
+      Object value = readDetail(json, detail);
+      if (value != null) {
+        details.put(detail, value);
+      }
+    }
+    return new RecordedEvent(
+        json.getString("id", ""),
+        json.getString("node", ""),
+        new Event(
+            json.getString("kind", ""),
+            json.getBoolean("warning", false),
+            json.getString("text", ""),
+            details),
+        json.getLong("time_ms", 0),
+        json.getLong("last_time_ms", 0),
+        json.getLong("count", 1));
+  }
+
+  private static @Nullable Object readDetail(JsonObject json, Detail detail) {
+    String name = detail.label();
+    if (!json.has(name)) {
+      return null;
+    }
+    return switch (detail.type()) {
+      case NUMBER -> json.getLong(name, 0);
+      case FLAG -> json.getBoolean(name, false);
+      case TEXT -> json.getString(name);
+      case CLIENT -> ClientJson.read(json).orElse(null);
+    };
+  }
+}

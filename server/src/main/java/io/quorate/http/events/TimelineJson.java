@@ -1,0 +1,76 @@
+package io.quorate.http.events;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.quorate.client.http.JsonObject;
+import io.quorate.events.ObservedRole;
+import io.quorate.events.Outage;
+import io.quorate.events.RoleSpan;
+import io.quorate.events.WriteSecond;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The elements of {@code roles}, {@code writes} and {@code outages}. */
+final class TimelineJson {
+
+  private TimelineJson() {}
+
+  static void writeRole(JsonGenerator json, RoleSpan span) throws IOException {
+    json.writeNumberField("id", span.id());
+    json.writeStringField("role", span.role().label());
+    json.writeNumberField("from_ms", span.fromMillis());
+    json.writeNumberField("to_ms", span.toMillis());
+    json.writeNumberField("epoch", span.epoch());
+    if (!span.leader().isEmpty()) {
+      json.writeStringField("leader", span.leader());
+    }
+    json.writeBooleanField("estimated", span.estimated());
+  }
+
+  /** Empty for a role that only a later release has. */
+  static Optional<RoleSpan> readRole(JsonObject json) {
+    return Stream.of(ObservedRole.values())
+        .filter(role -> role.label().equals(json.getString("role")))
+        .findFirst()
+        .map(
+            role ->
+                new RoleSpan(
+                    json.getLong("id", 0),
+                    role,
+                    json.getLong("epoch", 0),
+                    json.getString("leader", ""),
+                    json.getLong("from_ms", 0),
+                    json.getLong("to_ms", 0),
+                    json.getBoolean("estimated", false)));
+  }
+
+  static void writeSecond(JsonGenerator json, WriteSecond second) throws IOException {
+    json.writeNumberField("time_ms", second.timeMillis());
+    json.writeNumberField("count", second.count());
+    json.writeStringField("leader", second.leader());
+    json.writeBooleanField("estimated", second.estimated());
+    WriteSecond.Latency latency = second.latency();
+    if (latency != null) {
+      json.writeNumberField("mean_us", latency.meanMicros());
+      json.writeNumberField("p99_us", latency.p99Micros());
+    }
+  }
+
+  static WriteSecond readSecond(JsonObject json) {
+    return new WriteSecond(
+        json.getLong("time_ms", 0),
+        json.getString("leader", ""),
+        json.getLong("count", 0),
+        json.getBoolean("estimated", false),
+        json.has("mean_us")
+            ? new WriteSecond.Latency(json.getLong("mean_us", 0), json.getLong("p99_us", 0))
+            : null);
+  }
+
+  static void writeOutage(JsonGenerator json, Outage outage) throws IOException {
+    json.writeNumberField("from_ms", outage.fromMillis());
+    json.writeNumberField("to_ms", outage.toMillis());
+    json.writeBooleanField("ongoing", outage.ongoing());
+    json.writeBooleanField("estimated", outage.estimated());
+  }
+}

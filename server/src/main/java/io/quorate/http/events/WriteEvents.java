@@ -1,0 +1,44 @@
+package io.quorate.http.events;
+
+import io.quorate.access.Client;
+import io.quorate.access.Login;
+import io.quorate.audit.AuditedWrite;
+import io.quorate.events.Detail;
+import io.quorate.events.Event;
+import io.quorate.events.EventKind;
+import io.quorate.events.RecordedEvent;
+
+/** Presents audited writes as events. */
+final class WriteEvents {
+
+  private WriteEvents() {}
+
+  /** Neither the text nor a detail names a client that the viewer may not see. */
+  static RecordedEvent of(AuditedWrite write, String node, Login viewer) {
+    Client client = write.client();
+    String author = "";
+    if (client != null) {
+      author = viewer.maySee(client) ? client + ": " : "another client: ";
+    }
+    String text =
+        author
+            + write.operation().label()
+            + " "
+            + write.key()
+            + ": revision "
+            + write.revision()
+            + ", "
+            + write.outcome().label();
+    Event event =
+        Event.of(EventKind.WRITE, text)
+            .with(Detail.OPERATION, write.operation().label())
+            .with(Detail.KEY, write.key().toString())
+            .with(Detail.REVISION, write.revision().toString())
+            .with(Detail.OUTCOME, write.outcome().label());
+    if (client != null && viewer.maySee(client)) {
+      event = event.with(Detail.CLIENT, client);
+    }
+    return RecordedEvent.once(
+        "write-" + write.revision() + "-" + write.timeMillis(), node, event, write.timeMillis());
+  }
+}

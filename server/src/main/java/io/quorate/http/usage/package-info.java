@@ -1,0 +1,5 @@
+/** Counts the keys and bytes of each folder. */
+@NullMarked
+package io.quorate.http.usage;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,65 @@
+package io.quorate.replication;
+
+import io.quorate.core.data.Plural;
+import io.quorate.core.view.FollowerState;
+import io.quorate.core.view.FollowerView;
+import io.quorate.events.Detail;
+import io.quorate.events.Event;
+import io.quorate.events.EventKind;
+import io.quorate.events.EventLog;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Records when the followers of one leadership come, lag and go. Runs on the core's loop. */
+final class FollowerEvents {
+
+  /** Every follower catches up for a moment when it connects. */
+  private static final long MIN_LAG_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  private final EventLog log;
+
+  /** The latest event of each follower, by its index. */
+  private final Map<Integer, EventKind> reported = new HashMap<>();
+
+  /** Has only the followers that are catching up. */
+  private final Map<Integer, Long> behindSinceNanos = new HashMap<>();
+
+  FollowerEvents(EventLog log) {
+    this.log = log;
+  }
+
+  /**
+   * Compares a follower with its latest event.
+   *
+   * @param failure why the follower is unavailable, worded to follow its name; null if it is
+   *     available, or may still be connecting
+   */
+  void observe(
+      int follower, String name, FollowerView view, @Nullable String failure, long nowNanos) {
+    if (view.connected() && view.state() != FollowerState.STREAMING) {
+      long sinceNanos = behindSinceNanos.computeIfAbsent(follower, first -> nowNanos);
+      if (nowNanos - sinceNanos >= MIN_LAG_NANOS) {
+        report(
+            follower,
+            name,
+            EventKind.FOLLOWER_LAGGING,
+            "lags by " + Plural.of(view.lag(), "version"));
+      }
+      return;
+    }
+    behindSinceNanos.remove(follower);
+    if (view.connected()) {
+      report(follower, name, EventKind.FOLLOWER_UP, "is connected and has caught up");
+    } else if (failure != null) {
+      report(follower, name, EventKind.FOLLOWER_DOWN, failure);
+    }
+  }
+
+  private void report(int follower, String name, EventKind kind, String state) {
+    if (reported.put(follower, kind) != kind) {
+      log.add(Event.of(kind, "follower " + name + " " + state).with(Detail.FOLLOWER, name));
+    }
+  }
+}

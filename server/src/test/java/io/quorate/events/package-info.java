@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.events;
+
+import org.jspecify.annotations.NullMarked;

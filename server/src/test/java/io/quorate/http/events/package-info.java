@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.http.events;
+
+import org.jspecify.annotations.NullMarked;

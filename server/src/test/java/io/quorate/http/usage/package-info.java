@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.http.usage;
+
+import org.jspecify.annotations.NullMarked;
