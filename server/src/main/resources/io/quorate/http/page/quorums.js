@@ -1,6 +1,8 @@
 // The median and the 99th percentile of each quorum, measured and predicted.
 
-import { counted, element, inMs, onWidth, shape } from './dom.js';
+import { Comparison, describeDelays } from './comparison.js';
+import { counted, element, inMs, onWidth, setText, shape } from './dom.js';
+import { overloadNotice } from './overload.js';
 import { predicted, quorumTimes } from './prediction.js';
 
 const WINDOW_MS = 30_000;
@@ -15,6 +17,9 @@ const HEIGHT = 258;
 const TOP = 34;
 const BOTTOM = 30;
 
+/** The previous curve's values have a row below the axis, where they cannot collide with the other labels. */
+const PREVIOUS_ROW = 18;
+
 function figure(ms) {
   return ms.toFixed(ms < 10 ? 2 : ms < 100 ? 1 : 0);
 }
@@ -24,15 +29,23 @@ export class QuorumChart {
     this.container = container;
     this.text = text;
     this.writes = [];
+    this.comparison = null;
+    this.notice = element('p', { id: 'overload', class: 'feedback', role: 'status' });
+    container.after(this.notice);
     onWidth(container, width => {
       this.width = width;
       this.draw();
     });
   }
 
+  /** Sets whether a change of the delays leaves the previous curve in the chart. Forgets the curve that was kept. */
+  keepPreviousCurve(keeps) {
+    this.comparison = keeps ? new Comparison() : null;
+    this.draw();
+  }
+
   show(figures) {
     const now = performance.now();
-    this.openedAt ??= now;
     const { status, config, writes } = figures;
     const followers = status.followers?.length ?? 0;
     if (this.epoch !== status.epoch) this.writes = [];
@@ -42,12 +55,16 @@ export class QuorumChart {
       return follower.state === 'streaming' ? [own.min_delay_ms, own.max_delay_ms] : null;
     });
     if (JSON.stringify(delays) !== JSON.stringify(this.delays)) {
+      this.comparison?.offer({ measured: this.measured, delays: this.delays, writes: this.writes.length, durationMs: now - this.changedAt });
+      // Writes that are still in flight had the old delays.
+      this.measuresFrom = now + (this.delays ? Math.max(0, ...this.delays.flat()) : OPENING_MS);
+      this.changedAt = now;
       this.delays = delays;
       this.expected = predicted(delays);
       this.writes = [];
     }
     for (const write of writes) {
-      if (write.ack_us.length === followers && now - this.openedAt > OPENING_MS) this.writes.push({ now, times: write.ack_us.map(us => (us == null ? null : us / 1000)) });
+      if (write.ack_us.length === followers && now > this.measuresFrom) this.writes.push({ now, times: write.ack_us.map(us => (us == null ? null : us / 1000)) });
     }
     this.writes = this.writes.filter(write => now - write.now < WINDOW_MS);
     this.chosen = config.write_quorum;
@@ -57,6 +74,7 @@ export class QuorumChart {
       this.writes.length === 0
         ? 'Waiting for writes.'
         : `From ${counted(this.writes.length, 'write')} of the last seconds, in milliseconds.`;
+    setText(this.notice, overloadNotice(this.measured, this.expected, this.writes.length));
     this.draw();
   }
 
@@ -67,17 +85,26 @@ export class QuorumChart {
     const panels = [['p50', 'Median'], ['p99', '99th percentile']].map(([statistic, title]) => this.panel(statistic, title, width));
     const svg = shape('svg', { viewBox: `0 0 ${this.width} ${sideBySide ? HEIGHT : 2 * HEIGHT + 12}`, 'aria-hidden': 'true' }, ...panels);
     panels[1].setAttribute('transform', sideBySide ? `translate(${width + 24} 0)` : `translate(0 ${HEIGHT + 12})`);
-    this.container.replaceChildren(svg, this.table());
+    const previous = this.comparison?.previous;
+    const legend = previous ? element('p', { class: 'legend quiet' }, `■ before, with delays of ${describeDelays(previous.delays)}`) : '';
+    this.container.replaceChildren(legend, svg, this.table());
+  }
+
+  /** The previous curve's values for the current quorums; empty if there is no such curve. */
+  previousValues(statistic) {
+    return this.comparison?.previous?.measured.slice(0, this.measured.length).map(times => times[statistic]) ?? [];
   }
 
   panel(statistic, title, width) {
     const measured = this.measured.map(times => times[statistic]);
     const expected = this.expected.map(times => times[statistic]);
-    const maxMs = Math.max(0.2, ...[...measured, ...expected].filter(Number.isFinite)) * 1.12;
+    const previous = this.previousValues(statistic);
+    const maxMs = Math.max(0.2, ...[...measured, ...expected, ...previous].filter(Number.isFinite)) * 1.12;
     const count = measured.length;
     const column = width / count;
     const x = rank => column * (rank + 0.5);
-    const y = ms => HEIGHT - BOTTOM - (ms / maxMs) * (HEIGHT - BOTTOM - TOP);
+    const baseline = HEIGHT - BOTTOM - (previous.length > 0 ? PREVIOUS_ROW : 0);
+    const y = ms => baseline - (ms / maxMs) * (baseline - TOP);
     const group = shape('g', {});
     if (this.chosen > 0) group.append(shape('rect', { class: 'band', x: column * (this.chosen - 1), y: TOP - 8, width: column, height: HEIGHT - TOP + 8, rx: 6 }));
     group.append(
@@ -87,7 +114,13 @@ export class QuorumChart {
       const points = values.map((ms, rank) => [x(rank), y(ms)]).filter(point => Number.isFinite(point[1]));
       return shape('polyline', { class: kind, points: points.join(' ') });
     };
-    group.append(line(expected, 'predicted'), line(measured, 'measured'));
+    group.append(line(previous, 'previous'), line(expected, 'predicted'), line(measured, 'measured'));
+    previous.forEach((ms, rank) => {
+      if (!Number.isFinite(ms)) return;
+      group.append(
+        shape('rect', { class: 'previous', x: x(rank) - 4, y: y(ms) - 4, width: 8, height: 8 }, shape('title', {}, `w=${rank + 1}: ${inMs(ms)} before`)),
+        shape('text', { x: x(rank), y: baseline + PREVIOUS_ROW, 'text-anchor': 'middle', class: 'quiet' }, `▪${figure(ms)}`));
+    });
     expected.forEach((ms, rank) => {
       if (!Number.isFinite(ms)) return;
       const [cx, cy] = [x(rank), y(ms)];
@@ -108,10 +141,11 @@ export class QuorumChart {
   /** The same data as a table, for screen readers. */
   table() {
     const cells = (tag, texts) => element('tr', {}, ...texts.map(text => element(tag, {}, text)));
+    const previous = this.comparison?.previous ? ['p50', 'p99'].map(statistic => this.previousValues(statistic)) : [];
     return element('div', { class: 'hidden' }, element('table', {},
       element('caption', {}, 'Latency by write quorum'),
-      cells('th', ['w', 'median', 'predicted', '99th percentile', 'predicted']),
+      cells('th', ['w', 'median', 'predicted', '99th percentile', 'predicted', ...(previous.length > 0 ? ['median before', '99th percentile before'] : [])]),
       ...this.measured.map((times, rank) =>
-        cells('td', [`${rank + 1}`, inMs(times.p50), inMs(this.expected[rank].p50), inMs(times.p99), inMs(this.expected[rank].p99)]))));
+        cells('td', [`${rank + 1}`, inMs(times.p50), inMs(this.expected[rank].p50), inMs(times.p99), inMs(this.expected[rank].p99), ...previous.map(values => inMs(values[rank]))]))));
   }
 }

@@ -3,6 +3,7 @@
 import { request, keyPath } from './api.js';
 import { counted, element, inMs } from './dom.js';
 import { guard, injectsDelay } from './guard.js';
+import { shortName } from './names.js';
 
 /** The steps of the delay sliders, in milliseconds. */
 const STEPS = [0, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1000];
@@ -55,21 +56,20 @@ function delayEffect(settings, config) {
 export class Settings {
   constructor(form) {
     this.problem = element('p', { class: 'feedback bad', role: 'alert' });
-    this.quorum = slider('Write quorum w: how many followers a write waits for', 1, w => this.propose(this.quorum.row, () => ({ write_quorum: w })), w => `${w} of ${counted(Number(this.quorum.input.max), 'follower')}`);
+    this.quorum = slider('Write quorum w: wait for', 1, w => this.propose(this.quorum.row, () => ({ write_quorum: w })), w => `${w} of ${counted(Number(this.quorum.input.max), 'follower')}`);
     this.automatic = element('input', { type: 'checkbox', onchange: () => this.propose(this.automaticRow, config => ({ write_quorum: this.automatic.checked ? 'auto' : config.write_quorum })) });
     this.automaticRow = element('label', { class: 'row' }, this.automatic, element('span', {}, 'Choose w from the number of nodes'));
     this.links = element('select', { 'aria-label': 'Links', onchange: () => this.showDelays() }, element('option', { value: '' }, 'all links'));
     this.minDelay = slider('Injected delay, from', STEPS.length - 1, () => this.changeDelays(this.minDelay), index => inMs(STEPS[index]));
     this.maxDelay = slider('to', STEPS.length - 1, () => this.changeDelays(this.maxDelay), index => inMs(STEPS[index]));
+    this.delayGroup = element('div', { class: 'delays' }, element('div', { class: 'row' }, element('span', {}, 'Delay of'), this.links), this.minDelay.row, this.maxDelay.row);
     this.refusal = element('p', { class: 'feedback bad' });
     this.traffic = element('input', { type: 'checkbox', onchange: () => this.write() });
     form.addEventListener('submit', event => event.preventDefault());
     form.append(
       this.quorum.row,
       this.automaticRow,
-      element('div', { class: 'row' }, element('span', {}, 'Delay of'), this.links),
-      this.minDelay.row,
-      this.maxDelay.row,
+      this.delayGroup,
       element('label', { class: 'row' }, this.traffic, element('span', {}, 'Write 20 times a second from this page')),
       this.refusal,
       this.problem);
@@ -90,7 +90,7 @@ export class Settings {
     if (!this.isProposing(this.automaticRow)) this.automatic.checked = status.write_quorum_mode === 'automatic';
     this.automaticRow.style.display = status.durability.data_dir && ids.length > 0 ? '' : 'none';
     if (ids.join() !== [...this.links.options].slice(1).map(option => option.value).join()) {
-      this.links.replaceChildren(element('option', { value: '' }, 'all links'), ...status.followers.map(({ id, name }) => element('option', { value: id }, name)));
+      this.links.replaceChildren(element('option', { value: '' }, 'all links'), ...status.followers.map(({ id, name }) => element('option', { value: id }, shortName(name))));
     }
     this.showDelays();
   }
