@@ -1,6 +1,8 @@
 package io.quorate.it.api;
 
+import static io.quorate.it.api.PlaygroundPage.lane;
 import static io.quorate.it.api.PlaygroundPage.node;
+import static io.quorate.it.api.PlaygroundPage.shortName;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.it.support.util.Command;
@@ -30,6 +32,7 @@ final class LabIT {
   private static final int MEASURED = 1;
 
   private static final int PREDICTED = 2;
+  private static final int BEFORE = 5;
 
   @RegisterExtension private final Browser browser = new Browser();
   @RegisterExtension private final PlaygroundPage page = new PlaygroundPage(browser);
@@ -61,11 +64,13 @@ final class LabIT {
       if (number > 1) {
         page.reset();
       }
-      browser.awaitText("#summary", leader + " leads, and all 5 followers");
+      browser.awaitText("#summary", shortName(leader) + " leads, and all 5 followers");
       assertThat(page.settings()).isEqualTo(settings);
       assertThat(browser.text("#exercise"))
           .contains("Predict:", "Do:")
           .doesNotContain("See:", "Why:");
+      assertThat(page.count("#timeline .fault")).as("faults after a reset").isZero();
+      assertTaskAndControlsShareAScreen();
       browser.type("#exercise input", "guess " + number, Keys.TAB);
       Browser.activate(
           () -> {
@@ -74,7 +79,7 @@ final class LabIT {
           });
       assertThat(browser.text("#exercise"))
           .as("rendered Markdown")
-          .doesNotContain("`", "*", "](", ".md");
+          .doesNotContain("`", "*", "](", ".md", "<!--");
       exercises.get(number - 1).perform();
     }
     browser.click("option[value='#exercise-1']");
@@ -85,7 +90,20 @@ final class LabIT {
     assertThat(browser.consoleErrors()).isEmpty();
   }
 
-  private void thirdFollower() {
+  private void assertTaskAndControlsShareAScreen() {
+    String top = "document.querySelector('#exercise .steps').getBoundingClientRect().top";
+    String bottom = "document.querySelector('#exercise .controls').getBoundingClientRect().bottom";
+    browser.resize(390, 700);
+    assertThat(browser.evaluate(bottom + " - " + top + " <= innerHeight"))
+        .as("on a phone")
+        .isEqualTo("true");
+    browser.resize(1400, 900);
+    assertThat(browser.evaluate(bottom + " + scrollY <= innerHeight"))
+        .as("on a laptop, without scrolling")
+        .isEqualTo("true");
+  }
+
+  private void thirdFollower() throws IOException {
     says("Move the write quorum between the two");
     for (int w : new int[] {2, 3}) {
       setQuorum(w);
@@ -99,6 +117,7 @@ final class LabIT {
           assertThat(median(3, MEASURED)).isGreaterThan(median(2, MEASURED));
         });
 
+    awaitCurve();
     says("set \"Injected delay, from\" to 100 ms");
     browser.slide("Injected delay, from", "100 ms");
     says("131 ms with w=2, 150 ms with w=3");
@@ -108,10 +127,13 @@ final class LabIT {
           assertThat(median(3, PREDICTED)).isBetween(148.0, 152.0);
           assertThat(median(2, MEASURED)).isGreaterThanOrEqualTo(100);
         });
+    assertFirstCurveIsKept();
+    screenshots("lab-comparison");
   }
 
   private void slowestLink() {
     says("Choose one follower under \"Delay of\", and set its delay to 500 ms, both sliders");
+    awaitCurve();
     setDelay(page.firstFollower(), 500);
     Eventually.asserted(
         () -> {
@@ -120,13 +142,34 @@ final class LabIT {
               .isGreaterThan(median(4, MEASURED));
           assertThat(median(4, PREDICTED)).isLessThan(200);
         });
+    assertFirstCurveIsKept();
   }
 
-  private void killTheLeader() {
+  /** Waits until the chart has enough writes for a curve that is worth keeping. */
+  private void awaitCurve() {
+    Eventually.asserted(
+        () -> assertThat(browser.text("#cost-text")).containsPattern("\\d\\d writes"));
+    assertThat(browser.text("#cost")).doesNotContain("before");
+  }
+
+  private void assertFirstCurveIsKept() {
+    says("with the grey curve from before");
+    browser.awaitText("#exercise #cost", "before, with delays of 0 to 200 ms");
+    assertThat(median(3, BEFORE)).isGreaterThan(median(2, BEFORE));
+  }
+
+  private void killTheLeader() throws IOException {
     says("Kill the leader");
     String killed = failOver();
+    says("In the timeline, find your fault, the outage, and the votes that end it");
+    page.awaitFault(killed, "killed");
+    awaitElectionInTimeline();
+    screenshots("lab-failover");
+
     says("start the node again");
-    page.choose(killed, "start");
+    page.pressFault("start");
+    page.awaitFault(killed, "started");
+    page.awaitElement(lane(killed) + " .role.follower");
     page.awaitLabel(node(killed), "up to date");
     page.awaitWritesWithoutLoss();
   }
@@ -136,20 +179,19 @@ final class LabIT {
     String killed = failOverWithSlowLinks(0);
     browser.awaitText("#verdict.lossy", "lost without a promise");
     assertThat(browser.text("#verdict")).endsWith("0 are lost");
-    browser.awaitText(".stories", killed + ": kill");
+    browser.awaitText(".stories", shortName(killed) + ": killed");
     assertThat(browser.text("body"))
         .as("other names of nodes")
-        .doesNotContainPattern("node-\\d|\\s:\\d{4}");
+        .doesNotContainPattern("node-\\d|:\\d{4}");
     screenshots("lab-lost");
 
     says("Press Reset, and repeat with w=1");
     page.reset();
-    killed = failOverWithSlowLinks(1);
+    failOverWithSlowLinks(1);
     page.awaitWritesWithoutLoss();
 
     says("Kill the new leader, too");
-    String second = page.leader();
-    page.choose(second, "kill");
+    page.pressFault("kill");
     browser.awaitText(
         "#outage",
         "An election needs 5 of 6 nodes, because writes use w=1. 4 nodes are connected. Start one node.");
@@ -157,26 +199,32 @@ final class LabIT {
     screenshots("lab-no-leader");
 
     says("Start one of the two stopped nodes");
-    page.choose(killed, "start");
-    page.leader(second);
+    page.pressFault("start");
+    page.leader();
     page.awaitWritesWithoutLoss();
     assertThat(browser.text("#outage")).isEmpty();
   }
 
   private void staleRead() {
     String follower = page.firstFollower();
-    says("Set the delay of " + follower + " to 1000 ms, both sliders");
+    says("Set the delay of " + shortName(follower) + " to 1000 ms, both sliders");
     setDelay(follower, 1000);
     assertThat(runCommands()).contains("no such key").endsWith("\nnew\n");
   }
 
-  private void splitTheNetwork() {
-    says(
-        "Select the leader, and cut all its links. Wait until another node leads, then repair them");
+  private void splitTheNetwork() throws IOException {
+    says("Cut off the leader, and compare its lane in the timeline with the others");
     String isolated = page.leader();
-    page.choose(isolated, "cut all");
+    page.pressFault("cut");
     page.leader(isolated);
-    page.choose(isolated, "mend all");
+    page.awaitFault(isolated, "cut off");
+    page.awaitElement(lane(isolated) + " .role.stalled");
+    awaitElectionInTimeline();
+    screenshots("lab-partition");
+
+    says("reconnect the old one");
+    page.pressFault("repair");
+    page.awaitFault(isolated, "reconnected");
     page.awaitLabel(node(isolated), "up to date");
     page.awaitWritesWithoutLoss();
   }
@@ -187,11 +235,21 @@ final class LabIT {
         .startsWith("20\n".repeat(6))
         .containsPattern("\"skipped\":[1-9]")
         .contains("overtaken_keys");
-    browser.awaitText("#arrivals", "skipped as older");
+    browser.awaitText("#exercise #arrivals", "skipped as older");
+    screenshots("lab-commands");
+    page.openView("keys");
     browser.clickButton("List");
     browser.awaitText(".keys", "play/");
     assertThat(browser.text(".keys")).as("keys after a reset").doesNotContain("mine");
-    screenshots("lab-commands");
+    page.openView("cluster");
+    browser.awaitText("#settings", "Injected delay");
+    page.openView("lab");
+  }
+
+  private void awaitElectionInTimeline() {
+    page.awaitElement("#exercise #timeline .outage");
+    page.awaitElement("#exercise #timeline .vote");
+    page.awaitElement(lane(page.leader()) + " .role.leader");
   }
 
   private void says(String instruction) {
@@ -201,7 +259,7 @@ final class LabIT {
   /** Kills the leader, waits for the next one, and returns the killed node. */
   private String failOver() {
     String leader = page.leader();
-    page.choose(leader, "kill");
+    page.pressFault("kill");
     page.leader(leader);
     return leader;
   }
@@ -209,7 +267,7 @@ final class LabIT {
   private String failOverWithSlowLinks(int w) {
     setQuorum(w);
     setDelay("", 1000);
-    says("Wait until the picture shows a write that reaches the followers after a second");
+    says("Wait a few seconds, and kill the leader");
     Eventually.asserted(() -> assertThat(browser.text("#cluster")).containsPattern("\\d{4} ms"));
     return failOver();
   }
@@ -221,7 +279,7 @@ final class LabIT {
 
   /** Sets the delay of a follower, or of all links if the id is empty. */
   private void setDelay(String id, int millis) {
-    browser.click("#settings option[value='" + id + "']");
+    browser.click("#exercise option[value='" + id + "']");
     browser.slide("Injected delay, from", millis + " ms");
     browser.slide("to", millis + " ms");
     awaitSetting("\"min_delay_ms\":" + millis + ",\"max_delay_ms\":" + millis);

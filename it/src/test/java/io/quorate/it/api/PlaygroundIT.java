@@ -1,6 +1,8 @@
 package io.quorate.it.api;
 
+import static io.quorate.it.api.PlaygroundPage.lane;
 import static io.quorate.it.api.PlaygroundPage.node;
+import static io.quorate.it.api.PlaygroundPage.shortName;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.it.support.util.Eventually;
@@ -50,10 +52,12 @@ final class PlaygroundIT {
     handOverAndKillByMouse(follower);
 
     page.awaitWritesWithoutLoss();
+    otherViewsWorkWithAStoppedNode();
+    Path session = save(url, directory.resolve("session.html"));
     resetWithoutEnoughData(first, follower);
     assertThat(page.settings()).isEqualTo(settings);
     browser.screenshot(SCREENSHOTS.resolve("play-390-light.png"), 390, "light");
-    replay(url, directory.resolve("session.html"), first);
+    replay(session, first, follower);
     assertThat(browser.consoleErrors()).isEmpty();
   }
 
@@ -62,6 +66,7 @@ final class PlaygroundIT {
     Browser.activate(() -> browser.tap(link));
     page.awaitLabel(node(follower), "unreachable");
     page.awaitLabel(link, "Repair");
+    page.awaitFault(follower, "link cut");
     Browser.activate(() -> browser.tap(link));
     page.awaitLabel(node(follower), "up to date");
   }
@@ -72,6 +77,7 @@ final class PlaygroundIT {
     assertThat(browser.text(".menu")).isEmpty();
     browser.press(Keys.ENTER, Keys.ARROW_DOWN, Keys.ENTER);
     page.awaitLabel(node(follower), "paused");
+    page.awaitFault(follower, "paused");
     // The picture was redrawn, and the node must still have the focus.
     browser.press(Keys.SPACE, Keys.ENTER);
     page.awaitLabel(node(follower), "up to date");
@@ -90,6 +96,18 @@ final class PlaygroundIT {
     page.awaitLabel(node(follower), "stopped");
   }
 
+  private void otherViewsWorkWithAStoppedNode() {
+    page.openView("activity");
+    browser.awaitText("#write-keys", "play/");
+    assertThat(browser.text("#exercises")).isEmpty();
+    page.openView("keys");
+    browser.awaitText("#usage", "play/");
+    page.openView("cluster");
+    browser.awaitText("#events", "won the election");
+    page.openView("lab");
+    browser.awaitText("#exercises", "Reset");
+  }
+
   /**
    * With two of three disks empty, the nodes cannot elect a leader by themselves. Both running
    * nodes are restarted, because either may lead by now, and a leader would refill the others.
@@ -104,17 +122,28 @@ final class PlaygroundIT {
 
     browser.awaitText("#outage", "2 of them have lost their data");
     page.reset();
-    browser.awaitText("#summary", first + " leads, and both followers");
+    browser.awaitText("#summary", shortName(first) + " leads, and both followers");
     page.awaitWritesWithoutLoss();
   }
 
-  private void replay(String url, Path saved, String firstLeader) throws Exception {
-    HttpClient.newHttpClient()
+  private static Path save(String url, Path file) throws Exception {
+    return HttpClient.newHttpClient()
         .send(
             HttpRequest.newBuilder(URI.create(url + "play/session.html")).build(),
-            BodyHandlers.ofFile(saved));
-    browser.open(saved.toUri().toString());
+            BodyHandlers.ofFile(file))
+        .body();
+  }
+
+  private void replay(Path session, String firstLeader, String killed) {
+    browser.open(session.toUri().toString());
     page.awaitLabel(node(firstLeader), "leads");
     assertThat(browser.text(".player")).contains("A saved session");
+
+    browser.type(".player input", Keys.END);
+    page.awaitFault(killed, "killed");
+    page.awaitElement(lane(killed) + " .role.leader");
+
+    browser.type(".player input", Keys.HOME);
+    Eventually.asserted(() -> assertThat(page.count(lane(killed) + " .role.leader")).isZero());
   }
 }

@@ -18,12 +18,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.openqa.selenium.Keys;
 
 /** Runs {@code quorate play} until the test ends, and operates its page. */
 final class PlaygroundPage implements AfterEachCallback {
 
+  private static final String HOST = "127.0.0.1:";
   private static final Pattern URL = Pattern.compile("http://\\S+");
-  private static final Pattern LEADER = Pattern.compile("(127\\.0\\.0\\.1:\\d+) leads");
+  private static final Pattern LEADER = Pattern.compile("node (\\d+) leads");
   private static final Pattern CONFIRMED = Pattern.compile("of ([\\d,]+) confirmed writes?, 0 are");
 
   /** Above the playground's own limit, so that a failed reset shows its reason. */
@@ -108,6 +110,46 @@ final class PlaygroundPage implements AfterEachCallback {
     return "[data-node='" + id + "']";
   }
 
+  void openView(String name) {
+    browser.click("#views [data-view='" + name + "']");
+    awaitElement("body[data-view='" + name + "']");
+  }
+
+  /** What the page calls a node. */
+  static String shortName(String id) {
+    return id.replace(HOST, "node ");
+  }
+
+  /** The selector of a node's lane in the timeline. */
+  static String lane(String id) {
+    return "#timeline [data-lane='" + id + "']";
+  }
+
+  /** Presses one of an exercise's fault buttons, as soon as it has a node to act on. */
+  void pressFault(String name) {
+    Browser.activate(
+        () ->
+            browser.type(
+                "#exercise [data-fault='" + name + "'][aria-disabled='false']", Keys.ENTER));
+  }
+
+  /** Waits until the timeline marks this fault in the node's lane. */
+  void awaitFault(String id, String text) {
+    String marks = "[...document.querySelectorAll(\"" + lane(id) + " .fault\")]";
+    Eventually.asserted(
+        () ->
+            assertThat(browser.evaluate(marks + ".map(mark => mark.textContent)")).contains(text));
+  }
+
+  int count(String selector) {
+    return Integer.parseInt(
+        browser.evaluate("document.querySelectorAll(\"" + selector + "\").length"));
+  }
+
+  void awaitElement(String selector) {
+    Eventually.asserted(() -> assertThat(count(selector)).as(selector).isPositive());
+  }
+
   void awaitLabel(String selector, String text) {
     Eventually.asserted(
         () ->
@@ -121,8 +163,8 @@ final class PlaygroundPage implements AfterEachCallback {
         "a leader other than " + List.of(former),
         () -> {
           Matcher leader = LEADER.matcher(browser.text("#summary"));
-          return leader.find() && !List.of(former).contains(leader.group(1))
-              ? leader.group(1)
+          return leader.find() && !List.of(former).contains(HOST + leader.group(1))
+              ? HOST + leader.group(1)
               : null;
         });
   }

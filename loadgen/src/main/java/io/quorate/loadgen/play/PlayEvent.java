@@ -8,8 +8,12 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The event that shows the node states and the checker's verdict to the page. */
+/** The event that shows the node states, the faults and the checker's verdict to the page. */
 final class PlayEvent {
+
+  /** Every event repeats the marks, so only the latest are sent. */
+  private static final int MAX_MARKS = 50;
+
   record Node(String name, String id, Playground.State state, List<String> cutFrom) {}
 
   /** A finding's operations, and the faults between them. Times count from the first operation. */
@@ -27,11 +31,16 @@ final class PlayEvent {
 
   record Fault(String text, double atMs) {}
 
+  /** A fault in the cluster's timeline, at a Unix time. */
+  record Mark(long atMs, List<String> nodes, String text, Playground.@Nullable State state) {}
+
   private PlayEvent() {}
 
   static String json(Playground playground, SessionChecker.Verdict verdict) {
     Map<String, Object> event = new LinkedHashMap<>();
     event.put("nodes", playground.nodes().stream().map(PlayEvent::node).toList());
+    event.put("began_ms", playground.beganMillis());
+    event.put("faults", marks(playground.events()));
     event.put("operations", verdict.operations());
     event.put("confirmed", verdict.confirmed());
     for (SessionChecker.Kind kind : SessionChecker.Kind.values()) {
@@ -45,6 +54,13 @@ final class PlayEvent {
     return new Node(node.name(), node.url().authority(), node.state(), node.cutFrom());
   }
 
+  private static List<Mark> marks(List<Playground.Event> events) {
+    return events.stream()
+        .skip(Math.max(0, events.size() - MAX_MARKS))
+        .map(event -> new Mark(event.unixMillis(), event.nodes(), event.text(), event.state()))
+        .toList();
+  }
+
   private static Timeline timeline(SessionChecker.Finding finding, Playground playground) {
     List<Operation> operations = finding.violation().operations();
     long from = operations.stream().mapToLong(Operation::invokedNanos).min().orElse(0);
@@ -55,7 +71,7 @@ final class PlayEvent {
         operations.stream().map(operation -> span(operation, from)).toList(),
         playground.events().stream()
             .filter(event -> from <= event.nanos() && event.nanos() <= to)
-            .map(event -> new Fault(event.text(), (event.nanos() - from) / 1e6))
+            .map(event -> new Fault(event.describe(), (event.nanos() - from) / 1e6))
             .toList());
   }
 

@@ -63,6 +63,7 @@ final class PlayReset {
     try {
       playground.undoFaults();
       awaitRestored();
+      playground.restartTimeline();
     } finally {
       traffic.start();
     }

@@ -90,6 +90,7 @@ final class PlayServer implements AutoCloseable {
 
   void start() {
     threads.execute(figuresReader);
+    threads.execute(new TimelineRecorder(transport, this::preferredNode, log));
     server.start();
   }
 
@@ -181,13 +182,19 @@ final class PlayServer implements AutoCloseable {
     respond(exchange, problem.isEmpty() ? OK : BAD_REQUEST, "text/plain", problem);
   }
 
+  /** The node that knows most about the leader, or else any running one. */
+  private Optional<NodeUrl> preferredNode() {
+    List<NodeUrl> running = playground.runningNodes();
+    NodeUrl latest = figuresReader.source();
+    return latest != null && running.contains(latest)
+        ? Optional.of(latest)
+        : running.stream().findFirst();
+  }
+
   /** Forwards a request to a node and streams the response back. */
   private void forward(HttpExchange exchange) throws IOException {
     URI requested = exchange.getRequestURI();
-    List<NodeUrl> running = playground.runningNodes();
-    NodeUrl latest = figuresReader.source();
-    Optional<NodeUrl> node =
-        running.contains(latest) ? Optional.ofNullable(latest) : running.stream().findFirst();
+    Optional<NodeUrl> node = preferredNode();
     if (node.isEmpty()) {
       respond(exchange, UNAVAILABLE, "text/plain", "no node is running");
       return;

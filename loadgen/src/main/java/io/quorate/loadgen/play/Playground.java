@@ -27,8 +27,28 @@ final class Playground {
 
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(2);
 
-  /** A fault, or its end. */
-  record Event(long nanos, String text) {}
+  /**
+   * A fault, or its end.
+   *
+   * @param nanos on the clock of the checker's operations
+   * @param unixMillis on the clock of the nodes' events
+   * @param nodes the ids of the affected nodes
+   * @param state what those nodes do from now on; null if that is unchanged
+   */
+  record Event(
+      long nanos, long unixMillis, List<String> nodes, String text, @Nullable State state) {
+    Event {
+      nodes = List.copyOf(nodes);
+    }
+
+    static Event now(List<String> nodes, String text, @Nullable State state) {
+      return new Event(System.nanoTime(), System.currentTimeMillis(), nodes, text, state);
+    }
+
+    String describe() {
+      return nodes.isEmpty() ? text : String.join(" to ", nodes) + ": " + text;
+    }
+  }
 
   /** What a node is doing. */
   enum State {
@@ -79,6 +99,9 @@ final class Playground {
   /** Whether ending the faults may not be enough to get a clean cluster with a leader. */
   private boolean damaged;
 
+  /** When the warm-up or the last reset ended, in Unix milliseconds. */
+  private long beganMillis = System.currentTimeMillis();
+
   Playground(LocalCluster cluster, HttpClient client) {
     this.cluster = cluster;
     this.client = client;
@@ -117,6 +140,15 @@ final class Playground {
     return List.copyOf(events);
   }
 
+  synchronized long beganMillis() {
+    return beganMillis;
+  }
+
+  /** Starts the timeline anew, so that it omits the restarts and the switchover of a reset. */
+  synchronized void restartTimeline() {
+    beganMillis = System.currentTimeMillis();
+  }
+
   /** When each forced promotion was detected. */
   synchronized List<Long> forced() {
     return List.copyOf(forced.values());
@@ -126,12 +158,8 @@ final class Playground {
   synchronized void recordForcedPromotion(String epoch) {
     if (forced.putIfAbsent(epoch, System.nanoTime()) == null) {
       damaged = true;
-      recordEvent("epoch " + epoch + ": forced promotion");
+      events.add(Event.now(List.of(), "epoch " + epoch + ": forced promotion", null));
     }
-  }
-
-  private void recordEvent(String text) {
-    events.add(new Event(System.nanoTime(), text));
   }
 
   /**
@@ -143,19 +171,24 @@ final class Playground {
     NodeProcess node = node(name);
     String id = url(node).authority();
     State state = state(node);
+    // The event is created first, so that it precedes the reactions of the other nodes.
+    Event event;
     switch (action) {
       case "pause" -> {
         if (state != State.RUNS) {
           return id + " is not running";
         }
+        event = Event.now(List.of(id), "paused", State.PAUSED);
         signal("STOP", node);
         paused.add(name);
       }
       case "resume" -> {
+        event = Event.now(List.of(id), "resumed", State.RUNS);
         signal("CONT", node);
         paused.remove(name);
       }
       case "kill" -> {
+        event = Event.now(List.of(id), "killed", State.STOPPED);
         node.kill();
         paused.remove(name);
       }
@@ -163,9 +196,11 @@ final class Playground {
         if (state != State.STOPPED) {
           return id + " is already running";
         }
+        event = Event.now(List.of(id), "started", State.RUNS);
         node.restart();
       }
       case "empty" -> {
+        event = Event.now(List.of(id), "emptied", State.RUNS);
         damaged = true;
         wipe(node);
         node.restart();
@@ -174,7 +209,7 @@ final class Playground {
         return "unknown action " + action + "; use pause, resume, kill, start or empty";
       }
     }
-    recordEvent(id + ": " + action);
+    events.add(event);
     return null;
   }
 
@@ -231,10 +266,7 @@ final class Playground {
    */
   void link(String one, String other, boolean cut) throws CommandException {
     synchronized (this) {
-      String ends =
-          url(node(one)).authority()
-              + " to "
-              + (other.equals("all") ? other : url(node(other)).authority());
+      events.add(linkEvent(one, other, cut));
       List<Cut> changed =
           cluster.nodes().stream()
               .map(NodeProcess::name)
@@ -248,9 +280,17 @@ final class Playground {
         changed.forEach(cuts::remove);
         repairs.addAll(changed);
       }
-      recordEvent((cut ? "link cut: " : "link repaired: ") + ends);
     }
     syncLinks();
+  }
+
+  private Event linkEvent(String one, String other, boolean cut) throws CommandException {
+    String id = url(node(one)).authority();
+    if (other.equals("all")) {
+      return Event.now(List.of(id), cut ? "cut off" : "reconnected", null);
+    }
+    List<String> ends = List.of(id, url(node(other)).authority());
+    return Event.now(ends, cut ? "link cut" : "link repaired", null);
   }
 
   /** Sends the pending repairs, and all cuts, because a restarted node has forgotten its own. */

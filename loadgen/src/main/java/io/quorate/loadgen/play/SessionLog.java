@@ -4,37 +4,15 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** Records the events sent to the page, for offline replay from a single file. Thread-safe. */
 final class SessionLog {
 
-  /** An hour of two kinds of events, twice a second each. */
-  private static final int MAX_EVENTS = 4 * 3_600;
+  /** An hour of figures and of verdicts, twice a second each, and of the timeline's polls. */
+  private static final int MAX_EVENTS = 4 * 3_600 + 1_800;
 
   /** Of the writes in an event, this many are kept. */
   private static final int MAX_WRITES = 12;
-
-  /** In dependency order. {@code replay.js} replaces the modules that send requests to nodes. */
-  private static final List<String> MODULES =
-      List.of(
-          "dom.js",
-          "replay.js",
-          "guard.js",
-          "prediction.js",
-          "zones.js",
-          "journey.js",
-          "menu.js",
-          "cluster.js",
-          "arrivals.js",
-          "quorums.js",
-          "settings.js",
-          "editor.js",
-          "keys.js",
-          "outage.js",
-          "leadership.js",
-          "main.js",
-          "play.js");
 
   private final long beginNanos = System.nanoTime();
 
@@ -43,7 +21,8 @@ final class SessionLog {
 
   synchronized void add(String kind, String json) {
     long millis = (System.nanoTime() - beginNanos) / 1_000_000;
-    events.add("[" + millis + ",\"" + kind + "\"," + withFewWrites(json) + "]");
+    String event = kind.equals("figures") ? withFewWrites(json) : json;
+    events.add("[" + millis + ",\"" + kind + "\"," + event + "]");
     if (events.size() > MAX_EVENTS) {
       events.remove();
     }
@@ -70,7 +49,6 @@ final class SessionLog {
     synchronized (this) {
       all = new ArrayList<>(events);
     }
-    String script = MODULES.stream().map(SessionLog::inline).collect(Collectors.joining("\n"));
     String recording = String.join(",\n", all).replace("</", "<\\/");
     return PageFiles.text("index.html")
         .replaceAll("<(link|script) .*\n", "")
@@ -84,15 +62,7 @@ final class SessionLog {
             "</main>",
             "</main>\n<script type=\"application/json\" id=\"recording\">["
                 + recording
-                + "]</script>\n<script type=\"module\">\n"
-                + script
-                + "</script>");
-  }
-
-  /** Strips a module's imports and exports, so that all modules can be concatenated. */
-  private static String inline(String module) {
-    return PageFiles.text(module)
-        .replaceAll("(?m)^import .*\\n", "")
-        .replaceAll("(?m)^export ", "");
+                + "]</script>\n"
+                + ReplayModules.html());
   }
 }

@@ -2,6 +2,10 @@
 
 import { button, element } from './dom.js';
 import { act } from './playfeed.js';
+import { Workbench } from './workbench.js';
+
+/** The comment in an exercise that names its controls and figures. */
+const NEEDS = /\n+<!-- beside the task: (.*) -->/;
 
 /** Renders Markdown's code, emphasis and links. The playground has no manual, so a link's text must name its page. */
 function inline(text) {
@@ -24,8 +28,8 @@ function blocks(text) {
 /** Each step of an exercise begins with a bold label. */
 function exercisesOf(sheet) {
   return sheet.replaceAll('\r', '').split(/^## /m).filter(section => /^\d+\. /.test(section)).map(section => {
-    const [title, ...steps] = section.split(/\n\n(?=\*\*)/);
-    return { title: title.replaceAll('`', ''), steps };
+    const [title, ...steps] = section.replace(NEEDS, '').split(/\n\n(?=\*\*)/);
+    return { title: title.replaceAll('`', ''), steps, needs: NEEDS.exec(section)?.[1].split(', ') ?? [] };
   });
 }
 
@@ -36,8 +40,8 @@ const stepsOf = steps => element('div', { class: 'steps' }, ...steps.map(step =>
 const predictions = { ...history.state };
 const savePredictions = () => history.replaceState(predictions, '');
 
-/** The task, a field for the student's prediction, and the answer once the student reveals it. */
-function exerciseView({ title, steps }) {
+/** The task, a field for the student's prediction, the workbench, and the answer once the student reveals it. */
+function exerciseView({ title, steps }, { controls, figures }) {
   const prediction = element('input', { placeholder: 'Your prediction', 'aria-label': 'Your prediction', value: predictions[title] });
   prediction.addEventListener('change', () => {
     predictions[title] = prediction.value;
@@ -45,19 +49,20 @@ function exerciseView({ title, steps }) {
   });
   const task = stepsOf(steps.filter(step => !isAnswer(step)));
   task.firstChild.append(element('p', {}, prediction));
-  return [task, element('details', {}, element('summary', {}, 'Reveal the answer'), stepsOf(steps.filter(isAnswer)))];
+  return [task, controls, figures, element('details', {}, element('summary', {}, 'Reveal the answer'), stepsOf(steps.filter(isAnswer)))];
 }
 
 class Exercises {
   constructor(exercises) {
     this.exercises = exercises;
+    this.workbench = new Workbench();
     this.choice = element('select', { class: 'wide', 'aria-label': 'Exercise', onchange: () => (location.hash = this.choice.value) },
-      element('option', { value: '' }, 'Choose an exercise'),
+      element('option', { value: '#lab' }, 'Choose an exercise'),
       ...exercises.map(({ title }, index) => element('option', { value: `#exercise-${index + 1}` }, title)));
     this.resetButton = button('Reset', () => this.reset());
     this.feedback = element('p', { class: 'feedback', role: 'status' });
     this.steps = element('div', { id: 'exercise' });
-    document.querySelector('main').prepend(element('section', { id: 'exercises', class: 'play', 'aria-labelledby': 'exercises-title' },
+    document.querySelector('main').prepend(element('section', { id: 'exercises', class: 'play', 'data-views': 'lab', 'aria-labelledby': 'exercises-title' },
       element('div', { class: 'row' }, element('h2', { id: 'exercises-title' }, 'Exercises'), this.choice, this.resetButton,
         element('small', { class: 'quiet' }, 'Reset undoes all faults and settings, and deletes all keys.')),
       this.feedback,
@@ -70,7 +75,8 @@ class Exercises {
     savePredictions();
     this.choice.selectedIndex = Math.max(0, [...this.choice.options].findIndex(option => option.value === location.hash));
     const exercise = this.exercises[this.choice.selectedIndex - 1];
-    this.steps.replaceChildren(...(exercise ? exerciseView(exercise) : []));
+    this.workbench.show(exercise?.needs ?? []);
+    this.steps.replaceChildren(...(exercise ? exerciseView(exercise, this.workbench) : []));
   }
 
   /** Reloading clears the charts and the forms. The address keeps the exercise. */

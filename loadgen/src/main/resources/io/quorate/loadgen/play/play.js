@@ -1,9 +1,12 @@
-// Adds faults to the cluster picture, and shows the checker's verdict.
+// Adds faults to the cluster picture and the timeline, and shows the checker's verdict.
 
 import { counted, element, inMs, onWidth, setText, shape, textWidth } from './dom.js';
+import { FaultButtons } from './faultbuttons.js';
 import { guard } from './guard.js';
-import { picture, reportAction } from './main.js';
+import { picture, reportAction, timeline } from './main.js';
+import { shortName, withShortNames } from './names.js';
 import { act, followPlay } from './playfeed.js';
+import { setDefaultView } from './views.js';
 
 const ACTIONS = { runs: [['pause', 'Pause'], ['kill', 'Kill'], ['empty', 'Empty disk']], paused: [['resume', 'Resume'], ['kill', 'Kill']], stopped: [['start', 'Start'], ['empty', 'Start empty']] };
 const BAR = 30;
@@ -16,7 +19,7 @@ function findingFigure(violation) {
     stale: 'A local read was stale. Local reads may be; min_version prevents it.',
     lost: 'A write with w=0 was acknowledged and then lost. It had not waited for any follower.',
     forced: 'A forced promotion lost this write. It had too few votes.',
-    broken: `A promise was broken: ${what}`,
+    broken: `A promise was broken: ${withShortNames(what)}`,
   }[kind];
   const figure = element('figure', { class: 'story', 'data-kind': kind }, element('figcaption', {}, caption));
   const container = element('div', {});
@@ -30,16 +33,17 @@ function findingFigure(violation) {
       const y = row * 2 * BAR;
       const seen = one.value == null ? 'nothing' : `“${one.value}”${one.token ? ` as ${one.token}` : ''}`;
       svg.append(
-        shape('text', { x: 0, y: y + 16, class: width < 420 && 'small' }, `${one.kind === 'write' ? 'wrote' : 'read'} ${seen} at ${one.node}`),
+        shape('text', { x: 0, y: y + 16, class: width < 420 && 'small' }, `${one.kind === 'write' ? 'wrote' : 'read'} ${seen} at ${shortName(one.node)}`),
         shape('rect', { class: one.kind === 'write' ? 'bar' : 'bar late', x: Math.min(x(one.from_ms), width - 6), y: y + 23, width: Math.max(6, x(one.to_ms) - x(one.from_ms)), height: 12, rx: 4 },
           shape('title', {}, `${inMs(one.from_ms)} to ${inMs(one.to_ms)}`)));
     });
     events.forEach((event, row) => {
       const at = x(event.at_ms);
+      const text = withShortNames(event.text);
       const y = operations.length * 2 * BAR + row * EVENT_LINE;
       svg.prepend(
         shape('line', { class: 'event', x1: at, x2: at, y1: 0, y2: y }),
-        shape('text', { class: 'quiet', x: Math.max(0, Math.min(at, width - textWidth(event.text, 13))), y: y + 14 }, event.text));
+        shape('text', { class: 'quiet', x: Math.max(0, Math.min(at, width - textWidth(text, 13))), y: y + 14 }, text));
     });
     container.replaceChildren(svg);
   });
@@ -62,7 +66,7 @@ class Playground {
     this.details = element('p', { class: 'note' });
     this.stories = element('div', { class: 'stories' });
     document.querySelector('header').append(this.verdict);
-    document.querySelector('main').append(element('section', { class: 'play', 'aria-labelledby': 'checker-title' },
+    document.querySelector('main').append(element('section', { class: 'play', 'data-views': 'lab', 'aria-labelledby': 'checker-title' },
       element('h2', { id: 'checker-title' }, 'What clients saw'), this.details, this.stories,
       element('p', {}, element('a', { href: 'play/session.html', download: 'quorate-session.html' }, 'Save this session as one file'))));
   }
@@ -80,6 +84,9 @@ class Playground {
     const ids = new Map(nodes.map(node => [node.name, node.id]));
     this.nodes = new Map(nodes.map(node => [node.id, { ...node, cutFrom: node.cut_from.map(name => ids.get(name)) }]));
     picture.showFaults(this);
+    faultButtons.show(nodes, picture.leader?.id);
+    timeline.clearBefore(play.began_ms);
+    timeline.showFaults(play.faults);
     const stories = JSON.stringify(shown);
     if (stories !== this.renderedStories) {
       this.renderedStories = stories;
@@ -107,7 +114,7 @@ class Playground {
     const links = (group, verb, cut) => {
       const others = ids.filter(other => other !== id && node.cutFrom.includes(other) === cut);
       const all = { name: `${verb} all`, text: 'all', group, run: () => this.act(`links/${node.name}/all/${verb}`) };
-      const each = others.map(other => ({ name: `${verb} ${other}`, text: other, group, run: () => this.toggle(id, other) }));
+      const each = others.map(other => ({ name: `${verb} ${other}`, text: shortName(other), group, run: () => this.toggle(id, other) }));
       return others.length > 1 ? [all, ...each] : each;
     };
     return [
@@ -119,6 +126,7 @@ class Playground {
 }
 
 guard.enter('lab');
+setDefaultView('lab');
 const playground = new Playground();
+export const faultButtons = new FaultButtons(path => playground.act(path));
 followPlay(play => playground.show(play));
-if (typeof showPlayer === 'function') showPlayer(document.querySelector('header').appendChild(element('div', { class: 'player' })));

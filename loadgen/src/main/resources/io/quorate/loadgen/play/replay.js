@@ -1,9 +1,13 @@
 // Plays a saved session, in place of the cluster.
 
 const STEP_MS = 100;
+
+/** The longest time that the timeline shows. */
+const TIMELINE_MS = 600_000;
+
 const recorded = JSON.parse(document.getElementById('recording').textContent);
 const endMs = recorded.at(-1)?.[0] ?? 0;
-const listeners = { figures: [], play: [] };
+const listeners = { figures: [], play: [], events: [] };
 let nowMs = recorded[0]?.[0] ?? 0;
 let next = 0;
 let onFiguresMissing = () => {};
@@ -14,12 +18,16 @@ function deliver([at, kind, event]) {
   listeners[kind].forEach(listener => listener(event));
 }
 
-function jump(to) {
-  nowMs = to;
-  next = recorded.findIndex(([at]) => at > to);
-  if (next < 0) next = recorded.length;
-  for (const kind of Object.keys(listeners)) {
-    const newest = recorded.slice(0, next).findLast(event => event[1] === kind);
+function jump(target) {
+  // Before the first event of a kind, there is nothing to replace what the page shows.
+  const firstTimes = Object.keys(listeners).map(kind => recorded.find(event => event[1] === kind)?.[0] ?? 0);
+  nowMs = Math.max(target, ...firstTimes);
+  const past = recorded.filter(([at]) => at <= nowMs);
+  next = past.length;
+  // Each report of events covers only some seconds. The other kinds are complete.
+  past.filter(([at, kind]) => kind === 'events' && at > nowMs - TIMELINE_MS).forEach(deliver);
+  for (const kind of ['figures', 'play']) {
+    const newest = past.findLast(event => event[1] === kind);
     if (newest) deliver(newest);
   }
 }
@@ -31,6 +39,10 @@ export function follow(listener, missing) {
 
 export function followPlay(listener) {
   listeners.play.push(listener);
+}
+
+export function followEvents(listener) {
+  listeners.events.push(listener);
 }
 
 export async function act() {
@@ -50,7 +62,11 @@ export function keyPath(key) {
   return key;
 }
 
-export function showPlayer(container) {
+export function showPlayer(header) {
+  // A recording has neither activity nor keys.
+  header.querySelectorAll('[data-view=activity], [data-view=keys]').forEach(link => link.remove());
+  const container = header.appendChild(document.createElement('div'));
+  container.className = 'player';
   const clock = document.createElement('output');
   const slider = document.createElement('input');
   slider.type = 'range';

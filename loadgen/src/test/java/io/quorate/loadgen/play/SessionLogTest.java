@@ -16,9 +16,8 @@ final class SessionLogTest {
     assertThat(html)
         .contains("\"play\",{\"text\":\"<\\/script><b>\"}]")
         .contains("showPlayer")
-        .doesNotContain("=\"page/")
-        .doesNotContainPattern("(?m)^(import|export) ");
-    assertThat(html.split("</script>", -1)).as("scripts").hasSize(3);
+        .doesNotContain("=\"page/");
+    assertThat(html.split("</script>", -1)).as("scripts").hasSize(4);
   }
 
   @Test
