@@ -44,7 +44,7 @@ public final class ActivityAction implements Action {
     ValidationErrors errors = new ValidationErrors();
     Query query = exchange.query();
     Key prefix = Parameters.keyOrPrefix(query, QueryParameter.PREFIX, errors);
-    int limit = limit(query, errors);
+    int limit = Parameters.limit(query, DEFAULT_LIMIT, ActivityReport.MAX_ROWS, errors);
     Parameters.flag(query, QueryParameter.LOCAL, errors);
     if (errors.any()) {
       exchange.refuse(errors);
@@ -53,14 +53,6 @@ public final class ActivityAction implements Action {
     } else {
       gather(exchange, new Viewer(exchange.login(), prefix), limit);
     }
-  }
-
-  private static int limit(Query query, ValidationErrors errors) {
-    String text = query.parameter(QueryParameter.LIMIT, errors);
-    long number = text.isEmpty() ? DEFAULT_LIMIT : Parameters.number(text);
-    return number >= 1 && number <= ActivityReport.MAX_ROWS
-        ? (int) number
-        : errors.invalid("limit", text, "a number of rows, 1 to " + ActivityReport.MAX_ROWS, 0);
   }
 
   private void gather(Exchange exchange, Viewer viewer, int limit) {

@@ -16,6 +16,7 @@ import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.Response;
+import io.quorate.http.keys.read.LeaderRead;
 import io.quorate.http.text.ClientJson;
 import io.quorate.http.text.JsonText;
 import io.quorate.http.text.Parameters;
@@ -51,17 +52,28 @@ public final class HoldersAction implements Action {
       exchange.refuse(errors);
     } else if (!exchange.login().covers(key)) {
       exchange.respond(AccessControl.outsidePrefix(exchange));
+    } else if (leader.isBetweenLeaders()) {
+      LeaderRead.whenServing(exchange, leader, key.bytes().length, () -> respond(exchange, key));
     } else {
-      AsyncResponse.then(
-          exchange, leader.readState(state -> report(exchange, key)), exchange::respond);
+      respond(exchange, key);
     }
+  }
+
+  private void respond(Exchange exchange, Key key) {
+    AsyncResponse.then(
+        exchange, leader.readState(state -> report(exchange, key)), exchange::respond);
   }
 
   /** Runs on the core's event loop. A leader without its read lease may have been replaced. */
   private Response report(Exchange exchange, Key key) {
     ServingState state = leader.confirmedReadState();
     if (!state.isServing()) {
-      return exchange.refusal(Problem.unavailable(state.describe()));
+      // The usual text speaks of "the lease", which here would seem to be the client's.
+      String reason =
+          state == ServingState.Basic.READ_LEASE_EXPIRED
+              ? "too few followers respond to this leader, so another node may lead by now; retry"
+              : state.describe();
+      return exchange.refusal(Problem.unavailable(reason));
     }
     return Response.json(JsonText.object(json -> writeReport(json, key, exchange.login())));
   }
