@@ -5,7 +5,8 @@ import { learnNames, shortName, withShortNames } from '../../main/resources/io/q
 
 test('names are as short as they can be while they differ', () => {
   learnNames(['a.quorate.svc:8080', 'b.quorate.svc:8081']);
-  assert.equal(withShortNames('http://a.quorate.svc:8080 voted for b.quorate.svc:8081.'), 'a voted for b.');
+  assert.equal(withShortNames('a.quorate.svc:8080 voted for b.quorate.svc:8081.'), 'a voted for b.');
+  assert.equal(withShortNames('remove http://a.quorate.svc:8080'), 'remove http://a.quorate.svc:8080');
   learnNames(['a.quorate.svc:8082']);
   assert.equal(shortName('a.quorate.svc:8080'), 'node 8080');
   learnNames(['c.quorate.svc:8080']);

@@ -44,6 +44,16 @@ test('a dead node keeps its roles, and an estimate fills only the rest', () => {
   ]);
 });
 
+test('a restarted node keeps the time in which it did not respond', () => {
+  const history = merged(
+    { now_ms: 2000, nodes: [node('a', { roles: [span('leader', 1000, 2000)] })] },
+    { now_ms: 3000, nodes: [node('a', { state: 'unreachable' })] },
+    { now_ms: 4000, nodes: [node('a', { state: 'unreachable' })] },
+    { nodes: [node('a', { roles: [span('follower', 4500, 9000)] })] },
+  );
+  assert.deepEqual(firstLane(history), ['leader 1000-2000', 'down 2000-4000', 'follower 4500-9000']);
+});
+
 test('a span that is reported again with other skew is kept once', () => {
   const history = merged(
     { nodes: [node('a', { roles: [span('leader', 2000, 5000)] })] },

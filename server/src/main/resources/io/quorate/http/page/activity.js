@@ -1,7 +1,7 @@
 // The busiest keys and clients, and the slowest and the refused requests. Nodes sample only while this view polls.
 
 import { byId, element, inMs, setText } from './dom.js';
-import { clientName, clockTime, duration, rate, sentence } from './format.js';
+import { clientName, clockTime, duration, printable, rate } from './format.js';
 import { compareIds, learnNames, shortName } from './names.js';
 import { inspect, Poller } from './poll.js';
 import { render } from './render.js';
@@ -74,7 +74,7 @@ export class ActivityView {
   #showFailure(problem) {
     byId('activity').classList.add('old');
     setText(byId('activity-text'), this.#updatedAt && `Last known figures, as of ${this.#updatedAt}.`);
-    setText(byId('activity-problem'), sentence(problem));
+    setText(byId('activity-problem'), `Not updated: ${printable(problem)}.`);
   }
 }
 
@@ -85,8 +85,8 @@ function showTotals({ reads, writes, refused_per_second: refused, nodes }) {
     nodes
       .filter(node => node[field])
       .toSorted((one, other) => compareIds(one.id, other.id))
-      .map(node => `${rate(node[field] ?? 0)} at ${shortName(node.id)}`)
-      .join(', ') || 'none';
+      .map(node => `${shortName(node.id)}: ${rate(node[field] ?? 0)}`)
+      .join('\n') || 'none';
   render(
     byId('activity-totals'),
     tile('Reads/s', rate(reads.per_second), byNode('reads_per_second')),

@@ -51,6 +51,8 @@ export class ClusterPicture {
     this.reported = new Map();
     this.zones = new Map();
     this.names = new Map();
+    /** Whether each member responds to this node, by id. Without a leader, nothing else is known of them. */
+    this.responds = new Map();
     this.faults = null;
     this.svg = container.appendChild(shape('svg', {}));
     this.menu = new NodeMenu(container, id => this.focus(id));
@@ -70,6 +72,10 @@ export class ClusterPicture {
     this.reported = new Map([[status.id, 'leads'], ...followers.map(follower => [follower.id, stateOf(follower)])]);
     this.update();
     this.journey.queue(writes.findLast(write => write.ack_us.length === followers.length), followers.map(follower => follower.id));
+  }
+
+  showMembers(members) {
+    this.responds = new Map(members.map(({ id, state }) => [id, state !== 'unreachable']));
   }
 
   /** Marks the states as old, until the leader reports again. */
@@ -97,11 +103,13 @@ export class ClusterPicture {
   }
 
   nodes() {
-    const ids = [...new Set([...this.reported.keys(), ...(this.faults?.nodes.keys() ?? [])])].sort(compareIds);
+    const members = this.leader || this.responds.size === 0 || this.faults ? this.reported : this.responds;
+    const ids = [...new Set([...members.keys(), ...(this.faults?.nodes.keys() ?? [])])].sort(compareIds);
     return ids.map(id => {
       const { state: process = 'runs', cutFrom = [] } = this.faults?.nodes.get(id) ?? {};
       const leads = id === this.leader?.id;
-      const reported = leads ? `leads, epoch ${this.leader.epoch}` : this.leader ? this.reported.get(id) ?? 'unreachable' : 'has no leader';
+      const withoutLeader = this.responds.get(id) === false ? 'unreachable' : 'has no leader';
+      const reported = leads ? `leads, epoch ${this.leader.epoch}` : this.leader ? this.reported.get(id) ?? 'unreachable' : withoutLeader;
       const known = this.isStale && this.leader ? `was ${leads ? 'the leader' : reported}` : reported;
       const state = process === 'runs' ? known : process;
       return { id, name: shortName(this.names.get(id) ?? id), zone: this.zones.get(id), leads, state, gone: process !== 'runs' || reported === 'unreachable', cutFrom };

@@ -2,6 +2,7 @@
 
 import { keyPath, readNewest, request } from './api.js';
 import { button, counted, element, inLocalTime } from './dom.js';
+import { printable } from './format.js';
 import { guard } from './guard.js';
 
 /** A text area would change carriage returns, and hide the other control characters. */
@@ -40,6 +41,7 @@ export class KeyEditor {
     /** The key and revision that the user has last read or written; null if there is none. */
     this.seen = null;
     this.key = element('input', { placeholder: 'key', 'aria-label': 'Key', oninput: () => this.rename() });
+    this.key.addEventListener('keydown', event => event.key === 'Enter' && this.perform(key => this.read(key)));
     /** The text of the key's field, with any line breaks that the field cannot hold. */
     this.name = '';
     this.value = element('textarea', { rows: 2, placeholder: 'value', 'aria-label': 'Value' });
@@ -80,7 +82,7 @@ export class KeyEditor {
   }
 
   report(text, kind = '', ...choices) {
-    this.feedback.textContent = text;
+    this.feedback.textContent = printable(text);
     this.feedback.className = `feedback ${kind}`;
     this.choices.replaceChildren(...choices);
   }

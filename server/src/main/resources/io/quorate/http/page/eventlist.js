@@ -65,7 +65,7 @@ function row({ time_ms: time, node, kind, warning, text, count }) {
       'span',
       {},
       warning ? element('span', { class: 'hidden' }, 'Warning: ') : null,
-      element('strong', { title: node }, node ? shortName(node) : 'cluster'),
+      node ? element('strong', { title: node }, `${shortName(node)}:`) : null,
       ` ${printable(withShortNames(text))}${count > 1 ? ` (${count} times)` : ''}`,
     ),
   );

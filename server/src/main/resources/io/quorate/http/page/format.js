@@ -14,13 +14,8 @@ export function printable(text) {
 }
 
 /** @param {string} text */
-export function capitalized(text) {
-  return text.charAt(0).toUpperCase() + text.slice(1);
-}
-
-/** @param {string} text */
 export function sentence(text) {
-  return capitalized(printable(text)).replace(/\.?$/, '.');
+  return printable(text.charAt(0).toUpperCase() + text.slice(1)).replace(/\.?$/, '.');
 }
 
 /** @param {number} ms */

@@ -1,9 +1,12 @@
 // Accumulates the responses of /v1/events. A node's history dies with the node, so the page keeps what it has seen.
 
 /** @import { ClusterEvent, EventReport, Interval, Outage, RoleSpan, TimelineNode, WriteSecond } from './types.js' */
-/** @typedef {TimelineNode & {roles: RoleSpan[], isMember: boolean}} NodeHistory */
+/** @typedef {TimelineNode & {roles: RoleSpan[], absences: Interval[], isMember: boolean}} NodeHistory */
 
 const KEPT_MS = 660_000;
+
+/** Of a longer pause between two responses, as in a hidden tab, the page cannot say that a node was absent. */
+const MAX_POLL_GAP_MS = 10_000;
 const MAX_EVENTS = 500;
 
 /**
@@ -34,8 +37,10 @@ export class ClusterHistory {
   merge(response) {
     const report = structuredClone(response);
     this.#adoptClock(report.nodes);
+    const gap = report.now_ms - this.nowMs;
+    const observedSince = gap >= 0 && gap < MAX_POLL_GAP_MS ? this.nowMs : report.now_ms;
     this.nowMs = report.now_ms;
-    this.#mergeNodes(report.nodes);
+    this.#mergeNodes(report.nodes, observedSince);
     this.#mergeEvents(report.events);
     this.#mergeOutages(report.outages);
     this.#mergeWrites(report.writes);
@@ -55,10 +60,14 @@ export class ClusterHistory {
       .map(node => (node.started_ms ?? NaN) - (this.nodes.get(node.url)?.started_ms ?? NaN))
       .filter(Number.isFinite)
       .toSorted((one, other) => Math.abs(one) - Math.abs(other));
-    for (const interval of [...this.outages, ...[...this.nodes.values()].flatMap(node => node.roles)]) {
+    for (const interval of [
+      ...this.outages,
+      ...[...this.nodes.values()].flatMap(node => [...node.roles, ...node.absences]),
+    ]) {
       interval.from_ms += shift;
       interval.to_ms += shift;
     }
+    this.nowMs += shift;
     this.events.forEach(event => (event.time_ms += shift));
     this.writes.forEach(second => (second.time_ms += 1000 * Math.round(shift / 1000)));
   }
@@ -68,12 +77,16 @@ export class ClusterHistory {
     return overlap(interval, { from_ms: this.nowMs - KEPT_MS, to_ms: this.nowMs });
   }
 
-  /** @param {TimelineNode[]} nodes */
-  #mergeNodes(nodes) {
+  /**
+   * @param {TimelineNode[]} nodes
+   * @param {number} observedSince the time of the previous response
+   */
+  #mergeNodes(nodes, observedSince) {
     for (const [url, known] of this.nodes) {
       known.isMember = false;
       known.roles = known.roles.filter(span => this.#isKept(span));
-      if (known.roles.length === 0) {
+      known.absences = known.absences.filter(absence => this.#isKept(absence));
+      if (known.roles.length === 0 && known.absences.length === 0) {
         this.nodes.delete(url);
       }
     }
@@ -82,7 +95,11 @@ export class ClusterHistory {
       const id = node.state === 'ok' ? node.id : (known?.id ?? node.id);
       const reported = node.roles ?? [];
       const earlier = (known?.roles ?? []).filter(span => !isReplaced(span, reported));
-      this.nodes.set(node.url, { ...node, id, roles: [...earlier, ...reported], isMember: true });
+      const absences = known?.absences ?? [];
+      if (node.state === 'unreachable') {
+        extend(absences, { from_ms: observedSince, to_ms: this.nowMs });
+      }
+      this.nodes.set(node.url, { ...node, id, roles: [...earlier, ...reported], absences, isMember: true });
     }
   }
 
@@ -129,6 +146,20 @@ export class ClusterHistory {
  */
 export function intervalOf({ time_ms: time, duration_ms: length = 0 }) {
   return { from_ms: time, to_ms: time + length };
+}
+
+/**
+ * Appends an interval, or joins it to the last one if they touch.
+ * @param {Interval[]} intervals
+ * @param {Interval} next
+ */
+function extend(intervals, next) {
+  const last = intervals.at(-1);
+  if (last && overlap(last, next)) {
+    last.to_ms = next.to_ms;
+  } else {
+    intervals.push(next);
+  }
 }
 
 /**

@@ -51,11 +51,13 @@ function ofOutage(outage, events) {
   const results = events.filter(event => RESULTS.includes(event.kind) && isDuring(event, outage));
   const result = (ongoing ? undefined : results.findLast(event => event.kind === 'election_won')) ?? results.at(-1);
   const length = `${estimated ? 'about ' : ''}${duration(to - from)}${ongoing ? ' so far' : ''}`;
+  // A node that is cut off cannot tell whether the others have a leader.
+  const claim = ongoing && estimated ? 'No leader is known to confirm writes' : 'No leader could confirm writes';
   return {
     startMs: from,
     range: ongoing ? { ...withMargins(from, to), to_ms: to } : withMargins(Math.max(from, to - MAX_SHOWN_MS), to),
     title: `Outage ${ongoing ? 'since' : 'at'} ${clockTime(from)}`,
-    text: `No leader could confirm writes for ${length}. ${result ? describe(result, events) : ''}`,
+    text: `${claim} for ${length}.\n${result ? describe(result, events) : ''}`,
   };
 }
 

@@ -1,7 +1,7 @@
 // Who holds the open key as a lock or a lease, who waits for it, and who has written or deleted it.
 
 import { byId, counted, element } from './dom.js';
-import { clientName, duration, sentence, timestamp } from './format.js';
+import { clientName, duration, printable, timestamp } from './format.js';
 import { inspect, Poller } from './poll.js';
 import { render } from './render.js';
 import { currentView } from './views.js';
@@ -34,7 +34,7 @@ export class KeyDetails {
       load: () => inspect('v1/holders', { key: this.#key }),
       arrived: showHolders,
       failed: problem => {
-        render(byId('holder'), note(`Whether a client holds this key is not known. ${sentence(problem)}`));
+        render(byId('holder'), note(`Whether a client holds this key is not known: ${printable(problem)}`));
         render(byId('waiters'));
       },
     }),
@@ -42,7 +42,7 @@ export class KeyDetails {
       intervalMs: () => (this.#isVisible() ? AUDIT_INTERVAL_MS : null),
       load: () => inspect('v1/events', { key: this.#key, limit: String(SHOWN_WRITES) }),
       arrived: showWrites,
-      failed: problem => render(byId('key-history'), note(`The recent writes are not known. ${sentence(problem)}`)),
+      failed: problem => render(byId('key-history'), note(`The recent writes are not known: ${printable(problem)}`)),
     }),
   ];
 

@@ -15,7 +15,7 @@ const RETRY_MS = 1000;
 const TYPING_PAUSE_MS = 400;
 
 export class Keys {
-  constructor(container, editorContainer) {
+  constructor(toolbar, container, editorContainer) {
     this.prefix = element('input', { placeholder: 'keys that begin with…', 'aria-label': 'Prefix', oninput: () => this.typePrefix() });
     /** The folder, with any line breaks that the field cannot hold. */
     this.folder = '';
@@ -37,8 +37,8 @@ export class Keys {
     this.watching = element('input', { type: 'checkbox', onchange: () => this.watch() });
     const head = element('tr', {}, ...['key', 'size', 'expires', 'revision'].map(text => element('th', { scope: 'col' }, text)));
     this.table = element('div', { class: 'keys', tabindex: -1 }, element('table', {}, element('thead', {}, head), this.rows));
+    toolbar.append(element('div', { class: 'wide' }, this.prefix), this.up, button('List', () => this.reload()));
     container.append(
-      element('div', { class: 'row' }, element('div', { class: 'wide' }, this.prefix), this.up, button('List', () => this.reload())),
       this.table,
       this.note,
       this.more,

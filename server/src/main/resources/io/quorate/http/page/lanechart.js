@@ -51,16 +51,22 @@ export class LaneChart {
    */
   draw(history, originMs) {
     const events = history.events.filter(event => this.scale.contains(event.time_ms));
+    const votes = events.filter(event => event.kind === 'vote');
     return shape(
       'g',
       {},
       this.scale.axis(this.#top + OUTAGE_LINE, this.#bottom, originMs),
       this.#outages(history.outages.filter(outage => overlap(outage, this.scale.range))),
-      ...this.#lanes.map(lane => this.#lane(lane)),
+      ...this.#lanes.map(lane =>
+        this.#lane(
+          lane,
+          votes.map(vote => this.scale.x(vote.time_ms)),
+        ),
+      ),
       ...events
         .filter(event => event.warning && !SHOWN_AS_ROLES.includes(event.kind))
         .map(event => this.#warning(event)),
-      ...events.filter(event => event.kind === 'vote').map(event => this.#vote(event)),
+      ...votes.map(vote => this.#vote(vote)),
     );
   }
 
@@ -84,8 +90,11 @@ export class LaneChart {
     return row < 0 ? NaN : this.#top + OUTAGE_LINE + (row + 1) * (BAR + this.#gap) - BAR / 2;
   }
 
-  /** @param {Lane} lane */
-  #lane({ id, segments, faults }) {
+  /**
+   * @param {Lane} lane
+   * @param {number[]} arrows the positions of votes, which labels avoid
+   */
+  #lane({ id, segments, faults }, arrows) {
     const y = this.#y(id);
     const { left, right } = this.scale;
     const visibleFaults = faults.filter(fault => this.scale.contains(fault.at_ms));
@@ -98,7 +107,9 @@ export class LaneChart {
         ? shape('text', { class: 'small', x: 0, y: y + 4 }, shape('title', {}, id), fitted(shortName(id), left - 6))
         : null,
       shape('line', { class: 'track', x1: left, x2: right, y1: y, y2: y }),
-      ...longestFirst.filter(segment => overlap(segment, this.scale.range)).map(segment => this.#segment(segment, y)),
+      ...longestFirst
+        .filter(segment => overlap(segment, this.scale.range))
+        .map(segment => this.#segment(segment, y, arrows)),
       ...visibleFaults.map(({ at_ms: at, text }) =>
         shape(
           'path',
@@ -116,18 +127,22 @@ export class LaneChart {
   /**
    * @param {Segment} segment
    * @param {number} y
+   * @param {number[]} arrows
    */
-  #segment(segment, y) {
+  #segment(segment, y, arrows) {
     const { kind, labels, estimated } = segment;
     const { x, width } = this.scale.extent(segment, kind === 'candidate' ? 4 : 1);
-    const label = labels.map(text => (estimated ? `~ ${text}` : text)).find(text => textWidth(text, FONT) + 16 < width);
+    const free = widestPart(x, x + width, arrows);
+    const label = labels
+      .map(text => (estimated ? `~ ${text}` : text))
+      .find(text => textWidth(text, FONT) + 12 < free.width);
     const length = segment.from_ms > 0 ? `, for ${duration(segment.to_ms - segment.from_ms)}` : '';
     return shape(
       'g',
       { class: `role ${kind}${estimated ? ' estimated' : ''}` },
       shape('title', {}, `${labels[0] ?? kind}${length}${estimated ? ', according to the other nodes' : ''}`),
       shape('rect', { x, width, y: y - BAR / 2, height: BAR, rx: 2 }),
-      label ? shape('text', { x: x + width / 2, y: y + 4, 'text-anchor': 'middle' }, label) : null,
+      label ? shape('text', { x: free.x + free.width / 2, y: y + 4, 'text-anchor': 'middle' }, label) : null,
     );
   }
 
@@ -204,6 +219,18 @@ export class LaneChart {
     const d = `M${this.scale.x(time)} ${y - BAR / 2 - 5}l5 5l-5 5l-5 -5z`;
     return Number.isNaN(y) ? null : shape('path', { class: 'warning', d }, tooltip(time, text));
   }
+}
+
+/**
+ * @param {number} left
+ * @param {number} right
+ * @param {number[]} cuts in ascending order
+ */
+function widestPart(left, right, cuts) {
+  const starts = [left, ...cuts.filter(x => left < x && x < right)];
+  return starts
+    .map((x, index) => ({ x, width: (starts[index + 1] ?? right) - x }))
+    .reduce((widest, part) => (part.width > widest.width ? part : widest));
 }
 
 /**

@@ -19,8 +19,10 @@ const ROLE_LABELS = {
   removed: ['removed'],
 };
 
-const ABSENCE_LABELS = {
-  unreachable: ['does not respond', 'no response'],
+const ABSENCE_LABELS = ['did not respond', 'no response', 'down'];
+
+const UNKNOWN_LABELS = {
+  unreachable: ['no record: does not respond now', 'no record'],
   too_old: ['too old to report its role', 'too old'],
   refused: ['refused the request', 'refused'],
 };
@@ -38,7 +40,8 @@ export function lanesOf(history, faults, range) {
       const own = faults.filter(fault => fault.nodes.length === 0 || fault.nodes.includes(node.id));
       const segments = flatten(
         [
-          ...absence(node, history.nowMs),
+          ...unknownSegments(node, history.nowMs),
+          ...node.absences.map(absence => ({ ...absence, kind: 'down', labels: ABSENCE_LABELS })),
           ...node.roles.filter(span => span.estimated).map(roleSegment),
           ...node.roles.filter(span => !span.estimated).map(roleSegment),
           ...faultSegments(own, history.nowMs),
@@ -67,16 +70,12 @@ function roleSegment(span) {
  * @param {number} nowMs
  * @returns {Segment[]}
  */
-function absence({ state, roles, isMember }, nowMs) {
+function unknownSegments({ state, roles, isMember }, nowMs) {
   if (state === 'ok' || !isMember) {
     return [];
   }
   const lastKnown = Math.max(0, ...roles.map(span => span.to_ms));
-  if (state === 'unreachable' && lastKnown === 0) {
-    return [{ from_ms: 0, to_ms: nowMs, kind: 'unknown', labels: ['no record: does not respond now', 'no record'] }];
-  }
-  const kind = state === 'unreachable' ? 'down' : 'unknown';
-  return [{ from_ms: lastKnown, to_ms: nowMs, kind, labels: ABSENCE_LABELS[state] }];
+  return [{ from_ms: lastKnown, to_ms: nowMs, kind: 'unknown', labels: UNKNOWN_LABELS[state] }];
 }
 
 /**

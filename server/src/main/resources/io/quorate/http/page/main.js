@@ -52,13 +52,14 @@ export const timeline = new Timeline(clusterHistory);
 const eventList = new EventList(clusterHistory);
 const staleNotice = new StaleNotice();
 new ActivityView();
-new Keys(byId('listing'), byId('editor'));
+new Keys(byId('folder'), byId('listing'), byId('editor'));
 
 function setSummary(text, outage = '', status = {}) {
-  // Outside a playground, the headline is where an operator finds the leader's full id.
-  setText(byId('summary'), picture.faults ? withShortNames(text) : text);
+  // Outside a playground, an operator needs the full ids for commands.
+  const named = words => (picture.faults ? withShortNames(words) : words);
+  setText(byId('summary'), named(text));
   setText(byId('outage'), outage);
-  setText(byId('problems'), withShortNames(otherProblems(status, outage)));
+  setText(byId('problems'), named(otherProblems(status, outage)));
 }
 
 function showStoreSize({ store_bytes: bytes, store_limit_bytes: limit }) {
@@ -120,6 +121,7 @@ async function explain(silence) {
   statusPending = false;
   if (figuresArrived !== arrivedBefore) return;
   guard.start();
+  document.body.classList.toggle('leaderless', ok && json != null && (!json.leader || json.election != null));
   if (!json) {
     setSummary(picture.faults ? 'No node responds' : 'This node does not respond');
   } else if (!ok) {
@@ -136,6 +138,7 @@ async function explain(silence) {
 follow(
   figures => {
     figuresArrived++;
+    document.body.classList.remove('leaderless');
     staleNotice.markFresh();
     guard.start(figures);
     setDefaultView(guard.isLab || injectsDelay(figures.config) ? 'lab' : 'cluster');
@@ -152,6 +155,7 @@ followEvents(
     clusterHistory.merge(report);
     learnNames(report.nodes.map(node => node.id));
     staleNotice.setMembers(report.nodes);
+    picture.showMembers(report.nodes);
     timeline.show();
     eventList.show();
   },

@@ -3,8 +3,8 @@
 const ADDRESS = /^(.+):(\d+)$/;
 const IP_ADDRESS = /^[\d.]+$|^\[/;
 
-/** A word that may be a node's id or URL. */
-const WORD = /(?:https?:\/\/)?([\w[][\w.:[\]-]*\w)/g;
+/** A word that may be a node's id. A URL is one word, so that it stays usable. */
+const WORD = /[\w[][\w.:/[\]-]*\w/g;
 
 /** @type {Map<string, string>} */
 let shortNames = new Map();
@@ -40,7 +40,7 @@ export function shortName(id) {
 
 /** @param {string} text a sentence that may name nodes */
 export function withShortNames(text) {
-  return text.replace(WORD, (word, /** @type {string} */ id) => shortNames.get(id) ?? word);
+  return text.replace(WORD, shortName);
 }
 
 /**

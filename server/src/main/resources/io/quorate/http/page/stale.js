@@ -5,24 +5,18 @@ import { clockTime, duration } from './format.js';
 import { compareIds, shortName } from './names.js';
 import { render } from './render.js';
 
+/** @import { GatheredNode } from './types.js' */
+
 export class StaleNotice {
   /** When the last figures arrived, in Unix milliseconds; 0 before the first. */
   #freshAt = 0;
 
-  /** @type {Map<string, string>} The address at which other nodes reach each member, by its id. */
-  #memberUrls = new Map();
+  /** @type {GatheredNode[]} */
+  #members = [];
 
-  /** @type {Map<string, string>} The addresses for clients, which differ behind a proxy or in containers. */
-  #advertisedUrls = new Map();
-
-  /** @param {{id: string, url?: string | undefined, advertise_url?: string | undefined}[]} members */
+  /** @param {GatheredNode[]} members */
   setMembers(members) {
-    this.#memberUrls = new Map(members.map(({ id, url }) => [id, url ?? '']));
-    for (const { id, advertise_url: url } of members) {
-      if (url) {
-        this.#advertisedUrls.set(id, url);
-      }
-    }
+    this.#members = members;
   }
 
   markFresh() {
@@ -45,11 +39,11 @@ export class StaleNotice {
   }
 
   #links() {
-    const here = new URL('.', location.href).href;
-    return [...this.#memberUrls]
-      .toSorted(([one], [other]) => compareIds(one, other))
-      .map(([id, url]) => ({ id, page: (this.#advertisedUrls.get(id) ?? url).replace(/\/?$/, '/') }))
-      .filter(({ page }) => /^https?:/.test(page) && page !== here)
+    return this.#members
+      .filter(member => !member.self)
+      .toSorted((one, other) => compareIds(one.id, other.id))
+      .map(member => ({ id: member.id, page: (member.advertise_url ?? member.url).replace(/\/?$/, '/') }))
+      .filter(({ page }) => /^https?:/.test(page))
       .map(({ id, page }) => element('a', { href: page + location.hash, 'data-id': id }, shortName(id)));
   }
 }

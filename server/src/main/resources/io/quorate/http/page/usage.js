@@ -1,7 +1,7 @@
 // Measures the open folder page by page, and shows its largest folders and values.
 
 import { byId, counted, element, inBytes, setText } from './dom.js';
-import { clockTime, printable, sentence } from './format.js';
+import { clockTime, printable } from './format.js';
 import { inspect } from './poll.js';
 import { render } from './render.js';
 import { currentView } from './views.js';
@@ -79,7 +79,7 @@ export class FolderSizes {
       }
       if (!reply.ok || currentView() !== 'keys') {
         this.#prefix = undefined;
-        showProgress(reply.ok ? '' : `Not measured. ${sentence(reply.problem)}`, 1);
+        showProgress(reply.ok ? '' : `Not measured: ${printable(reply.problem)}`, 1);
         draw(new Usage());
         return;
       }

@@ -46,7 +46,7 @@ export function drawWrites(writes, scale) {
   return shape(
     'g',
     { class: 'writes' },
-    frame(scale, 0, 'Writes', latest ? rateOf(latest) : 'none', `${rate(topRate)}/s`),
+    frame(scale, 0, 'Writes', latest ? rateOf(latest) : 'none reported', `${rate(topRate)}/s`),
     frame(scale, STRIP, 'Latency', latest ? latencyOf(latest) : '', `${rate(topMs)} ms`),
     ...bars,
   );
