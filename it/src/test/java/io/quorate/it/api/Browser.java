@@ -141,6 +141,10 @@ final class Browser implements BeforeEachCallback, AfterEachCallback {
     }
   }
 
+  boolean has(String selector) {
+    return !driver().findElements(By.cssSelector(selector)).isEmpty();
+  }
+
   void awaitText(String selector, String text) {
     Eventually.asserted(() -> assertThat(text(selector)).contains(text));
   }

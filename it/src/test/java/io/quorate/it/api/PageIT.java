@@ -58,20 +58,65 @@ final class PageIT {
         () -> assertThat(Leadership.status(leader).path("write_quorum").asInt()).isEqualTo(3));
     browser.awaitText("#journey-text", "It waits for 3 of 3");
 
+    showView("keys");
     browser.type("#keys input[aria-label=Key]", "<b>key</b>");
     browser.type("#keys textarea", "from the page");
     browser.click("#keys button.main");
-    browser.awaitText("#keys .feedback", "Confirmed by 3 followers");
+    browser.awaitText("#editor .feedback", "Confirmed by 3 followers");
     assertThat(leader.client().value("<b>key</b>", "")).contains("from the page");
 
-    for (int width : new int[] {390, 820, 1440}) {
-      browser.screenshot(SCREENSHOTS.resolve("page-" + width + "-light.png"), width, "light");
-      browser.screenshot(SCREENSHOTS.resolve("page-" + width + "-dark.png"), width, "dark");
-    }
+    browser.clickButton("List");
+    browser.awaitText("#largest", "page/");
+    browser.awaitText("#usage", "<b>key</");
+    browser.awaitText("#key-history", "This key is not audited");
+    takeScreenshots("keys");
+
+    showView("activity");
+    browser.awaitText("#write-keys", "page/");
+    takeScreenshots("activity");
+
+    showView("lab");
+    takeScreenshots("lab");
     browser.awaitText("#arrivals table", "out of order");
     browser.click("[data-node='" + cluster.follower(1).id() + "']");
     browser.click("[data-act=lead]");
     browser.awaitText("#summary", cluster.follower(1).id() + " leads");
+    assertThat(browser.consoleErrors()).isEmpty();
+  }
+
+  @Test
+  @Timeout(180)
+  void pageShowsAFailoverAndMarksItsFiguresWhenItsNodeFreezes() throws IOException {
+    Cluster cluster = nodes.processes(ClusterPlan.withDisks(2).withElections());
+    cluster.awaitStreaming();
+    NodeHandle watched = cluster.follower(1);
+    NodeHandle other = cluster.follower(2);
+    String lane = "#timeline-overview [data-lane='" + cluster.leader().id() + "']";
+    open(watched.client(), "");
+    awaitElement(lane + " .leader");
+
+    cluster.leader().kill();
+    awaitElement("#close-up .outage");
+    awaitElement("#close-up .vote");
+    browser.awaitText("#close-up-text", "won the election");
+    browser.awaitText("#events-text", "does not respond");
+    awaitElement("#events [data-kind=outage]");
+    awaitElement(lane + " .down");
+    awaitElement(lane + " .leader:not(.estimated)");
+    takeScreenshots("cluster");
+
+    watched.pause();
+    browser.awaitText("#summary", "This node does not respond");
+    browser.awaitText("#stale", "last known");
+    assertThat(browser.text("#cluster")).doesNotContain("leads");
+    String link = "#stale a[href='" + other.client().url() + "/']";
+    browser.type(link, Keys.SHIFT);
+    String notice = browser.text("#stale");
+    Eventually.asserted(() -> assertThat(browser.text("#stale")).isNotEqualTo(notice));
+    awaitElement(link + ":focus");
+
+    watched.resume();
+    awaitElement("#stale:empty");
     assertThat(browser.consoleErrors()).isEmpty();
   }
 
@@ -82,7 +127,7 @@ final class PageIT {
     cluster.awaitStreaming();
     NodeHandle watched = cluster.follower(1);
     String events = "#keys ul[aria-label='Confirmed writes']";
-    open(watched.client());
+    open(watched.client(), "#keys");
     browser.click("#keys label input[type=checkbox]");
     Eventually.asserted(
         () -> assertThat(watched.client().status().path("watchers").asInt()).isPositive());
@@ -109,7 +154,7 @@ final class PageIT {
     for (int key = 10; key < 70; key++) {
       client.put("k" + key, "v", "");
     }
-    open(cluster.follower(1).client());
+    open(cluster.follower(1).client(), "#keys");
     browser.awaitText("#summary", "its follower has its writes");
     browser.awaitText(".keys", "crlf 4 B never");
     browser.clickButton("More");
@@ -140,7 +185,7 @@ final class PageIT {
     edit("Read", "expires with lease lease");
     rewrite("crlf");
     assertThat(client.value("crlf", "")).contains("1\r\n2");
-    open(client);
+    open(client, "#keys");
     browser.clickButton("Unlock");
     String put = "fetch('v1/kv/binary', {method: 'PUT', body: Uint8Array.of(255, 0, 13)})";
     assertThat(browser.evaluate(put + ".then(response => response.status)")).isEqualTo("200");
@@ -160,7 +205,7 @@ final class PageIT {
     cluster.awaitStreaming();
     NodeClient leader = cluster.leader().client();
     leader.put("kept", "v", "");
-    open(leader);
+    open(leader, "#keys");
     assertThat(browser.evaluate("document.querySelectorAll('#settings input:enabled').length"))
         .isEqualTo("0");
     edit("kept", "Read revision");
@@ -169,6 +214,7 @@ final class PageIT {
     browser.awaitText("#keys .question", "unlock the controls first");
     edit("Delete", "Delete “kept”?");
     browser.clickButton("Delete it");
+    showView("cluster");
     Browser.activate(
         () -> {
           browser.click("[data-node='" + cluster.follower(1).id() + "']");
@@ -178,11 +224,13 @@ final class PageIT {
     browser.screenshot(SCREENSHOTS.resolve("locked-390.png"), 390, "dark");
 
     browser.clickButton("Unlock");
+    showView("keys");
     Browser.activate(() -> browser.clickButton("Write"));
     browser.awaitText("#keys .question", "will be replaced");
     edit("Read", "Read revision");
     assertThat(browser.text(".question")).as("after another action").isEmpty();
 
+    showView("cluster");
     browser.slide("Write quorum", "2 of 2 followers");
     browser.awaitText(".question", "2 of 2 followers. One failed follower will stop them.");
     browser.screenshot(SCREENSHOTS.resolve("confirm-1400.png"), 1400, "light");
@@ -215,16 +263,30 @@ final class PageIT {
     browser.awaitText(".question", "The delays of individual followers will be removed");
 
     browser.newTab();
-    open(leader);
+    open(leader, "");
     assertThat(browser.text("#guard")).as("after the page's own delay").contains("are locked");
     assertThat(browser.text("#summary")).startsWith(cluster.leader().id());
     assertThat(browser.consoleErrors()).isEmpty();
   }
 
   /** The first status moves the controls, so an earlier click could miss its target. */
-  private void open(NodeClient node) {
-    browser.open(node.url() + "/");
+  private void open(NodeClient node, String fragment) {
+    browser.open(node.url() + "/" + fragment);
     browser.awaitText("#summary", " leads");
+  }
+
+  private void showView(String view) {
+    browser.type("#views [data-view=" + view + "]", Keys.ENTER);
+    awaitElement("body[data-view=" + view + "]");
+  }
+
+  private void awaitElement(String selector) {
+    Eventually.asserted(() -> assertThat(browser.has(selector)).as(selector).isTrue());
+  }
+
+  private void takeScreenshots(String view) throws IOException {
+    browser.screenshot(SCREENSHOTS.resolve(view + "-390.png"), 390, "dark");
+    browser.screenshot(SCREENSHOTS.resolve(view + "-1440.png"), 1440, "light");
   }
 
   /** Opens a key from the list, and writes it unchanged. */
@@ -236,7 +298,7 @@ final class PageIT {
   private void write(String button, String feedback) {
     Browser.activate(() -> browser.clickButton(button));
     confirm("will be replaced");
-    browser.awaitText("#keys .feedback", feedback);
+    browser.awaitText("#editor .feedback", feedback);
   }
 
   private void confirm(String effect) {
@@ -251,6 +313,6 @@ final class PageIT {
 
   private void edit(String button, String feedback) {
     Browser.activate(() -> browser.clickButton(button));
-    browser.awaitText("#keys .feedback", feedback);
+    browser.awaitText("#editor .feedback", feedback);
   }
 }
