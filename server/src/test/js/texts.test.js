@@ -14,7 +14,7 @@ test('names are as short as they can be while they differ', () => {
 });
 
 test('a key cannot hide or reorder text', () => {
-  assert.equal(printable('é\n\u202etxt'), 'é\\u000a\\u202etxt');
+  assert.equal(printable('é\n\u202etxt\u200b'), 'é\\u000a\\u202etxt\\u200b');
 });
 
 test("a forwarder's address is not shown as the client's", () => {

@@ -49,11 +49,13 @@ export class ActivityView {
     const notes = [
       `Requests to all nodes in the last ${duration(activity.window_ms)}.`,
       activity.estimated ? 'Figures with ~ are estimated from a sample.' : '',
-      activity.restricted ? 'Only an administrator sees other clients.' : '',
+      activity.restricted
+        ? "Only an administrator sees other clients. The totals include keys outside your token's prefix."
+        : '',
     ];
     setText(byId('activity-text'), notes.join(' '));
     const mark = activity.estimated ? '~' : '';
-    showTotals(activity);
+    showTotals(activity, mark);
     showTraffic('read', activity.reads, mark);
     showTraffic('write', activity.writes, mark);
     const slowest = activity.slowest.map((one, row) => [
@@ -78,8 +80,11 @@ export class ActivityView {
   }
 }
 
-/** @param {Activity} activity */
-function showTotals({ reads, writes, refused_per_second: refused, nodes }) {
+/**
+ * @param {Activity} activity
+ * @param {string} mark precedes each total
+ */
+function showTotals({ reads, writes, refused_per_second: refused, nodes }, mark) {
   /** @param {'reads_per_second' | 'writes_per_second' | 'refused_per_second'} field */
   const byNode = field =>
     nodes
@@ -89,9 +94,9 @@ function showTotals({ reads, writes, refused_per_second: refused, nodes }) {
       .join('\n') || 'none';
   render(
     byId('activity-totals'),
-    tile('Reads/s', rate(reads.per_second), byNode('reads_per_second')),
-    tile('Writes/s', rate(writes.per_second), byNode('writes_per_second')),
-    tile('Refused/s', rate(refused), byNode('refused_per_second')),
+    tile('Reads/s', mark + rate(reads.per_second), byNode('reads_per_second')),
+    tile('Writes/s', mark + rate(writes.per_second), byNode('writes_per_second')),
+    tile('Refused/s', mark + rate(refused), byNode('refused_per_second')),
   );
 }
 

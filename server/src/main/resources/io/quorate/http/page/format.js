@@ -3,14 +3,14 @@
 /** @import { Client } from './types.js' */
 
 /** Characters that are invisible, or reorder the text around them. */
-const UNPRINTABLE = /[\p{Control}\p{Bidi_Control}\p{Zl}\p{Zp}]/gu;
+const UNPRINTABLE = /[\p{Control}\p{Format}\p{Zl}\p{Zp}]/gu;
 
 const CLOCK = new Intl.DateTimeFormat('en-GB', { timeStyle: 'medium' });
 const DAY = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'short' });
 
 /** @param {string} text */
 export function printable(text) {
-  return text.replace(UNPRINTABLE, character => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
+  return text.replace(UNPRINTABLE, character => `\\u${(character.codePointAt(0) ?? 0).toString(16).padStart(4, '0')}`);
 }
 
 /** @param {string} text */

@@ -2,7 +2,7 @@
 
 import { clockTime, duration } from './format.js';
 import { intervalOf, overlap } from './history.js';
-import { shortName, withShortNames } from './names.js';
+import { compareIds, shortName, withShortNames } from './names.js';
 
 /** @import { ClusterHistory } from './history.js' */
 /** @import { ClusterEvent, Interval, Outage } from './types.js' */
@@ -95,7 +95,8 @@ function describe(result, events) {
   const voters = events
     .filter(event => event.kind === 'vote' && event.epoch === result.epoch && event.candidate === result.node)
     .filter(vote => vote.node !== result.node)
-    .map(vote => shortName(vote.node));
+    .map(vote => shortName(vote.node))
+    .toSorted(compareIds);
   const votes = voters.length > 0 ? ` Votes came from ${[...new Set(voters)].join(', ')} and itself.` : '';
   return `${shortName(result.node)} ${withShortNames(result.text)}.${votes}`;
 }

@@ -2,6 +2,7 @@
 
 import { byId, counted, element } from './dom.js';
 import { clientName, duration, printable, timestamp } from './format.js';
+import { shortName } from './names.js';
 import { inspect, Poller } from './poll.js';
 import { render } from './render.js';
 import { currentView } from './views.js';
@@ -12,6 +13,7 @@ import { keyLink, missingNodes, note, table, withDetail } from './widgets.js';
 const HOLDER_INTERVAL_MS = 1000;
 const AUDIT_INTERVAL_MS = 3000;
 const SHOWN_WRITES = 8;
+const UNCONFIRMED = 'The latest write of this key is not confirmed yet, and may never take effect.';
 const RESTRICTED = 'Only an administrator sees other clients.';
 
 /** @type {Record<string, string>} */
@@ -69,7 +71,11 @@ function showHolders(holders) {
     duration(ms),
   ]);
   const isLock = holders.expires_in_ms !== undefined || waiting > 0;
-  render(byId('holder'), ...(isLock ? [element('h3', {}, 'Lock or lease'), describeHolder(holders)] : []));
+  render(
+    byId('holder'),
+    ...(isLock ? [element('h3', {}, 'Lock or lease'), describeHolder(holders)] : []),
+    note(holders.confirmed === false ? UNCONFIRMED : ''),
+  );
   render(
     byId('waiters'),
     table(['waiting, in order', 'for'], rows, isLock ? 'Nobody waits.' : ''),
@@ -114,7 +120,13 @@ function showWrites({ events, nodes, restricted, truncated, now_ms: now }) {
     : 'This key is not audited. To see who writes and deletes it, add its prefix to AUDIT_PREFIXES on all nodes.';
   const notes = [
     isAudited && nodes.some(node => node.audited === false) ? 'AUDIT_PREFIXES covers this key only on some nodes.' : '',
-    isAudited ? missingNodes(nodes) : '',
+    missingNodes(nodes),
+    ...nodes
+      .filter(node => (node.started_ms ?? 0) > (events.at(-1)?.time_ms ?? Infinity))
+      .map(node => `${shortName(node.id)} has started since, so later writes may be only in its audit log.`),
+    isAudited && nodes.some(node => node.forgotten)
+      ? 'Some writes have left memory, perhaps the latest of this key. See the audit log.'
+      : '',
     truncated ? 'For earlier writes, run quorate events with the key.' : '',
     restricted && rows.length > 0 ? RESTRICTED : '',
   ];

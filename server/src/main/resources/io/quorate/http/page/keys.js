@@ -151,7 +151,7 @@ export class Keys {
     const add = (event, what) => {
       const { key, value } = JSON.parse(event.data);
       const text = what ?? (value == null ? 'bytes' : value.length > SHOWN_VALUE ? `${value.slice(0, SHOWN_VALUE)}…` : value);
-      this.watched.prepend(element('li', {}, element('span', {}, printable(key)), element('span', { class: 'quiet' }, text)));
+      this.watched.prepend(element('li', {}, element('span', {}, printable(key)), element('span', { class: 'quiet' }, printable(text))));
       while (this.watched.children.length > 8) this.watched.lastChild.remove();
     };
     this.source.addEventListener('put', event => add(event));

@@ -17,12 +17,19 @@ const GAP = 8;
 
 /** The space above a bar in which a playground's faults are named. */
 const GAP_WITH_FAULTS = 16;
-const OUTAGE_LINE = 18;
+const OUTAGE_LINE = 20;
 const AXIS = 24;
 const MIN_NAME_WIDTH = 62;
 
 /** The colour of a lane already shows these events. Other warnings get a mark. */
-const SHOWN_AS_ROLES = ['leader_lost', 'stepped_down', 'election_started', 'follower_down', 'paused'];
+const SHOWN_AS_ROLES = [
+  'leader_lost',
+  'stepped_down',
+  'election_started',
+  'election_failed',
+  'follower_down',
+  'paused',
+];
 
 export class LaneChart {
   #lanes;
@@ -163,12 +170,12 @@ export class LaneChart {
           { class: 'outage' },
           tooltip(at, text),
           shape('rect', { class: 'shade', x, width, y, height: this.#bottom - y }),
-          shape('rect', { x, width, y, height: 3 }),
+          shape('rect', { x, width, y: y - 3, height: 3 }),
         ),
       ),
       ...this.#labels(
         bands.map(({ x, width, text }) => ({ x: x + width / 2, text })),
-        y - 5,
+        y - 7,
       ),
     );
   }

@@ -57,7 +57,7 @@
  * @property {boolean} restricted
  * @property {boolean} truncated
  * @property {AuditedWrite[]} events
- * @property {(GatheredNode & {audited?: boolean})[]} nodes
+ * @property {(GatheredNode & {audited?: boolean, forgotten?: number, started_ms?: number})[]} nodes
  */
 
 // GET /v1/activity
@@ -89,6 +89,7 @@
 /**
  * @typedef {object} Holders
  * @property {boolean} held
+ * @property {boolean} confirmed
  * @property {boolean} restricted
  * @property {string | null} [lease]
  * @property {number} [expires_in_ms]

@@ -15,6 +15,9 @@ const SHOWN_VALUES = 5;
 /** More than are shown here, so that the listing can give the size of each of its folders. */
 const FOLDERS_PER_PAGE = 1000;
 
+const RETRIES = 3;
+const RETRY_MS = 1000;
+
 /** The sum of the pages so far. */
 class Usage {
   total = { keys: 0, bytes: 0 };
@@ -73,7 +76,7 @@ export class FolderSizes {
     let after = '';
     while (after !== null) {
       /** @type {Reply<UsagePage>} */
-      const reply = await inspect('v1/usage', { prefix, limit: String(FOLDERS_PER_PAGE), ...(after ? { after } : {}) });
+      const reply = await loadPage(prefix, after);
       if (usage !== this.#usage) {
         return;
       }
@@ -95,6 +98,23 @@ export class FolderSizes {
       1,
     );
     this.#measured(usage.folders);
+  }
+}
+
+/**
+ * Retries any page but the first, so that one failure does not discard a long measurement.
+ * @param {string} prefix
+ * @param {string} after
+ * @returns {Promise<Reply<UsagePage>>}
+ */
+async function loadPage(prefix, after) {
+  for (let retries = after ? RETRIES : 0; ; retries--) {
+    /** @type {Reply<UsagePage>} */
+    const reply = await inspect('v1/usage', { prefix, limit: String(FOLDERS_PER_PAGE), ...(after ? { after } : {}) });
+    if (reply.ok || retries === 0) {
+      return reply;
+    }
+    await new Promise(resolve => setTimeout(resolve, RETRY_MS));
   }
 }
 
