@@ -3,10 +3,13 @@ package io.quorate.access;
 import io.quorate.access.Secrets.Hash;
 import io.quorate.command.credentials.UnusableFileException;
 import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
 
 /**
  * The tokens that authenticate nodes to each other. A node sends the first and accepts all. For
@@ -19,6 +22,7 @@ record ClusterTokens(String header, List<Hash> accepted, boolean optional) {
   static final ClusterTokens NONE = new ClusterTokens("", List.of(), false);
 
   private static final String OPTIONAL = "optional";
+  private static final String MAC_ALGORITHM = "HmacSHA256";
   private static final int SIGNATURE_BYTES = 16;
 
   static ClusterTokens read(String text) throws UnusableFileException {
@@ -39,8 +43,10 @@ record ClusterTokens(String header, List<Hash> accepted, boolean optional) {
     if (tokens.isEmpty()) {
       throw new UnusableFileException("CLUSTER_TOKEN: there is no token; takes at least one");
     }
-    return new ClusterTokens(
-        "Bearer " + tokens.get(0), tokens.stream().map(ClusterTokens::hash).toList(), optional);
+    List<Hash> accepted = tokens.stream().map(ClusterTokens::hash).toList();
+    // The first use loads the security providers, which must not stall an event loop.
+    newMac(accepted.get(0));
+    return new ClusterTokens("Bearer " + tokens.get(0), accepted, optional);
   }
 
   private static Hash hash(String token) {
@@ -59,11 +65,19 @@ record ClusterTokens(String header, List<Hash> accepted, boolean optional) {
         .anyMatch(token -> MessageDigest.isEqual(ascii(signature(token, address)), presented));
   }
 
-  /** A digest of the secret and the address. The truncation prevents length extension. */
+  /** HMAC-SHA-256-128 of the address, with the hash of the token as its key. */
   private static String signature(Hash token, String address) {
-    MessageDigest digest = Secrets.sha256();
-    digest.update(token.bytes());
-    return HexFormat.of().formatHex(digest.digest(ascii(address)), 0, SIGNATURE_BYTES);
+    return HexFormat.of().formatHex(newMac(token).doFinal(ascii(address)), 0, SIGNATURE_BYTES);
+  }
+
+  private static Mac newMac(Hash token) {
+    try {
+      Mac mac = Mac.getInstance(MAC_ALGORITHM);
+      mac.init(new SecretKeySpec(token.bytes(), MAC_ALGORITHM));
+      return mac;
+    } catch (GeneralSecurityException missing) {
+      throw new IllegalStateException("every Java platform has " + MAC_ALGORITHM, missing);
+    }
   }
 
   private static byte[] ascii(String text) {

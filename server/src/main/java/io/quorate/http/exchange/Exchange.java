@@ -27,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One request and its eventual response. Owned by the connection's event loop; only {@link
- * #response} may be called from other threads.
+ * One request and its eventual response. Owned by the connection's event loop; other threads may
+ * call the methods that are marked thread-safe.
  */
 public sealed class Exchange permits SampledExchange {
 
@@ -72,6 +72,9 @@ public sealed class Exchange permits SampledExchange {
   private final @Nullable String fastPathCluster;
   private final @Nullable SequenceHeader fastPathSequence;
 
+  /** Copied from the headers, which {@link #shrink} may clear while the core has the write. */
+  private final @Nullable String forwardedFor;
+
   private @Nullable RequestTarget target;
   private Routes.@Nullable Match match;
   private byte[] body = NO_BODY;
@@ -99,6 +102,7 @@ public sealed class Exchange permits SampledExchange {
     this.connection = connection;
     this.method = head.method();
     this.headers = head.headers();
+    this.forwardedFor = ForwardedFor.find(headers);
     this.head = head;
     this.form = null;
     this.fastPathKey = null;
@@ -118,6 +122,7 @@ public sealed class Exchange permits SampledExchange {
     this.connection = connection;
     this.method = request.form().method();
     this.headers = request.headers();
+    this.forwardedFor = ForwardedFor.find(headers);
     this.head = null;
     this.form = request.form();
     this.fastPathKey = request.key();
@@ -144,6 +149,7 @@ public sealed class Exchange permits SampledExchange {
     return decoded;
   }
 
+  /** Thread-safe. */
   public HttpMethod method() {
     return method;
   }
@@ -292,7 +298,9 @@ public sealed class Exchange permits SampledExchange {
     match = found;
   }
 
-  /** Returns the matched route, which is known before the body is read. */
+  /**
+   * Returns the matched route, which is known before the body is read. Thread-safe after dispatch.
+   */
   public Routes.Match match() {
     Routes.Match found = match;
     if (found == null) {
@@ -390,9 +398,9 @@ public sealed class Exchange permits SampledExchange {
     return login;
   }
 
-  /** Returns who has sent the request. Any thread may call, until the response is set. */
+  /** Returns who has sent the request. Thread-safe, also after the response or a disconnect. */
   public Client client() {
-    return caller().client(login.name(), ForwardedFor.find(headers));
+    return caller().client(login.name(), forwardedFor);
   }
 
   /** Returns the values of the Authorization header. */

@@ -7,7 +7,9 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.quorate.access.Client;
 import io.quorate.access.Credentials;
 import io.quorate.access.Secrets;
+import io.quorate.http.Wire;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -66,5 +68,30 @@ final class ForwardedForTest {
     assertThat(ForwardedFor.find(headers)).isEqualTo(ForwardedFor.UNNAMED);
     assertThat(ForwardedFor.find(headers.set(Exchange.FORWARDED, "192.0.2.8")))
         .isEqualTo("192.0.2.8");
+  }
+
+  @Test
+  void signatureIsATruncatedHmacSha256() throws Exception {
+    assertThat(caller("192.0.2.7", "0123456789abcdef").forwardedFor())
+        .isEqualTo("192.0.2.7 6f604dc22a0fe9ec010382afbd3c7492");
+  }
+
+  @Test
+  void clientOutlastsTheHeadersOfItsRequest() {
+    List<Exchange> exchanges = new ArrayList<>();
+    Wire wire =
+        new Wire(new Routes(0, new HttpCounts()).otherwise(exchanges::add), HttpOptions.DEFAULT);
+    wire.send(Wire.request("GET", "/first", ""));
+    wire.send(
+        Wire.request(
+            "GET", "/second", "", "Quorate-Forwarded: 192.0.2.7", "Padding: " + "x".repeat(3_000)));
+    Exchange second = exchanges.get(1);
+
+    second.refuse(Problem.unavailable("timed out"));
+    wire.runTasks();
+    wire.channel.close();
+
+    assertThat(second.headers().isEmpty()).isTrue();
+    assertThat(second.client().address()).isEqualTo("192.0.2.7");
   }
 }
