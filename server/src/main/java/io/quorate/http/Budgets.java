@@ -52,17 +52,14 @@ record Budgets(
   /** The same for the keys that watches list. */
   private static final int WATCHED_KEYS_HEAP_SHARE = 12;
 
-  /** A larger heap gets no larger audit, because a request scans all of it on an event loop. */
-  private static final long MAX_AUDIT_BYTES = 8 << 20;
-
-  private static final long MAX_HOLDERS_BYTES = 8 << 20;
-
   static Budgets of(HttpOptions options, NodeMemory memory, @Nullable LeaderConnections toMembers) {
     // Fit two requests of maximum size, because a leader sends on several connections. What it
     // really sends is limited by its window, for which the memory's plan sets heap aside.
     long replication =
         Math.max(options.bodies().maxReceivedBytes(), 2L * options.bodies().maxReplicationBytes());
     long heapBytes = Runtime.getRuntime().maxMemory();
+    long auditBytes =
+        options.audited().prefixes().isEmpty() ? 0 : memory.setAside(MemoryUse.AUDITED_WRITES);
     return new Budgets(
         bodies(MemoryUse.BODIES, options, memory),
         MemoryAccount.withLimit(replication),
@@ -75,9 +72,8 @@ record Budgets(
             EventEncoder.FORMAT, memory.open(MemoryUse.EVENTS, heapBytes / EVENTS_HEAP_SHARE)),
         new Gatherer(toMembers),
         new HttpCounts(memory.open(MemoryUse.ACTIVITY, ActivitySampler.MAX_BYTES)),
-        new WriteAudit(
-            options.audited(), memory.setAside(MemoryUse.AUDITED_WRITES, MAX_AUDIT_BYTES)),
-        new Holders(memory.setAside(MemoryUse.HOLDERS, MAX_HOLDERS_BYTES)));
+        new WriteAudit(options.audited(), auditBytes),
+        new Holders(memory.setAside(MemoryUse.HOLDERS)));
   }
 
   /** Opens an account for client request bodies that fits at least one body of maximum size. */

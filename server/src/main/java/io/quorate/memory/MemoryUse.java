@@ -22,22 +22,28 @@ public enum MemoryUse {
   EVENTS(1024),
   /** The samples of requests, while somebody reads them. */
   ACTIVITY(2048),
-  /** The recent audited writes. */
-  AUDITED_WRITES(256),
-  /** The clients that have last written the keys with a time to live. */
-  HOLDERS(512);
+  /** The recent audited writes. Capped, because a request scans them all on an event loop. */
+  AUDITED_WRITES(256, 8 << 20),
+  /** The clients that have last set the time to live of each key. */
+  HOLDERS(512, 8 << 20);
 
   private static final long SMALL_BODY_BYTES = 4 << 10;
 
   private final int reserveDivisor;
+  private final long maxReserveBytes;
 
   MemoryUse(int reserveDivisor) {
+    this(reserveDivisor, Long.MAX_VALUE);
+  }
+
+  MemoryUse(int reserveDivisor, long maxReserveBytes) {
     this.reserveDivisor = reserveDivisor;
+    this.maxReserveBytes = maxReserveBytes;
   }
 
   /** What other kinds of load cannot take from this one. Bodies always get one of the largest. */
   long reserveBytes(long heapBytes, long valueBytes) {
-    long share = heapBytes / reserveDivisor;
+    long share = Math.min(heapBytes / reserveDivisor, maxReserveBytes);
     return isBody() ? Math.max(share, valueBytes) : share;
   }
 

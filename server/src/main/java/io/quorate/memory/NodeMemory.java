@@ -43,10 +43,10 @@ public final class NodeMemory {
   /**
    * Sets heap aside for a table that never gives memory back, and so must not borrow any.
    *
-   * @return the size that the table may have: its reserve, up to {@code maxBytes}
+   * @return the size that the table may have: its reserve
    */
-  public long setAside(MemoryUse use, long maxBytes) {
-    long bytes = Math.min(maxBytes, plan.reserveBytes(use));
+  public long setAside(MemoryUse use) {
+    long bytes = plan.reserveBytes(use);
     open(use, bytes).add(bytes);
     return bytes;
   }

@@ -97,4 +97,13 @@ final class NodeMemoryTest {
     assertThat(bodies.reserve(MIB)).isTrue();
     assertThat(memory.overdraftBytes()).isZero();
   }
+
+  @Test
+  void planReservesNoMoreForTablesThanTheirCaps() {
+    var large = new MemoryPlan(16_384 * MIB, 32_768 * MIB, 256 * MIB, MIB, Set.of());
+
+    assertThat(large.reserveBytes(MemoryUse.AUDITED_WRITES)).isEqualTo(8 * MIB);
+    assertThat(large.reserveBytes(MemoryUse.HOLDERS)).isEqualTo(8 * MIB);
+    assertThat(memory.setAside(MemoryUse.AUDITED_WRITES)).isEqualTo(MIB);
+  }
 }
