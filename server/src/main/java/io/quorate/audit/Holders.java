@@ -9,14 +9,14 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers which client has last written each key that has a time to live. The table is a
- * set-associative cache, so it has a fixed size, and a write allocates nothing. It holds no keys: a
- * revision identifies a write, so a collision can lose a holder, but never names a wrong one. Owned
- * by the core's event loop.
+ * Remembers which client has last set the time to live of each key. The table is a set-associative
+ * cache, so it has a fixed size, and a write allocates nothing. It holds no keys: a revision
+ * identifies a write, so a collision can lose a holder, but never names a wrong one. Owned by the
+ * core's event loop.
  */
 public final class Holders {
   /**
-   * The last write of a key.
+   * The last write that has set a key's time to live.
    *
    * @param writtenNanos a {@link System#nanoTime}
    */
@@ -42,6 +42,10 @@ public final class Holders {
     long epoch;
     long version;
     long writtenNanos;
+
+    boolean isAt(Revision revision) {
+      return epoch == revision.epoch() && version == revision.version();
+    }
   }
 
   private final int sets;
@@ -72,16 +76,35 @@ public final class Holders {
     slot.writtenNanos = nowNanos;
   }
 
+  /**
+   * Passes the holder of a revision on to a mutation that keeps its time to live. An unknown holder
+   * stays unknown: a slot of another revision may predate another leader's writes.
+   *
+   * @param firstVersion of the mutation's write. A list may add to a key several times, each time
+   *     relative to the revision before the list
+   */
+  void keep(Mutation mutation, Revision from, long firstVersion) {
+    Slot slot = slots.length == 0 ? null : slotOf(hash(mutation.key()));
+    if (slot == null) {
+      return;
+    }
+    boolean keptByThisWrite = slot.epoch == mutation.epoch() && slot.version >= firstVersion;
+    if (slot.isAt(from) || keptByThisWrite) {
+      slot.epoch = mutation.epoch();
+      slot.version = mutation.version();
+    }
+  }
+
   void remove(Key key) {
     if (slots.length > 0) {
       free(hash(key));
     }
   }
 
-  /** Returns who has written this revision of the key; null if that is not known. */
+  /** Returns who holds this revision of the key; null if that is not known. */
   public @Nullable Holder find(Key key, Revision revision) {
     Slot slot = slots.length == 0 ? null : slotOf(hash(key));
-    if (slot == null || slot.epoch != revision.epoch() || slot.version != revision.version()) {
+    if (slot == null || !slot.isAt(revision)) {
       return null;
     }
     return new Holder(Objects.requireNonNull(slot.client), slot.writtenNanos);

@@ -3,6 +3,7 @@ package io.quorate.audit;
 import io.quorate.audit.AuditedWrite.Operation;
 import io.quorate.audit.AuditedWrite.Outcome;
 import io.quorate.core.data.Mutation;
+import io.quorate.core.data.Revision;
 import io.quorate.core.kv.Change;
 import io.quorate.core.kv.WriteObserver;
 import io.quorate.core.kv.WriteRequest;
@@ -29,8 +30,10 @@ public final class WriteAttribution implements WriteObserver {
     if ((auditing || concernsHolders(mutations))
         && request.waiter().origin() instanceof WriteOrigin origin) {
       List<Change> changes = request.writes();
+      long firstVersion = mutations.get(0).version();
       for (int i = 0; i < mutations.size(); i++) {
-        attribute(mutations.get(i), changes.get(i), origin);
+        updateHolder(mutations.get(i), changes.get(i), origin, firstVersion);
+        addToAudit(mutations.get(i), changes.get(i), origin);
       }
     }
   }
@@ -48,14 +51,28 @@ public final class WriteAttribution implements WriteObserver {
     return mutation.attributes().expiresAtMillis() != 0;
   }
 
-  private void attribute(Mutation mutation, Change change, WriteOrigin origin) {
-    if (expires(mutation)) {
+  private void updateHolder(
+      Mutation mutation, Change change, WriteOrigin origin, long firstVersion) {
+    Revision keptFrom = change.ttlKeptFrom();
+    if (keptFrom != null) {
+      holders.keep(mutation, keptFrom, firstVersion);
+    } else if (expires(mutation)) {
       holders.put(mutation, origin.client(), !change.condition().isNone(), System.nanoTime());
     } else if (mutation.isDelete()) {
       holders.remove(mutation.key());
     }
-    if (audit.covers(mutation.key())) {
-      audit.add(origin.client(), operationOf(change, origin), mutation);
+  }
+
+  private void addToAudit(Mutation mutation, Change change, WriteOrigin origin) {
+    if (!audit.covers(mutation.key())) {
+      return;
+    }
+    Operation operation = operationOf(change, origin);
+    boolean renews = expires(mutation) && change.ttlKeptFrom() == null && !change.setsValue();
+    if (renews) {
+      audit.addRenewal(origin.client(), operation, mutation);
+    } else {
+      audit.add(origin.client(), operation, mutation);
     }
   }
 

@@ -12,12 +12,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Logs the writes of the audited keys, and keeps the recent ones. Deletes can always use half of
- * the memory, so that a busy key does not erase who has deleted another. Thread-safe.
+ * Logs the writes of the audited keys, and keeps the recent ones. Renewals get only the memory that
+ * other writes leave. Deletes can always use half of the memory, so that a busy key does not erase
+ * who has deleted another. Thread-safe.
  */
 public final class WriteAudit {
   /** A write with its revision, key object, client and place in a map. */
@@ -26,7 +26,9 @@ public final class WriteAudit {
   private final AuditPrefixes prefixes;
   private final long maxBytes;
   private final Recent deletes = new Recent();
+  private final Recent renewals = new Recent();
   private final Recent others = new Recent();
+  private final List<Recent> kinds = List.of(deletes, renewals, others);
 
   private long sequence;
 
@@ -66,6 +68,15 @@ public final class WriteAudit {
 
   /** Records a mutation of a covered key. */
   synchronized void add(@Nullable Client client, Operation operation, Mutation mutation) {
+    addTo(operation.deletes() ? deletes : others, client, operation, mutation);
+  }
+
+  /** As {@link #add}, for a PATCH or a put that renews its key. */
+  synchronized void addRenewal(Client client, Operation operation, Mutation mutation) {
+    addTo(renewals, client, operation, mutation);
+  }
+
+  private void addTo(Recent kind, @Nullable Client client, Operation operation, Mutation mutation) {
     var write =
         new AuditedWrite(
             ++sequence,
@@ -77,10 +88,17 @@ public final class WriteAudit {
             mutation.revision(),
             Outcome.UNCONFIRMED);
     AuditLines.appended(write);
-    (operation.deletes() ? deletes : others).add(write);
-    while (deletes.bytes + others.bytes > maxBytes) {
-      (deletes.bytes > others.bytes ? deletes : others).removeOldest();
+    kind.add(write);
+    while (deletes.bytes + renewals.bytes + others.bytes > maxBytes) {
+      nextToEvict().removeOldest();
     }
+  }
+
+  private Recent nextToEvict() {
+    if (!renewals.writes.isEmpty()) {
+      return renewals;
+    }
+    return deletes.bytes > others.bytes ? deletes : others;
   }
 
   /** Records the final outcome of a mutation that was added. */
@@ -88,14 +106,16 @@ public final class WriteAudit {
     if (outcome == Outcome.UNKNOWN) {
       AuditLines.abandoned(mutation.key(), mutation.revision());
     }
-    Recent kind = mutation.isDelete() ? deletes : others;
-    kind.writes.computeIfPresent(mutation.revision(), (revision, write) -> write.with(outcome));
+    for (Recent kind : kinds) {
+      kind.writes.computeIfPresent(mutation.revision(), (revision, write) -> write.with(outcome));
+    }
   }
 
   /** Returns the newest writes of these keys, oldest first. */
   public synchronized List<AuditedWrite> recent(Predicate<Key> keys, int limit) {
     List<AuditedWrite> found =
-        Stream.concat(deletes.writes.values().stream(), others.writes.values().stream())
+        kinds.stream()
+            .flatMap(kind -> kind.writes.values().stream())
             .filter(write -> keys.test(write.key()))
             .sorted(Comparator.comparingLong(AuditedWrite::sequence))
             .toList();
@@ -104,6 +124,6 @@ public final class WriteAudit {
 
   /** How many audited writes are no longer in memory. */
   public synchronized long forgotten() {
-    return sequence - deletes.writes.size() - others.writes.size();
+    return sequence - deletes.writes.size() - renewals.writes.size() - others.writes.size();
   }
 }

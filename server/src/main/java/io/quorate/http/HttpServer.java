@@ -124,6 +124,7 @@ public final class HttpServer {
       Budgets budgets,
       @Nullable Forwarding forwarding) {
     if (replica instanceof LeaderReplica leader) {
+      leader.observeWrites(new WriteAttribution(budgets.audit(), budgets.holders()));
       return RouteTable.forLeader(leader, options, credentials, budgets, forwarding);
     }
     if (replica instanceof FollowerReplica follower) {
@@ -172,9 +173,6 @@ public final class HttpServer {
    *     routes
    */
   public void serve(Replica replica) {
-    if (replica instanceof LeaderReplica leader) {
-      leader.observeWrites(new WriteAttribution(budgets.audit(), budgets.holders()));
-    }
     Routes routes = routes(replica, options, credentials, budgets, forwarding);
     currentRoutes.set(CurrentRoutes.RoleRoutes.of(routes, options));
     accept();

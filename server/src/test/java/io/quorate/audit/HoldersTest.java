@@ -54,4 +54,13 @@ final class HoldersTest {
     assertThat(holders.find(LOCK, held)).isNull();
     assertThat(holders.find(LOCK, put(LOCK, true))).isNotNull();
   }
+
+  @Test
+  void keptTimeToLiveDoesNotReviveTheHolderOfAnEarlierLeadership() {
+    put(LOCK, true);
+    var edit = new Mutation(LOCK, new byte[0], 3, 1);
+    holders.keep(edit, new Revision(2, 1), edit.version());
+
+    assertThat(holders.find(LOCK, edit.revision())).isNull();
+  }
 }

@@ -13,6 +13,7 @@ import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.data.Revision;
 import io.quorate.core.kv.Change;
+import io.quorate.core.kv.WriteObserver;
 import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.membership.ClusterChangeOutcome;
@@ -430,6 +431,11 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
             null,
             new Measures.OfLeader(
                 leader.writes().status().load(), 0, 2_000_000_000L, List.of(follower, follower))));
+  }
+
+  @Override
+  public synchronized void observeWrites(WriteObserver observer) {
+    leader.writes().setObserver(observer);
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.quorate.core.kv;
 import io.quorate.core.data.AttributeCodec;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Refusal;
+import io.quorate.core.data.Revision;
 import io.quorate.core.store.Entry;
 import io.quorate.core.store.OutageHistory;
 import java.util.Collection;
@@ -19,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param lease the key of the lease that the value belongs to; null for none
  * @param graceMillis for how long after an outage the value does not expire; 0 for none. It has an
  *     effect only with a time to live
+ * @param ttlKeptFrom in a resolved change, the revision whose expiry the value keeps; otherwise
+ *     null. Only a {@link WriteObserver} uses it
  */
 @SuppressWarnings("ArrayRecordComponent") // passed on, never compared
 public record Change(
@@ -28,12 +31,25 @@ public record Change(
     long ttlMillis,
     @Nullable Key lease,
     Operation operation,
-    long graceMillis) {
+    long graceMillis,
+    @Nullable Revision ttlKeptFrom) {
   /** The new value has the expiry time and grace period of the current one, or the same lease. */
   public static final long KEEP_TTL = -1;
 
   /** This record, its operation, and the objects around its key, value and lease. */
   private static final long BYTES = 160;
+
+  /** A change that is not resolved yet. */
+  public Change(
+      Key key,
+      byte @Nullable [] value,
+      Condition condition,
+      long ttlMillis,
+      @Nullable Key lease,
+      Operation operation,
+      long graceMillis) {
+    this(key, value, condition, ttlMillis, lease, operation, graceMillis, null);
+  }
 
   /** A put, delete or renewal. */
   public Change(Key key, byte @Nullable [] value, Condition condition, long ttlMillis) {
@@ -58,11 +74,11 @@ public record Change(
   public Change withGrace(long millis) {
     return millis == graceMillis
         ? this
-        : new Change(key, value, condition, ttlMillis, lease, operation, millis);
+        : new Change(key, value, condition, ttlMillis, lease, operation, millis, ttlKeptFrom);
   }
 
   Change withOperation(Operation other) {
-    return new Change(key, value, condition, ttlMillis, lease, other, graceMillis);
+    return new Change(key, value, condition, ttlMillis, lease, other, graceMillis, ttlKeptFrom);
   }
 
   public Operation.Kind kind() {
@@ -145,7 +161,7 @@ public record Change(
    * Whether the change writes a value for another reason than to renew it. Clients also renew a
    * lock with a put that has a time to live and requires the lock's revision.
    */
-  boolean setsValue() {
+  public boolean setsValue() {
     return switch (kind()) {
       case WRITE -> value != null && (ttlMillis <= 0 || condition.match() == null);
       case ADD -> true;
@@ -164,11 +180,19 @@ public record Change(
 
   /** The plain put that this change amounts to. */
   Change resolve(@Nullable Entry newest, OutageHistory outages, long timeMillis) {
-    return switch (kind()) {
-      case WRITE -> resolveWrite(newest, outages, timeMillis);
-      case ADD -> resolveAdd(newest, outages, timeMillis);
-      case UPDATE, CHECK, GET, DEPEND, REQUIRE_LEASE -> this;
-    };
+    Change put =
+        switch (kind()) {
+          case WRITE -> resolveWrite(newest, outages, timeMillis);
+          case ADD -> resolveAdd(newest, outages, timeMillis);
+          case UPDATE, CHECK, GET, DEPEND, REQUIRE_LEASE -> this;
+        };
+    return ttlMillis == KEEP_TTL && newest instanceof Entry.Expiring
+        ? put.withTtlKeptFrom(newest.revision())
+        : put;
+  }
+
+  private Change withTtlKeptFrom(Revision revision) {
+    return new Change(key, value, condition, ttlMillis, lease, operation, graceMillis, revision);
   }
 
   private Change resolveWrite(@Nullable Entry newest, OutageHistory outages, long timeMillis) {
