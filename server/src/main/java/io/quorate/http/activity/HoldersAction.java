@@ -93,10 +93,18 @@ public final class HoldersAction implements Action {
     if (lease != null) {
       json.writeStringField("lease", viewer.covers(lease) ? lease.toString() : null);
     }
+    json.writeBooleanField("confirmed", isConfirmed(key) && (lease == null || isConfirmed(lease)));
     json.writeNumberField(
         "attached_keys", store.leases().keys(key).stream().filter(viewer::covers).count());
     writeHolder(json, lease == null ? key : lease, viewer);
     writeWaiters(json, key, viewer);
+  }
+
+  /** Whether confirmed reads show the newest write of the key. */
+  private boolean isConfirmed(Key key) {
+    Entry newest = leader.store().newest(key);
+    Entry confirmed = leader.store().confirmed(key);
+    return newest == null || (confirmed != null && confirmed.revision().equals(newest.revision()));
   }
 
   private void writeHolder(JsonGenerator json, Key renewed, Login viewer) throws IOException {
