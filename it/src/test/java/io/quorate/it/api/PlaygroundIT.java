@@ -52,6 +52,8 @@ final class PlaygroundIT {
     handOverAndKillByMouse(follower);
 
     page.awaitWritesWithoutLoss();
+    browser.screenshot(SCREENSHOTS.resolve("play-1400-light.png"), 1400, "light");
+    browser.resize(1400, 900);
     otherViewsWorkWithAStoppedNode();
     Path session = save(url, directory.resolve("session.html"));
     resetWithoutEnoughData(first, follower);

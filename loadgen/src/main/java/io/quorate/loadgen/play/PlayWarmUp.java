@@ -37,6 +37,7 @@ final class PlayWarmUp {
       throws CommandException {
     NodeUrl leader = cluster.leader();
     LinkDelays.NONE.applyOrFail(client, leader);
+    client.execute(leader, TimelineRecorder.RECENT_EVENTS, TIMEOUT); // loads that route's classes
     Workload workload = Workload.uniform(1, KEYS, VALUE_BYTES);
     Traffic.Config config =
         new Traffic.Config(

@@ -17,7 +17,7 @@ final class TimelineRecorder implements Runnable {
   private static final Duration TIMEOUT = Duration.ofSeconds(4);
 
   /** Consecutive responses overlap, even if a poll between them times out. */
-  private static final Request RECENT_EVENTS = Request.get("/v1/events?timeline=true&since=12s");
+  static final Request RECENT_EVENTS = Request.get("/v1/events?timeline=true&since=12s");
 
   private final Transport transport;
   private final Supplier<Optional<NodeUrl>> node;

@@ -33,7 +33,7 @@ function findingFigure(violation) {
       const y = row * 2 * BAR;
       const seen = one.value == null ? 'nothing' : `“${one.value}”${one.token ? ` as ${one.token}` : ''}`;
       svg.append(
-        shape('text', { x: 0, y: y + 16, class: width < 420 && 'small' }, `${one.kind === 'write' ? 'wrote' : 'read'} ${seen} at ${shortName(one.node)}`),
+        shape('text', { x: 0, y: y + 16, class: width < 420 && 'small' }, `${one.kind === 'write' ? 'wrote' : 'read'} ${seen} at ${withShortNames(one.node)}`),
         shape('rect', { class: one.kind === 'write' ? 'bar' : 'bar late', x: Math.min(x(one.from_ms), width - 6), y: y + 23, width: Math.max(6, x(one.to_ms) - x(one.from_ms)), height: 12, rx: 4 },
           shape('title', {}, `${inMs(one.from_ms)} to ${inMs(one.to_ms)}`)));
     });
