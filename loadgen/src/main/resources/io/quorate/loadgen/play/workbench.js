@@ -24,7 +24,8 @@ const FIGURES = {
   checker: [byId('verdict'), byId('outage')],
   cluster: [byId('cluster-section')],
   comparison: [byId('cost-section')],
-  timeline: [byId('timeline-section')],
+  // In the header, the notice of old data would push the buttons away during each failover.
+  timeline: [byId('timeline-section'), byId('stale')],
 };
 
 export class Workbench {
