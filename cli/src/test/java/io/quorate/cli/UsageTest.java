@@ -56,6 +56,7 @@ final class UsageTest {
         "top --limit 0 | 1 to 100",
         "top --interval 1m | 1ms to 10s",
         "du --limit 1001 | 1 to 1000",
+        "du --delimiter= | such as /",
         "holder | KEY",
         "events --since 10 | its unit",
         "events --key config/a | without a flag",

@@ -27,7 +27,7 @@ record ActivityReport(JsonObject activity) {
     List<JsonObject> nodes = activity.getObjects("nodes");
     return String.format(
         Locale.ROOT,
-        "%s reads/s, %s writes/s, %s refused/s in the last %.1f s on %d of %s",
+        "Total: %s reads/s, %s writes/s, %s refused/s over %.1f s on %d of %s",
         total("reads"),
         total("writes"),
         Cells.decimal(activity, "refused_per_second"),
@@ -49,7 +49,7 @@ record ActivityReport(JsonObject activity) {
 
   private Table<Ranked> clients(int limit) {
     return ranking("clients", limit)
-        .column("CLIENT", Table.LEFT, ranked -> Cells.client(ranked.row()));
+        .column("CLIENT (ALL KEYS)", Table.LEFT, ranked -> Cells.client(ranked.row()));
   }
 
   private Table<Ranked> ranking(String field, int limit) {
@@ -87,16 +87,20 @@ record ActivityReport(JsonObject activity) {
   }
 
   private Cell sampled(String figure) {
-    return Cell.of(figure).unreliableIf(activity.getBoolean("estimated", false));
+    return Cell.of(figure).unreliableIf(isEstimated());
   }
 
-  private static String busiestClient(JsonObject row) {
+  private boolean isEstimated() {
+    return activity.getBoolean("estimated", false);
+  }
+
+  private String busiestClient(JsonObject row) {
     double total = row.getDouble("per_second", 0);
     if (!row.has("client") || total <= 0) {
       return Cells.client(row);
     }
     long percent = Math.round(100 * row.getDouble("client_per_second", 0) / total);
-    return Cells.client(row) + " (" + percent + "%)";
+    return Cells.client(row) + (isEstimated() ? " (~" : " (") + percent + "%)";
   }
 
   private static String key(JsonObject row) {

@@ -39,6 +39,9 @@ final class DuCommand extends InspectCommand {
   @Override
   void report(ReportClient client, Terminal terminal)
       throws CommandException, IOException, InterruptedException {
+    if (delimiter.isEmpty()) {
+      throw CommandException.flag("--delimiter", delimiter, "text such as / or :");
+    }
     UsageReport report = new UsageReport(scan(client, terminal));
     print(terminal, report.lines(), report::writeFields);
   }

@@ -133,8 +133,29 @@ final class EventsCommand extends InspectCommand {
     }
     if (empty) {
       err.println("the nodes remember no such write; search their logs for older ones");
-    } else if (nodes.stream().anyMatch(node -> node.getLong("forgotten", 0) > 0)) {
-      err.println("note: the nodes have forgotten older writes; search their logs for those");
+      return;
+    }
+    warnOfRestarts(history, err);
+    if (nodes.stream().anyMatch(node -> node.getLong("forgotten", 0) > 0)) {
+      err.println("note: the nodes have forgotten some writes; search their logs for those");
+    }
+  }
+
+  /** The last write that is listed need not be the last write, if a node has restarted since. */
+  private static void warnOfRestarts(JsonObject history, PrintStream err) {
+    List<JsonObject> writes = history.getObjects("events");
+    long newestMillis = writes.get(writes.size() - 1).getLong("time_ms", 0);
+    for (JsonObject node : history.getObjects("nodes")) {
+      long startedMillis = node.getLong("started_ms", 0);
+      if (startedMillis > newestMillis) {
+        String age = Cells.duration(history.getLong("now_ms", 0) - startedMillis);
+        err.println(
+            "warning: "
+                + Cells.text(node, "id")
+                + " started "
+                + age
+                + " ago; if it led before, its log may have newer writes than these");
+      }
     }
   }
 }

@@ -37,6 +37,9 @@ final class HolderCommand extends InspectCommand {
     }
     lines.addAll(waiters(lock));
     print(terminal, lines, response);
+    if (!lock.getBoolean("confirmed", true)) {
+      terminal.err().println("warning: the key's latest write is not confirmed, and may be lost");
+    }
     if (!held) {
       throw new CommandException(
           ExitStatus.NOT_FOUND, "nobody holds " + Formats.visible(key) + ": there is no such key");

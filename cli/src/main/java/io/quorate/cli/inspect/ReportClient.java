@@ -80,11 +80,15 @@ final class ReportClient {
     LeaderSearch.Result found = router.search(timeout);
     NodeReport best = found.best();
     if (best == null) {
-      return new Failed(Formats.visible(found.describe()) + Advice.on(found.diagnosis()), false);
+      return searchFailure(found);
     }
     Outcome outcome = send(best.url(), request, requiredField);
     if (outcome instanceof Received) {
       return outcome;
+    }
+    if (hasPassed(deadlineNanos) && !best.isLeader() && !best.knowsLeader()) {
+      // The node has held the request for a leader, so "does not respond" would mislead.
+      return searchFailure(found);
     }
     for (NodeUrl node : alternatives(found, best)) {
       if (hasPassed(deadlineNanos)) {
@@ -99,6 +103,10 @@ final class ReportClient {
       }
     }
     return outcome;
+  }
+
+  private static Failed searchFailure(LeaderSearch.Result found) {
+    return new Failed(Formats.visible(found.describe()) + Advice.on(found.diagnosis()), false);
   }
 
   /** Nodes that have just responded come first. */

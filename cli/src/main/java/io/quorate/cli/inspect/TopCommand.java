@@ -29,7 +29,7 @@ final class TopCommand extends InspectCommand {
   @Parameters(
       arity = "0..1",
       paramLabel = "PREFIX",
-      description = "only keys that begin with this (default: all that the token may read)")
+      description = "list only keys that begin with this; totals and clients still cover all keys")
   private @Nullable String prefix;
 
   @Option(

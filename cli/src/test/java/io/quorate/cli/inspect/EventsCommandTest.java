@@ -54,4 +54,15 @@ final class EventsCommandTest {
     assertThat(run.status()).isEqualTo(exit);
     assertThat(run.err()).contains(explanation);
   }
+
+  @Test
+  void restartAfterTheNewestWriteGetsAWarning() {
+    node.respond(
+        """
+        {'now_ms':9000,'events':[{'time_ms':1000},{'time_ms':3000}],'nodes':[
+          {'id':'a','state':'ok','audited':true,'started_ms':2000},
+          {'id':'b','state':'ok','audited':true,'started_ms':4000}]}
+        """);
+    assertThat(Run.of(node.url(), "events k").err()).hasLineCount(1).contains("b started 5 s ago");
+  }
 }

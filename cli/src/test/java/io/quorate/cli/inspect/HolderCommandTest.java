@@ -34,6 +34,8 @@ final class HolderCommandTest {
       quoteCharacter = '`',
       value = {
         "{'held':false} | 3 | nobody holds job",
+        "{'held':false,'confirmed':false} | 3 | not confirmed",
+        "{'held':true,'confirmed':false} | 0 | not confirmed",
         "{'held':true} | 0 | has no time to live",
         "{'held':true,'expires_in_ms':1,'holder':null} | 0 | at the next renewal",
         "{'held':true,'expires_in_ms':1,'holder':{},'restricted':true} | 0 | only the role admin"
