@@ -3,6 +3,7 @@ package io.quorate.it.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.command.ExitStatus;
 import io.quorate.it.Nodes;
 import io.quorate.it.support.client.NodeClient;
 import io.quorate.it.support.client.Response;
@@ -11,6 +12,7 @@ import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.cluster.Leadership;
 import io.quorate.it.support.cluster.NodeHandle;
 import io.quorate.it.support.cluster.Replicas;
+import io.quorate.it.support.util.CommandRun;
 import io.quorate.it.support.util.Eventually;
 import io.quorate.it.support.workload.ClusterClient;
 import io.quorate.it.support.workload.History;
@@ -201,6 +203,7 @@ final class ReleasesIT {
     assertThat(leader.putIfMatch("marked", "late", "w=2", idempotent.header("ETag")).status())
         .isEqualTo(412);
     Replicas.assertConverged(cluster);
+    assertReportsNameOldNodes(cluster, leading == Release.THIS);
 
     refillAfterDiskLoss(cluster, cluster.follower(2));
     Cluster current = Leadership.promote(cluster, cluster.follower(1));
@@ -220,6 +223,22 @@ final class ReleasesIT {
       assertThat(node.client().get("gone", "consistency=local")).isEmpty();
     }
     Replicas.assertConverged(current);
+  }
+
+  /** Any upgraded node gives reports, but only the leader knows who holds a key. */
+  private static void assertReportsNameOldNodes(Cluster cluster, boolean leaderIsUpgraded) {
+    Map<String, String> variables = Map.of("QUORATE_URL", cluster.follower(1).url());
+    NodeHandle old = leaderIsUpgraded ? cluster.follower(1) : cluster.leader();
+    Eventually.asserted(
+        () ->
+            assertThat(CommandRun.of(variables, "events").printedWith(ExitStatus.OK))
+                .contains(old.id() + ", which is too old"));
+    CommandRun holder = CommandRun.of(variables, "holder", "lasts");
+    if (leaderIsUpgraded) {
+      assertThat(holder.printedWith(ExitStatus.OK)).contains("lasts is held by");
+    } else {
+      assertThat(holder.printedWith(ExitStatus.FAILED)).contains("too old for this command");
+    }
   }
 
   /** What the node holds of the key, as JSON. */
