@@ -1,7 +1,6 @@
 package io.quorate.cli.inspect;
 
 import io.quorate.client.http.JsonObject;
-import io.quorate.command.table.Cell;
 import io.quorate.command.table.Table;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +29,7 @@ record ActivityReport(JsonObject activity) {
         "Total: %s reads/s, %s writes/s, %s refused/s over %.1f s on %d of %s",
         total("reads"),
         total("writes"),
-        Cells.decimal(activity, "refused_per_second"),
+        marked(Cells.decimal(activity, "refused_per_second")),
         activity.getDouble("window_ms", 0) / 1000,
         nodes.stream().filter(Omissions::hasReported).count(),
         Cells.count(nodes.size(), "node"));
@@ -38,7 +37,7 @@ record ActivityReport(JsonObject activity) {
 
   private String total(String type) {
     JsonObject traffic = activity.getObject(type);
-    return traffic == null ? Cells.MISSING : Cells.decimal(traffic, "per_second");
+    return traffic == null ? Cells.MISSING : marked(Cells.decimal(traffic, "per_second"));
   }
 
   private Table<Ranked> keys(int limit) {
@@ -61,7 +60,7 @@ record ActivityReport(JsonObject activity) {
       }
     }
     return new Table<>(rows)
-        .cells("PER SECOND", ranked -> sampled(Cells.decimal(ranked.row(), "per_second")))
+        .column("PER SECOND", ranked -> marked(Cells.decimal(ranked.row(), "per_second")))
         .column("TYPE", Table.LEFT, Ranked::type);
   }
 
@@ -75,7 +74,7 @@ record ActivityReport(JsonObject activity) {
   private Table<JsonObject> refused(int limit) {
     return withRequestColumns(
         new Table<>(first(activity, "refused", limit))
-            .cells("REFUSED", row -> sampled(Cells.number(row, "count")))
+            .column("REFUSED", row -> marked(Cells.number(row, "count")))
             .column("REASON", Table.LEFT, row -> Cells.text(row, "reason")));
   }
 
@@ -86,12 +85,8 @@ record ActivityReport(JsonObject activity) {
         .column("REQUEST", Table.LEFT, row -> Cells.text(row, "operation") + " " + key(row));
   }
 
-  private Cell sampled(String figure) {
-    return Cell.of(figure).unreliableIf(isEstimated());
-  }
-
-  private boolean isEstimated() {
-    return activity.getBoolean("estimated", false);
+  private String marked(String figure) {
+    return activity.getBoolean("estimated", false) ? "~" + figure : figure;
   }
 
   private String busiestClient(JsonObject row) {
@@ -100,7 +95,7 @@ record ActivityReport(JsonObject activity) {
       return Cells.client(row);
     }
     long percent = Math.round(100 * row.getDouble("client_per_second", 0) / total);
-    return Cells.client(row) + (isEstimated() ? " (~" : " (") + percent + "%)";
+    return Cells.client(row) + " (" + marked(percent + "%") + ")";
   }
 
   private static String key(JsonObject row) {

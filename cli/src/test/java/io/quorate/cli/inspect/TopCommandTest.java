@@ -38,7 +38,7 @@ final class TopCommandTest {
     assertThat(run.status()).isZero();
     assertThat(run.rows())
         .containsSubsequence(
-            "Total: 812.5 reads/s, 3.0 writes/s, 6.0 refused/s over 2.0 s on 1 of 3 nodes",
+            "Total: ~812.5 reads/s, ~3.0 writes/s, ~6.0 refused/s over 2.0 s on 1 of 3 nodes",
             "~800.0 reads shop at 10.0.0.7 (~75%) hot\\x1b[2J\\xc2\\x9b\\xe2\\x80\\xae",
             "~12.5 reads - users/ (prefix)",
             "~3.0 writes cron via 10.0.0.2",
