@@ -1,7 +1,7 @@
 // Draws the rate and the latency of writes, above the timeline's lanes.
 
 import { inMs, shape } from './dom.js';
-import { clockTime, rate } from './format.js';
+import { clockTime, duration, rate } from './format.js';
 
 /** @import { TimeScale } from './timescale.js' */
 /** @import { Interval, WriteSecond } from './types.js' */
@@ -12,6 +12,9 @@ const TITLE = 22;
 const PLOT = 38;
 const STRIP = TITLE + PLOT + 6;
 const MIN_COLUMN_WIDTH = 3;
+
+/** The scale of latencies is logarithmic above this value, and nearly linear below. */
+const LOG_KNEE_MS = 1;
 
 /** A second is reported only after it has ended. */
 const REPORT_DELAY_MS = 2500;
@@ -39,15 +42,15 @@ export function drawWrites(writes, scale) {
       {},
       shape('title', {}, `${clockTime(column.from_ms)}: ${rateOf(column)} ${latencyOf(column)}`),
       bar(column.estimated ? 'figure faint' : 'figure', 0, column.perSecond / topRate),
-      bar('figure faint', STRIP, column.p99Ms / topMs),
-      bar('figure', STRIP, column.meanMs / topMs),
+      bar('figure faint', STRIP, logShare(column.p99Ms, topMs)),
+      bar('figure', STRIP, logShare(column.meanMs, topMs)),
     );
   });
   return shape(
     'g',
     { class: 'writes' },
     frame(scale, 0, 'Writes', latest ? rateOf(latest) : 'none reported', `${rate(topRate)}/s`),
-    frame(scale, STRIP, 'Latency', latest ? latencyOf(latest) : '', `${rate(topMs)} ms`),
+    frame(scale, STRIP, 'Latency (log)', latest ? latencyOf(latest) : '', duration(topMs)),
     ...bars,
   );
 }
@@ -59,7 +62,16 @@ function rateOf({ perSecond, estimated }) {
 
 /** @param {Column} column */
 function latencyOf({ meanMs, p99Ms }) {
-  return p99Ms > 0 ? `mean ${inMs(meanMs)}, p99 ≤ ${rate(p99Ms)} ms` : '';
+  return p99Ms > 0 ? `mean ${inMs(meanMs)}, p99 ≤ ${p99Ms < 1000 ? `${p99Ms} ms` : duration(p99Ms)}` : '';
+}
+
+/**
+ * On a linear scale, one write that waited through an outage would flatten all other latencies.
+ * @param {number} ms
+ * @param {number} topMs
+ */
+function logShare(ms, topMs) {
+  return Math.log1p(ms / LOG_KNEE_MS) / Math.log1p(topMs / LOG_KNEE_MS);
 }
 
 /** @param {number} value */
@@ -109,7 +121,10 @@ function columnsOf(writes, scale) {
   }
   return [...groups].map(([from, seconds]) => {
     const to = Math.min(from + stepMs, endMs);
-    const timed = seconds.filter(second => second.mean_us !== undefined);
+    // A second in which writes only timed out has a latency, but a count of 0.
+    const timed = seconds
+      .filter(second => second.mean_us !== undefined)
+      .map(second => ({ ...second, count: Math.max(1, second.count) }));
     const totalMicros = timed.reduce((sum, second) => sum + second.count * (second.mean_us ?? 0), 0);
     return {
       from_ms: from,
