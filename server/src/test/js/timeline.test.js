@@ -97,6 +97,13 @@ test('an outage that has ended is one incident, which fills most of its close-up
   );
 });
 
+test('an outage keeps its length when the leader that ended it dies', () => {
+  const known = { from_ms: 5000, to_ms: 6700, ongoing: false, estimated: true };
+  const dead = node('a', { state: 'unreachable', roles: [{ ...span('leader', 5700, 8000), estimated: true }] });
+  const history = merged({ outages: [known] }, { nodes: [dead], outages: [{ ...known, to_ms: 5700 }] });
+  assert.deepEqual(history.outages, [known]);
+});
+
 test('seeking back in a saved session forgets what came later', () => {
   const outages = [{ from_ms: 5000, to_ms: 5600, ongoing: false, estimated: false }];
   assert.deepEqual(merged({ outages }, { now_ms: 4000 }).outages, []);

@@ -41,8 +41,13 @@ export class ClusterHistory {
     const observedSince = gap >= 0 && gap < MAX_POLL_GAP_MS ? this.nowMs : report.now_ms;
     this.nowMs = report.now_ms;
     this.#mergeNodes(report.nodes, observedSince);
-    this.#mergeEvents(report.events);
-    this.#mergeOutages(report.outages);
+    const guesses = report.outages.filter(outage => this.#isKnownBetter(outage, report.nodes));
+    this.#mergeEvents(
+      report.events.filter(
+        event => event.kind !== 'outage' || !guesses.some(guess => overlap(guess, intervalOf(event))),
+      ),
+    );
+    this.#mergeOutages(report.outages.filter(outage => !guesses.includes(outage)));
     this.#mergeWrites(report.writes);
   }
 
@@ -70,6 +75,17 @@ export class ClusterHistory {
     this.nowMs += shift;
     this.events.forEach(event => (event.time_ms += shift));
     this.writes.forEach(second => (second.time_ms += 1000 * Math.round(shift / 1000)));
+  }
+
+  /**
+   * Only the leader that ended an outage knows when. After its death, the followers' estimate ends too early.
+   * @param {Outage} outage
+   * @param {TimelineNode[]} nodes
+   */
+  #isKnownBetter(outage, nodes) {
+    const end = { from_ms: outage.to_ms, to_ms: outage.to_ms };
+    const isEndEstimated = nodes.some(node => node.roles?.some(span => span.estimated && overlap(span, end)));
+    return !outage.ongoing && isEndEstimated && this.outages.some(known => !known.ongoing && overlap(known, outage));
   }
 
   /** @param {Interval} interval */
