@@ -120,9 +120,9 @@ final class PlaygroundPage implements AfterEachCallback {
     return id.replace(HOST, "node ");
   }
 
-  /** The selector of a node's lane in the timeline. */
+  /** The selector of a node's lane. It omits the close-up, which keeps its shapes while hidden. */
   static String lane(String id) {
-    return "#timeline [data-lane='" + id + "']";
+    return "#timeline-overview [data-lane='" + id + "']";
   }
 
   /** Presses one of an exercise's fault buttons, as soon as it has a node to act on. */
