@@ -113,13 +113,7 @@ public final class ClusterTimeline {
     RoleSpan latest = null;
     for (RoleSpan next : leaders) {
       if (latest != null && next.fromMillis() > Math.max(latest.toMillis(), fromMillis)) {
-        outages.add(
-            new Outage(
-                "outage-before-" + next.id(),
-                latest.toMillis(),
-                next.fromMillis(),
-                false,
-                isUncertain(latest.toMillis())));
+        outages.add(between(latest, next));
       }
       if (latest == null || next.toMillis() > latest.toMillis()) {
         latest = next;
@@ -134,6 +128,13 @@ public final class ClusterTimeline {
       }
     }
     return outages;
+  }
+
+  private Outage between(RoleSpan before, RoleSpan after) {
+    long fromMillis = before.toMillis();
+    long toMillis = after.fromMillis();
+    boolean estimated = before.estimated() || after.estimated() || isUncertain(fromMillis);
+    return new Outage("outage-before-" + after.id(), fromMillis, toMillis, false, estimated);
   }
 
   /** A removed node has no leader, which says nothing about its former cluster. */

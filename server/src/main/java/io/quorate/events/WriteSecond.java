@@ -16,6 +16,8 @@ public record WriteSecond(
   static final long MILLIS = 1_000;
 
   /**
+   * The time from a request to its outcome, at the leader.
+   *
    * @param p99Micros the upper bound of the histogram's bucket that holds the 99th percentile
    */
   public record Latency(long meanMicros, long p99Micros) {}

@@ -147,12 +147,13 @@ final class RoleObserver {
     if (isRemoved()) {
       return ObservedRole.REMOVED;
     }
-    if (ElectionEvents.electionOf(core.role()) != null) {
-      return ObservedRole.CANDIDATE;
+    // A pre-vote may begin while the leader is still in contact, and is then no sign of an outage.
+    if (!followed.equals(Leadership.NONE) && !core.hasCutOffLeader(nowNanos)) {
+      return ObservedRole.FOLLOWER;
     }
-    return followed.equals(Leadership.NONE) || core.hasCutOffLeader(nowNanos)
+    return ElectionEvents.electionOf(core.role()) == null
         ? ObservedRole.LEADERLESS
-        : ObservedRole.FOLLOWER;
+        : ObservedRole.CANDIDATE;
   }
 
   /** When the leader last heard from as many followers as a default write needs. */

@@ -57,6 +57,13 @@ final class ClusterTimelineTest {
   }
 
   @Test
+  void outageStaysAnEstimateAfterTheDeadLeaderIsRemoved() {
+    failOver();
+    var timeline = new ClusterTimeline(List.of(history("b", b)), 1);
+    assertThat(timeline.outages(0)).extracting(Outage::estimated).containsExactly(true);
+  }
+
+  @Test
   void restartedLeaderKeepsItsInferredPast() {
     failOver();
     ClusterTimeline timeline = timeline(history("a", new RoleSpans(5_000)), history("b", b));

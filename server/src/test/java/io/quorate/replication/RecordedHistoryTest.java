@@ -43,6 +43,9 @@ final class RecordedHistoryTest {
     Event failed = events(nodes.second, EventKind.ELECTION_FAILED).get(0);
     assertThat(failed.text()).contains(Membership.name(nodes.third.url()));
     assertThat(failed.warning()).isTrue();
+    assertThat(history(nodes.second).roles())
+        .extracting(RoleSpan::role)
+        .doesNotContain(ObservedRole.CANDIDATE);
     // Nodes in one process share no history, which also keeps the failover rehearsal out of it.
     assertThat(events(nodes.first, EventKind.ELECTION_FAILED)).isEmpty();
   }
