@@ -52,6 +52,9 @@ record Budgets(
   /** The same for the keys that watches list. */
   private static final int WATCHED_KEYS_HEAP_SHARE = 12;
 
+  /** The same for gathered reports, which take several times as much while they are merged. */
+  private static final int REPORTS_HEAP_SHARE = 64;
+
   static Budgets of(HttpOptions options, NodeMemory memory, @Nullable LeaderConnections toMembers) {
     // Fit two requests of maximum size, because a leader sends on several connections. What it
     // really sends is limited by its window, for which the memory's plan sets heap aside.
@@ -70,7 +73,7 @@ record Budgets(
             memory.open(MemoryUse.WATCHED_KEYS, heapBytes / WATCHED_KEYS_HEAP_SHARE)),
         new EventTexts(
             EventEncoder.FORMAT, memory.open(MemoryUse.EVENTS, heapBytes / EVENTS_HEAP_SHARE)),
-        new Gatherer(toMembers),
+        new Gatherer(toMembers, memory.open(MemoryUse.REPORTS, heapBytes / REPORTS_HEAP_SHARE)),
         new HttpCounts(memory.open(MemoryUse.ACTIVITY, ActivitySampler.MAX_BYTES)),
         new WriteAudit(options.audited(), auditBytes),
         new Holders(memory.setAside(MemoryUse.HOLDERS)));

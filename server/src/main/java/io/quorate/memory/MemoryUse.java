@@ -22,6 +22,8 @@ public enum MemoryUse {
   EVENTS(1024),
   /** The samples of requests, while somebody reads them. */
   ACTIVITY(2048),
+  /** Other members' reports that wait to be merged. */
+  REPORTS(2048),
   /** The recent audited writes. Capped, because a request scans them all on an event loop. */
   AUDITED_WRITES(256, 8 << 20),
   /** The clients that have last set the time to live of each key. */

@@ -61,7 +61,7 @@ public final class NodeMemory {
       case CONNECTIONS -> kindOf(MemoryPlan.Limit.CONNECTIONS);
       case RESPONSES -> kindOf(MemoryPlan.Limit.RESPONSES);
       case HEADS, BODIES, FORWARDED_BODIES, WAITS, WATCHED_KEYS -> Kind.PER_CONNECTION;
-      case HANDOFFS, EVENTS, ACTIVITY, AUDITED_WRITES, HOLDERS -> Kind.TRANSIENT;
+      case HANDOFFS, EVENTS, ACTIVITY, REPORTS, AUDITED_WRITES, HOLDERS -> Kind.TRANSIENT;
     };
   }
 

@@ -88,7 +88,8 @@ final class EventsTest {
       assertThat(callers.send("boss", "GET", "/v1/events?key=c").body())
           .contains("\"audited\":false");
       assertThat(texts(callers.send("monitor", "GET", "/v1/events")))
-          .containsExactly("started with 0 keys");
+          .contains("started with 0 keys")
+          .noneMatch(text -> text.contains("secret"));
       assertThat(callers.send("monitor", "GET", "/v1/events?key=a/1").statusCode()).isEqualTo(403);
       assertThat(callers.send("reader", "GET", "/v1/events?key=b/secret").statusCode())
           .isEqualTo(403);

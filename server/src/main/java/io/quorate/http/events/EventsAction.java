@@ -48,7 +48,7 @@ public final class EventsAction implements Action {
         exchange,
         replica
             .node()
-            .history(request.historyMillis())
+            .history(request.keys() == null ? request.historyMillis() : 0)
             .thenApplyAsync(Function.identity(), exchange.loop()),
         own -> gather(exchange, request, own, fromMillis));
   }

@@ -47,7 +47,11 @@ record EventsResponse(EventsRequest request, Login viewer, long fromMillis, List
   private void writeMerged(JsonGenerator json, List<NodeHistory> histories) throws IOException {
     var timeline = new ClusterTimeline(histories, parts.size());
     List<Outage> outages = timeline.outages(fromMillis);
-    writeEvents(json, ClusterEvents.merge(histories, outages));
+    writeEvents(
+        json,
+        request.keys() == null
+            ? ClusterEvents.merge(histories, outages)
+            : WriteEvents.merge(histories));
     writeNodes(json, node -> timeline.roles(node, fromMillis));
     if (request.timeline()) {
       JsonText.array(json, "outages", outages, TimelineJson::writeOutage);

@@ -3,10 +3,14 @@ package io.quorate.http.events;
 import io.quorate.access.Client;
 import io.quorate.access.Login;
 import io.quorate.audit.AuditedWrite;
+import io.quorate.core.data.Revision;
 import io.quorate.events.Detail;
 import io.quorate.events.Event;
 import io.quorate.events.EventKind;
+import io.quorate.events.NodeHistory;
 import io.quorate.events.RecordedEvent;
+import java.util.Comparator;
+import java.util.List;
 
 /** Presents audited writes as events. */
 final class WriteEvents {
@@ -40,5 +44,18 @@ final class WriteEvents {
     }
     return RecordedEvent.once(
         "write-" + write.revision() + "-" + write.timeMillis(), node, event, write.timeMillis());
+  }
+
+  /** The writes of all nodes in the order of their revisions, which no clock can disturb. */
+  static List<RecordedEvent> merge(List<NodeHistory> histories) {
+    return histories.stream()
+        .flatMap(history -> history.events().stream())
+        .sorted(Comparator.comparing(WriteEvents::revision))
+        .toList();
+  }
+
+  private static Revision revision(RecordedEvent write) {
+    return Revision.parse(String.valueOf(write.event().details().get(Detail.REVISION)))
+        .orElseGet(() -> new Revision(0, 0));
   }
 }

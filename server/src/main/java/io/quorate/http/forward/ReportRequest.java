@@ -2,8 +2,10 @@ package io.quorate.http.forward;
 
 import io.netty.buffer.ByteBufUtil;
 import io.netty.handler.codec.http.FullHttpRequest;
+import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.quorate.access.Login;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Response;
 import io.quorate.peer.connect.ConnectionFailure;
@@ -26,6 +28,8 @@ public final class ReportRequest implements LeaderConnectionHandler.Receiver {
   /** Exactly one of the methods is called, once. */
   public interface Listener {
     void onResponse(HttpResponseStatus status, byte[] body);
+
+    void onTooLarge();
 
     void onFailure(String reason);
   }
@@ -73,11 +77,20 @@ public final class ReportRequest implements LeaderConnectionHandler.Receiver {
             acquired.returnToPool();
           } else {
             connection = acquired;
-            FullHttpRequest request =
-                ForwardedHeaders.request(exchange, target, acquired.host(), new byte[0]);
-            acquired.send(request.setMethod(HttpMethod.GET), this);
+            acquired.send(request(target, acquired.host()), this);
           }
         });
+  }
+
+  private FullHttpRequest request(String target, String host) {
+    FullHttpRequest request = ForwardedHeaders.request(exchange, target, host, new byte[0]);
+    if (exchange.caller().hasNodeCertificate() && exchange.login().equals(Login.NODE)) {
+      // A certificate cannot be passed on. This node's own has the same rights, but counts only in
+      // a
+      // request that is not marked as forwarded.
+      request.headers().remove(HttpHeaderNames.VIA).remove(Exchange.FORWARDED);
+    }
+    return request.setMethod(HttpMethod.GET);
   }
 
   private void expire() {
@@ -98,9 +111,12 @@ public final class ReportRequest implements LeaderConnectionHandler.Receiver {
     boolean streamed = response.parts() != null;
     byte[] body = ByteBufUtil.getBytes(response.body());
     response.release();
+    if (!finish()) {
+      return;
+    }
     if (streamed) {
-      onFailure("its report is too large; lower the limit");
-    } else if (finish()) {
+      listener.onTooLarge();
+    } else {
       listener.onResponse(response.status(), body);
     }
   }

@@ -8,6 +8,7 @@ import io.quorate.http.forward.LeaderConnections;
 import io.quorate.http.text.Parameters;
 import io.quorate.http.text.QueryParameter;
 import io.quorate.http.text.ValidationErrors;
+import io.quorate.memory.MemoryAccount;
 import io.quorate.replication.api.KnownMember;
 import io.quorate.replication.api.MemberDirectory;
 import io.quorate.replication.api.NodeServices;
@@ -27,14 +28,17 @@ public final class Gatherer {
   static final int MAX_CONCURRENT = 16;
 
   private final @Nullable LeaderConnections connections;
+  private final MemoryAccount memory;
   private final Semaphore permits = new Semaphore(MAX_CONCURRENT);
   private final SilentMembers silent = new SilentMembers();
 
   /**
    * @param connections null for a server that forwards no requests
+   * @param memory for the reports that wait for those of slower members
    */
-  public Gatherer(@Nullable LeaderConnections connections) {
+  public Gatherer(@Nullable LeaderConnections connections, MemoryAccount memory) {
     this.connections = connections;
+    this.memory = memory;
   }
 
   /**
@@ -80,7 +84,9 @@ public final class Gatherer {
   private CompletionStage<List<MemberReport>> request(
       Exchange exchange, List<KnownMember> members, String target) {
     List<PendingReport> pending =
-        members.stream().map(member -> new PendingReport(exchange, member, silent)).toList();
+        members.stream()
+            .map(member -> new PendingReport(exchange, member, silent, memory))
+            .toList();
     pending.forEach(report -> report.start(connections, target));
     return CompletableFuture.allOf(
             pending.stream().map(PendingReport::result).toArray(CompletableFuture<?>[]::new))

@@ -5,9 +5,11 @@ import io.quorate.http.exchange.Exchange;
 import io.quorate.http.forward.LeaderConnections;
 import io.quorate.http.forward.ReportRequest;
 import io.quorate.http.gather.MemberReport.State;
+import io.quorate.memory.MemoryAccount;
 import io.quorate.replication.api.KnownMember;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The wait for one member's report. Owned by the event loop of the client's connection. */
@@ -21,20 +23,22 @@ final class PendingReport implements ReportRequest.Listener {
    */
   private static final long SILENT_WAIT_MILLIS = 300;
 
-  /** About how much heap a byte of JSON takes once it is parsed. */
-  private static final long HEAP_PER_BYTE = 8;
-
   private final Exchange exchange;
   private final KnownMember member;
   private final SilentMembers silent;
+  private final MemoryAccount memory;
   private final long sentMillis = System.currentTimeMillis();
-  private final CompletableFuture<MemberReport> result = new CompletableFuture<>();
-  private Runnable releaseMemory = () -> {};
 
-  PendingReport(Exchange exchange, KnownMember member, SilentMembers silent) {
+  /** A report is parsed only when it is taken, because its text needs far less memory. */
+  private final CompletableFuture<Supplier<MemberReport>> result = new CompletableFuture<>();
+
+  private long reservedBytes;
+
+  PendingReport(Exchange exchange, KnownMember member, SilentMembers silent, MemoryAccount memory) {
     this.exchange = exchange;
     this.member = member;
     this.silent = silent;
+    this.memory = memory;
   }
 
   void start(@Nullable LeaderConnections connections, String target) {
@@ -68,13 +72,18 @@ final class PendingReport implements ReportRequest.Listener {
     if (result.isDone()) {
       return;
     }
-    if (exchange.waits().admits(exchange)) {
-      releaseMemory = exchange.waits().charge(exchange, HEAP_PER_BYTE * body.length);
-      result.complete(
-          MemberReport.parse(member, status, body, sentMillis, System.currentTimeMillis()));
+    if (memory.reserve(body.length)) {
+      reservedBytes = body.length;
+      long receivedMillis = System.currentTimeMillis();
+      result.complete(() -> MemberReport.parse(member, status, body, sentMillis, receivedMillis));
     } else {
       complete(State.REFUSED, "the gathering node has no memory for its report; request it there");
     }
+  }
+
+  @Override
+  public void onTooLarge() {
+    complete(State.REFUSED, "its report is too large; lower the limit");
   }
 
   @Override
@@ -84,17 +93,17 @@ final class PendingReport implements ReportRequest.Listener {
   }
 
   private void complete(State state, String reason) {
-    result.complete(MemberReport.withoutBody(member, state, reason));
+    result.complete(() -> MemberReport.withoutBody(member, state, reason));
   }
 
   /** Never fails. */
-  CompletableFuture<MemberReport> result() {
+  CompletableFuture<?> result() {
     return result;
   }
 
   /** Returns the report, which no longer counts as waiting. Call this once, after completion. */
   MemberReport take() {
-    releaseMemory.run();
-    return result.join();
+    memory.release(reservedBytes);
+    return result.join().get();
   }
 }

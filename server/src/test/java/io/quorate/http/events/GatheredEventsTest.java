@@ -87,7 +87,7 @@ final class GatheredEventsTest {
     addMember(200, " ".repeat(3 << 20));
     JsonObject response = events("");
     assertThat(column(response, "nodes", "state"))
-        .containsExactly("ok", "too_old", "refused", "unreachable", "unreachable");
+        .containsExactly("ok", "too_old", "refused", "unreachable", "refused");
     assertThat(column(response, "nodes", "reason"))
         .contains("no such token", "its report is too large; lower the limit");
   }
@@ -136,6 +136,17 @@ final class GatheredEventsTest {
     JsonObject newest = events("limit=2");
     assertThat(column(newest, "events", "kind")).containsExactly("started", "later");
     assertThat(newest.getBoolean("truncated", false)).isTrue();
+  }
+
+  @Test
+  void auditedWritesAreOrderedByRevisionWhateverTheirTimes() throws IOException {
+    addMember(
+        200,
+        """
+        {"now_ms":9,"nodes":[{"id":"b"}],"events":[
+          {"revision":"1.10","time_ms":1},{"revision":"1.9","time_ms":2}]}
+        """);
+    assertThat(column(events("key=k"), "events", "revision")).containsExactly("1.9", "1.10");
   }
 
   @Test
