@@ -7,11 +7,13 @@ import io.netty.channel.EventLoopGroup;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each transport that this machine has serves small and large values. */
+@Tag("slow")
 final class TransportTest {
 
   @AutoClose private final LocalNodes nodes = new LocalNodes();

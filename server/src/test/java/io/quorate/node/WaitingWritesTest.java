@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Writes that wait for their condition, over HTTP, at a leader and through a follower. */
+@Tag("slow")
 final class WaitingWritesTest {
 
   private static final String LOCK = "/v1/kv/lock";
@@ -172,7 +173,6 @@ final class WaitingWritesTest {
   }
 
   @Test
-  @Tag("slow")
   void stoppingNodeEndsItsWaits() throws Exception {
     startAndLock();
     Socket forwarded = enqueue(follower, "forwarded");
@@ -185,7 +185,6 @@ final class WaitingWritesTest {
   }
 
   @Test
-  @Tag("slow")
   void forwardedWaitOutlastsItsTimeout() throws Exception {
     startAndLock();
     String target = WAIT.replace("1h", "2s") + "&timeout=100ms";
@@ -193,7 +192,6 @@ final class WaitingWritesTest {
   }
 
   @Test
-  @Tag("slow")
   void waitersKeepTheirOrderInASwitchover(@TempDir Path disks) throws Exception {
     try (SmallCluster cluster = new SmallCluster(disks)) {
       leader = cluster.leader();

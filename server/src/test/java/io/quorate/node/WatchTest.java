@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The feed of confirmed writes over real sockets, from nodes without disks. */
+@Tag("slow")
 final class WatchTest {
 
   @AutoClose private final LocalNodes nodes = new LocalNodes().set("EVENT_LOOPS", "2");
@@ -233,7 +234,6 @@ final class WatchTest {
   }
 
   @Test
-  @Tag("slow")
   void watchOfNewWritesWaitsUntilItsNodeKnowsWhichAreNew() throws Exception {
     String follower = nodes.start("ROLE", "follower", "LINK_TIMEOUT_MS", "300").url();
     HttpResponse<String> refused = nodes.get(follower + "/v1/watch");
@@ -248,7 +248,6 @@ final class WatchTest {
   }
 
   @Test
-  @Tag("slow")
   void followerThatHasLostItsLeaderStillAcceptsAWatchOfNewWrites() throws Exception {
     String follower = nodes.start("ROLE", "follower", "LINK_TIMEOUT_MS", "300").url();
     String leader = startLeader("FOLLOWER_URLS", follower, "LINK_TIMEOUT_MS", "300");

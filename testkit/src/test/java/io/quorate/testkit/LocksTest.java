@@ -32,6 +32,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The Java client's locks and elections. */
 @Timeout(120)
+@Tag("slow")
 final class LocksTest {
   private static final Duration HOUR = Duration.ofHours(1);
 
@@ -64,7 +65,6 @@ final class LocksTest {
   }
 
   @Test
-  @Tag("slow")
   void waitersKeepTheirOrderBeyondTheirTimeToLiveAndAFailover() throws Exception {
     try (QuorateCluster cluster = QuorateCluster.start(3)) {
       QuorateClient shared = cluster.client();
@@ -164,7 +164,6 @@ final class LocksTest {
   }
 
   @Test
-  @Tag("slow")
   void thousandLocksAreRenewedByAFewThreads() throws Exception {
     int before = Thread.activeCount();
     List<FencedLock> locks = new ArrayList<>();

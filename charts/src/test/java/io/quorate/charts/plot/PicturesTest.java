@@ -21,6 +21,7 @@ import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class PicturesTest {
   private static final String BLUE = "rgb(0,114,178)";
   private static final String ORANGE = "rgb(213,94,0)";
@@ -171,7 +172,6 @@ class PicturesTest {
   }
 
   @Test
-  @Tag("slow")
   void pngIsTwiceTheSizeOfTheSvgAndNotBlank() throws Exception {
     for (Picture picture : Pictures.of(Sweeps.complete())) {
       BufferedImage image = ImageIO.read(new ByteArrayInputStream(picture.png()));

@@ -7,9 +7,11 @@ import io.quorate.charts.Sweeps;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Five followers, injected delay of 0.1 to 1 ms, and a little on top. */
+@Tag("slow")
 final class QuorumAdvisorTest {
 
   private static List<String> chosen(@Nullable Double p99Us, int lose, @Nullable Double stale) {

@@ -26,7 +26,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Snapshots as backups: taken under load, verified, and restored to a new cluster. */
-@Tag("soak")
 final class BackupIT {
 
   private static final int KEYS = 200;
@@ -35,7 +34,6 @@ final class BackupIT {
   private final History history = new History();
 
   @Test
-  @Tag("smoke")
   void snapshotTakenUnderLoadRestoresAConsistentCluster() throws Exception {
     Cluster cluster = nodes.processes(ClusterPlan.withDisks(2));
     WriteLoad.Shape shape = WriteLoad.Shape.of("key-", KEYS, 4, 1);
@@ -66,6 +64,7 @@ final class BackupIT {
 
   /** Writes overtake one another on their way to a follower, so its data usually has gaps. */
   @Test
+  @Tag("soak")
   void followerSnapshotTakenUnderDelayAndLoadIsConsistent() throws Exception {
     ClusterPlan delayed =
         ClusterPlan.withDisks(2).with("MIN_DELAY_MS", "0.1").with("MAX_DELAY_MS", "20");

@@ -32,7 +32,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Membership changes in a cluster that keeps serving. */
 @Tag("tls")
-@Tag("soak")
 final class MembersIT {
 
   private static final String REMOVED = "this node was removed from its cluster";
@@ -40,7 +39,6 @@ final class MembersIT {
   @RegisterExtension private final Nodes nodes = new Nodes();
 
   @Test
-  @Tag("smoke")
   void clusterServesWhileAllItsFollowersAreReplacedAndThenElectsOneOfTheNew() {
     ClusterPlan plan = planWithLongTimeouts(2);
     Cluster old = nodes.processes(plan);
@@ -109,6 +107,7 @@ final class MembersIT {
 
   /** A paused node prolongs the change, because the leader waits a while for its response. */
   @Test
+  @Tag("soak")
   void leaderKeepsServingAndKeepsItsSettingsDuringAMembershipChange() {
     Cluster cluster = nodes.processes(planWithLongTimeouts(2));
     NodeClient leader = cluster.leader().client();
@@ -132,6 +131,7 @@ final class MembersIT {
   }
 
   @Test
+  @Tag("soak")
   void defaultQuorumStaysAMajorityWhenTheFirstNodeRestarts() {
     ClusterPlan plan = planWithLongTimeouts(3).with("WRITE_QUORUM", "1");
     Cluster first = nodes.processes(plan);
@@ -154,6 +154,7 @@ final class MembersIT {
   }
 
   @Test
+  @Tag("soak")
   void defaultQuorumDoesNotFallBelowTheMinimum() {
     Cluster cluster =
         nodes.processes(
@@ -164,6 +165,7 @@ final class MembersIT {
 
   /** The slow followers have not yet entered the new epoch when the first change completes. */
   @Test
+  @Tag("soak")
   void nextChangeMayFollowAtOnce() {
     Cluster cluster = nodes.processes(planWithLongTimeouts(4));
     String slow = "{\"min_delay_ms\":500,\"max_delay_ms\":500}";
@@ -177,6 +179,7 @@ final class MembersIT {
 
   /** One node is down when it is removed, and restarts under a leader that has never known it. */
   @Test
+  @Tag("soak")
   void removedNodesStayOutsideAfterARestartAndDisturbNobody() {
     Cluster cluster = nodes.processes(planWithLongTimeouts(3));
     NodeHandle leader = cluster.leader();
