@@ -54,6 +54,7 @@ final class AlertsIT {
       CertificateExpires: quorate_certificate_days_left{instance="a"} 13
       CredentialsStale: quorate_credentials_stale{instance="a"} 1
       LoginsRefused: quorate_refusals_total{request="read",reason="unauthenticated"} +2
+      WatchesNearLimit: quorate_watchers{instance="a"} 800
       HeapNearlyFull: jvm_memory_pool_collection_used_bytes{job="quorate",pool="G1 Old Gen"} 95
       """;
 
@@ -62,6 +63,8 @@ final class AlertsIT {
       """
       quorate_serving{instance="a"} 1
       quorate_log_bytes{instance="a"} 1
+      quorate_watchers{instance="a"} 799
+      quorate_watchers_limit{instance="a"} 1000
       quorate_follower_connected{instance="a",follower="b"} 1
       quorate_follower_connected{instance="a",follower="c"} 1
       quorate_problem{instance="a",kind="disk_full"} 0
