@@ -86,8 +86,7 @@ public final class ReportRequest implements LeaderConnectionHandler.Receiver {
     FullHttpRequest request = ForwardedHeaders.request(exchange, target, host, new byte[0]);
     if (exchange.caller().hasNodeCertificate() && exchange.login().equals(Login.NODE)) {
       // A certificate cannot be passed on. This node's own has the same rights, but counts only in
-      // a
-      // request that is not marked as forwarded.
+      // a request that is not marked as forwarded.
       request.headers().remove(HttpHeaderNames.VIA).remove(Exchange.FORWARDED);
     }
     return request.setMethod(HttpMethod.GET);
