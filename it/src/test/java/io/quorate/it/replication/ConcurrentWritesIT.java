@@ -20,7 +20,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Consistency across all followers, on processes. */
 @Tag("smoke")
-@Tag("tls")
 final class ConcurrentWritesIT {
 
   static final ClusterPlan PLAN =

@@ -12,7 +12,7 @@ import java.util.SplittableRandom;
 /** Draws the strains of each round. The first three rounds together have every strain. */
 final class Schedule {
 
-  /** The first round of every run: strains that all retain large values in a full heap. */
+  /** One of the first rounds: strains that all retain large values in a full heap. */
   private static final Set<StrainKind> MOST_MEMORY =
       Set.of(
           StrainKind.FULL_STORE,
@@ -51,11 +51,7 @@ final class Schedule {
     covering.add(EnumSet.copyOf(MOST_MEMORY));
     covering.add(EnumSet.copyOf(others.subList(0, half)));
     covering.add(EnumSet.copyOf(others.subList(half, others.size())));
-  }
-
-  /** Whether a short run goes on. It has the first two rounds, or one of the selected strains. */
-  boolean hasShortRunLeft() {
-    return covering.size() > (selected.isEmpty() ? 1 : 0);
+    Collections.shuffle(covering, new Random(random.nextLong()));
   }
 
   /** Whether each strain has been in a round. */

@@ -3,6 +3,7 @@ package io.quorate.it.strain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -11,7 +12,7 @@ import org.junit.jupiter.api.Test;
 final class ScheduleTest {
 
   @Test
-  void shortRunHasEveryStrainAndSeveralInEachRound() {
+  void firstRoundsHaveEveryStrainAndSeveralEach() {
     for (int seed = 0; seed < 100; seed++) {
       Schedule schedule = new Schedule("", new SplittableRandom(seed));
       List<StrainKind> drawn = new ArrayList<>();
@@ -22,6 +23,15 @@ final class ScheduleTest {
       }
       assertThat(drawn).as("seed %d", seed).containsExactlyInAnyOrder(StrainKind.values());
     }
+  }
+
+  @Test
+  void runsOfOneRoundTogetherHaveEveryStrain() {
+    Set<StrainKind> drawn = EnumSet.noneOf(StrainKind.class);
+    for (int seed = 0; seed < 30; seed++) {
+      drawn.addAll(new Schedule("", new SplittableRandom(seed)).next());
+    }
+    assertThat(drawn).containsExactlyInAnyOrder(StrainKind.values());
   }
 
   @Test

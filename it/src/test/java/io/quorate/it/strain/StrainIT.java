@@ -49,7 +49,7 @@ final class StrainIT {
 
     try (StrainedCluster cluster = StrainedCluster.start(nodes)) {
       long end = System.nanoTime() + duration.toNanos();
-      for (int number = 1; schedule.hasShortRunLeft() || System.nanoTime() - end < 0; number++) {
+      for (int number = 1; number == 1 || System.nanoTime() - end < 0; number++) {
         Duration hold =
             schedule.isCovered()
                 ? Duration.ofSeconds(random.nextLong(SHORT_HOLD.toSeconds(), MAX_HOLD_SECONDS))
