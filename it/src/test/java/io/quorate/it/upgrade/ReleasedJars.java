@@ -27,9 +27,7 @@ final class ReleasedJars implements BeforeAllCallback {
 
   /** The Java client of a release since 1.0. */
   static Path clientOf(String commit) throws IOException {
-    if (!Files.exists(find(commit, "client.jar"))) {
-      build(commit, "client");
-    }
+    buildIfMissing(commit, "client");
     return find(commit, "client.jar");
   }
 
@@ -41,13 +39,17 @@ final class ReleasedJars implements BeforeAllCallback {
   @Override
   public void beforeAll(ExtensionContext context) throws IOException {
     for (Release release : Release.values()) {
-      if (release != Release.THIS && !Files.exists(release.jar())) {
-        build(release.commit, "server");
+      if (release != Release.THIS) {
+        buildIfMissing(release.commit, "server");
       }
     }
   }
 
-  private static void build(String commit, String module) throws IOException {
+  /** Synchronized, because test classes that run at once would build in the same folder. */
+  private static synchronized void buildIfMissing(String commit, String module) throws IOException {
+    if (Files.exists(find(commit, module + ".jar"))) {
+      return;
+    }
     Path sources = Files.createDirectories(BUILDS.resolve(commit));
     ProcessBuilder export =
         new ProcessBuilder("git", "archive", "-o", sources + "/sources.tar", commit);
