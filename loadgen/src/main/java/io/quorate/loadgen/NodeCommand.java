@@ -24,24 +24,21 @@ public final class NodeCommand {
    */
   private static final List<String> SMALL_HEAP = List.of("-XX:+UseSerialGC", "-Xmx512m");
 
-  /** The collector of a node on its own machine, and the option that the launcher adds for it. */
-  private static final List<String> G1 = List.of("-XX:+UseG1GC", "-XX:MaxTenuringThreshold=0");
-
   private NodeCommand() {}
 
   /** The command that runs {@code mainClass} with our own class path and Java. */
   public static List<String> of(String mainClass) {
-    return of(mainClass, System.getProperty(CLASS_CACHE, ""), SMALL_HEAP);
+    return withHeap(mainClass, SMALL_HEAP);
   }
 
   /**
    * As {@link #of}.
    *
-   * @param heap Java options for the heap. The collector is G1, as for a node on its own machine
+   * @param heap Java options for the heap. Java selects the collector, as for a node on its own
+   *     machine
    */
   public static List<String> withHeap(String mainClass, List<String> heap) {
-    List<String> options = Stream.concat(G1.stream(), heap.stream()).toList();
-    return of(mainClass, System.getProperty(CLASS_CACHE, ""), options);
+    return of(mainClass, System.getProperty(CLASS_CACHE, ""), heap);
   }
 
   static List<String> of(String mainClass, String classCache, List<String> heap) {

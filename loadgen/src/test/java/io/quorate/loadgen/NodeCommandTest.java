@@ -14,16 +14,14 @@ final class NodeCommandTest {
   void nodesRunWithTheServersJvmOptionsAndASmallHeap() {
     assertThat(NodeCommand.of("Node"))
         .containsSubsequence("-XX:+IgnoreUnrecognizedVMOptions", "-XX:+UseSerialGC", "-Xmx512m")
-        .doesNotContain("-XX:MaxTenuringThreshold=0")
         .noneMatch(option -> option.startsWith("#"))
         .endsWith("-cp", System.getProperty("java.class.path"), "Node");
   }
 
   @Test
-  void anotherHeapGetsG1() {
+  void javaSelectsTheCollectorForAnotherHeap() {
     assertThat(NodeCommand.withHeap("Node", List.of("-Xmx2g")))
         .contains("-XX:+IgnoreUnrecognizedVMOptions", "-Xmx2g")
-        .contains("-XX:+UseG1GC", "-XX:MaxTenuringThreshold=0")
         .doesNotContain("-XX:+UseSerialGC", "-Xmx512m");
   }
 

@@ -39,7 +39,7 @@ public record Bench(Plan plan, HttpClient client, CommandContext context, Path s
   public static final int FOLLOWERS = 5;
   public static final DelayRange NO_DELAY = new DelayRange(0, 0);
 
-  /** Large enough that {@code quorate node} would use G1, as nodes here do. */
+  /** Large enough that {@code quorate node} would keep its default collector, as nodes here do. */
   public static final List<String> HEAP = List.of("-Xmx1g");
 
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(5);

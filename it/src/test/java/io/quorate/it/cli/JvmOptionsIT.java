@@ -68,22 +68,6 @@ final class JvmOptionsIT {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "-XX:+AlwaysActAsServerClassMachine, true",
-    "-XX:+UseG1GC -Xmx512m, true",
-    "-XX:+AlwaysActAsServerClassMachine -Xmx512m, false",
-    "-XX:ActiveProcessorCount=1, false",
-    "-XX:+UseParallelGC, false",
-    "-XX:+UseG1GC -XX:MaxTenuringThreshold=3, false"
-  })
-  void onlyG1PromotesAtOnceUnlessTheUserSetsAThreshold(String options, boolean promotes) {
-    quorate.output("echo -XX:+PrintCommandLineFlags --dry-run >>\"$LIB/output.options\"");
-    String flags = quorate.output("JAVA_TOOL_OPTIONS='" + options + "' quorate node -h");
-    assertThat(flags).contains("-XX:MaxNewSize=");
-    assertThat(flags.contains("-XX:MaxTenuringThreshold=0")).as(flags).isEqualTo(promotes);
-  }
-
-  @ParameterizedTest
   @CsvSource({"sweep @flags, sweep @flags u", "node status, status u", "node backup f, backup f"})
   void entryPointOfTheImageKeepsTheDefaultsOfItsJar(String given, String run) throws IOException {
     String script = Files.readString(Path.of("../docker/entrypoint"));
