@@ -20,6 +20,7 @@ import io.quorate.node.control.CloneCheck;
 import io.quorate.process.Fatal;
 import io.quorate.replication.NodeDriver;
 import io.quorate.replication.Persistence;
+import io.quorate.replication.api.Role;
 import java.io.Closeable;
 import java.security.SecureRandom;
 import java.util.List;
@@ -49,8 +50,10 @@ final class FailoverRehearsal {
   private static final String HOST = "127.0.0.1";
   private static final List<Integer> PORTS = List.of(1, 2, 3);
   private static final String KEY_PATH = "/v1/kv/key";
+  private static final String BATCH = "[{\"op\":\"put\",\"key\":\"key\",\"value\":\"value\"}]";
   private static final long TIMEOUT_NANOS =
       TimeUnit.MINUTES.toNanos(1) + RehearsalThrottle.MAX_PAUSED_NANOS;
+  private static final long MAX_JOIN_DELAY_NANOS = TimeUnit.SECONDS.toNanos(10);
   private static final long RETRY_MILLIS = 50;
   private static final long MIN_FREE_HEAP_BYTES = 16 << 20;
 
@@ -87,12 +90,34 @@ final class FailoverRehearsal {
     return !shortLived && limitBytes >= MIN_MEMORY_LIMIT_BYTES;
   }
 
-  /** Starts a {@link RehearsalTrigger.Attempt} in the background, if one is of use and fits. */
-  static CompletionStage<Boolean> start(
+  /**
+   * Rehearses while a new node has no clients to disturb. A restarted node must not wait for this,
+   * because its cluster may be unavailable without it.
+   *
+   * @return false if the rehearsal was declined, or abandoned because it took too long
+   */
+  static boolean runBeforeJoining(NodeConfig real, Failover failover) {
+    boolean alone = real.role() == Role.LEADER && !real.expectsPeers();
+    // A node without a setting will adopt its cluster's, which is automatic by default.
+    if (alone || Boolean.FALSE.equals(failover.known())) {
+      return false;
+    }
+    long endNanos = System.nanoTime() + MAX_JOIN_DELAY_NANOS;
+    Supplier<RehearsalPace> pace =
+        () -> System.nanoTime() - endNanos < 0 ? RehearsalPace.FULL : RehearsalPace.STOPPED;
+    return start(real, pace).exceptionally(failure -> false).join();
+  }
+
+  /** Starts a {@link RehearsalTrigger.Attempt}, if one is of use and fits. */
+  static CompletionStage<Boolean> startInBackground(
       NodeConfig real, Failover failover, Supplier<RehearsalPace> pace) {
+    return failover.isAutomatic() ? start(real, pace) : CompletableFuture.completedFuture(false);
+  }
+
+  private static CompletableFuture<Boolean> start(NodeConfig real, Supplier<RehearsalPace> pace) {
     Runtime jvm = Runtime.getRuntime();
     long freeBytes = jvm.maxMemory() - jvm.totalMemory() + jvm.freeMemory();
-    if (!failover.isAutomatic() || freeBytes < MIN_FREE_HEAP_BYTES) {
+    if (freeBytes < MIN_FREE_HEAP_BYTES) {
       return CompletableFuture.completedFuture(false);
     }
     return CompletableFuture.supplyAsync(
@@ -109,9 +134,10 @@ final class FailoverRehearsal {
       startNode(PORTS.get(2), forwards);
       startNode(PORTS.get(1), forwards);
       Runnable stopLeader = startNode(PORTS.get(0), forwards);
-      writeUntilConfirmed(KEY_PATH + "?w=all");
+      writeUntilConfirmed(HttpMethod.PUT, KEY_PATH + "?w=all", "");
+      writeUntilConfirmed(HttpMethod.POST, "/v1/batch", BATCH);
       stopLeader.run();
-      writeUntilConfirmed(KEY_PATH);
+      writeUntilConfirmed(HttpMethod.PUT, KEY_PATH, "");
     } catch (CancellationException abandoned) {
       return false;
     } catch (Exception | LinkageError failure) {
@@ -120,7 +146,7 @@ final class FailoverRehearsal {
     return true;
   }
 
-  private void yieldToRealFailover() {
+  private void abandonIfStopped() {
     if (pace.get() == RehearsalPace.STOPPED) {
       throw new CancellationException();
     }
@@ -128,7 +154,7 @@ final class FailoverRehearsal {
 
   /** Returns the action that stops the node. */
   private Runnable startNode(int port, boolean forwards) throws InvalidVariableException {
-    yieldToRealFailover();
+    abandonIfStopped();
     String url = url(port);
     String cluster = String.join(",", PORTS.stream().map(FailoverRehearsal::url).toList());
     // Only nodes with a DATA_DIR hold elections. Nothing opens this one.
@@ -158,9 +184,9 @@ final class FailoverRehearsal {
             role -> {
               http.serve(role);
               // Clients reach a new leader before it serves.
-              send(HttpMethod.PUT, port, KEY_PATH);
-              send(HttpMethod.GET, port, KEY_PATH);
-              send(HttpMethod.GET, port, "/v1/status");
+              send(HttpMethod.PUT, port, KEY_PATH, "");
+              send(HttpMethod.GET, port, KEY_PATH, "");
+              send(HttpMethod.GET, port, "/v1/status", "");
             },
             failure -> bug = failure);
     driver.start().toCompletableFuture().join();
@@ -171,13 +197,13 @@ final class FailoverRehearsal {
     };
   }
 
-  private void writeUntilConfirmed(String target) throws Exception {
+  private void writeUntilConfirmed(HttpMethod method, String target, String body) throws Exception {
     for (int attempt = 0; System.nanoTime() - deadlineNanos < 0; attempt++) {
-      yieldToRealFailover();
+      abandonIfStopped();
       if (bug != null) {
         throw new ExecutionException(bug);
       }
-      var status = send(HttpMethod.PUT, PORTS.get(attempt % PORTS.size()), target);
+      var status = send(method, PORTS.get(attempt % PORTS.size()), target, body);
       if (status.get(TIMEOUT_NANOS, TimeUnit.NANOSECONDS).equals(HttpResponseStatus.OK)) {
         return;
       }
@@ -186,9 +212,10 @@ final class FailoverRehearsal {
     throw new TimeoutException("no node has confirmed " + target);
   }
 
-  private CompletableFuture<HttpResponseStatus> send(HttpMethod method, int port, String target) {
+  private CompletableFuture<HttpResponseStatus> send(
+      HttpMethod method, int port, String target, String body) {
     CompletableFuture<HttpResponseStatus> status = new CompletableFuture<>();
-    new InternalRequest(method, target, "", (code, body) -> status.complete(code))
+    new InternalRequest(method, target, body, (code, response) -> status.complete(code))
         .send(url(port), connections, loop);
     return status;
   }

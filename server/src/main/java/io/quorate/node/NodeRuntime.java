@@ -243,12 +243,16 @@ final class NodeRuntime {
     AtomicBoolean stopping = new AtomicBoolean();
     Consumer<Replica> onRole = http::serve;
     if (disk != null && Fatal.ownsProcess() && FailoverRehearsal.suitsThisJvm()) {
-      onRole =
-          onRole.andThen(
-              new RehearsalTrigger(
-                  owner,
-                  () -> state.lastVersion() + http.servedReads(),
-                  pace -> FailoverRehearsal.start(config, failover, pace)));
+      boolean rehearsed =
+          state.isUninitialised() && FailoverRehearsal.runBeforeJoining(config, failover);
+      if (!rehearsed) {
+        onRole =
+            onRole.andThen(
+                new RehearsalTrigger(
+                    owner,
+                    () -> state.lastVersion() + http.servedReads(),
+                    pace -> FailoverRehearsal.startInBackground(config, failover, pace)));
+      }
     }
     NodeDriver driver =
         new NodeDriver(

@@ -12,8 +12,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the {@link FailoverRehearsal} once, while the node is a ready follower. A node that only
- * ever leads takes no part in a failover. Receives each new role, on the core's loop.
+ * Runs the {@link FailoverRehearsal} of a node that did not rehearse before it joined: once, while
+ * it is a ready follower. A node that only ever leads takes no part in a failover. Receives each
+ * new role, on the core's loop.
  */
 final class RehearsalTrigger implements Consumer<Replica> {
   /** One attempt to rehearse. */

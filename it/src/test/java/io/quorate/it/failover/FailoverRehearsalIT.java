@@ -21,7 +21,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Followers load the code of a failover before they need it. */
+/** Nodes load the code of a failover before they need it. */
 @EnabledOnOs(OS.LINUX) // reads the names of threads from /proc
 final class FailoverRehearsalIT {
   /** Undoes the options of other tests, which skip the rehearsal and may preload classes. */
@@ -32,17 +32,45 @@ final class FailoverRehearsalIT {
   @TempDir private Path classLogs = Path.of("");
 
   @Test
-  void firstFailoverLoadsFewClassesAfterASilentRehearsal() throws IOException {
-    String options = PLAIN_JVM + " -Xlog:class+load:file=" + classLogs.resolve("%p");
+  void newNodesRehearseBeforeTheyJoinAndRestartedNodesAfterwards() throws IOException {
     // This read lease is not shortened, so a busy machine causes no election before the kill.
     ProcessCluster cluster =
         nodes.processes(
             ClusterPlan.withDisks(2)
                 .withElections()
                 .everywhere("LEASE_MS", "2500")
-                .everywhere("_JAVA_OPTIONS", options));
-    List<ProcessNode> followers = List.of(cluster.follower(1), cluster.follower(2));
-    Eventually.asserted(() -> assertConfirmsAWrite(cluster.leader()));
+                .everywhere("_JAVA_OPTIONS", jvmOptions()));
+    ProcessNode restarted = cluster.follower(2);
+    List<ProcessNode> followers = List.of(cluster.follower(1), restarted);
+    Eventually.asserted(
+        () ->
+            assertThat(cluster.leader().client().put("real", "value", "w=all").status())
+                .isEqualTo(200));
+    assertThat(rehearsedBeforeJoining(cluster.leader())).as("new leader").isTrue();
+    assertThat(rehearsedBeforeJoining(cluster.follower(1))).as("new follower").isTrue();
+
+    restarted.kill();
+    restarted.start();
+    assertThat(rehearsedBeforeJoining(restarted)).as("restarted follower").isFalse();
+
+    assertFailoverLoadsFewClasses(cluster.leader(), followers);
+  }
+
+  @Test
+  void singleNodeDoesNotRehearse() throws IOException {
+    ProcessCluster cluster =
+        nodes.processes(
+            ClusterPlan.withDisks(0)
+                .withElections()
+                .with("WRITE_QUORUM", "0")
+                .everywhere("_JAVA_OPTIONS", jvmOptions()));
+
+    assertThat(rehearsedBeforeJoining(cluster.leader())).isFalse();
+  }
+
+  private void assertFailoverLoadsFewClasses(ProcessNode leader, List<ProcessNode> followers)
+      throws IOException {
+    Eventually.asserted(() -> assertConfirmsAWrite(leader));
     Map<ProcessNode, Integer> loadedBefore = new HashMap<>();
     for (ProcessNode follower : followers) {
       Eventually.asserted(
@@ -55,7 +83,7 @@ final class FailoverRehearsalIT {
       loadedBefore.put(follower, loadedClasses(follower).size());
     }
 
-    cluster.leader().kill();
+    leader.kill();
     Eventually.asserted(
         () -> assertThat(followers).anySatisfy(FailoverRehearsalIT::assertConfirmsAWrite));
 
@@ -67,6 +95,17 @@ final class FailoverRehearsalIT {
 
   private static void assertConfirmsAWrite(ProcessNode node) {
     assertThat(node.client().put("real", "value", "").status()).isEqualTo(200);
+  }
+
+  private String jvmOptions() {
+    return PLAIN_JVM + " -Xlog:class+load:file=" + classLogs.resolve("%p");
+  }
+
+  /** Only the real node has a log context, which it installs just before it joins its cluster. */
+  private boolean rehearsedBeforeJoining(ProcessNode node) throws IOException {
+    String classes = String.join("\n", loadedClasses(node));
+    assertThat(classes).contains("NodeLogContext");
+    return classes.substring(0, classes.indexOf("NodeLogContext")).contains("InProcessChannels");
   }
 
   private List<String> loadedClasses(ProcessNode node) throws IOException {
