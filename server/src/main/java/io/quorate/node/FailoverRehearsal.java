@@ -20,7 +20,6 @@ import io.quorate.node.control.CloneCheck;
 import io.quorate.process.Fatal;
 import io.quorate.replication.NodeDriver;
 import io.quorate.replication.Persistence;
-import io.quorate.replication.api.Role;
 import java.io.Closeable;
 import java.security.SecureRandom;
 import java.util.List;
@@ -53,7 +52,6 @@ final class FailoverRehearsal {
   private static final String BATCH = "[{\"op\":\"put\",\"key\":\"key\",\"value\":\"value\"}]";
   private static final long TIMEOUT_NANOS =
       TimeUnit.MINUTES.toNanos(1) + RehearsalThrottle.MAX_PAUSED_NANOS;
-  private static final long MAX_JOIN_DELAY_NANOS = TimeUnit.SECONDS.toNanos(10);
   private static final long RETRY_MILLIS = 50;
   private static final long MIN_FREE_HEAP_BYTES = 16 << 20;
 
@@ -90,31 +88,13 @@ final class FailoverRehearsal {
     return !shortLived && limitBytes >= MIN_MEMORY_LIMIT_BYTES;
   }
 
-  /**
-   * Rehearses while a new node has no clients to disturb. A restarted node must not wait for this,
-   * because its cluster may be unavailable without it.
-   *
-   * @return false if the rehearsal was declined, or abandoned because it took too long
-   */
-  static boolean runBeforeJoining(NodeConfig real, Failover failover) {
-    boolean alone = real.role() == Role.LEADER && !real.expectsPeers();
-    // A node without a setting will adopt its cluster's, which is automatic by default.
-    if (alone || Boolean.FALSE.equals(failover.known())) {
-      return false;
-    }
-    long endNanos = System.nanoTime() + MAX_JOIN_DELAY_NANOS;
-    Supplier<RehearsalPace> pace =
-        () -> System.nanoTime() - endNanos < 0 ? RehearsalPace.FULL : RehearsalPace.STOPPED;
-    return start(real, pace).exceptionally(failure -> false).join();
-  }
-
-  /** Starts a {@link RehearsalTrigger.Attempt}, if one is of use and fits. */
-  static CompletionStage<Boolean> startInBackground(
+  static CompletionStage<Boolean> startIfAutomatic(
       NodeConfig real, Failover failover, Supplier<RehearsalPace> pace) {
     return failover.isAutomatic() ? start(real, pace) : CompletableFuture.completedFuture(false);
   }
 
-  private static CompletableFuture<Boolean> start(NodeConfig real, Supplier<RehearsalPace> pace) {
+  /** Starts a {@link RehearsalTrigger.Attempt} in the background, if it fits into the heap. */
+  static CompletionStage<Boolean> start(NodeConfig real, Supplier<RehearsalPace> pace) {
     Runtime jvm = Runtime.getRuntime();
     long freeBytes = jvm.maxMemory() - jvm.totalMemory() + jvm.freeMemory();
     if (freeBytes < MIN_FREE_HEAP_BYTES) {
@@ -146,7 +126,7 @@ final class FailoverRehearsal {
     return true;
   }
 
-  private void abandonIfStopped() {
+  private void yieldToRealFailover() {
     if (pace.get() == RehearsalPace.STOPPED) {
       throw new CancellationException();
     }
@@ -154,7 +134,7 @@ final class FailoverRehearsal {
 
   /** Returns the action that stops the node. */
   private Runnable startNode(int port, boolean forwards) throws InvalidVariableException {
-    abandonIfStopped();
+    yieldToRealFailover();
     String url = url(port);
     String cluster = String.join(",", PORTS.stream().map(FailoverRehearsal::url).toList());
     // Only nodes with a DATA_DIR hold elections. Nothing opens this one.
@@ -199,7 +179,7 @@ final class FailoverRehearsal {
 
   private void writeUntilConfirmed(HttpMethod method, String target, String body) throws Exception {
     for (int attempt = 0; System.nanoTime() - deadlineNanos < 0; attempt++) {
-      abandonIfStopped();
+      yieldToRealFailover();
       if (bug != null) {
         throw new ExecutionException(bug);
       }

@@ -134,6 +134,11 @@ final class NodeRuntime {
                             + " is not available on this machine; takes auto or nio"));
     Addresses configured = Addresses.of(config, config.port());
     Credentials credentials = credentials(config, configured);
+    boolean rehearsesLater =
+        config.dataDirectory().isPresent()
+            && Fatal.ownsProcess()
+            && FailoverRehearsal.suitsThisJvm()
+            && !StartupRehearsal.runIfNew(config);
     EventLoopGroup loops = transport.newGroup(config.eventLoops());
     NodeScope.onClose(credentials::close);
     NodeScope.onClose(() -> close(loops));
@@ -164,6 +169,7 @@ final class NodeRuntime {
               toLeader,
               listening,
               startedNanos,
+              rehearsesLater,
               failureHandler);
       LOG.info(
           "connections are served by {}, EVENT_LOOPS={}", transport.name(), config.eventLoops());
@@ -201,6 +207,7 @@ final class NodeRuntime {
       LeaderConnections toLeader,
       Channel listening,
       long startedNanos,
+      boolean rehearsesLater,
       Consumer<Throwable> failureHandler)
       throws CannotStartException, InvalidVariableException {
     int port = ((InetSocketAddress) listening.localAddress()).getPort();
@@ -242,17 +249,13 @@ final class NodeRuntime {
     Failover failover = disk == null ? Failover.inMemory() : disk.failover();
     AtomicBoolean stopping = new AtomicBoolean();
     Consumer<Replica> onRole = http::serve;
-    if (disk != null && Fatal.ownsProcess() && FailoverRehearsal.suitsThisJvm()) {
-      boolean rehearsed =
-          state.isUninitialised() && FailoverRehearsal.runBeforeJoining(config, failover);
-      if (!rehearsed) {
-        onRole =
-            onRole.andThen(
-                new RehearsalTrigger(
-                    owner,
-                    () -> state.lastVersion() + http.servedReads(),
-                    pace -> FailoverRehearsal.startInBackground(config, failover, pace)));
-      }
+    if (rehearsesLater) {
+      onRole =
+          onRole.andThen(
+              new RehearsalTrigger(
+                  owner,
+                  () -> state.lastVersion() + http.servedReads(),
+                  pace -> FailoverRehearsal.startIfAutomatic(config, failover, pace)));
     }
     NodeDriver driver =
         new NodeDriver(

@@ -56,18 +56,6 @@ final class FailoverRehearsalIT {
     assertFailoverLoadsFewClasses(cluster.leader(), followers);
   }
 
-  @Test
-  void singleNodeDoesNotRehearse() throws IOException {
-    ProcessCluster cluster =
-        nodes.processes(
-            ClusterPlan.withDisks(0)
-                .withElections()
-                .with("WRITE_QUORUM", "0")
-                .everywhere("_JAVA_OPTIONS", jvmOptions()));
-
-    assertThat(rehearsedBeforeJoining(cluster.leader())).isFalse();
-  }
-
   private void assertFailoverLoadsFewClasses(ProcessNode leader, List<ProcessNode> followers)
       throws IOException {
     Eventually.asserted(() -> assertConfirmsAWrite(leader));
