@@ -49,9 +49,6 @@ final class Blocks {
   }
 
   private static String table(PublishedRun run, List<Row> rows) {
-    if (rows.stream().noneMatch(run::has)) {
-      return "The published run has no such figure, because its build lacks this measurement.\n";
-    }
     if (!run.isComparison(rows.get(0))) {
       return TableText.markdown(
           new Table<>(rows)

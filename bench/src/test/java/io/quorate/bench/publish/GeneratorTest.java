@@ -86,14 +86,11 @@ final class GeneratorTest {
   }
 
   @Test
-  void onlyTheRunThatPrecedesARowMayLackIt() {
+  void writesOfNewNodesArePublishedAndRequired() {
     assertThat(Blocks.ofPage(new PublishedRun(json)).get("cold")).contains("first 20 s | 400/s");
 
     json.withArray("/rows").removeIf(row -> row.path("row").asText().equals("cold-writes"));
     assertRefused("cold-writes is missing");
-
-    json.put("commit", PublishedRun.BEFORE_COLD_WRITES);
-    assertThat(Blocks.ofPage(new PublishedRun(json)).get("cold")).contains("no such figure");
   }
 
   @Test

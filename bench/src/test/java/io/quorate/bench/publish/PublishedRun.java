@@ -18,11 +18,6 @@ import java.util.Map;
 final class PublishedRun {
   private static final int MIN_ROUNDS = 3;
 
-  /**
-   * The commit of the only run that may lack {@link Row#COLD_WRITES}, which it could not measure.
-   */
-  static final String BEFORE_COLD_WRITES = "79001ce5dc9c";
-
   private final JsonNode json;
   private final Map<String, JsonNode> rows = new LinkedHashMap<>();
 
@@ -35,9 +30,6 @@ final class PublishedRun {
     require(Versions.isCleanCommit(text("commit")), "its commit is '" + text("commit") + "'");
     require(json.path("rounds").asInt() >= MIN_ROUNDS, "it has too few rounds");
     for (Row row : Row.values()) {
-      if (row == Row.COLD_WRITES && text("commit").equals(BEFORE_COLD_WRITES)) {
-        continue;
-      }
       JsonNode result = result(row);
       require(
           result.path("median").isNumber(),
@@ -69,10 +61,6 @@ final class PublishedRun {
 
   List<WarmUpTime> warmUps() {
     return List.of(Json.MAPPER.convertValue(field("warm_ups"), WarmUpTime[].class));
-  }
-
-  boolean has(Row row) {
-    return rows.containsKey(row.id());
   }
 
   boolean isComparison(Row row) {

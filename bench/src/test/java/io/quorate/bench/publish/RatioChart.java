@@ -57,7 +57,6 @@ final class RatioChart {
                 .map(
                     section ->
                         section.rows().stream()
-                            .filter(run::has)
                             .filter(run::isComparison)
                             .map(run::comparison)
                             .toList())
