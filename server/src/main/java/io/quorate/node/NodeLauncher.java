@@ -9,7 +9,6 @@ import io.quorate.node.config.InvalidVariableException;
 import io.quorate.node.config.MemoryVariables;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.peer.connect.NameResolver;
-import io.quorate.replication.api.Role;
 import java.security.Security;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -77,7 +76,6 @@ final class NodeLauncher {
 
   /** Describes in one line where the node stores its data, and what a crash may lose. */
   static String describePersistence(NodeConfig config) {
-    boolean clustered = config.role() == Role.FOLLOWER || config.expectsPeers();
     return config
         .dataDirectory()
         .map(
@@ -88,7 +86,9 @@ final class NodeLauncher {
                     + config.log().fsync()
                     + "; may lose: "
                     + config.log().fsync().mayLose()
-                    + (clustered ? ", and with a default quorum of 0 any write in a failover" : ""))
+                    + (config.isClustered()
+                        ? ", and with a default quorum of 0 any write in a failover"
+                        : ""))
         .orElse(
             "keeps its data in memory only: nothing is on disk, and after a restart it is empty");
   }

@@ -134,11 +134,11 @@ final class NodeRuntime {
                             + " is not available on this machine; takes auto or nio"));
     Addresses configured = Addresses.of(config, config.port());
     Credentials credentials = credentials(config, configured);
-    boolean rehearsesLater =
+    boolean mayRehearse =
         config.dataDirectory().isPresent()
             && Fatal.ownsProcess()
-            && FailoverRehearsal.suitsThisJvm()
-            && !StartupRehearsal.runIfNew(config);
+            && FailoverRehearsal.suitsThisJvm();
+    StartupRehearsal rehearsal = mayRehearse ? StartupRehearsal.runIfNew(config) : null;
     EventLoopGroup loops = transport.newGroup(config.eventLoops());
     NodeScope.onClose(credentials::close);
     NodeScope.onClose(() -> close(loops));
@@ -169,7 +169,7 @@ final class NodeRuntime {
               toLeader,
               listening,
               startedNanos,
-              rehearsesLater,
+              rehearsal,
               failureHandler);
       LOG.info(
           "connections are served by {}, EVENT_LOOPS={}", transport.name(), config.eventLoops());
@@ -207,7 +207,7 @@ final class NodeRuntime {
       LeaderConnections toLeader,
       Channel listening,
       long startedNanos,
-      boolean rehearsesLater,
+      @Nullable StartupRehearsal rehearsal,
       Consumer<Throwable> failureHandler)
       throws CannotStartException, InvalidVariableException {
     int port = ((InetSocketAddress) listening.localAddress()).getPort();
@@ -249,13 +249,14 @@ final class NodeRuntime {
     Failover failover = disk == null ? Failover.inMemory() : disk.failover();
     AtomicBoolean stopping = new AtomicBoolean();
     Consumer<Replica> onRole = http::serve;
-    if (rehearsesLater) {
+    if (rehearsal != null) {
       onRole =
           onRole.andThen(
               new RehearsalTrigger(
                   owner,
                   () -> state.lastVersion() + http.servedReads(),
-                  pace -> FailoverRehearsal.startIfAutomatic(config, failover, pace)));
+                  rehearsal.orElse(
+                      pace -> FailoverRehearsal.startIfAutomatic(config, failover, pace))));
     }
     NodeDriver driver =
         new NodeDriver(

@@ -2,10 +2,10 @@ package io.quorate.node;
 
 import io.quorate.log.directory.DataDirectory;
 import io.quorate.node.config.NodeConfig;
-import io.quorate.replication.api.Role;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -16,33 +16,48 @@ import java.util.concurrent.atomic.AtomicBoolean;
 final class StartupRehearsal {
   private static final Duration MAX_WAIT = Duration.ofSeconds(10);
 
-  private StartupRehearsal() {}
+  /** Completes with false if the rehearsal was skipped, declined or abandoned. */
+  private final CompletableFuture<Boolean> finished;
 
-  /** Returns false if the rehearsal is left to a {@link RehearsalTrigger}. */
-  static boolean runIfNew(NodeConfig config) {
-    return appliesTo(config) && await(pace -> FailoverRehearsal.start(config, pace), MAX_WAIT);
+  private StartupRehearsal(CompletableFuture<Boolean> finished) {
+    this.finished = finished;
+  }
+
+  /** Blocks while a new node rehearses. */
+  static StartupRehearsal runIfNew(NodeConfig config) {
+    return appliesTo(config)
+        ? run(pace -> FailoverRehearsal.start(config, pace), MAX_WAIT)
+        : new StartupRehearsal(CompletableFuture.completedFuture(false));
   }
 
   static boolean appliesTo(NodeConfig config) {
-    boolean clustered = config.role() == Role.FOLLOWER || config.expectsPeers();
     // A node without a setting will adopt its cluster's, which is automatic by default.
-    return clustered
+    return config.isClustered()
         && config.automaticFailover().orElse(true)
         && config.dataDirectory().filter(StartupRehearsal::isNew).isPresent();
   }
 
-  /** Returns false if the attempt was declined. After the limit, it goes on in the background. */
-  static boolean await(RehearsalTrigger.Attempt attempt, Duration limit) {
+  /**
+   * Waits for the attempt. At the limit, tells it to stop, and returns without waiting for that.
+   */
+  static StartupRehearsal run(RehearsalTrigger.Attempt attempt, Duration limit) {
     AtomicBoolean waiting = new AtomicBoolean(true);
-    boolean accepted =
+    CompletableFuture<Boolean> finished =
         attempt
-            .start(() -> waiting.get() ? RehearsalPace.FULL : RehearsalPace.REDUCED)
+            .start(() -> waiting.get() ? RehearsalPace.FULL : RehearsalPace.STOPPED)
             .toCompletableFuture()
-            .exceptionally(notWorthRepeating -> true)
-            .completeOnTimeout(true, limit.toNanos(), TimeUnit.NANOSECONDS)
-            .join();
+            .exceptionally(notWorthRepeating -> true);
+    finished.copy().completeOnTimeout(false, limit.toNanos(), TimeUnit.NANOSECONDS).join();
     waiting.set(false);
-    return accepted;
+    return new StartupRehearsal(finished);
+  }
+
+  /**
+   * Returns an attempt that runs {@code later} only if this rehearsal ends unfinished. The two
+   * never overlap, because their throwaway nodes have the same addresses.
+   */
+  RehearsalTrigger.Attempt orElse(RehearsalTrigger.Attempt later) {
+    return pace -> finished.thenCompose(done -> done ? finished : later.start(pace));
   }
 
   private static boolean isNew(Path dataDirectory) {

@@ -11,13 +11,15 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class StartupRehearsalTest {
   @TempDir private Path data = Path.of("");
-  private Supplier<RehearsalPace> pace = () -> RehearsalPace.STOPPED;
+  private Supplier<RehearsalPace> pace = () -> RehearsalPace.FULL;
+  private int laterAttempts;
 
   @Test
   void onlyTheFirstStartWaits() throws Exception {
@@ -42,20 +44,43 @@ final class StartupRehearsalTest {
   }
 
   @Test
-  void rehearsalThatOutlastsTheLimitGivesWayToClients() {
-    assertThat(await(new CompletableFuture<>())).isTrue();
-    assertThat(pace.get()).isEqualTo(RehearsalPace.REDUCED);
+  void rehearsalThatOutlastsTheLimitStopsBeforeTheNextBegins() {
+    CompletableFuture<Boolean> slow = new CompletableFuture<>();
+    CompletionStage<Boolean> next = attemptAfter(slow);
+    assertThat(pace.get()).isEqualTo(RehearsalPace.STOPPED);
+    assertThat(laterAttempts).isZero();
+
+    slow.complete(false);
+
+    assertThat(laterAttempts).isOne();
+    assertThat(next).isCompletedWithValue(true);
   }
 
   @Test
-  void onlyADeclinedRehearsalIsLeftForLater() {
-    assertThat(await(CompletableFuture.completedFuture(false))).isFalse();
-    assertThat(await(CompletableFuture.completedFuture(true))).isTrue();
-    assertThat(await(CompletableFuture.failedFuture(new IllegalStateException()))).isTrue();
+  void declinedRehearsalIsLeftForLater() {
+    assertThat(attemptAfter(CompletableFuture.completedFuture(false))).isCompletedWithValue(true);
+    assertThat(laterAttempts).isOne();
   }
 
-  private boolean await(CompletableFuture<Boolean> outcome) {
-    return StartupRehearsal.await(
+  @Test
+  void finishedOrFailedRehearsalIsNotRepeated() {
+    assertThat(attemptAfter(CompletableFuture.completedFuture(true))).isCompletedWithValue(true);
+    assertThat(attemptAfter(CompletableFuture.failedFuture(new IllegalStateException())))
+        .isCompletedWithValue(true);
+    assertThat(laterAttempts).isZero();
+  }
+
+  private CompletionStage<Boolean> attemptAfter(CompletableFuture<Boolean> outcome) {
+    RehearsalTrigger.Attempt later =
+        allowed -> {
+          laterAttempts++;
+          return CompletableFuture.completedFuture(true);
+        };
+    return run(outcome).orElse(later).start(() -> RehearsalPace.REDUCED);
+  }
+
+  private StartupRehearsal run(CompletableFuture<Boolean> outcome) {
+    return StartupRehearsal.run(
         allowed -> {
           assertThat(allowed.get()).isEqualTo(RehearsalPace.FULL);
           pace = allowed;

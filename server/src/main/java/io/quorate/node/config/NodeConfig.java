@@ -174,6 +174,11 @@ public record NodeConfig(
         environment.flag(Variable.EXIT_ON_STDIN_CLOSE));
   }
 
+  /** Whether this node starts as anything other than a leader on its own. */
+  public boolean isClustered() {
+    return role == Role.FOLLOWER || expectsPeers;
+  }
+
   /** The initial members from CLUSTER_URLS; empty if that variable is not set. */
   private static List<HttpUrl> cluster(Environment environment) throws InvalidVariableException {
     List<HttpUrl> urls = environment.nodeUrls(Variable.CLUSTER_URLS, Followers.MAX + 1);
