@@ -126,7 +126,7 @@ final class FailoverRehearsal {
     return true;
   }
 
-  private void yieldToRealFailover() {
+  private void abandonIfStopped() {
     if (pace.get() == RehearsalPace.STOPPED) {
       throw new CancellationException();
     }
@@ -134,7 +134,7 @@ final class FailoverRehearsal {
 
   /** Returns the action that stops the node. */
   private Runnable startNode(int port, boolean forwards) throws InvalidVariableException {
-    yieldToRealFailover();
+    abandonIfStopped();
     String url = url(port);
     String cluster = String.join(",", PORTS.stream().map(FailoverRehearsal::url).toList());
     // Only nodes with a DATA_DIR hold elections. Nothing opens this one.
@@ -179,7 +179,7 @@ final class FailoverRehearsal {
 
   private void writeUntilConfirmed(HttpMethod method, String target, String body) throws Exception {
     for (int attempt = 0; System.nanoTime() - deadlineNanos < 0; attempt++) {
-      yieldToRealFailover();
+      abandonIfStopped();
       if (bug != null) {
         throw new ExecutionException(bug);
       }

@@ -6,6 +6,6 @@ enum RehearsalPace {
   FULL,
   /** The node works for clients. */
   REDUCED,
-  /** A real failover may be under way, so the rehearsal must end. */
+  /** The rehearsal must end: a real failover may be under way, or start-up cannot wait longer. */
   STOPPED
 }

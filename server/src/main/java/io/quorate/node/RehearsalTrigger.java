@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the {@link FailoverRehearsal} of a node that did not rehearse before it joined: once, while
+ * Runs the {@link FailoverRehearsal} unless the {@link StartupRehearsal} finished it: once, while
  * it is a ready follower. A node that only ever leads takes no part in a failover. Receives each
  * new role, on the core's loop.
  */

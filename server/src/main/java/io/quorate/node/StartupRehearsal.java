@@ -53,8 +53,8 @@ final class StartupRehearsal {
   }
 
   /**
-   * Returns an attempt that runs {@code later} only if this rehearsal ends unfinished. The two
-   * never overlap, because their throwaway nodes have the same addresses.
+   * Returns an attempt that runs {@code later} only if this rehearsal ends unfinished. The two must
+   * not overlap, because their throwaway nodes have the same addresses.
    */
   RehearsalTrigger.Attempt orElse(RehearsalTrigger.Attempt later) {
     return pace -> finished.thenCompose(done -> done ? finished : later.start(pace));
