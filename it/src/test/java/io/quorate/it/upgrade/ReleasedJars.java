@@ -10,6 +10,8 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
@@ -69,10 +71,17 @@ final class ReleasedJars implements BeforeAllCallback {
     maven.environment().remove("MAVEN_PROJECTBASEDIR");
     Command build = Command.run(maven.redirectErrorStream(true));
     assertThat(build.status()).as("%s", build.printed()).isZero();
-    try (var jars =
-        Files.newDirectoryStream(
-            sources.resolve(module + "/target"), module + "{,-*[0-9],-*SNAPSHOT}.jar")) {
-      Files.move(jars.iterator().next(), sources.resolve(module + ".jar"));
+    Files.move(builtJar(sources, module), sources.resolve(module + ".jar"));
+  }
+
+  /** The server also has a jar with a version in its name, but that one is not runnable. */
+  private static Path builtJar(Path sources, String module) throws IOException {
+    String glob = module.equals("server") ? "server.jar" : module + "-*{[0-9],SNAPSHOT}.jar";
+    List<Path> jars = new ArrayList<>();
+    try (var matches = Files.newDirectoryStream(sources.resolve(module + "/target"), glob)) {
+      matches.forEach(jars::add);
     }
+    assertThat(jars).as("%s in %s", glob, sources).hasSize(1);
+    return jars.get(0);
   }
 }
