@@ -71,6 +71,7 @@ public final class Node {
   private final ClusterIdGuard guard;
   private final FailStop failStop;
   private final IdleTime idleTime;
+  private final PeerRequestHandler peerRequests;
   private final Steps steps;
   private final ClientRequests clients;
   private final PeerMessages peers;
@@ -120,7 +121,7 @@ public final class Node {
     this.diskHandover =
         new DiskHandover(roles, state, diskMonitor, switchover, listener, settings.limits());
     PullServer pulls = new PullServer(state, settings.process(), settings.limits().chunkBytes());
-    var peerRequests =
+    this.peerRequests =
         new PeerRequestHandler(
             state,
             follower,
@@ -196,7 +197,7 @@ public final class Node {
   }
 
   private void tickDisk(long nowNanos) {
-    diskMonitor.tick(nowNanos);
+    diskMonitor.tick(queue.awaitsLog() || peerRequests.awaitsLog(), nowNanos);
     progressReplies.tick(nowNanos);
     // In an election, a probe would delay this node's vote.
     if (!slot.isOccupied() && (roles.current().isLeader() || hasLiveLeader(nowNanos))) {

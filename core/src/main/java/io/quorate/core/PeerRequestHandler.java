@@ -174,6 +174,11 @@ final class PeerRequestHandler {
     }
   }
 
+  /** Whether an append or a chunk waits for capacity in the log. */
+  boolean awaitsLog() {
+    return !held.isEmpty();
+  }
+
   /** Handles the appends and chunks that need not wait for the log any longer. */
   void releaseHeld(long nowNanos) {
     held.release(nowNanos);

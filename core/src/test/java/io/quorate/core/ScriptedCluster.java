@@ -10,6 +10,7 @@ import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.message.Append;
+import io.quorate.core.message.DiskSpeed;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.HeartbeatReply;
 import io.quorate.core.message.Reply;
@@ -50,6 +51,7 @@ public final class ScriptedCluster extends NoOpOutbox {
   private final Map<Integer, List<Runnable>> delayed = new HashMap<>();
 
   private final Set<Integer> dead = new HashSet<>();
+  private final Map<Integer, DiskSpeed> diskSpeeds = new HashMap<>();
 
   /** For each dead follower, the last heartbeat. The leader sends no other before its reply. */
   private final Map<Integer, Runnable> unanswered = new HashMap<>();
@@ -136,6 +138,10 @@ public final class ScriptedCluster extends NoOpOutbox {
     delayed.put(follower, new ArrayList<>());
   }
 
+  public void reportDiskSpeed(int follower, DiskSpeed speed) {
+    diskSpeeds.put(follower, speed);
+  }
+
   /** One delayed append arrives. The others stay delayed. */
   public void deliverOldestAppendTo(int follower) {
     messages.add(Objects.requireNonNull(delayed.get(follower)).remove(0));
@@ -179,7 +185,9 @@ public final class ScriptedCluster extends NoOpOutbox {
     Runnable delivery =
         () -> {
           HeartbeatReply reply = Cores.send(followers.get(peer), heartbeat, nowNanos);
-          leader.peers().onHeartbeatReply(peer, number, reply, nowNanos);
+          DiskSpeed speed = diskSpeeds.getOrDefault(peer, DiskSpeed.NORMAL);
+          var machine = new HeartbeatReply.Machine(reply.machine().zone(), false, speed);
+          leader.peers().onHeartbeatReply(peer, number, reply.with(machine), nowNanos);
         };
     if (dead.contains(peer)) {
       unanswered.put(peer, delivery);

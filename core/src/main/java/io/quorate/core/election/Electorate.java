@@ -171,7 +171,9 @@ final class Electorate {
   boolean canTakeOver() {
     int needed = Math.max(members.writeQuorum(), policy().minimumOr(settings.initialMinimum()));
     return leader() != null
-        && eligiblePeers(peer -> peer.preVoteReply, reply -> true).size() >= needed;
+        && eligiblePeers(peer -> peer.preVoteReply, reply -> !reply.machine().hasFailingDisk())
+                .size()
+            >= needed;
   }
 
   /** Whether the peer is an incoming or an outgoing voter. */

@@ -14,7 +14,7 @@ import java.util.function.IntPredicate;
 
 /**
  * Switches over from a leader whose disk is full or stays slow, to a follower with a better disk.
- * Without such a follower, or with too few others to confirm its writes, the leader stays. So nodes
+ * Without such a follower, or with too few others to confirm any write, the leader stays. So nodes
  * with the same fault do not pass the leadership around. Owned by {@code Node}.
  */
 public final class DiskHandover {
@@ -104,16 +104,18 @@ public final class DiskHandover {
     IntPredicate isFaster =
         follower ->
             targets.diskSpeed(follower).isClearlyFasterThan(disk.speed())
-                && !followers.isDiskFull(follower)
-                && targets.isClose(follower, nowNanos);
-    int faster = targets.count(isFaster, nowNanos);
-    int others = 1 + followers.available(nowNanos) - faster;
+                && !followers.isDiskFull(follower);
+    int others = 1 + followers.available(isFaster.negate(), nowNanos);
     boolean helps =
-        faster > followersNeeded(leader) && followers.failuresTolerated(nowNanos) >= others;
-    return helps ? targets.best(isFaster, nowNanos) : JointConfig.NO_NODE;
+        targets.count(isFaster, nowNanos) > followersNeeded(leader)
+            && followers.failuresTolerated(nowNanos) >= others;
+    return helps
+        ? targets.best(isFaster.and(follower -> targets.isClose(follower, nowNanos)), nowNanos)
+        : JointConfig.NO_NODE;
   }
 
+  /** Even if default writes need this node, smaller quorums would succeed if it were dead. */
   private static int followersNeeded(Leader leader) {
-    return Math.max(leader.minimum().defaultQuorum(), leader.minimum().enforced());
+    return leader.minimum().enforced();
   }
 }

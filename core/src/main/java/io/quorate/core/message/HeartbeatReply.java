@@ -27,6 +27,11 @@ public record HeartbeatReply(
   public record Machine(@Nullable String zone, boolean diskFull, DiskSpeed diskSpeed) {
     /** Assumed if the node reports nothing. */
     public static final Machine UNREPORTED = new Machine(null, false, DiskSpeed.NORMAL);
+
+    /** Whether the disk is full or stalls. */
+    public boolean hasFailingDisk() {
+      return diskFull || diskSpeed == DiskSpeed.STALLING;
+    }
   }
 
   /** What the node knows, and the sender may not. */

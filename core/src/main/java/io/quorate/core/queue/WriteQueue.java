@@ -63,6 +63,11 @@ public final class WriteQueue {
     return queued.waiters(key, limit);
   }
 
+  /** Whether the next write waits for capacity in the log. */
+  public boolean awaitsLog() {
+    return dispatcher.isLogBusy();
+  }
+
   public boolean isEmpty() {
     return queued.isEmpty();
   }

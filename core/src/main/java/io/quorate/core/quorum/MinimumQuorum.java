@@ -264,7 +264,7 @@ public final class MinimumQuorum {
       }
       return false;
     }
-    if (followers.connected(nowNanos) < minimum) {
+    if (Long.bitCount(followers.usableMask(nowNanos)) < minimum) {
       raise = null;
       return false;
     }

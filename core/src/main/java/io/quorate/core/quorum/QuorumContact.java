@@ -82,9 +82,9 @@ public final class QuorumContact implements LeaderStanding {
    * leader.
    */
   @Override
-  public LeaderHealth health(long roundTripNanos, long nowNanos) {
+  public LeaderHealth health(long roundTripNanos, boolean couldLead, long nowNanos) {
     boolean inContact = hasQuorumContact(nowNanos);
-    boolean shortOfQuorum = isShortOfQuorum(nowNanos);
+    boolean shortOfQuorum = isShortOfQuorum(couldLead, nowNanos);
     long readLeaseNanos =
         shortOfQuorum && !inContact
             ? LeaderHealth.NO_READ_LEASE_NANOS
@@ -104,16 +104,21 @@ public final class QuorumContact implements LeaderStanding {
 
   /**
    * Whether too few followers respond for this leader to serve writes with the default quorum. A
-   * follower that responds counts even if its disk is full, since another leader could not use it
-   * either.
+   * follower whose disk has failed is no better than a silent one. But another leader could not use
+   * it either, so that matters only if the other followers would suffice, and only to one that
+   * could lead.
    */
-  private boolean isShortOfQuorum(long nowNanos) {
+  private boolean isShortOfQuorum(boolean receiverCouldLead, long nowNanos) {
     long silenceNanos = limits.linkTimeoutNanos() + limits.heartbeatMaxNanos();
     int needed = Math.max(minimum.defaultQuorum(), minimum.enforced());
     if (!minimum.allowsServing()) {
       needed = Math.max(needed, minimum.commitQuorum());
     }
-    return nowNanos - sinceNanos > silenceNanos
-        && followers.responding(nowNanos, silenceNanos) < needed;
+    int responding = followers.responding(nowNanos, silenceNanos);
+    int failed = followers.respondingWithFailedDisk(nowNanos, silenceNanos);
+    if (receiverCouldLead && followers.size() - failed >= needed) {
+      responding -= failed;
+    }
+    return nowNanos - sinceNanos > silenceNanos && responding < needed;
   }
 }

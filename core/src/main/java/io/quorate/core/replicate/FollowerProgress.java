@@ -78,6 +78,11 @@ public final class FollowerProgress {
   /** The verdict of the {@link LagDetector}. Invariant: a follower that lags is not streaming. */
   boolean lagging;
 
+  /**
+   * Whether a write is overdue, by the {@link LagDetector}. Invariant: implies {@link #lagging}.
+   */
+  boolean overdue;
+
   /** The follower's process; null before its first reply to this leadership. */
   @Nullable ProcessIdentity process;
 
@@ -88,6 +93,9 @@ public final class FollowerProgress {
 
   /** When the current process first replied. */
   long processSinceNanos;
+
+  /** When the follower last replied as a new process, or after a link timeout of silence. */
+  long returnedNanos;
 
   /** Whether the current process has entered this epoch. Only then is it sent appends. */
   boolean entered;
@@ -280,7 +288,24 @@ public final class FollowerProgress {
     return snapshot == null || base > snapshot.head().version() ? base : acknowledged.through();
   }
 
+  FollowerHealth health() {
+    return FollowerHealth.of(this);
+  }
+
+  /** Whether the follower has reported that its disk is full or stalls. */
+  boolean hasFailingDisk() {
+    return diskFull || diskSpeed == DiskSpeed.STALLING;
+  }
+
+  /** See {@link Followers#isNeededBySnapshot}. */
+  boolean snapshotNeedsTombstone(long version) {
+    return snapshot != null
+        && snapshot.tombstonesNeededAbove() < version
+        && !acknowledged.contains(version);
+  }
+
   void checkInvariants(long lastVersion) {
+    Invariants.check(lagging || !overdue, "a follower at which a write is overdue lags");
     Invariants.check(acknowledged.through() < next, "the next version is not acknowledged");
     Invariants.check(next <= lastVersion + 1, "only assigned versions are queued");
     Invariants.check(

@@ -16,6 +16,7 @@ import io.quorate.core.view.ZoneStatus;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.function.IntToLongFunction;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -128,10 +129,7 @@ public final class Followers {
    */
   public boolean isNeededBySnapshot(long version) {
     for (FollowerProgress follower : all) {
-      OutgoingSnapshot snapshot = follower.snapshot;
-      if (snapshot != null
-          && snapshot.tombstonesNeededAbove() < version
-          && !follower.acknowledged.contains(version)) {
+      if (follower.snapshotNeedsTombstone(version)) {
         return true;
       }
     }
@@ -220,6 +218,15 @@ public final class Followers {
     return count(follower -> follower.contacted && !follower.isSilent(nowNanos, withinNanos));
   }
 
+  /** How many of the {@link #responding} voters are lost because of their own disks. */
+  public int respondingWithFailedDisk(long nowNanos, long withinNanos) {
+    return count(
+        follower ->
+            follower.hasFailingDisk()
+                && follower.health() == FollowerHealth.LOST
+                && !follower.isSilent(nowNanos, withinNanos));
+  }
+
   private int count(Predicate<FollowerProgress> condition) {
     int count = 0;
     for (FollowerProgress follower : voters) {
@@ -285,16 +292,27 @@ public final class Followers {
     return mask(follower -> follower.state == FollowerState.STREAMING);
   }
 
-  /** The voters that are streaming or catching up. The others are lost. */
+  /** The voters that are streaming or catching up, however far behind they are. */
   public long reachableMask() {
     return mask(follower -> follower.state != FollowerState.PROBING);
   }
 
-  /**
-   * The voters that would acknowledge a new write soon: those that are available, and do not lag.
-   */
+  /** The voters that are not {@linkplain FollowerHealth#LOST lost}, and have not fallen silent. */
+  public long usableMask(long nowNanos) {
+    long mask = 0;
+    for (int i = 0; i < voters.size(); i++) {
+      FollowerProgress voter = voters.get(i);
+      if (voter.health() != FollowerHealth.LOST && isConnected(voter, nowNanos)) {
+        mask |= 1L << voter.index;
+      }
+    }
+    return mask;
+  }
+
+  /** The voters that {@linkplain FollowerHealth#COUNTS count}, and have not fallen silent. */
   public long keepingUpMask(long nowNanos) {
-    return mask(follower -> isAvailable(follower, nowNanos) && !follower.lagging);
+    return mask(
+        follower -> follower.health() == FollowerHealth.COUNTS && isConnected(follower, nowNanos));
   }
 
   /**
@@ -399,7 +417,7 @@ public final class Followers {
   /** Whether the follower gets each write as soon as it is appended, and does not lag. */
   public boolean isStreaming(int follower, long nowNanos) {
     FollowerProgress progress = get(follower);
-    return progress.entered
+    return progress.health() == FollowerHealth.COUNTS
         && progress.state == FollowerState.STREAMING
         && isConnected(follower, nowNanos);
   }
@@ -450,18 +468,23 @@ public final class Followers {
     for (FollowerProgress follower : all) {
       if (follower.voter && follower.index != without) {
         voterCount++;
-        available += isAvailable(follower, nowNanos) ? 1 : 0;
+        available += canVote(follower, nowNanos) ? 1 : 0;
       }
     }
     return available - ElectionQuorum.needed(voterCount, state.policy().minimumOr(initialMinimum));
   }
 
-  /** How many voters are connected, have entered the epoch, and have no disk that stalls. */
+  /** How many voters could vote in time. That includes those that lag only because of a link. */
   public int available(long nowNanos) {
-    return count(follower -> isAvailable(follower, nowNanos));
+    return available(follower -> true, nowNanos);
   }
 
-  private boolean isAvailable(FollowerProgress follower, long nowNanos) {
+  /** As {@link #available(long)}, among these followers. */
+  public int available(IntPredicate among, long nowNanos) {
+    return count(follower -> among.test(follower.index) && canVote(follower, nowNanos));
+  }
+
+  private boolean canVote(FollowerProgress follower, long nowNanos) {
     return follower.entered
         && isConnected(follower, nowNanos)
         && follower.diskSpeed != DiskSpeed.STALLING;

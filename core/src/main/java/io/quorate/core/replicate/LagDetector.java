@@ -7,8 +7,7 @@ import io.quorate.core.view.FollowerState;
 
 /**
  * Decides which followers lag, and so what "soon" means: a write can be confirmed soon if followers
- * that do not lag can give it its quorum. Stuck writes, expiry, outages and readiness all use this
- * verdict; see docs/internals/links.md.
+ * that do not lag can give it its quorum. {@link FollowerHealth} follows from this.
  *
  * <p>Heartbeats cannot tell. They pass a queue of writes that takes minutes to drain. So lag is the
  * age of the oldest write that a follower has not acknowledged. A follower whose disk stalls lags,
@@ -47,6 +46,8 @@ final class LagDetector {
   /** How long the leader has been paused in total. Writes do not age meanwhile. */
   private long pausedNanos;
 
+  private long tickedNanos;
+
   LagDetector(NodeState state, long linkTimeoutNanos) {
     this.state = state;
     this.linkTimeoutNanos = linkTimeoutNanos;
@@ -59,6 +60,7 @@ final class LagDetector {
   /** Ages the writes. */
   void tick(long nowNanos) {
     long last = state.history().backlog().last();
+    tickedNanos = nowNanos;
     long runningNanos = nowNanos - pausedNanos;
     dueIfClose.tick(last, allowanceNanos(CLOSE_TIMEOUTS), runningNanos);
     slow.tick(last, linkTimeoutNanos, runningNanos);
@@ -77,9 +79,23 @@ final class LagDetector {
     VersionAges expected = follower.lagging ? dueForRecovery : due;
     follower.lagging =
         follower.reached() < expected.oldThrough() || follower.diskSpeed == DiskSpeed.STALLING;
+    follower.overdue = follower.lagging && isOverdue(follower);
     if (follower.lagging && follower.state == FollowerState.STREAMING) {
       follower.state = FollowerState.CATCHING_UP;
     }
+  }
+
+  /**
+   * A follower that has just returned gets time to catch up, and new writes pass a snapshot. A
+   * failing disk has neither excuse: its snapshot starts over and over, and would cover every write
+   * before that is due.
+   */
+  private boolean isOverdue(FollowerProgress follower) {
+    if (follower.hasFailingDisk()) {
+      return follower.reached() < due.oldThrough();
+    }
+    return follower.base() < due.oldThrough()
+        && tickedNanos - follower.returnedNanos > allowanceNanos(LAG_TIMEOUTS);
   }
 
   /** Whether the follower has acknowledged all but the most recent writes. */

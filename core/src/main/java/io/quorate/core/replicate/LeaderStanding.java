@@ -6,8 +6,12 @@ import io.quorate.core.message.LeaderHealth;
 /** The port through which replication learns whether enough followers support their leader. */
 public interface LeaderStanding {
 
-  /** The report for the next heartbeat to a follower with this recent round trip. */
-  LeaderHealth health(long roundTripNanos, long nowNanos);
+  /**
+   * The report for the next heartbeat to a follower with this recent round trip.
+   *
+   * @param couldLead whether that follower keeps up, and has disk space
+   */
+  LeaderHealth health(long roundTripNanos, boolean couldLead, long nowNanos);
 
   /**
    * Whether enough voters have replied to block every election at that time.

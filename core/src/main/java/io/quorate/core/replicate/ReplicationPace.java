@@ -37,6 +37,7 @@ public final class ReplicationPace {
     long roundTripNanos;
 
     long injectedDelayNanos;
+    final DiskLatency disk = new DiskLatency();
   }
 
   private final List<FollowerProgress> followers;
@@ -76,49 +77,53 @@ public final class ReplicationPace {
         link.acknowledged.restartAt(follower.base());
         link.session = follower.state == FollowerState.PROBING ? NO_SESSION : follower.session;
       }
-      long distanceNanos = link.roundTripNanos + link.injectedDelayNanos;
+      link.disk.tick(follower, backlog, nowNanos);
+      long distanceNanos =
+          Math.max(
+              link.roundTripNanos + link.injectedDelayNanos,
+              Math.min(link.disk.nanos(), linkTimeoutNanos));
       long periodNanos = 2 * distanceNanos + linkTimeoutNanos / QUEUE_DIVISOR;
       link.acknowledged.tick(follower.base(), periodNanos, nowNanos);
       link.delayed.tick(backlog.last(), link.injectedDelayNanos, nowNanos);
     }
   }
 
-  /** The voters that get new writes: bit f is follower f. */
-  public long receivingMask() {
+  /** The voters that {@linkplain FollowerHealth#COUNTS count}: bit f is follower f. */
+  public long countingMask() {
     long mask = 0;
     for (int i = 0; i < links.length; i++) {
-      mask |= isReceiving(followers.get(i)) ? 1L << i : 0;
+      mask |= counts(followers.get(i)) ? 1L << i : 0;
     }
     return mask;
   }
 
-  /** The receiving voters that have all versions through this one, or can take this many bytes. */
+  /** The counting voters that have all versions through this one, or can take this many bytes. */
   public long withCapacityMask(long version, long bytes) {
     long mask = 0;
     for (int i = 0; i < links.length; i++) {
       FollowerProgress follower = followers.get(i);
-      if (isReceiving(follower) && (follower.base() >= version || canTake(follower, bytes))) {
+      if (counts(follower) && (follower.base() >= version || canTake(follower, bytes))) {
         mask |= 1L << i;
       }
     }
     return mask;
   }
 
-  /** The receiving voters that lack no write of this age, which is below a link timeout. */
+  /** The counting voters that lack no write of this age, which is below a link timeout. */
   public long fasterThanMask(long ageNanos, long nowNanos) {
     long mask = 0;
     for (int i = 0; i < links.length; i++) {
       FollowerProgress follower = followers.get(i);
       long behindNanos = assigned.ageNanos(follower.base() + 1, linkTimeoutNanos, nowNanos);
-      if (isReceiving(follower) && behindNanos + linkTimeoutNanos / AGE_ERROR_DIVISOR < ageNanos) {
+      if (counts(follower) && behindNanos + linkTimeoutNanos / AGE_ERROR_DIVISOR < ageNanos) {
         mask |= 1L << i;
       }
     }
     return mask;
   }
 
-  private static boolean isReceiving(FollowerProgress follower) {
-    return follower.voter && follower.entered && follower.state != FollowerState.PROBING;
+  private static boolean counts(FollowerProgress follower) {
+    return follower.voter && follower.health() == FollowerHealth.COUNTS;
   }
 
   private boolean canTake(FollowerProgress follower, long bytes) {

@@ -24,6 +24,7 @@ import io.quorate.core.state.NodeState;
 import io.quorate.core.state.ReadLease;
 import io.quorate.core.state.ReadLeasePromise;
 import io.quorate.core.state.RequestNumbers;
+import io.quorate.core.store.Entry;
 import io.quorate.core.store.Store;
 import io.quorate.core.view.FollowerState;
 import java.util.List;
@@ -170,8 +171,11 @@ public final class Replicator {
   }
 
   private LeaderHeartbeat heartbeat(FollowerProgress follower, long nowNanos) {
+    boolean couldLead = follower.health() == FollowerHealth.COUNTS && !follower.diskFull;
     LeaderHealth health =
-        standing.health(follower.roundTripNanos, nowNanos).withReceiverLagging(follower.lagging);
+        standing
+            .health(follower.roundTripNanos, couldLead, nowNanos)
+            .withReceiverLagging(follower.lagging);
     return new LeaderHeartbeat(
         new LeaderHeartbeat.Mandate(claim.leadership(), settings.startVersion(), settings.origin()),
         addressee(follower),
@@ -227,6 +231,10 @@ public final class Replicator {
       backOff(follower, nowNanos);
       follower.problem = duplicate;
       return;
+    }
+    if (!reply.process().equals(follower.process)
+        || follower.isSilent(nowNanos, limits.linkTimeoutNanos())) {
+      follower.returnedNanos = nowNanos;
     }
     follower.recordContact(nowNanos);
     follower.problem = null;
@@ -537,11 +545,25 @@ public final class Replicator {
       }
     }
     if (largest != null) {
-      if (largest.snapshot != null) {
-        backOff(largest, nowNanos);
-      }
-      largest.interrupted = null;
+      abandonSnapshot(largest, nowNanos);
     }
+  }
+
+  /** Drops the snapshots that need the oldest tombstone. Their followers then get new ones. */
+  public void abandonSnapshotsThatHoldTombstones(long nowNanos) {
+    Entry.Tombstone oldest = state.store().tombstoneList().oldest();
+    for (FollowerProgress follower : followers.all()) {
+      if (oldest != null && follower.snapshotNeedsTombstone(oldest.version())) {
+        abandonSnapshot(follower, nowNanos);
+      }
+    }
+  }
+
+  private void abandonSnapshot(FollowerProgress follower, long nowNanos) {
+    if (follower.snapshot != null) {
+      backOff(follower, nowNanos);
+    }
+    follower.interrupted = null;
   }
 
   public void onRequestFailed(int index, long session, long nowNanos) {

@@ -22,6 +22,7 @@ public final class DiskMonitor {
   private final NodeState state;
   private final PersistenceWaits persistence;
   private final long linkTimeoutNanos;
+  private final LogPause pause = new LogPause();
   private long slowNanos;
 
   private long tickedNanos;
@@ -67,11 +68,16 @@ public final class DiskMonitor {
     slowNanos = nanos;
   }
 
-  /** Call this every few milliseconds while the disk {@link #isWaiting}. */
-  public void tick(long nowNanos) {
+  /**
+   * Call this every few milliseconds while the disk {@link #isWaiting}.
+   *
+   * @param writeWaits whether a write waits for capacity in the log
+   */
+  public void tick(boolean writeWaits, long nowNanos) {
     // A longer gap between two ticks is a pause of the process, and says nothing about the disk.
     long elapsedNanos = Math.min(nowNanos - tickedNanos, slowNanos / 2);
     tickedNanos = nowNanos;
+    pause.tick(state, writeWaits, isWaiting() ? 0 : elapsedNanos);
     if (state.disk().isFull()) {
       // Records wait for space, which is a problem of its own.
       currentWaitNanos = 0;
@@ -135,6 +141,11 @@ public final class DiskMonitor {
     return persistence.persisted() < disk.position() && !disk.isFull();
   }
 
+  /** Whether the log has been {@linkplain LogPause paused} for more than a link timeout. */
+  public boolean isLogPaused() {
+    return pause.nanos() > linkTimeoutNanos;
+  }
+
   /** How long a record must expect to wait. A single slow wait counts until the next has ended. */
   public long waitNanos() {
     return Math.max(latestWaitNanos(), repeatedWaitNanos);
@@ -148,7 +159,7 @@ public final class DiskMonitor {
   /** Between its stalls, a disk is only slow: its node confirms writes, and must count for them. */
   public DiskSpeed speed() {
     long nanos = waitNanos();
-    if (latestWaitNanos() > Math.max(linkTimeoutNanos, 2 * slowNanos)) {
+    if (isLogPaused() || latestWaitNanos() > Math.max(linkTimeoutNanos, 2 * slowNanos)) {
       return DiskSpeed.STALLING;
     }
     if (nanos > slowNanos) {
@@ -157,8 +168,11 @@ public final class DiskMonitor {
     return nanos > slowNanos / 2 ? DiskSpeed.REDUCED : DiskSpeed.NORMAL;
   }
 
-  /** Whether the disk is slow, and several waits have lost a link timeout between them. */
+  /** Whether the disk is slow, and a pause or several waits have lost a link timeout. */
   public boolean staysSlow() {
+    if (isLogPaused()) {
+      return true;
+    }
     boolean slowNow = currentWaitNanos > slowNanos;
     boolean inARow = slowNow && lastWaitNanos > slowNanos;
     int waits = seriesWaits + (slowNow ? 1 : 0);

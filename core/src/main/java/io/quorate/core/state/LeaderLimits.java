@@ -49,6 +49,8 @@ public record LeaderLimits(
   /** The store is nearly full above this fraction of its limit. */
   private static final double NEARLY_FULL = 0.9;
 
+  private static final int TOMBSTONE_RESERVE_DIVISOR = 32;
+
   /** The limits of a leader that divides {@link #totalWindowBytes} among this many followers. */
   public LeaderLimits forFollowers(int followers) {
     return new LeaderLimits(
@@ -69,6 +71,11 @@ public record LeaderLimits(
         linkTimeoutNanos,
         heartbeatNanos,
         heartbeatMaxNanos);
+  }
+
+  /** How far tombstones that a snapshot holds back may take the store beyond its limit. */
+  public long tombstoneReserveBytes() {
+    return storeBytes / TOMBSTONE_RESERVE_DIVISOR;
   }
 
   /** How many tombstones exceed the limit; all of them if the store is nearly full. */

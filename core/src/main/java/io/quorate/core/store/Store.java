@@ -117,6 +117,9 @@ public final class Store {
   /** Number of tombstones. Written by the owner. */
   private volatile long tombstones;
 
+  /** Their part of {@link #sizeBytes}. Only the owner uses it. */
+  private long tombstoneBytes;
+
   private final HeapRegions regions;
 
   public Store(HeapRegions regions) {
@@ -333,6 +336,11 @@ public final class Store {
 
   public long tombstones() {
     return tombstones;
+  }
+
+  /** The part of {@link #sizeBytes()} that tombstones take. Only the owner may call this. */
+  public long tombstoneBytes() {
+    return tombstoneBytes;
   }
 
   /**
@@ -717,6 +725,7 @@ public final class Store {
     sizeBytes += change * sizeBytes(key, entry);
     if (entry.isTombstone()) {
       tombstones += change;
+      tombstoneBytes += change * sizeBytes(key, entry);
     } else {
       keys += change;
     }

@@ -8,6 +8,7 @@ import io.quorate.core.data.Refusal;
 import io.quorate.core.data.Sequence;
 import io.quorate.core.kv.Change;
 import io.quorate.core.kv.WriteRequest;
+import io.quorate.core.quorum.DefaultQuorum;
 import io.quorate.core.quorum.MinimumQuorum;
 import io.quorate.core.replicate.Followers;
 import io.quorate.core.response.PendingResponses;
@@ -28,15 +29,15 @@ final class Admission {
   private final Disk disk;
   private final LeaderLimits limits;
   private final MinimumQuorum minimum;
+  private final DefaultQuorum defaultQuorum;
   private final Store store;
   private final Confirmer confirmer;
   private final PendingResponses responses;
   private final Followers followers;
+  private final StoreSpace space;
 
-  /** By how much the latest write that did not fit would have grown the store; 0 before any. */
-  private long refusedGrowthBytes;
-
-  Admission(Confirmer confirmer, LeaderContext context) {
+  Admission(Confirmer confirmer, DefaultQuorum defaultQuorum, LeaderContext context) {
+    this.defaultQuorum = defaultQuorum;
     this.disk = context.state().disk();
     this.limits = context.limits();
     this.minimum = context.minimum();
@@ -44,13 +45,14 @@ final class Admission {
     this.confirmer = confirmer;
     this.responses = context.responses();
     this.followers = context.followers();
+    this.space = new StoreSpace(store, followers, limits);
   }
 
   /** Why the write is refused, or {@link Refusal#LOG_BUSY}; null if it is admitted. */
   @Nullable Refusal refusal(WriteRequest request, long nowNanos) {
     Refusal refusal = checkQuorumAndLoad(request, request.writeQuorum(), nowNanos);
     if (refusal == null && request.zones() > 1) {
-      refusal = checkZones(request.zones(), nowNanos);
+      refusal = checkZones(request, nowNanos);
     }
     if (refusal == null) {
       refusal = checkCapacity(request);
@@ -71,13 +73,14 @@ final class Admission {
    */
   private @Nullable Refusal checkQuorumAndLoad(
       @Nullable WriteRequest request, int required, long nowNanos) {
-    Refusal refusal = checkQuorum(required, nowNanos);
+    Refusal refusal = checkQuorum(request, required, nowNanos);
     return refusal == null
         ? checkPendingLimits(request, minimum.followersNeededFor(required))
         : refusal;
   }
 
-  private @Nullable Refusal checkQuorum(int required, long nowNanos) {
+  private @Nullable Refusal checkQuorum(
+      @Nullable WriteRequest request, int required, long nowNanos) {
     if (required < 0 || required > followers.size()) {
       return new Refusal(
           Refusal.Kind.IMPOSSIBLE_QUORUM,
@@ -93,40 +96,54 @@ final class Admission {
           "w=" + required + " was requested, but the minimum write quorum is " + minimum.fixed());
     }
 
-    int connected = followers.connected(nowNanos);
-    if (connected < required) {
-      return new Refusal(
-          Refusal.Kind.TOO_FEW_CONNECTED,
-          "w="
-              + required
-              + " was requested, but only "
-              + Plural.of(connected, "follower is", "followers are")
-              + " connected");
-    }
+    int usable = Long.bitCount(followers.usableMask(nowNanos));
     int needed = minimum.followersNeededFor(required);
-    if (connected < needed) {
-      return new Refusal(
-          Refusal.Kind.TOO_FEW_CONNECTED,
-          "w="
-              + required
-              + " was requested, but the minimum write quorum is "
-              + needed
-              + ", and only "
-              + Plural.of(connected, "follower is", "followers are")
-              + " connected");
+    if (usable >= needed) {
+      return null;
     }
-    return null;
+    int connected = followers.connected(nowNanos);
+    if (connected >= needed && mayWaitForLag(request)) {
+      return null;
+    }
+    int behind = connected - usable;
+    return new Refusal(
+        Refusal.Kind.TOO_FEW_CONNECTED,
+        "w="
+            + required
+            + " was requested, but "
+            + (usable < required ? "" : "the minimum write quorum is " + needed + ", and ")
+            + "only "
+            + Plural.of(usable, "follower is", "followers are")
+            + " connected"
+            + (behind == 0 ? "" : ", besides " + Plural.of(behind, "that lags", "that lag")));
   }
 
-  private @Nullable Refusal checkZones(int required, long nowNanos) {
-    int connected = followers.connectedZones(nowNanos);
-    if (connected >= required) {
+  /**
+   * Whether the write may wait for a lost follower that is still connected. A renewal keeps its
+   * lock even if it is confirmed late, so a lag that other clients have caused must not keep it
+   * out.
+   */
+  private boolean mayWaitForLag(@Nullable WriteRequest request) {
+    return request == null
+        || (request.isRenewalOrDelete()
+            && !defaultQuorum.isLessThan(request.writeQuorum(), request.zones()));
+  }
+
+  private @Nullable Refusal checkZones(WriteRequest request, long nowNanos) {
+    int required = request.zones();
+    int usable = followers.zones().spannedBy(followers.usableMask(nowNanos));
+    if (usable >= required
+        || (followers.connectedZones(nowNanos) >= required && mayWaitForLag(request))) {
       return required > followers.zones().spannedBy(followers.streamingMask())
           ? checkOverdue()
           : null;
     }
     int possible = followers.zones().possible();
     String needs = "the write needs " + required + " zones, but ";
+    String nodes =
+        usable == followers.connectedZones(nowNanos)
+            ? "the connected nodes"
+            : "the nodes that keep up";
     return possible < required
         ? new Refusal(
             Refusal.Kind.IMPOSSIBLE_QUORUM,
@@ -134,8 +151,7 @@ final class Admission {
                 + "the nodes are in only "
                 + possible
                 + "; set ZONE on them, or lower write_zones")
-        : new Refusal(
-            Refusal.Kind.TOO_FEW_CONNECTED, needs + "the connected nodes are in only " + connected);
+        : new Refusal(Refusal.Kind.TOO_FEW_CONNECTED, needs + nodes + " are in only " + usable);
   }
 
   /** Why the write does not fit on the disk or in the store; null if it does. */
@@ -159,20 +175,15 @@ final class Admission {
                   + Store.leaseBytes(change.lease())
                   + Store.graceBytes(change.graceMillis());
     }
-    if (fits(growthBytes)) {
+    if (space.fits(growthBytes)) {
       return null;
     }
-    refusedGrowthBytes = growthBytes;
+    space.onRefused(growthBytes);
     return new Refusal(Refusal.Kind.STORE_FULL, fullStore());
   }
 
-  /** Whether the latest write that did not fit in the store would be refused again. */
-  boolean isStoreStillFull() {
-    return !fits(refusedGrowthBytes);
-  }
-
-  private boolean fits(long growthBytes) {
-    return growthBytes <= 0 || store.sizeBytes() + growthBytes <= limits.storeBytes();
+  StoreSpace space() {
+    return space;
   }
 
   private String fullStore() {
@@ -209,7 +220,7 @@ final class Admission {
     if (ReceiptReserve.fits(bytes, store, limits.storeBytes(), limits.receiptReserveBytes())) {
       return null;
     }
-    refusedGrowthBytes = bytes;
+    space.onRefused(bytes);
     return new Refusal(
         Refusal.Kind.TOO_MANY_RECEIPTS,
         "the store is full, and has no space for another idempotency key; delete keys without"

@@ -12,7 +12,7 @@ import io.quorate.core.state.LeaderLimits;
  * are <em>unpaced</em>, and default writes would queue behind them.
  *
  * <p>Unpaced writes pass while few of their bytes are outstanding, or the followers keep {@link
- * ReplicationPace pace}. They also pass while too few followers are left for a default write.
+ * ReplicationPace pace}. They also pass while too few followers count for a default write.
  */
 public final class BackPressure {
 
@@ -84,7 +84,7 @@ public final class BackPressure {
   }
 
   private boolean isShortOfFollowers(long able) {
-    return !defaultQuorum.isMetBy(able) && defaultQuorum.isMetBy(pace.receivingMask());
+    return !defaultQuorum.isMetBy(able) && defaultQuorum.isMetBy(pace.countingMask());
   }
 
   private boolean hasShortTimeout(WriteRequest request, long nowNanos) {

@@ -66,7 +66,7 @@ final class Proposer {
     this.defaultQuorum = defaultQuorum;
     this.backPressure = backPressure;
     this.responses = context.responses();
-    this.admission = new Admission(confirmer, context);
+    this.admission = new Admission(confirmer, defaultQuorum, context);
     this.deduplicator = new Deduplicator(state);
     this.retries =
         new Retries(
@@ -85,8 +85,8 @@ final class Proposer {
     return lists;
   }
 
-  boolean isStoreStillFull() {
-    return admission.isStoreStillFull();
+  StoreSpace space() {
+    return admission.space();
   }
 
   boolean isRetry(WriteRequest request) {

@@ -85,7 +85,7 @@ public final class WritePath {
 
   /** Whether the latest write that did not fit in the store would be refused again. */
   public boolean isStoreStillFull() {
-    return proposer.isStoreStillFull();
+    return proposer.space().isStillFull();
   }
 
   /** Whether an earlier write has the request's idempotency key. */
@@ -133,6 +133,9 @@ public final class WritePath {
     Followers followers = context.followers();
     confirmer.releaseStuck(context.minimum().enforced());
     retention.forgetReceipts(context.clock().millis(nowNanos));
+    if (proposer.space().isTakenBySnapshot()) {
+      replicator.abandonSnapshotsThatHoldTombstones(nowNanos);
+    }
     retention.collectTombstones(followers.minAcknowledged(), followers::isNeededBySnapshot);
   }
 

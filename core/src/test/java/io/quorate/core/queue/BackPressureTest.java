@@ -19,6 +19,7 @@ import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.Waiter.Outcome;
 import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.leader.Leader;
+import io.quorate.core.message.DiskSpeed;
 import io.quorate.core.state.TestLimits;
 import io.quorate.core.store.EntityTags;
 import java.util.ArrayList;
@@ -115,6 +116,46 @@ final class BackPressureTest {
     cluster.run(LINK_TIMEOUT_NANOS + TICK);
     assertThat(confirmed(burst)).isEqualTo(20);
     assertThat(confirmed(burst(20, 0, LARGE))).isEqualTo(20);
+  }
+
+  @Test
+  void nothingWaitsForAFollowerThatLags() {
+    cluster.setDefaultQuorum(2);
+    cluster.delayAppendsTo(1);
+    List<RecordingWaiter> burst = burst(20, 1, LARGE);
+    cluster.run(3 * LINK_TIMEOUT_NANOS);
+    assertThat(confirmed(burst)).isEqualTo(20);
+    assertThat(confirmed(burst(20, 1, LARGE))).isEqualTo(20);
+  }
+
+  @Test
+  void diskWithLongFsyncsTakesMoreWithEachOne() {
+    cluster.setDefaultQuorum(2);
+    cluster.reportDiskSpeed(1, DiskSpeed.SLOW);
+    cluster.delayAppendsTo(1);
+    List<RecordingWaiter> burst = burst(200, 1, LARGE / 2);
+    long delivered = 0;
+    for (int fsync = 0; fsync < 12; fsync++) {
+      long sent = confirmed(burst);
+      cluster.run(LINK_TIMEOUT_NANOS * 3 / 4);
+      for (; delivered < sent; delivered++) {
+        cluster.deliverOldestAppendTo(1);
+      }
+    }
+    assertThat(confirmed(burst)).isEqualTo(200);
+  }
+
+  @Test
+  void diskWithLittleBandwidthKeepsAShortQueue() {
+    cluster.setDefaultQuorum(2);
+    cluster.reportDiskSpeed(1, DiskSpeed.SLOW);
+    cluster.delayAppendsTo(1);
+    List<RecordingWaiter> burst = burst(100, 1, LARGE);
+    for (int delivered = 0; delivered < 50; delivered++) {
+      assertThat(confirmed(burst) - delivered).isBetween(1L, 3L);
+      cluster.run(LINK_TIMEOUT_NANOS / 3);
+      cluster.deliverOldestAppendTo(1);
+    }
   }
 
   @Test

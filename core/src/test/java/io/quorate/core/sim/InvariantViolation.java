@@ -222,6 +222,8 @@ final class InvariantViolation extends AssertionError {
     REMOVAL_LEAVES_ZONES,
     /** A leader admits few writes of a client that does not wait for the followers. */
     FLOOD_IS_BOUNDED,
+    /** A request that would succeed with a node dead succeeds while that node is degraded. */
+    NO_WORSE_THAN_DEAD,
     /** A leader that too few follow does not end a pre-vote. */
     UNHEARD_LEADER_YIELDS
   }

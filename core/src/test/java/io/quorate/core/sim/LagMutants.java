@@ -15,8 +15,8 @@ final class LagMutants {
             "lag: a lagging follower counts towards readiness",
             Invariant.READINESS,
             "Followers.java",
-            "isAvailable(follower, nowNanos) && !follower.lagging",
-            "isAvailable(follower, nowNanos)"),
+            "follower.health() == FollowerHealth.COUNTS &&",
+            "follower.entered &&"),
         Mutant.of(
             "lag: a distant follower lags",
             Invariant.READINESS,

@@ -11,6 +11,30 @@ final class RuleMutants {
   static List<Mutant> all() {
     return List.of(
         Mutant.of(
+            "degraded: back pressure waits for a follower that lags",
+            Invariant.NO_WORSE_THAN_DEAD,
+            "ReplicationPace.java",
+            "follower.health() == FollowerHealth.COUNTS",
+            "follower.entered && follower.state != FollowerState.PROBING"),
+        Mutant.of(
+            "degraded: writes are admitted for a follower at which others are overdue",
+            Invariant.NO_WORSE_THAN_DEAD,
+            "FollowerHealth.java",
+            "|| follower.overdue",
+            ""),
+        Mutant.of(
+            "degraded: a leader stays on its disk if default writes need it",
+            Invariant.NO_WORSE_THAN_DEAD,
+            "DiskHandover.java",
+            "return leader.minimum().enforced();",
+            "return Math.max(leader.minimum().defaultQuorum(), leader.minimum().enforced());"),
+        Mutant.of(
+            "degraded: a leader with a paused log keeps leading",
+            Invariant.NO_WORSE_THAN_DEAD,
+            "DiskMonitor.java",
+            "pause.nanos() > linkTimeoutNanos",
+            "false"),
+        Mutant.of(
             "a restarted follower forgets the read lease that its earlier process gave",
             Invariant.PROMISE_REMEMBERED,
             "ReadLeasePromise.java",

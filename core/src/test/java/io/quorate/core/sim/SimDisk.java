@@ -55,6 +55,7 @@ final class SimDisk implements Disk {
   private int slowEvery;
   private int fsyncsUntilSlow;
   private boolean wasSlow;
+  private boolean wasBusy;
 
   /** What a full disk has left; unlimited otherwise. */
   private long freeBytes = Long.MAX_VALUE;
@@ -112,6 +113,7 @@ final class SimDisk implements Disk {
   void beBusy(long bytes, long nanos) {
     if (busyBytes == Long.MAX_VALUE) {
       busyBytes = bytes;
+      wasBusy = true;
       later(nanos, () -> busyBytes = Long.MAX_VALUE);
     }
   }
@@ -126,6 +128,11 @@ final class SimDisk implements Disk {
   /** Whether any fsync was ever made slow. */
   boolean wasSlow() {
     return wasSlow;
+  }
+
+  /** Whether the log was ever made busy. */
+  boolean wasBusy() {
+    return wasBusy;
   }
 
   /** Repairs all faults of the disk. */

@@ -78,6 +78,8 @@ enum SimEvent {
   LIVE_AFTER_RETURN("stuck requests got their responses once the followers had returned"),
   CHANGED_UNDER_LOAD("membership change requested while all followers were a little behind"),
   LOST_IN_CHANGE("node died while writes were held for its membership change"),
+  SERVED_DESPITE_DEGRADED_LEADER("requests succeeded although the leader had degraded"),
+  SERVED_DESPITE_DEGRADED_FOLLOWER("requests succeeded although a follower had degraded"),
   FLOOD_HELD_BACK("writes that do not wait for the default quorum were kept off full links"),
   FLOOD_OF_STUCK_REFUSED("writes that need lagging followers were refused beyond their limit"),
   WRITE_HELD("write waited until its leader served"),

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * Runs one {@link Scenario} of a seed: a storm of writes and faults, sometimes the loss of a zone,
  * a calm phase until all nodes have caught up, and mostly a last phase. That is an {@link Outage},
  * a check of {@link Liveness}, a {@link LaggingQuorum} or {@link SlowParts}; in a swarm, a {@link
- * ChangeUnderLoad} or a {@link Flood}. The invariants that an event affects are checked after that
- * event, and all of them at the end.
+ * ChangeUnderLoad}, a {@link DegradedNode} or a {@link Flood}. The invariants that an event affects
+ * are checked after that event, and all of them at the end.
  */
 final class Simulation {
 
@@ -100,7 +100,8 @@ final class Simulation {
     SplittableRandom random = world.randomFor("with a last phase");
     boolean mayChange =
         (world.plan.spares() > 0 || world.zones.count() > 0) && random.nextInt(4) > 0;
-    if (!LaggingQuorum.suits(world.plan) || (!mayChange && random.nextInt(3) > 0)) {
+    boolean degrades = !mayChange && random.nextInt(3) > 0;
+    if (!LaggingQuorum.suits(world.plan)) {
       return;
     }
     SimNode leader = awaitQuiet(quietNanos);
@@ -111,6 +112,9 @@ final class Simulation {
     SimNode subject = mayChange ? ChangeUnderLoad.subjectFor(world, leader, voters) : null;
     if (subject != null) {
       new ChangeUnderLoad(world, clients, operator, leader, voters, subject).run();
+    } else if (degrades) {
+      operator.leave();
+      new DegradedNode(world, clients, leader, voters).run();
     } else {
       new Flood(world, clients, leader, voters).run();
     }

@@ -212,7 +212,7 @@ final class WaitCheck {
     boolean mayMove =
         !world.zones.settings().leaderZone().isEmpty()
             || filled.contains(node)
-            || (disk != null && disk.wasSlow());
+            || (disk != null && (disk.wasSlow() || disk.wasBusy()));
     return node.clusterChanges > 0
         || (operatorActed && reconfigures)
         || (mayMove && node.tickedNanos < node.movesUntilNanos);

@@ -14,6 +14,7 @@ final class DiskMonitorTest {
   private final PersistenceWaits persistence = new PersistenceWaits(disk);
   private final DiskMonitor monitor;
   private long nowNanos;
+  private boolean writeWaits;
 
   DiskMonitorTest() {
     NodeState state = new NodeState(1);
@@ -24,7 +25,7 @@ final class DiskMonitorTest {
   private void run(long millis) {
     for (long left = millis; left > 0; left -= TICK_MILLIS) {
       nowNanos += TICK_MILLIS * MILLI;
-      monitor.tick(nowNanos);
+      monitor.tick(writeWaits, nowNanos);
     }
   }
 
@@ -93,9 +94,48 @@ final class DiskMonitorTest {
     assertThat(monitor.speed()).isEqualTo(DiskSpeed.NORMAL);
   }
 
+  @Test
+  void pausedLogStallsUntilItHasMoreCapacityEvenIfTheWriteGivesUp() {
+    disk.freeBytes = 100;
+    run(5_000);
+    writeWaits = true;
+    run(1_000);
+    assertThat(monitor.speed()).isEqualTo(DiskSpeed.NORMAL);
+    writeWaits = false;
+    run(1_100);
+    assertThat(monitor.speed()).isEqualTo(DiskSpeed.STALLING);
+    assertThat(monitor.staysSlow()).isTrue();
+    disk.freeBytes = 1_000;
+    run(TICK_MILLIS);
+    assertThat(monitor.speed()).isEqualTo(DiskSpeed.NORMAL);
+  }
+
+  @Test
+  void capacityThatArrivesJustBeforeATickBeginsNoPause() {
+    writeWaits = true;
+    run(TICK_MILLIS);
+    writeWaits = false;
+    run(5_000);
+    assertThat(monitor.isLogPaused()).isFalse();
+  }
+
+  @Test
+  void writeThatWaitsBehindOneSlowFsyncIsNoPause() {
+    disk.freeBytes = 0;
+    writeWaits = true;
+    fsync(5_000);
+    assertThat(monitor.staysSlow()).isFalse();
+  }
+
   private static final class ScriptedDisk extends Disk.None {
     long position;
     boolean full;
+    long freeBytes = Long.MAX_VALUE;
+
+    @Override
+    public long freeBytes() {
+      return freeBytes;
+    }
 
     @Override
     public long position() {

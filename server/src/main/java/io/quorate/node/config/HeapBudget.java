@@ -92,7 +92,9 @@ public record HeapBudget(long maxHeapBytes, HeapRegions regions) {
 
   /** The store limit of a follower, which exceeds the leader's if both have the same heap size. */
   public long followerStoreBytes(LeaderLimits limits) {
-    return Math.max(usableBytes() / 8 * 5, limits.storeBytes());
+    long reserveBytes =
+        Math.min(limits.tombstoneReserveBytes(), Long.MAX_VALUE - limits.storeBytes());
+    return Math.max(usableBytes() / 8 * 5, limits.storeBytes() + reserveBytes);
   }
 
   /** A one-line warning if the heap is too small for the largest value. */
