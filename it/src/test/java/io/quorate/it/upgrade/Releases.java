@@ -29,12 +29,18 @@ final class Releases {
     V1_1("18e2f06"),
     V1_2("91f872a"),
     V1_3("5095f10"),
+    V1_4("dc80c2f"),
     THIS("");
 
     final String commit;
 
     Release(String commit) {
       this.commit = commit;
+    }
+
+    /** Whether the release reports its events and the holders of locks. */
+    boolean hasReports() {
+      return compareTo(V1_4) >= 0;
     }
 
     Path jar() {
