@@ -12,6 +12,7 @@ import io.quorate.peer.convergence.Convergence;
 import io.quorate.replication.api.LeaderReplica;
 import java.io.IOException;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -34,8 +35,10 @@ public final class ConvergenceAction implements Action {
     if (errors.any()) {
       exchange.refuse(errors);
     } else {
-      AsyncResponse.respond(
-          exchange, leader.convergence(timeoutNanos), result -> Response.json(json(result)));
+      CompletableFuture<Convergence> awaited =
+          leader.convergence(timeoutNanos).toCompletableFuture();
+      exchange.whenDropped(() -> awaited.cancel(false));
+      AsyncResponse.respond(exchange, awaited, result -> Response.json(json(result)));
     }
   }
 

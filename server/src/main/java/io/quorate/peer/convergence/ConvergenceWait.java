@@ -39,12 +39,16 @@ public final class ConvergenceWait {
     this.deadlineNanos = deadlineNanos;
   }
 
+  /** Cancelling the result ends the wait. */
   public CompletionStage<Convergence> start() {
     loop.execute(this::poll);
     return result;
   }
 
   private void poll() {
+    if (result.isCancelled()) {
+      return;
+    }
     try {
       evaluate(clusterState.get());
     } catch (RuntimeException bug) {

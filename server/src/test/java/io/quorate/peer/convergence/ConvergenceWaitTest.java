@@ -70,6 +70,18 @@ class ConvergenceWaitTest {
   }
 
   @Test
+  void cancelledWaitStopsPolling() {
+    ConvergenceWait wait =
+        new ConvergenceWait(
+            loop,
+            () -> clusterState(polls.incrementAndGet() > 0, false),
+            CompletableFuture::new,
+            System.nanoTime() + LONG_NANOS);
+    loop.submit(() -> wait.start().toCompletableFuture().cancel(false)).syncUninterruptibly();
+    assertThat(loop.submit(polls::get).syncUninterruptibly().getNow()).isZero();
+  }
+
+  @Test
   void failedPollFailsTheWait() {
     ConvergenceWait wait =
         new ConvergenceWait(
