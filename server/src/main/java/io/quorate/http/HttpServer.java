@@ -87,7 +87,7 @@ public final class HttpServer {
             ? null
             : new Forwarding(
                 alwaysForward,
-                new ForwardQueues(toLeader),
+                new ForwardQueues(toLeader, options.load()),
                 Budgets.bodies(MemoryUse.FORWARDED_BODIES, options, memory),
                 this::dispatchToCurrentRole);
     this.budgets = Budgets.of(options, memory, toLeader);

@@ -27,6 +27,7 @@ final class FollowerFacade implements FollowerReplica, PublishedRole {
 
   private volatile boolean caughtUp;
   private volatile boolean removed;
+  private volatile @Nullable Membership membership;
   private volatile boolean joining;
   private volatile boolean lagging;
   private volatile boolean leaderCutOff;
@@ -45,6 +46,7 @@ final class FollowerFacade implements FollowerReplica, PublishedRole {
     caughtUp = core.isCaughtUp();
     removed = core.view().removed();
     Membership members = core.state().membership();
+    membership = members;
     joining = members != null && members.isJoining();
     lagging = core.view().lagging();
     leaderCutOff = core.hasCutOffLeader(System.nanoTime());
@@ -91,6 +93,11 @@ final class FollowerFacade implements FollowerReplica, PublishedRole {
   @Override
   public boolean isRemoved() {
     return removed;
+  }
+
+  @Override
+  public @Nullable Membership membership() {
+    return membership;
   }
 
   @Override

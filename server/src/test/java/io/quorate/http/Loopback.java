@@ -25,8 +25,15 @@ public final class Loopback implements AutoCloseable {
 
   private static final int TIMEOUT_MILLIS = 10_000;
 
-  private final EventLoopGroup loops =
-      new MultiThreadIoEventLoopGroup(2, NioIoHandler.newFactory());
+  private final EventLoopGroup loops;
+
+  public Loopback() {
+    this(2);
+  }
+
+  public Loopback(int eventLoops) {
+    loops = new MultiThreadIoEventLoopGroup(eventLoops, NioIoHandler.newFactory());
+  }
 
   /** A server that forwards to the leader: by default, or only if the client requests it. */
   public static HttpServer forwardingServer(

@@ -5,6 +5,7 @@ import io.quorate.core.Node;
 import io.quorate.core.data.EpochState;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
+import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.QuorumPolicy;
@@ -42,6 +43,8 @@ public final class TestFollower implements FollowerReplica {
 
   public boolean caughtUp = true;
 
+  public volatile long defaultTimeoutNanos = 5_000_000_000L;
+
   /** Each call of {@link #isCaughtUp} takes its result from the next of these, if there is one. */
   public final ArrayDeque<BooleanSupplier> checks = new ArrayDeque<>();
 
@@ -71,6 +74,13 @@ public final class TestFollower implements FollowerReplica {
   @Override
   public boolean isReconfiguring() {
     return false;
+  }
+
+  /** Five nodes, with a default quorum of two followers. */
+  @Override
+  public Membership membership() {
+    return new Membership(
+        List.of("http://a", "http://b", "http://c", "http://d", "http://e"), 1, 2, 0, 0);
   }
 
   @Override
@@ -140,7 +150,7 @@ public final class TestFollower implements FollowerReplica {
 
   @Override
   public long defaultTimeoutNanos() {
-    return 5_000_000_000L;
+    return defaultTimeoutNanos;
   }
 
   @Override

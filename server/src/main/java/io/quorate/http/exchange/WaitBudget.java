@@ -27,6 +27,16 @@ public final class WaitBudget {
     return Problem.unavailable("too many requests of this kind are waiting already");
   }
 
+  /** The heap that a waiting request retains, without its body. */
+  public static long bytesOf(Exchange exchange) {
+    return WAIT_BYTES + exchange.heapBytes();
+  }
+
+  /** Whether this many more bytes would fit now, without the reserve. */
+  public boolean fits(long bytes) {
+    return account.fits(bytes);
+  }
+
   /** Whether this request may wait. */
   public boolean admits(Exchange exchange) {
     return !account.isFull() || (exchange.isRenewalOrDelete() && !reserve.isFull());
@@ -38,7 +48,7 @@ public final class WaitBudget {
    * @param parsedBytes the heap that the wait retains beyond the exchange
    */
   public Runnable charge(Exchange exchange, long parsedBytes) {
-    long bytes = WAIT_BYTES + exchange.heapBytes() + parsedBytes;
+    long bytes = bytesOf(exchange) + parsedBytes;
     MemoryAccount charged = account.isFull() && exchange.isRenewalOrDelete() ? reserve : account;
     ConnectionActivity connection = exchange.traffic();
     charged.add(bytes);

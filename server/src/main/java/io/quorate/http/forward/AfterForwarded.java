@@ -17,7 +17,7 @@ public record AfterForwarded(Action write, Forwarding forwarding) implements Act
     if (queue == null) {
       write.handle(exchange);
     } else if (ForwardedRequest.admit(exchange, forwarding.bodies())) {
-      queue.add(exchange, forwarding.bodies(), write);
+      queue.addLocal(exchange, forwarding.bodies(), write);
     }
   }
 

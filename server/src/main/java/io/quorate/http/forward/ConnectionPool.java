@@ -4,6 +4,8 @@ import io.netty.channel.Channel;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.Promise;
 import java.util.ArrayDeque;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -20,7 +22,7 @@ final class ConnectionPool {
   private final ArrayDeque<Channel> idle = new ArrayDeque<>();
 
   /** Oldest first. Each belongs to a request, so MAX_REQUESTS limits them. */
-  private final ArrayDeque<Promise<Channel>> waiting = new ArrayDeque<>();
+  private final Set<Promise<Channel>> waiting = new LinkedHashSet<>();
 
   /** Connections that are in use or being opened. Invariant: at most {@link #capacity}. */
   private int acquired;
@@ -35,8 +37,18 @@ final class ConnectionPool {
 
   /** Completes the promise with a connection, which must be released once. */
   void acquire(Promise<Channel> promise) {
-    waiting.add(promise);
-    serve();
+    if (isExhausted() || hasWaiters()) {
+      waiting.add(promise);
+    } else {
+      supply(promise);
+    }
+  }
+
+  /**
+   * Forgets a promise that still waits. A pool may stay exhausted for longer than its waiters live.
+   */
+  void withdraw(Promise<Channel> promise) {
+    waiting.remove(promise);
   }
 
   void release(Channel channel) {
@@ -60,8 +72,9 @@ final class ConnectionPool {
     serving = true;
     try {
       while (acquired < capacity && hasWaiters()) {
-        acquired++;
-        supply(waiting.remove());
+        Promise<Channel> oldest = waiting.iterator().next();
+        waiting.remove(oldest);
+        supply(oldest);
       }
     } finally {
       serving = false;
@@ -69,6 +82,7 @@ final class ConnectionPool {
   }
 
   private void supply(Promise<Channel> promise) {
+    acquired++;
     for (Channel channel = idle.poll(); channel != null; channel = idle.poll()) {
       if (isUsable.test(channel)) {
         promise.setSuccess(channel);

@@ -22,8 +22,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Forwards requests of one client connection in their order, pipelined on one connection to the
- * leader. Requests wait while there is no leader. A queue ends when it is empty. Owned by the
- * client connection's event loop.
+ * leader. A request that needs another {@link Lane} waits for the earlier ones. Requests also wait
+ * while there is no leader. A queue ends when it is empty. Owned by the client connection's event
+ * loop.
  */
 final class ForwardQueue implements LeaderConnectionHandler.Receiver {
   /** Backoff before the first retry. Doubles on each retry, up to {@link #MAX_BACKOFF_MILLIS}. */
@@ -43,7 +44,6 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
   private final FollowerReplica follower;
   private final LeaderSearch search;
   private final LeaderConnections connections;
-  private final LeaderConnections.Lane lane;
   private final EventLoop loop;
   private final Runnable onEnd;
   private final Future<?> polling;
@@ -72,6 +72,12 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
   /** Identifies the current attempt to connect. Results of earlier attempts are ignored. */
   private int attempt;
 
+  /** The lane of the current attempt. Invariant: accepts each request in {@link #sent}. */
+  private Lane lane;
+
+  /** Withdraws the current attempt from the waiters of its pool. */
+  private Runnable withdraw = () -> {};
+
   private int waitsForUrl;
   private long backoffMillis = INITIAL_BACKOFF_MILLIS;
 
@@ -81,13 +87,13 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
   /** Why the latest request in {@link #returned} must be resent. */
   private String retryReason = "";
 
-  /** Waiting for a second poll gives a former leader time to respond. */
-  private boolean replacedAtLastPoll;
+  /** How many polls have found that another node leads than the one of the last attempt. */
+  private int pollsSinceReplaced;
 
   ForwardQueue(
       FollowerReplica follower,
       LeaderConnections connections,
-      LeaderConnections.Lane lane,
+      Lane lane,
       EventLoop loop,
       Runnable onEnd) {
     this.follower = follower;
@@ -100,19 +106,19 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
         loop.scheduleWithFixedDelay(this::poll, POLL_MILLIS, POLL_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  /**
-   * Adds a request whose body is reserved in the budget.
-   *
-   * @param local executes the request in its turn; null to forward it
-   */
-  void add(Exchange exchange, MemoryAccount bodies, @Nullable Action local) {
-    if (lane == LeaderConnections.Lane.WAIT) {
+  /** Adds a write that this node executes in its turn. Its body is reserved in the budget. */
+  void addLocal(Exchange exchange, MemoryAccount bodies, Action write) {
+    long timeoutNanos = follower.defaultTimeoutNanos();
+    add(new ForwardedRequest(exchange, Lane.DEFAULT_QUORUM, timeoutNanos, bodies, () -> {}, write));
+  }
+
+  void add(ForwardedRequest request) {
+    Exchange exchange = request.exchange();
+    if (lane == Lane.WAIT) {
       exchange.whenDropped(this::drop, this::endWait);
     } else {
       exchange.whenDropped(this::drop);
     }
-    ForwardedRequest request =
-        new ForwardedRequest(exchange, follower.defaultTimeoutNanos(), bodies, local);
     // A write that this node held while it was the leader gets here after later ones.
     ArrayDeque<ForwardedRequest> later = new ArrayDeque<>(0);
     while (!unsent.isEmpty() && unsent.getLast().arrivedAfter(request)) {
@@ -160,7 +166,7 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
    */
   private Optional<LeaderAddress> target() {
     Optional<LeaderAddress> found = search.found();
-    boolean forKeys = lane == LeaderConnections.Lane.DATA || lane == LeaderConnections.Lane.WAIT;
+    boolean forKeys = lane.isOrdered() || lane == Lane.WAIT;
     return found.isEmpty() && forKeys ? search.beforeRemoval() : found;
   }
 
@@ -169,12 +175,11 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
   }
 
   private void findLeader(ForwardedRequest first) {
+    lane = first.lane();
     Optional<LeaderAddress> found = target();
     String url = found.map(LeaderAddress::peerUrl).orElse(null);
-    boolean waits = lane == LeaderConnections.Lane.WAIT;
-    if (url != null
-        && (waits || lane == LeaderConnections.Lane.DATA)
-        && first.exchange().followsPendingWrite()) {
+    boolean waits = lane == Lane.WAIT;
+    if (url != null && (waits || lane.isOrdered()) && first.exchange().followsPendingWrite()) {
       retryLater("has not completed an earlier write of this connection");
     } else if (url != null && waits && connections.isExhausted(loop, url, lane)) {
       String reason = "too many writes wait through this node; send them to the leader";
@@ -239,24 +244,35 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
 
   private void connect(String url) {
     leaderUrl = url;
-    replacedAtLastPoll = false;
+    pollsSinceReplaced = 0;
     state = State.CONNECTING;
     int thisAttempt = ++attempt;
-    connections.acquire(
-        loop,
-        url,
-        lane,
-        (acquired, failure) -> {
-          if (state != State.CONNECTING || attempt != thisAttempt) {
-            if (acquired != null) {
-              acquired.returnToPool();
-            }
-          } else if (acquired == null) {
-            retryLater(TlsFailure.describe(failure).orElse("cannot be reached"));
-          } else {
-            onConnected(acquired);
-          }
-        });
+    Runnable withdrawThis =
+        connections.acquire(
+            loop,
+            url,
+            lane,
+            (acquired, failure) -> {
+              if (state != State.CONNECTING || attempt != thisAttempt) {
+                if (acquired != null) {
+                  acquired.returnToPool();
+                }
+              } else if (acquired == null) {
+                retryLater(TlsFailure.describe(failure).orElse("cannot be reached"));
+              } else {
+                onConnected(acquired);
+              }
+            });
+    if (attempt == thisAttempt) { // the callback may have begun the next attempt already
+      withdraw = withdrawThis;
+    }
+  }
+
+  private void stopConnecting() {
+    if (state == State.CONNECTING) {
+      withdraw.run();
+      state = State.READY;
+    }
   }
 
   private void onConnected(LeaderConnectionHandler acquired) {
@@ -271,7 +287,9 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
   }
 
   private boolean canSend() {
-    return !unsent.isEmpty() && !unsent.element().isLocal();
+    return !unsent.isEmpty()
+        && !unsent.element().isLocal()
+        && lane.accepts(unsent.element().lane());
   }
 
   private void sendAll(LeaderConnectionHandler open) {
@@ -286,8 +304,8 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
   private void poll() {
     String current = currentUrl();
     boolean replaced = current != null && !current.equals(leaderUrl);
-    boolean abandon = replaced && replacedAtLastPoll;
-    replacedAtLastPoll = replaced;
+    pollsSinceReplaced = replaced ? pollsSinceReplaced + 1 : 0;
+    boolean abandon = pollsSinceReplaced > 1; // which gives a former leader time to respond
     Predicate<ForwardedRequest> overdue = each -> each.remainingNanos() + each.graceNanos() < 0;
     giveUp(returned, overdue, retryReason);
     giveUp(unsent, overdue, "did not respond in time");
@@ -298,7 +316,11 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
       if (unsent.isEmpty()) {
         end();
       } else if (state == State.CONNECTING && abandon) {
+        stopConnecting();
         retryLater("no longer leads");
+      } else if (state == State.CONNECTING && unsent.element().lane() != lane) {
+        stopConnecting(); // the request that needed this lane has timed out
+        advance();
       }
     } else if (sent.element().hasStalled(open.silenceNanos(now), leaderUrl.equals(current), now)) {
       open.fail("did not respond in time");
@@ -306,7 +328,19 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
       // Only the former leader knows the outcome of a request that cannot be resent.
       // A waiting write is better off at the new one than learning that at the end of its wait.
       open.fail("no longer leads");
+    } else if (abandon && formerLeaderHangs(open.silenceNanos(now))) {
+      open.fail("no longer leads, and does not respond");
     }
+  }
+
+  /**
+   * A former leader gets only the default timeout. With a client's own, one that hangs could block
+   * the later requests of this queue for an hour.
+   */
+  private boolean formerLeaderHangs(long silenceNanos) {
+    long replacedNanos = TimeUnit.MILLISECONDS.toNanos(pollsSinceReplaced * POLL_MILLIS);
+    return Math.min(silenceNanos, replacedNanos)
+        > follower.defaultTimeoutNanos() + sent.element().graceNanos();
   }
 
   @Override
@@ -401,6 +435,7 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
   }
 
   private void end() {
+    stopConnecting();
     if (state != State.ENDED) {
       state = State.ENDED;
       polling.cancel(false);

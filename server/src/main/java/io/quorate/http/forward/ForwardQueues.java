@@ -2,8 +2,9 @@ package io.quorate.http.forward;
 
 import io.quorate.http.exchange.Caller;
 import io.quorate.http.exchange.Exchange;
-import io.quorate.http.exchange.Paths;
-import io.quorate.http.exchange.Permission;
+import io.quorate.http.exchange.HttpOptions;
+import io.quorate.http.exchange.WaitBudget;
+import io.quorate.memory.MemoryAccount;
 import io.quorate.replication.api.FollowerReplica;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -12,18 +13,34 @@ import org.jspecify.annotations.Nullable;
 /** The queue of each client connection that has requests being forwarded. Thread-safe. */
 public final class ForwardQueues {
   private final LeaderConnections connections;
+  private final LaneShares shares;
 
   /** Each entry is used only by the event loop of its connection. */
   private final Map<Caller, ForwardQueue> queues = new ConcurrentHashMap<>();
 
-  public ForwardQueues(LeaderConnections connections) {
+  public ForwardQueues(LeaderConnections connections, HttpOptions.Load limits) {
     this.connections = connections;
+    this.shares = new LaneShares(limits);
   }
 
-  /** Returns the queue for a request. Only plain reads and writes share one. */
-  ForwardQueue queueFor(Exchange exchange, FollowerReplica follower) {
-    LeaderConnections.Lane lane = lane(exchange);
-    if (lane != LeaderConnections.Lane.DATA) {
+  /** Adds a request to its queue, or refuses it. */
+  void forward(Exchange exchange, FollowerReplica follower, MemoryAccount bodies) {
+    Lane lane = LaneSelector.select(exchange, follower.membership());
+    Runnable releaseShare = shares.tryCharge(lane, exchange, bodies);
+    if (releaseShare == null) {
+      // On an open connection, refusals would pile up behind a blocked request, up to MAX_REQUESTS.
+      exchange.respond(exchange.refusal(WaitBudget.full()).closing());
+    } else if (ForwardedRequest.admit(exchange, bodies)) {
+      long timeoutNanos = follower.defaultTimeoutNanos();
+      queueFor(exchange, follower, lane)
+          .add(new ForwardedRequest(exchange, lane, timeoutNanos, bodies, releaseShare, null));
+    } else {
+      releaseShare.run();
+    }
+  }
+
+  private ForwardQueue queueFor(Exchange exchange, FollowerReplica follower, Lane lane) {
+    if (!lane.isOrdered()) {
       return new ForwardQueue(follower, connections, lane, exchange.loop(), () -> {});
     }
     return queues.computeIfAbsent(
@@ -36,19 +53,5 @@ public final class ForwardQueues {
   /** Returns the queue of the request's connection; null if nothing is being forwarded. */
   @Nullable ForwardQueue existing(Exchange exchange) {
     return queues.isEmpty() ? null : queues.get(exchange.caller());
-  }
-
-  private static LeaderConnections.Lane lane(Exchange exchange) {
-    if (exchange.isWaitingWrite()) {
-      return LeaderConnections.Lane.WAIT;
-    }
-    String path = exchange.target().path();
-    if (path.equals(Paths.FIGURES) || path.equals(Paths.SNAPSHOT)) {
-      return LeaderConnections.Lane.STREAM;
-    }
-    Permission permission = exchange.match().permission();
-    return permission == Permission.ADMIN || permission == Permission.METRICS
-        ? LeaderConnections.Lane.CONTROL
-        : LeaderConnections.Lane.DATA;
   }
 }

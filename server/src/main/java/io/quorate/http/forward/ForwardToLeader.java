@@ -34,13 +34,10 @@ public final class ForwardToLeader implements Action {
       redirect.handle(exchange); // prevents forwarding loops
       return;
     }
-    if (!ForwardedRequest.admit(exchange, bodies)) {
-      return;
-    }
     if (follower.isRemoved()) {
       exchange.traffic().startDraining();
     }
-    queues.queueFor(exchange, follower).add(exchange, bodies, null);
+    queues.forward(exchange, follower, bodies);
   }
 
   @Override

@@ -54,7 +54,9 @@ final class ForwardedRequest {
       Pattern.compile("(?m)^location: .*&ticket=([0-9]{1,18})$");
 
   private final Exchange exchange;
+  private final Lane lane;
   private final MemoryAccount bodies;
+  private final Runnable releaseShare;
   private final long startNanos;
   private final long deadlineNanos;
 
@@ -81,12 +83,20 @@ final class ForwardedRequest {
 
   /**
    * @param bodies the budget in which the caller has reserved the body
+   * @param releaseShare credits the request to the share of its lane
    */
   ForwardedRequest(
-      Exchange exchange, long defaultTimeoutNanos, MemoryAccount bodies, @Nullable Action local) {
+      Exchange exchange,
+      Lane lane,
+      long defaultTimeoutNanos,
+      MemoryAccount bodies,
+      Runnable releaseShare,
+      @Nullable Action local) {
     this.exchange = exchange;
     this.body = exchange.body();
     this.bodies = bodies;
+    this.lane = lane;
+    this.releaseShare = releaseShare;
     this.local = local;
     this.releaseHead = exchange.waits().charge(exchange, 0);
     exchange.traffic().addRetained(body.length);
@@ -140,6 +150,10 @@ final class ForwardedRequest {
 
   Exchange exchange() {
     return exchange;
+  }
+
+  Lane lane() {
+    return lane;
   }
 
   boolean arrivedAfter(ForwardedRequest other) {
@@ -282,6 +296,7 @@ final class ForwardedRequest {
     exchange.traffic().addRetained(-body.length);
     body = NO_BODY;
     if (releaseHead != null) {
+      releaseShare.run();
       releaseHead.run();
       releaseHead = null;
     }

@@ -55,7 +55,7 @@ public final class InternalRequest implements LeaderConnectionHandler.Receiver {
     connections.acquire(
         loop,
         url,
-        LeaderConnections.Lane.CONTROL,
+        Lane.CONTROL,
         (connection, failure) -> {
           if (connection == null) {
             onFailure(ConnectionFailure.describe(Objects.requireNonNull(failure)));

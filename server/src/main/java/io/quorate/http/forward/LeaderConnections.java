@@ -31,19 +31,6 @@ public final class LeaderConnections {
 
   private static final int MAX_CONTROL_POOL_SIZE = 8;
 
-  /** Each kind of request has its own pools, so that it cannot block the others. */
-  enum Lane {
-    DATA,
-    /** Unbounded streams, and snapshots. */
-    STREAM,
-    /** Writes that wait for their condition. Each has a connection to itself. */
-    WAIT,
-    /** Requests for the reports of other members, which may be frozen. */
-    REPORT,
-    /** The requests of administrators and of this node itself. */
-    CONTROL
-  }
-
   private record PoolKey(EventLoop loop, String url, Lane lane, boolean encrypted) {}
 
   /** How long to use plaintext with a peer that does not support TLS yet. */
@@ -83,13 +70,15 @@ public final class LeaderConnections {
    * Acquires an idle connection to the node at this URL, or opens one.
    *
    * @param callback receives the connection or the failure, on {@code loop}
+   * @return stops waiting for a free connection, if run on {@code loop}. The callback is still
+   *     called if a connection is being opened for it
    */
-  void acquire(
+  Runnable acquire(
       EventLoop loop,
       String url,
       Lane lane,
       BiConsumer<@Nullable LeaderConnectionHandler, @Nullable Throwable> callback) {
-    acquire(keyOf(loop, url, lane), callback);
+    return acquire(keyOf(loop, url, lane), callback);
   }
 
   /** Whether {@link #acquire} would wait for a connection that is in use. Call on the loop. */
@@ -104,7 +93,7 @@ public final class LeaderConnections {
         loop, url, lane, !plain && (url.startsWith("https:") || credentials.triesToEncrypt()));
   }
 
-  private void acquire(
+  private Runnable acquire(
       PoolKey key, BiConsumer<@Nullable LeaderConnectionHandler, @Nullable Throwable> callback) {
     Promise<Channel> acquired = key.loop().newPromise();
     acquired.addListener(
@@ -124,6 +113,7 @@ public final class LeaderConnections {
     } else {
       key.loop().execute(() -> pool(key).acquire(acquired));
     }
+    return () -> pool(key).withdraw(acquired);
   }
 
   /** Returns the Authorization value for this node's own requests; empty if there is none. */
@@ -142,7 +132,8 @@ public final class LeaderConnections {
   private ConnectionPool pool(PoolKey key) {
     int capacity =
         switch (key.lane()) {
-          case DATA, STREAM, WAIT -> poolSize;
+          case READ, LOW_QUORUM, DEFAULT_QUORUM, HIGH_QUORUM, ALL_FOLLOWERS, STREAM, WAIT ->
+              poolSize;
           case REPORT, CONTROL -> MAX_CONTROL_POOL_SIZE;
         };
     return pools.computeIfAbsent(

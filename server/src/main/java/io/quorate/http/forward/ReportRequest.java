@@ -55,7 +55,7 @@ public final class ReportRequest implements LeaderConnectionHandler.Receiver {
 
   /** Whether earlier requests occupy all connections to the member. */
   public boolean wouldQueue() {
-    return connections.isExhausted(exchange.loop(), url, LeaderConnections.Lane.REPORT);
+    return connections.isExhausted(exchange.loop(), url, Lane.REPORT);
   }
 
   /**
@@ -69,7 +69,7 @@ public final class ReportRequest implements LeaderConnectionHandler.Receiver {
     connections.acquire(
         exchange.loop(),
         url,
-        LeaderConnections.Lane.REPORT,
+        Lane.REPORT,
         (acquired, failure) -> {
           if (acquired == null) {
             onFailure(ConnectionFailure.describe(Objects.requireNonNull(failure)));

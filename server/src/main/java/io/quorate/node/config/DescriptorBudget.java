@@ -21,8 +21,8 @@ public record DescriptorBudget(long limit) {
   /** Enough for the files, the peers of the largest cluster, forwarding and excess connections. */
   private static final long MAX_RESERVE = 4096;
 
-  /** Forwarding may use the limit divided by this. */
-  private static final int FORWARDING_SHARE = 8;
+  /** Each of the seven large lanes of forwarding may use the limit divided by this. */
+  private static final int FORWARDING_SHARE = 16;
 
   private static final Path LINUX_LIMITS = Path.of("/proc/self/limits");
   private static final Pattern OPEN_FILES = Pattern.compile("Max open files +([0-9]{1,18}) ");
@@ -54,7 +54,7 @@ public record DescriptorBudget(long limit) {
     return (int) Math.min(configured, Math.max(limit / 2, limit - MAX_RESERVE));
   }
 
-  /** How many connections to the leader each event loop may open for forwarding. */
+  /** How many connections to the leader each event loop may open for each lane of forwarding. */
   public int forwardingConnections(int eventLoops) {
     return (int)
         Math.max(

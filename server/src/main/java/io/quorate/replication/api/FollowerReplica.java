@@ -1,7 +1,9 @@
 package io.quorate.replication.api;
 
+import io.quorate.core.data.Membership;
 import io.quorate.core.follower.LeaderAddress;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** What a follower offers to its HTTP pipeline. Any thread may call. */
 public interface FollowerReplica extends Replica {
@@ -23,6 +25,9 @@ public interface FollowerReplica extends Replica {
 
   /** Whether this node follows a leader whose release has no leases of keys. */
   boolean leaderLacksLeases();
+
+  /** The nodes and default quorum of the cluster, as last known; null before this node has any. */
+  @Nullable Membership membership();
 
   /** The URL that the leader advertises to clients; empty when none is known. */
   default Optional<String> leaderUrl() {

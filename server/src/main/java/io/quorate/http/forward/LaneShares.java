@@ -1,0 +1,86 @@
+package io.quorate.http.forward;
+
+import io.quorate.http.exchange.Caller;
+import io.quorate.http.exchange.Exchange;
+import io.quorate.http.exchange.HttpOptions;
+import io.quorate.http.exchange.WaitBudget;
+import io.quorate.memory.MemoryAccount;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the {@linkplain Lane#isRationed rationed} lanes from taking all of the node's client
+ * connections, pending requests or memory. A lane may take only as much as it leaves free. So a
+ * blocked lane stops at a half, and the next one at half of the rest. Thread-safe.
+ */
+final class LaneShares {
+
+  /** A lane may always have this much, so that a renewal with any quorum fits into a full node. */
+  private static final long MIN_BYTES = 32 << 10;
+
+  private static final class Usage {
+    /** The number of requests of each client connection that has any. */
+    final Map<Caller, Integer> connections = new HashMap<>();
+
+    int requests;
+
+    /** Of heads and bodies. */
+    long bytes;
+  }
+
+  private final HttpOptions.Load limits;
+  private final Map<Lane, Usage> lanes = new EnumMap<>(Lane.class);
+
+  LaneShares(HttpOptions.Load limits) {
+    this.limits = limits;
+  }
+
+  /**
+   * Charges a request to its lane.
+   *
+   * @param bodies the budget in which the body is going to be reserved
+   * @return to be run once, when the request ends; null if the lane has used up its share
+   */
+  @Nullable Runnable tryCharge(Lane lane, Exchange exchange, MemoryAccount bodies) {
+    if (!lane.isRationed()) {
+      return () -> {};
+    }
+    Caller caller = exchange.caller();
+    long bytes = WaitBudget.bytesOf(exchange) + exchange.body().length;
+    synchronized (this) {
+      Usage usage = lanes.computeIfAbsent(lane, unused -> new Usage());
+      if (!hasPlace(usage, caller) || !hasMemory(usage, exchange, bodies)) {
+        return null;
+      }
+      usage.connections.merge(caller, 1, Integer::sum);
+      usage.requests++;
+      usage.bytes += bytes;
+      return () -> credit(usage, caller, bytes);
+    }
+  }
+
+  private boolean hasPlace(Usage usage, Caller caller) {
+    int freeRequests = limits.maxRequests();
+    int freeConnections = limits.maxConnections();
+    for (Usage each : lanes.values()) {
+      freeRequests -= each.requests;
+      freeConnections -= each.connections.size();
+    }
+    return usage.requests < freeRequests
+        && (usage.connections.size() < freeConnections || usage.connections.containsKey(caller));
+  }
+
+  private static boolean hasMemory(Usage usage, Exchange exchange, MemoryAccount bodies) {
+    return usage.bytes < MIN_BYTES
+        || (exchange.waits().fits(usage.bytes)
+            && bodies.fits(usage.bytes + exchange.body().length));
+  }
+
+  private synchronized void credit(Usage usage, Caller caller, long bytes) {
+    usage.connections.computeIfPresent(caller, (same, count) -> count == 1 ? null : count - 1);
+    usage.requests--;
+    usage.bytes -= bytes;
+  }
+}
