@@ -35,7 +35,7 @@ final class SegmentWriter {
    *
    * @param written position through which records were written at that time
    * @param bytes capacity for groups after that position
-   * @param full whether the file system has refused the space for more
+   * @param full whether the disk lacks the space for more
    */
   record Capacity(long written, long bytes, boolean full) {}
 
@@ -297,6 +297,11 @@ final class SegmentWriter {
 
   void endPause() {
     pausePosition = Long.MAX_VALUE;
+  }
+
+  /** See {@link PreallocatedSegment#leaveFree}. Any thread. */
+  void leaveFree(long bytes) {
+    spare.leaveFree(bytes);
   }
 
   int segmentBytes() {

@@ -74,9 +74,6 @@ public final class SnapshotTask {
   /** An estimate of the file's size; 0 without {@link #limitLog}. */
   private long expectedBytes;
 
-  /** Where the log pauses while the disk has enough space. */
-  private long limitPosition = Long.MAX_VALUE;
-
   /** End of the log after all entries were read; {@link #UNKNOWN} before that is known. */
   private volatile long through = UNKNOWN;
 
@@ -90,15 +87,19 @@ public final class SnapshotTask {
   }
 
   /**
-   * Makes the log wait for this snapshot once it reaches its limit, or would take the disk space
-   * that the snapshot needs. Otherwise the log would grow for as long as the snapshot is slow or is
-   * cut short by restarts, and on a full disk no snapshot can replace it. Call it before any step.
+   * Keeps the log within its limit, and out of the disk space that this snapshot needs. Otherwise
+   * the log would grow for as long as the snapshot is slow or is cut short by restarts, and on a
+   * full disk no snapshot can replace it. Call it before any step.
    */
   void limitLog(long storeBytes) {
     expectedBytes = storeBytes;
+    reserveRemainingSpace();
     long dataBytes = Math.max(storeBytes, log.segments().segmentBytes());
-    limitPosition = log.scheduler().limitPosition(dataBytes);
-    log.segments().pauseAfter(limitPosition);
+    long limitPosition = log.scheduler().limitPosition(dataBytes);
+    // Once failed snapshots have let the log pass its limit, each retry would stop all writes.
+    if (head.position() <= limitPosition || !log.scheduler().wasAborted()) {
+      log.segments().pauseAfter(limitPosition);
+    }
   }
 
   /** Obsolete files are deleted at once when the log is closing. Call it before any step. */
@@ -106,14 +107,12 @@ public final class SnapshotTask {
     closing = logIsClosing;
   }
 
-  private void pauseLogIfSpaceIsShort() throws IOException {
-    // A log that pauses now may still complete its spare segment, and begin another.
-    long neededBytes = expectedBytes - offset + 2L * log.segments().segmentBytes();
-    if (expectedBytes > offset && storage.usableBytes() < neededBytes) {
-      log.segments().pauseAfter(0);
-    } else {
-      log.segments().pauseAfter(limitPosition);
-    }
+  /**
+   * The log still fills the segments that it has. If it is refused the next one, it reports a full
+   * disk a segment ahead of refusing writes, so a leader has time to hand over.
+   */
+  private void reserveRemainingSpace() {
+    log.segments().leaveFree(Math.max(0, expectedBytes - offset));
   }
 
   /**
@@ -159,7 +158,6 @@ public final class SnapshotTask {
   }
 
   private Phase write() throws IOException {
-    pauseLogIfSpaceIsShort();
     StorageFile out = file;
     if (out == null) {
       out = storage.create(unfinished);
@@ -179,6 +177,7 @@ public final class SnapshotTask {
     int length = bytes.remaining();
     out.write(bytes, offset);
     offset += length;
+    reserveRemainingSpace();
     if (offset - fsyncedOffset >= FSYNC_BYTES) {
       out.fsync();
       fsyncedOffset = offset;
@@ -190,6 +189,7 @@ public final class SnapshotTask {
     append(out, writer.end(through));
     out.fsync();
     out.close();
+    log.segments().leaveFree(0);
     summary = Snapshots.read(storage, unfinished, head.incarnation(), Snapshots.VERIFY_ONLY);
     log.commit().requestFsync(through);
     log.queue().wake();
@@ -234,6 +234,7 @@ public final class SnapshotTask {
     cause = error;
     phase = Phase.ABORTED;
     log.segments().endPause();
+    log.segments().leaveFree(0);
     log.scheduler().aborted(log.nanoTime());
     try {
       if (file != null) {

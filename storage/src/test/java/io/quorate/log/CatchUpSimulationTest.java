@@ -75,7 +75,7 @@ final class CatchUpSimulationTest {
             "catch-up: the log never waits for a slow snapshot",
             Invariant.DISK_USE_IS_BOUNDED,
             "SnapshotTask.java",
-            "limitPosition = log.scheduler().limitPosition(dataBytes);",
+            "log.segments().pauseAfter(limitPosition);",
             ""),
         Mutant.of(
             "catch-up: the log still waits after the snapshot",

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The spare segment, which is allocated ahead of time so that the log can roll over at once and
- * refuse writes before the file system is full. One thread.
+ * refuse writes before the file system is full. One thread, except for {@link #leaveFree}.
  */
 public final class PreallocatedSegment {
 
@@ -31,8 +31,16 @@ public final class PreallocatedSegment {
   /** Whether overwriting an existing segment allocates new disk space. */
   private boolean copiesOnWrite;
 
+  /** Free space that a new segment must not take. */
+  private volatile long reservedBytes;
+
   public PreallocatedSegment(Storage storage) {
     this.storage = storage;
+  }
+
+  /** From now on, the disk counts as full if a new segment would leave less than this free. */
+  public void leaveFree(long bytes) {
+    reservedBytes = bytes;
   }
 
   public boolean isReady() {
@@ -145,7 +153,7 @@ public final class PreallocatedSegment {
   }
 
   private StorageFile begin(long next, long wantedBytes) throws IOException {
-    if (storage.usableBytes() < (copiesOnWrite ? 2 : 1) * wantedBytes) {
+    if (reservedBytes + (copiesOnWrite ? 2 : 1) * wantedBytes > storage.usableBytes()) {
       throw new NoSpaceException("not enough free space for a segment in " + storage.name());
     }
     StorageFile segment = storage.create(SegmentFormat.name(next));

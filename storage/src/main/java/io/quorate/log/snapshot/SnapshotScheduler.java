@@ -76,6 +76,11 @@ public final class SnapshotScheduler {
     return position + snapshotBytes + 2 * Math.max(intervalBytes(), dataBytes);
   }
 
+  /** Whether the last snapshot that has ended was aborted. */
+  public synchronized boolean wasAborted() {
+    return aborted;
+  }
+
   public synchronized void begun() {
     if (inProgress) {
       throw new IllegalStateException("a snapshot is already in progress");
