@@ -100,6 +100,19 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, instance: a}
             exp_annotations: {summary: "the log disk of a is full"}
+  - name: a disk that stays nearly full, and one that a temporary file fills
+    interval: 5s
+    input_series:
+      - {series: 'quorate_problem{instance="a", kind="disk_nearly_full"}', values: "1x30"}
+      - {series: 'quorate_problem{instance="b", kind="disk_nearly_full"}', values: "0x20 1x5 0x3"}
+    alert_rule_test:
+      - eval_time: 120s
+        alertname: LogDiskNearlyFull
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "the log disk of a is nearly full"
+              description: Free space on the disk, or enlarge it.
   - name: a disk that stays slow, and a single slow fsync
     interval: 5s
     input_series:

@@ -82,6 +82,13 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} has set damaged files aside; check its disk"
+      - alert: LogDiskNearlyFull
+        expr: max without (kind) (quorate_problem{kind="disk_nearly_full"}) == 1
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "the log disk of {{ $labels.instance }} is nearly full"
+          description: Free space on the disk, or enlarge it.
       - alert: LogDiskFull
         expr: max without (kind) (quorate_problem{kind="disk_full"}) == 1 or quorate_log_room_bytes == 0
         for: 15s

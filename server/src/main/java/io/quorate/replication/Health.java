@@ -107,6 +107,7 @@ final class Health {
     if (driver.persistence().problem() == null && driver.core().state().disk().isFull()) {
       problems.add(Persistence.DISK_FULL);
     }
+    driver.persistence().checkSpace(driver.store().sizeBytes()).ifPresent(problems::add);
     driver.diskHealth().problem().ifPresent(problems::add);
     if (driver.persistence().hasDamagedFiles()) {
       problems.add(Kind.DAMAGED_FILES.warning("damaged files were set aside in DATA_DIR"));

@@ -9,6 +9,7 @@ import io.quorate.replication.api.HealthProblem;
 import io.quorate.replication.api.Measures;
 import io.quorate.replication.api.NodeStatus;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -33,8 +34,10 @@ public record Persistence(
   static final HealthProblem DISK_FULL =
       HealthProblem.Kind.DISK_FULL.because("the disk of DATA_DIR is full");
 
+  private static final long MIB = 1 << 20;
+
   /** With less capacity than this, ordinary writes begin to be refused. */
-  private static final long NEARLY_EXHAUSTED_BYTES = 1 << 20;
+  private static final long NEARLY_EXHAUSTED_BYTES = MIB;
 
   /** Begins a snapshot if the log has grown long. */
   void tick() {
@@ -69,6 +72,16 @@ public record Persistence(
     return log != null && log.isFull() && log.capacityBytes() < NEARLY_EXHAUSTED_BYTES;
   }
 
+  /** A warning if the disk is nearly full for a store of this size. Runs on the node's loop. */
+  Optional<HealthProblem> checkSpace(long storeBytes) {
+    long shortfall = log == null || log.isLost() ? 0 : log.space().checkShortfall(storeBytes);
+    if (shortfall == 0) {
+      return Optional.empty();
+    }
+    return Optional.of(HealthProblem.Kind.DISK_NEARLY_FULL.warning(
+        "the disk of DATA_DIR is nearly full: the log and its snapshots need " + (shortfall + MIB - 1) / MIB + " MiB more"));
+  }
+
   boolean hasDamagedFiles() {
     return log != null && log.hasDamagedFiles();
   }
@@ -84,12 +97,12 @@ public record Persistence(
         fsync.toString(),
         problem == null ? fsync.mayLose() : "everything: " + problem,
         counts.logBytes(),
-        counts.snapshotVersion());
+        counts.snapshotVersion(), log.space().freeBytes());
   }
 
   /** Null where everything is in memory. Runs on the node's loop. */
   Measures.@Nullable OfLog measures() {
-    return log == null ? null : new Measures.OfLog(log.counts(), log.capacityBytes());
+    return log == null ? null : new Measures.OfLog(log.counts(), log.capacityBytes(), log.space().freeBytes());
   }
 
   /** Persists all that was appended to the log, and closes it. Blocks. */

@@ -60,6 +60,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -573,7 +574,7 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
                   4321,
                   7,
                   false)),
-          new NodeStatus.Durability(true, "always", "nothing that was acknowledged", 77, 8),
+          new NodeStatus.Durability(true, "always", "nothing that was acknowledged", 77, 8, OptionalLong.of(900)),
           new NodeStatus.ElectionStatus(
               true,
               3,

@@ -164,6 +164,7 @@ final class MetricsTest {
     assertThat(scrape.value("quorate_log_force_seconds_count")).isPositive();
     assertThat(scrape.value("quorate_log_room_bytes")).isPositive();
     assertThat(scrape.value("quorate_log_bytes")).isPositive();
+    assertThat(scrape.value("quorate_disk_free_bytes")).isPositive();
     assertThat(scrape.value("jvm_memory_used_bytes{area=\"heap\"}")).isPositive();
     assertThat(scrape.value("quorate_netty_memory_bytes{area=\"direct\"}")).isPositive();
   }

@@ -71,6 +71,7 @@ public final class Log implements Disk {
   private final LogSeal seal;
   private final GroupCommit commit;
   private final SnapshotScheduler plan;
+  private final DiskSpace space;
 
   /**
    * The directory format that the appended records need. Only increases. Written by the appending
@@ -96,6 +97,7 @@ public final class Log implements Disk {
         new GroupCommit(
             segments, seal, settings.fsync(), nanoTime, listener, queue, this::upgradeFormat);
     this.plan = new SnapshotScheduler(settings.snapshotBytes());
+    this.space = new DiskSpace(directory.storage(), settings, () -> segments.logBytes() + plan.bytes());
   }
 
   /**
@@ -121,6 +123,7 @@ public final class Log implements Disk {
       plan.completed(snapshot);
     }
     commit.resume(new TailRepair(storage(), found));
+    space.measure();
     return RecoverySummary.of(found);
   }
 
@@ -240,6 +243,11 @@ public final class Log implements Disk {
   @Override
   public boolean isLost() {
     return deletedFile != null;
+  }
+
+  /** The free space of the disk. */
+  public DiskSpace space() {
+    return space;
   }
 
   /** Sizes and positions for the status. Any thread. */

@@ -177,6 +177,7 @@ public final class SnapshotTask {
     int length = bytes.remaining();
     out.write(bytes, offset);
     offset += length;
+    log.space().onSnapshotGrown(offset);
     reserveRemainingSpace();
     if (offset - fsyncedOffset >= FSYNC_BYTES) {
       out.fsync();
@@ -203,6 +204,7 @@ public final class SnapshotTask {
   }
 
   private Phase deleteObsolete() throws IOException {
+    log.space().onDeletionBegun();
     if (summary != null) {
       log.scheduler().completed(summary);
     }
@@ -213,6 +215,7 @@ public final class SnapshotTask {
     }
     log.segments().segments().dropBefore(head.position(), this::isDeletionUrgent);
     log.segments().endPause();
+    log.space().onSnapshotEnded();
     return Phase.DONE;
   }
 
@@ -236,6 +239,7 @@ public final class SnapshotTask {
     log.segments().endPause();
     log.segments().leaveFree(0);
     log.scheduler().aborted(log.nanoTime());
+    log.space().onDeletionBegun();
     try {
       if (file != null) {
         file.close();
@@ -245,6 +249,8 @@ public final class SnapshotTask {
       if (error != null) {
         error.addSuppressed(suppressed);
       }
+    } finally {
+      log.space().onSnapshotEnded();
     }
   }
 

@@ -47,6 +47,7 @@ final class AlertsIT {
       DamagedFiles: quorate_damaged_directories{instance="a"} 1
       LogDiskFull: quorate_log_room_bytes{instance="a"} 0
       LogDiskFull: quorate_problem{instance="a",kind="disk_full"} 1
+      LogDiskNearlyFull: quorate_problem{instance="a",kind="disk_nearly_full"} 1
       LogDiskSlow: quorate_problem{instance="a",kind="disk_slow"} 1
       StoreNearlyFull: quorate_problem{instance="a",kind="store_nearly_full"} 1
       WritesBlocked: quorate_problem{instance="a",kind="store_full"} 1

@@ -64,6 +64,27 @@ final class DiskFaultsIT {
   }
 
   @Test
+  void nodeWithANearlyFullDiskWarnsAndStaysReady() {
+    try (SmallDisk disk = smallDiskOf("leader")) {
+      ProcessCluster cluster = nodes.processes(smallSegments().with("SNAPSHOT_BYTES", "2000000"));
+      NodeClient leader = cluster.leader().client();
+      assertThat(leader.status().path("disk_free_bytes").asLong()).isPositive();
+      assertThat(leader.status().toString()).doesNotContain("disk_nearly_full");
+
+      disk.fill();
+
+      Eventually.asserted(() -> assertThat(leader.status().toString()).contains("disk_nearly_full"));
+      assertThat(leader.readiness().status()).isEqualTo(200);
+      assertThat(leader.put("key", "value", "").status()).isEqualTo(200);
+
+      disk.freeSpace();
+
+      Eventually.asserted(() -> assertThat(leader.status().toString()).doesNotContain("disk_nearly_full"));
+      cluster.leader().kill();
+    }
+  }
+
+  @Test
   void leaderWithAFullDiskRefusesWritesButServesReadsUntilSpaceIsFreed() {
     try (SmallDisk disk = smallDiskOf("leader")) {
       ProcessCluster cluster = nodes.processes(smallSegments());

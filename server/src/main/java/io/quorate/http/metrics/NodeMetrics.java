@@ -285,6 +285,9 @@ final class NodeMetrics {
         "quorate_log_room_bytes",
         "Bytes of writes that are guaranteed to fit in the log; 0 while the disk is full.",
         log.freeBytes());
+    if (log.diskFreeBytes().isPresent()) {
+      families.gauge("quorate_disk_free_bytes", "Free space on the disk of DATA_DIR.", log.diskFreeBytes().getAsLong());
+    }
     families.gauge(
         "quorate_log_unsettled_bytes",
         "Bytes appended to the log and not yet persisted.",

@@ -144,6 +144,9 @@ public final class StatusJson {
     json.writeEndObject();
     json.writeNumberField("log_bytes", durability.logBytes());
     json.writeNumberField("snapshot_version", durability.snapshotVersion());
+    if (durability.diskFreeBytes().isPresent()) {
+      json.writeNumberField("disk_free_bytes", durability.diskFreeBytes().getAsLong());
+    }
   }
 
   private static void access(JsonGenerator json, Credentials.SecurityStatus access)

@@ -12,6 +12,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Notices when files are deleted under the running node. The node then takes no further part in its
  * cluster. It does not exit, because its memory may have the last copy of the data.
+ *
+ * <p>Also measures the free space, so that no event loop has to wait for the file system.
  */
 public final class DataDirectoryMonitor {
   private static final Logger LOG = LoggerFactory.getLogger(DataDirectoryMonitor.class);
@@ -36,6 +38,7 @@ public final class DataDirectoryMonitor {
   private void check() {
     String file = log.checkFiles();
     if (file == null) {
+      log.space().measure();
       return;
     }
     if (!noticed) {

@@ -20,6 +20,7 @@ public record HealthProblem(Kind kind, String detail, boolean warning) {
     FOLLOWER_UNAVAILABLE(true, "start or repair that node, or remove it if it is gone for good"),
     NOT_FOLLOWING(true, "if this lasts, check the network between this node and its leader"),
     REMOVED(false, "stop this node, or add it again"),
+    DISK_NEARLY_FULL(false, "free space on it, or enlarge it"),
     DISK_FULL(false, "free space on it"),
     DISK_SLOW(false, "check the disk and what else uses it, or replace it"),
     FILES_DELETED(

@@ -4,6 +4,7 @@ import io.quorate.core.view.LeaderLoad;
 import io.quorate.log.LogCounts;
 import io.quorate.metrics.DurationCounts;
 import java.util.List;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,8 +19,9 @@ public record Measures(NodeStatus status, @Nullable OfLog log, @Nullable OfLeade
    * Measurements of the log.
    *
    * @param freeBytes the guaranteed free capacity, without the reserve for data other than writes
+   * @param diskFreeBytes free space on the disk; empty if the disk reports no size
    */
-  public record OfLog(LogCounts counts, long freeBytes) {}
+  public record OfLog(LogCounts counts, long freeBytes, OptionalLong diskFreeBytes) {}
 
   /**
    * Measurements of a leader.

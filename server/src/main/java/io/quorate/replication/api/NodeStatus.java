@@ -8,6 +8,7 @@ import io.quorate.peer.format.Formats;
 import io.quorate.peer.link.DelayError;
 import io.quorate.peer.link.RoundTrip;
 import java.util.List;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,13 +78,14 @@ public record NodeStatus(
    * @param mayLose what may be lost, in one sentence
    * @param logBytes size of its log on disk
    * @param snapshotVersion version of its newest snapshot on disk; 0 if there is none
+   * @param diskFreeBytes free space on its disk; empty without a disk that reports its size
    */
   public record Durability(
-      boolean dataDirectory, String fsync, String mayLose, long logBytes, long snapshotVersion) {
+      boolean dataDirectory, String fsync, String mayLose, long logBytes, long snapshotVersion, OptionalLong diskFreeBytes) {
 
     /** For a node that keeps nothing on disk. */
     public static final Durability NONE =
-        new Durability(false, "none", "all data of this node is lost when it stops", 0, 0);
+        new Durability(false, "none", "all data of this node is lost when it stops", 0, 0, OptionalLong.empty());
   }
 
   /**

@@ -47,7 +47,7 @@ final class NodeResourcesTest {
                 + "\"5 of 6 nodes are available; a write needs 4 nodes including the leader, and an election 4 nodes\","
                 + "\"durability\":{\"data_dir\":true,\"fsync\":\"always\","
                 + "\"may_lose\":\"nothing that was acknowledged\"},"
-                + "\"log_bytes\":77,\"snapshot_version\":8,"
+                + "\"log_bytes\":77,\"snapshot_version\":8,\"disk_free_bytes\":900,"
                 + "\"access\":{\"tls\":\"off\",\"nodes_known\":false,\"clients_known\":false,"
                 + "\"certificate_days_left\":null,\"problems\":[]},"
                 + "\"health\":[{\"kind\":\"follower_unavailable\",\"detail\":\"f0 is out of reach\",\"remedy\":"
