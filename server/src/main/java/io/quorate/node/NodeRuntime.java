@@ -7,6 +7,7 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.EventExecutor;
 import io.quorate.access.Credentials;
 import io.quorate.access.OwnName;
+import io.quorate.client.http.Threads;
 import io.quorate.cluster.Failover;
 import io.quorate.cluster.HttpUrl;
 import io.quorate.cluster.Identity;
@@ -458,7 +459,7 @@ final class NodeRuntime {
   /**
    * Shuts down gracefully: transfers leadership if configured to, stops accepting connections,
    * waits a bounded time for in-flight requests, and reports the outcome of pending writes as
-   * unknown.
+   * unknown. In a process of its own, the node waits for nothing without a limit.
    */
   void stop() {
     boolean failed = stopping.getAndSet(true);
@@ -500,6 +501,22 @@ final class NodeRuntime {
   }
 
   private void closeDisk() {
+    if (!Fatal.ownsProcess()) {
+      // No exit will release the files of a node that shares its JVM.
+      closeLog();
+      return;
+    }
+    long limitMillis = Math.max(CLOSE_MILLIS, config.stopTimeout().toMillis());
+    CompletableFuture<Void> closed =
+        CompletableFuture.runAsync(this::closeLog, task -> Threads.daemon("close-log", task).start());
+    if (!awaitCompletion(closed, limitMillis)) {
+      LOG.error(
+          "the disk of DATA_DIR is slow or hangs: stopping without closing the log after {} ms;"
+              + " the next start recovers the log as after a crash", limitMillis);
+    }
+  }
+
+  private void closeLog() {
     if (disk != null) {
       try {
         disk.persistence().close();

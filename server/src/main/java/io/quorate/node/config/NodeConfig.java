@@ -48,7 +48,7 @@ import java.util.concurrent.TimeUnit;
  * @param dataDirectory empty: in memory only
  * @param credentials the certificates and tokens that this node presents and accepts
  * @param unsecuredStart empty: the stored policy
- * @param stopTimeout how long to wait for in-flight requests when the node stops
+ * @param stopTimeout how long each step of a graceful stop may take
  */
 public record NodeConfig(
     Role role,

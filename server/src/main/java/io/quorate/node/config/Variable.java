@@ -218,7 +218,7 @@ public enum Variable {
   STOP_TIMEOUT_MS(
       "5000",
       "0 to 600000",
-      "how long a stopping node waits for a switchover, and then for requests in progress"),
+      "how long a stopping node waits for each of a switchover, requests in progress and its disk"),
   LOG_FORMAT("text", "text or json", "format of the log on standard error"),
   EXIT_ON_STDIN_CLOSE(
       "false", "true or false", "stop when standard input closes, for programs that start nodes"),
