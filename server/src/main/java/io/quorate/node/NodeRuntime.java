@@ -508,11 +508,13 @@ final class NodeRuntime {
     }
     long limitMillis = Math.max(CLOSE_MILLIS, config.stopTimeout().toMillis());
     CompletableFuture<Void> closed =
-        CompletableFuture.runAsync(this::closeLog, task -> Threads.daemon("close-log", task).start());
+        CompletableFuture.runAsync(
+            this::closeLog, task -> Threads.daemon("close-log", task).start());
     if (!awaitCompletion(closed, limitMillis)) {
       LOG.error(
           "the disk of DATA_DIR is slow or hangs: stopping without closing the log after {} ms;"
-              + " the next start recovers the log as after a crash", limitMillis);
+              + " the next start recovers the log as after a crash",
+          limitMillis);
     }
   }
 

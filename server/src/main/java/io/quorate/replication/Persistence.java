@@ -78,8 +78,11 @@ public record Persistence(
     if (shortfall == 0) {
       return Optional.empty();
     }
-    return Optional.of(HealthProblem.Kind.DISK_NEARLY_FULL.warning(
-        "the disk of DATA_DIR is nearly full: the log and its snapshots need " + (shortfall + MIB - 1) / MIB + " MiB more"));
+    return Optional.of(
+        HealthProblem.Kind.DISK_NEARLY_FULL.warning(
+            "the disk of DATA_DIR is nearly full: the log and its snapshots need "
+                + (shortfall + MIB - 1) / MIB
+                + " MiB more"));
   }
 
   boolean hasDamagedFiles() {
@@ -97,12 +100,15 @@ public record Persistence(
         fsync.toString(),
         problem == null ? fsync.mayLose() : "everything: " + problem,
         counts.logBytes(),
-        counts.snapshotVersion(), log.space().freeBytes());
+        counts.snapshotVersion(),
+        log.space().freeBytes());
   }
 
   /** Null where everything is in memory. Runs on the node's loop. */
   Measures.@Nullable OfLog measures() {
-    return log == null ? null : new Measures.OfLog(log.counts(), log.capacityBytes(), log.space().freeBytes());
+    return log == null
+        ? null
+        : new Measures.OfLog(log.counts(), log.capacityBytes(), log.space().freeBytes());
   }
 
   /** Persists all that was appended to the log, and closes it. Blocks. */

@@ -52,6 +52,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -60,7 +61,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -574,7 +574,8 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
                   4321,
                   7,
                   false)),
-          new NodeStatus.Durability(true, "always", "nothing that was acknowledged", 77, 8, OptionalLong.of(900)),
+          new NodeStatus.Durability(
+              true, "always", "nothing that was acknowledged", 77, 8, OptionalLong.of(900)),
           new NodeStatus.ElectionStatus(
               true,
               3,

@@ -97,7 +97,8 @@ public final class Log implements Disk {
         new GroupCommit(
             segments, seal, settings.fsync(), nanoTime, listener, queue, this::upgradeFormat);
     this.plan = new SnapshotScheduler(settings.snapshotBytes());
-    this.space = new DiskSpace(directory.storage(), settings, () -> segments.logBytes() + plan.bytes());
+    this.space =
+        new DiskSpace(directory.storage(), settings, () -> segments.logBytes() + plan.bytes());
   }
 
   /**

@@ -73,13 +73,15 @@ final class DiskFaultsIT {
 
       disk.fill();
 
-      Eventually.asserted(() -> assertThat(leader.status().toString()).contains("disk_nearly_full"));
+      Eventually.asserted(
+          () -> assertThat(leader.status().toString()).contains("disk_nearly_full"));
       assertThat(leader.readiness().status()).isEqualTo(200);
       assertThat(leader.put("key", "value", "").status()).isEqualTo(200);
 
       disk.freeSpace();
 
-      Eventually.asserted(() -> assertThat(leader.status().toString()).doesNotContain("disk_nearly_full"));
+      Eventually.asserted(
+          () -> assertThat(leader.status().toString()).doesNotContain("disk_nearly_full"));
       cluster.leader().kill();
     }
   }

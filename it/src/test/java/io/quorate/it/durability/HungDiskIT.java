@@ -52,7 +52,8 @@ final class HungDiskIT {
                 .everywhere("STOP_TIMEOUT_MS", "500"));
     assertThat(cluster.leader().client().put("before", "kept", "").status()).isEqualTo(200);
     Files.createFile(marker());
-    assertThat(cluster.leader().client().put("after", "stuck", "timeout=500ms").status()).isIn(503, 504);
+    assertThat(cluster.leader().client().put("after", "stuck", "timeout=500ms").status())
+        .isIn(503, 504);
     return cluster;
   }
 
@@ -62,6 +63,7 @@ final class HungDiskIT {
 
   private static void assertStopsWithoutItsDisk(ProcessNode node) {
     assertThat(node.awaitExit()).isZero();
-    Eventually.asserted(() -> assertThat(node.printed()).contains("stopping without closing the log"));
+    Eventually.asserted(
+        () -> assertThat(node.printed()).contains("stopping without closing the log"));
   }
 }

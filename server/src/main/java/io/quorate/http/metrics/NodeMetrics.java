@@ -286,7 +286,10 @@ final class NodeMetrics {
         "Bytes of writes that are guaranteed to fit in the log; 0 while the disk is full.",
         log.freeBytes());
     if (log.diskFreeBytes().isPresent()) {
-      families.gauge("quorate_disk_free_bytes", "Free space on the disk of DATA_DIR.", log.diskFreeBytes().getAsLong());
+      families.gauge(
+          "quorate_disk_free_bytes",
+          "Free space on the disk of DATA_DIR.",
+          log.diskFreeBytes().getAsLong());
     }
     families.gauge(
         "quorate_log_unsettled_bytes",

@@ -81,11 +81,22 @@ public record NodeStatus(
    * @param diskFreeBytes free space on its disk; empty without a disk that reports its size
    */
   public record Durability(
-      boolean dataDirectory, String fsync, String mayLose, long logBytes, long snapshotVersion, OptionalLong diskFreeBytes) {
+      boolean dataDirectory,
+      String fsync,
+      String mayLose,
+      long logBytes,
+      long snapshotVersion,
+      OptionalLong diskFreeBytes) {
 
     /** For a node that keeps nothing on disk. */
     public static final Durability NONE =
-        new Durability(false, "none", "all data of this node is lost when it stops", 0, 0, OptionalLong.empty());
+        new Durability(
+            false,
+            "none",
+            "all data of this node is lost when it stops",
+            0,
+            0,
+            OptionalLong.empty());
   }
 
   /**
