@@ -33,7 +33,7 @@ final class HungDiskIT {
 
   @Test
   void singleNodeStopsWhenItsStandardInputClosesAndKeepsItsData() throws IOException {
-    ProcessNode node = startAndHang(ClusterPlan.withDisks(0)).leader();
+    ProcessNode node = startAndHang(ClusterPlan.withDisks(0).with("WRITE_QUORUM", "0")).leader();
 
     node.closeStandardInput();
     assertStopsWithoutItsDisk(node);
