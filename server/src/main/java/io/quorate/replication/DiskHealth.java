@@ -22,6 +22,8 @@ final class DiskHealth {
   /** How long the latest fsync took, or the current one has taken. */
   private volatile long latestFsyncNanos;
 
+  private volatile boolean logPaused;
+
   /** Also makes the monitor count every disk as slow on which default writes could time out. */
   DiskHealth(DiskMonitor monitor, long writeTimeoutNanos) {
     this.monitor = monitor;
@@ -31,11 +33,17 @@ final class DiskHealth {
 
   /** Runs on the core's loop, after each tick. */
   void refresh() {
+    logPaused = monitor.isLogPaused();
     slowFsyncNanos = monitor.speed().isSlow() ? monitor.waitNanos() : 0;
     latestFsyncNanos = monitor.latestWaitNanos();
   }
 
   Optional<HealthProblem> problem() {
+    if (logPaused) {
+      return Optional.of(
+          HealthProblem.Kind.DISK_SLOW.because(
+              "the disk of DATA_DIR is slow: writes wait for a snapshot or a new segment"));
+    }
     long nanos = slowFsyncNanos;
     return nanos == 0
         ? Optional.empty()
@@ -48,6 +56,8 @@ final class DiskHealth {
 
   /** The problem, if the disk is so slow that writes with this timeout fail. */
   Optional<HealthProblem> problemForWrites(long timeoutNanos) {
-    return FSYNCS_PER_WRITE * latestFsyncNanos > timeoutNanos ? problem() : Optional.empty();
+    return logPaused || FSYNCS_PER_WRITE * latestFsyncNanos > timeoutNanos
+        ? problem()
+        : Optional.empty();
   }
 }

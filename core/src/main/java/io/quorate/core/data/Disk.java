@@ -21,9 +21,9 @@ public interface Disk extends Journal {
   long freeBytes();
 
   /**
-   * Whether waiting will bring no more {@link #freeBytes}: the file system has refused space, the
-   * log has failed, or the data is lost. The bytes that are still free may be used. Becomes false
-   * by itself once space is freed.
+   * Whether waiting will bring no more {@link #freeBytes}: the file system has refused space, a
+   * running snapshot needs it, the log has failed, or the data is lost. The bytes that are still
+   * free may be used. Becomes false by itself once space is freed.
    *
    * <p>A disk that has too few free bytes and is not full is <em>busy</em>. Unless more is appended
    * or the disk stalls, the largest write will fit, or the disk will turn out to be full.

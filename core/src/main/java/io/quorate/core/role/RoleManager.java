@@ -14,6 +14,7 @@ import io.quorate.core.message.LeaderHealth;
 import io.quorate.core.message.LeaderHeartbeat;
 import io.quorate.core.message.Outbox;
 import io.quorate.core.message.VoteRequest;
+import io.quorate.core.replicate.Followers;
 import io.quorate.core.role.RoleState.CandidateRole;
 import io.quorate.core.role.RoleState.FollowerRole;
 import io.quorate.core.role.RoleState.LeaderRole;
@@ -182,15 +183,21 @@ public final class RoleManager {
 
   /**
    * Whether another node should lead because this node's disk has stalled or lost its data.
-   * Followers do not notice, because heartbeats do not need the disk. A full disk is no reason: the
-   * others may be full, too, and reads continue. {@code DiskHandover} decides that. Followers whose
-   * own disks stall do not count as successors.
+   * Followers do not notice, because heartbeats do not need the disk. Followers whose own disks
+   * stall do not count as successors. If this node's log is stuck for lack of space, neither do
+   * those with full disks: reads continue here. {@code DiskHandover} cannot help such a node,
+   * because a switchover needs its vote on disk.
    */
   private boolean isDiskStalled(Leader leader, long nowNanos) {
     boolean stuck =
-        persistence.isStuck(STALL_TIMEOUTS * settings.limits().linkTimeoutNanos(), nowNanos)
-            && !Disk.isExhausted(state.disk());
-    return (stuck || state.disk().isLost()) && leader.followers().failuresTolerated(nowNanos) > 0;
+        persistence.isStuck(STALL_TIMEOUTS * settings.limits().linkTimeoutNanos(), nowNanos);
+    if (!stuck && !state.disk().isLost()) {
+      return false;
+    }
+    Followers followers = leader.followers();
+    boolean lacksSpace = Disk.isExhausted(state.disk()) && !state.disk().isLost();
+    int noBetter = lacksSpace ? followers.available(followers::isDiskFull, nowNanos) : 0;
+    return followers.failuresTolerated(nowNanos) > noBetter;
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.quorate.core.sim;
 
 import io.quorate.core.data.Membership;
+import io.quorate.core.data.Refusal;
 import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.Waiter;
@@ -144,7 +145,11 @@ final class DegradedNode {
         && succeeds(clients.send(leader, renewal, quorum, zones, WRITE_TIMEOUT_NANOS))
         && check(leader.isServing() && leader.holdsReadLease(), "confirmed reads fail")
         // A write that waits in vain takes a connection and memory, on forwarding nodes, too.
-        && check(fault == Fault.SLOW_DISK || forAll.isDone(), forAll + " waits in vain");
+        && check(fault == Fault.SLOW_DISK || lacksFollowers(forAll), forAll + " may wait in vain");
+  }
+
+  private static boolean lacksFollowers(ClientRequest request) {
+    return request.refusal != null && request.refusal.kind() == Refusal.Kind.TOO_FEW_CONNECTED;
   }
 
   private boolean succeeds(ClientRequest request) {
