@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /** A client of one node. Throws {@link UncheckedIOException} if the node does not respond. */
 public final class NodeClient implements WriteTarget {
@@ -31,23 +32,45 @@ public final class NodeClient implements WriteTarget {
   private final Duration limit;
   private final ClientCredentials credentials;
 
+  /** Null for the shared pool. */
+  private final @Nullable Transport ownTransport;
+
+  private final boolean forwarding;
+
   public NodeClient(String url) {
     this(url, Access.adminCredentials());
   }
 
   public NodeClient(String url, ClientCredentials credentials) {
-    this(url, LIMIT, credentials);
+    this(url, LIMIT, credentials, null, /* forwarding= */ false);
   }
 
-  private NodeClient(String url, Duration limit, ClientCredentials credentials) {
+  private NodeClient(
+      String url,
+      Duration limit,
+      ClientCredentials credentials,
+      @Nullable Transport ownTransport,
+      boolean forwarding) {
     this.url = url;
     this.limit = limit;
     this.credentials = credentials;
+    this.ownTransport = ownTransport;
+    this.forwarding = forwarding;
   }
 
   @Override
   public NodeClient withTimeout(Duration limit) {
-    return new NodeClient(url, limit, credentials);
+    return new NodeClient(url, limit, credentials, ownTransport, forwarding);
+  }
+
+  /** The same client, with the connections of this transport instead of the shared ones. */
+  public NodeClient over(Transport transport) {
+    return new NodeClient(url, limit, credentials, transport, forwarding);
+  }
+
+  /** The same client, whose requests a follower forwards instead of redirecting them. */
+  public NodeClient forwarding() {
+    return new NodeClient(url, limit, credentials, ownTransport, /* forwarding= */ true);
   }
 
   public ClientCredentials credentials() {
@@ -56,7 +79,7 @@ public final class NodeClient implements WriteTarget {
 
   /** The same client, for another node. */
   public NodeClient at(String url) {
-    return new NodeClient(url, limit, credentials);
+    return new NodeClient(url, limit, credentials, ownTransport, forwarding);
   }
 
   @Override
@@ -210,8 +233,13 @@ public final class NodeClient implements WriteTarget {
     for (int name = 0; name < headers.length; name += 2) {
       request = request.withHeader(headers[name], headers[name + 1]);
     }
+    if (forwarding) {
+      request = request.withHeader("Follower-Writes", "forward");
+    }
     Transport transport =
-        TRANSPORTS.computeIfAbsent(credentials, one -> new Transport(one.forClient()));
+        ownTransport != null
+            ? ownTransport
+            : TRANSPORTS.computeIfAbsent(credentials, one -> new Transport(one.forClient()));
     try {
       return new Response(
           transport.send(Objects.requireNonNull(NodeUrl.parse(url), url), request, limit));

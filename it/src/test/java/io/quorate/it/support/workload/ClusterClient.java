@@ -57,7 +57,8 @@ public final class ClusterClient implements WriteTarget {
     return write(node -> WriteResult.of(node.post("/v1/batch", body)));
   }
 
-  private WriteResult write(Function<NodeClient, WriteResult> attempt) {
+  /** Sends any write, with one attempt for each node on the way to the leader. */
+  public WriteResult write(Function<NodeClient, WriteResult> attempt) {
     NodeClient node = target;
     try {
       for (int redirects = 0; redirects < MAX_REDIRECTS; redirects++) {
