@@ -1,14 +1,20 @@
 /*
- * Preloaded into a node, slows down its disk and its links without any privilege. Files in /throttle control it, and
+ * Preloaded into a node, degrades its disk and its links without any privilege. Files in /throttle control it, and
  * are named after the port of the node that they affect:
  *
  *   disk-PORT       the milliseconds that each fsync of that node waits
+ *   snapshot-PORT   the same, but only for the fsyncs of a snapshot
+ *   hang-PORT       1, to block each fsync until the file is deleted
+ *   space-PORT      the mebibytes that the node's file systems report as free
  *   link-PORT       the bytes per second of each connection between that node and another
- *   NAME.reached    created here once the limit in NAME has delayed something
+ *   NAME.reached    created here once the limit in NAME has affected something
  *
  * The kernel paces the connections, so no thread of the node waits for a link.
  */
+#define _LARGEFILE64_SOURCE
 #include <fcntl.h>
+#include <fnmatch.h>
+#include <limits.h>
 #include <linux/sockios.h>
 #include <netinet/in.h>
 #include <pthread.h>
@@ -17,6 +23,7 @@
 #include <stdlib.h>
 #include <sys/ioctl.h>
 #include <sys/socket.h>
+#include <sys/statvfs.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
@@ -50,11 +57,26 @@ static void report_reached(const char *kind, int port) {
   if (file >= 0) close(file);
 }
 
+static int is_snapshot(int descriptor) {
+  char link[64], path[PATH_MAX] = {0};
+  snprintf(link, sizeof link, "/proc/self/fd/%d", descriptor);
+  return readlink(link, path, sizeof path - 1) > 0 && fnmatch("*snapshot*.unfinished", path, 0) == 0;
+}
+
 static int sync_slowly(long call, int descriptor) {
   int millis = read_limit("disk", own_port());
   if (millis > 0) {
     usleep(1000 * millis);
     report_reached("disk", own_port());
+  }
+  millis = read_limit("snapshot", own_port());
+  if (millis > 0 && is_snapshot(descriptor)) {
+    report_reached("snapshot", own_port());
+    usleep(1000 * millis);
+  }
+  while (read_limit("hang", own_port())) {
+    report_reached("hang", own_port());
+    usleep(POLL_MICROS);
   }
   return syscall(call, descriptor);
 }
@@ -62,6 +84,20 @@ static int sync_slowly(long call, int descriptor) {
 int fsync(int descriptor) { return sync_slowly(SYS_fsync, descriptor); }
 
 int fdatasync(int descriptor) { return sync_slowly(SYS_fdatasync, descriptor); }
+
+/* The JDK queries free space with this function. */
+int statvfs64(const char *path, struct statvfs64 *status) {
+  int file = open(path, O_RDONLY | O_CLOEXEC);
+  if (file < 0) return -1;
+  int result = fstatvfs64(file, status);
+  close(file);
+  long long mebibytes = read_limit("space", own_port());
+  if (result == 0 && mebibytes > 0) {
+    status->f_bfree = status->f_bavail = (mebibytes << 20) / status->f_frsize;
+    report_reached("space", own_port());
+  }
+  return result;
+}
 
 /* Returns 0 unless the address is one of IPv4 or IPv6, which have the port at the same offset. */
 static int port_of(const struct sockaddr *address) {

@@ -26,7 +26,7 @@ final class CatchUpKills implements Strain {
 
   CatchUpKills(Round round) {
     this.round = round;
-    this.victim = round.reserveFollower();
+    this.victim = round.victims().reserveFollower();
     this.values = round.cluster().largeValues();
     this.transferTime = Duration.ofMillis(round.random().nextInt(500, 2_500));
   }

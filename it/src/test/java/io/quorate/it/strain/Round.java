@@ -21,7 +21,7 @@ import org.awaitility.core.ConditionTimeoutException;
 
 /**
  * Adds strains one by one, holds all of them, ends them, and checks the cluster. Meanwhile, small
- * writes and reads are recorded in a history.
+ * writes and reads are recorded in a history, and a client holds a lock.
  */
 final class Round implements AutoCloseable {
 
@@ -37,15 +37,18 @@ final class Round implements AutoCloseable {
   /** The nodes as the round began, with the leader first. */
   private final List<NodeMonitor> nodes;
 
-  /** The nodes that {@link #drawNode} and {@link #reserveFollower} choose from. */
-  private final List<NodeMonitor> unreserved;
+  private final Victims victims;
+  private final LockChecker lockChecker;
+  private final LockHolder lock;
 
   Round(int number, StrainedCluster cluster, SplittableRandom random) {
     this.number = number;
     this.cluster = cluster;
     this.random = random;
     this.nodes = cluster.settle().nodes().stream().map(cluster::monitorOf).toList();
-    this.unreserved = new ArrayList<>(nodes);
+    this.victims = new Victims(nodes, random);
+    this.lockChecker = new LockChecker(victims::areMinority);
+    this.lock = new LockHolder(cluster, lockChecker);
   }
 
   void run(Set<StrainKind> kinds, Duration hold) {
@@ -58,7 +61,7 @@ final class Round implements AutoCloseable {
     try (WriteLoad writer = WriteLoad.start(cluster.client(), shape, history);
         ReadLoad readers = ReadLoad.ofAnyLeader(cluster.nodes(), shape, history)) {
       writer.awaitConfirmed(HISTORY_KEYS);
-      LockHolder.start(this);
+      lock.start();
       kinds.forEach(kind -> strains.add(add(kind)));
       log("holding for " + hold.toSeconds() + " s");
       long end = System.nanoTime() + hold.toNanos();
@@ -69,6 +72,7 @@ final class Round implements AutoCloseable {
       endStrains();
       log("strains have ended; statuses of large writes: " + cluster.largeValues().takeStatuses());
       cluster.awaitServing(StrainedCluster.LIMIT);
+      lock.stop();
       writer.stop();
       readers.stop();
       log(
@@ -77,7 +81,10 @@ final class Round implements AutoCloseable {
               + " small writes were confirmed, and "
               + writer.failures().size()
               + " failed");
+    } finally {
+      log(lockChecker.summary());
     }
+    lockChecker.assertNoViolation();
     Replicas.assertConvergedUnderAnyLeader(cluster.settle());
     HistoryAssertions.assertConsistent(cluster.nodes(), history);
     cluster.ledger().assertHeldBy(cluster.nodes());
@@ -101,13 +108,15 @@ final class Round implements AutoCloseable {
     return strain;
   }
 
-  /** Waits for the condition, but fails at once if a node exits or outgrows its disk. */
+  /** Waits for the condition, but fails at once if a monitor or the lock's checker objects. */
   private void await(String what, Duration limit, BooleanSupplier condition) {
-    Eventually.present(
-        limit,
-        what,
-        () -> !cluster.violations().isEmpty() || condition.getAsBoolean() ? what : null);
+    Eventually.present(limit, what, () -> hasViolation() || condition.getAsBoolean() ? what : null);
     cluster.assertNoViolation();
+    lockChecker.assertNoViolation();
+  }
+
+  private boolean hasViolation() {
+    return !cluster.violations().isEmpty() || lockChecker.hasViolation();
   }
 
   private void endStrains() {
@@ -136,14 +145,12 @@ final class Round implements AutoCloseable {
     return name + "/" + number + "/";
   }
 
-  /** Draws the leader or a follower, but not a reserved one. */
-  NodeMonitor drawNode() {
-    return unreserved.get(random.nextInt(unreserved.size()));
+  Victims victims() {
+    return victims;
   }
 
-  /** Draws a follower that no later strain of this round gets. */
-  NodeMonitor reserveFollower() {
-    return unreserved.remove(random.nextInt(1, unreserved.size()));
+  LockHolder lock() {
+    return lock;
   }
 
   /** The node's name, and its role as the round began. */
@@ -191,6 +198,7 @@ final class Round implements AutoCloseable {
   @Override
   public void close() {
     clients.close();
+    lock.close();
     // A client must not start a container after the test has removed them all.
     nodes.forEach(NodeMonitor::awaitPendingStart);
   }

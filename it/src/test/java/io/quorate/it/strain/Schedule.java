@@ -9,7 +9,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
 
-/** Draws the strains of each round. The first three rounds together have every strain. */
+/** Draws the strains of each round. The first four rounds together have every strain. */
 final class Schedule {
 
   /** One of the first rounds: strains that all retain large values in a full heap. */
@@ -47,10 +47,13 @@ final class Schedule {
   private void dealAllStrains() {
     List<StrainKind> others = shuffled();
     others.removeAll(MOST_MEMORY);
-    int half = others.size() / 2;
     covering.add(EnumSet.copyOf(MOST_MEMORY));
-    covering.add(EnumSet.copyOf(others.subList(0, half)));
-    covering.add(EnumSet.copyOf(others.subList(half, others.size())));
+    int rounds = others.size() / MIN_STRAINS;
+    for (int round = 0; round < rounds; round++) {
+      int from = others.size() * round / rounds;
+      int to = others.size() * (round + 1) / rounds;
+      covering.add(EnumSet.copyOf(others.subList(from, to)));
+    }
     Collections.shuffle(covering, new Random(random.nextLong()));
   }
 

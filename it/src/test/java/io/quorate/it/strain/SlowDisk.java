@@ -15,7 +15,7 @@ final class SlowDisk implements Strain {
 
   SlowDisk(Round round) {
     this.round = round;
-    this.victim = round.drawNode();
+    this.victim = round.victims().draw();
     this.millis = FSYNC_MILLIS.get(round.random().nextInt(FSYNC_MILLIS.size()));
   }
 

@@ -21,7 +21,8 @@ import org.junit.jupiter.api.parallel.Isolated;
 /**
  * Three nodes of the shipped image, with default settings and the minimum of memory, go through
  * rounds of several strains at once. No node may exit by itself, lose a confirmed write or outgrow
- * its disk, and the cluster must serve again after each round.
+ * its disk, and the cluster must serve again after each round. A lock must survive as long as only
+ * a minority of the nodes is strained.
  *
  * <ul>
  *   <li>{@code -Dquorate.strainMinutes=30} adds rounds until that time has passed.
@@ -33,7 +34,9 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated("takes all the CPU time that it can get")
 final class StrainIT {
 
-  private static final Duration SHORT_HOLD = Duration.ofSeconds(10);
+  /** Long enough for the last strain of a round to cost the lock. */
+  private static final Duration SHORT_HOLD = LockHolder.TTL.plusSeconds(10);
+
   private static final int MAX_HOLD_SECONDS = 60;
 
   @RegisterExtension private final Nodes nodes = new Nodes();

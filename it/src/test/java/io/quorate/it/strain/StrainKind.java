@@ -15,10 +15,13 @@ enum StrainKind {
   BACKUPS(Backups::new),
   CATCH_UP_KILLS(CatchUpKills::new),
   LARGE_VALUES(LargeValues::new),
+  FORWARDING(Forwarding::new),
+  NEARLY_FULL_DISK(NearlyFullDisk::new),
   UNCONFIRMED_BURSTS(UnconfirmedBursts::new),
   NARROW_LINK(NarrowLink::new),
   STALLED_READERS(StalledReaders::new),
-  SLOW_DISK(SlowDisk::new);
+  SLOW_DISK(SlowDisk::new),
+  HUNG_DISK(HungDisk::new);
 
   @SuppressWarnings("ImmutableEnumChecker") // a constructor has no state
   private final Function<Round, Strain> constructor;

@@ -38,6 +38,7 @@ final class StrainedCluster implements AutoCloseable {
   private final Ledger ledger = new Ledger();
   private final Values largeValues;
   private final Values mediumValues;
+  private final Values smallValues;
 
   private StrainedCluster(ContainerCluster containers, Throttles throttles) {
     this.containers = containers;
@@ -47,6 +48,7 @@ final class StrainedCluster implements AutoCloseable {
     // Together, the large values exceed the default BACKLOG_BYTES, an eighth of the heap.
     this.largeValues = new Values("large/", 32, 1_000_000, client, ledger);
     this.mediumValues = new Values("medium/", 20, 100_000, client, ledger);
+    this.smallValues = new Values("small/", 20, 100, client, ledger);
   }
 
   static StrainedCluster start(Nodes nodes) {
@@ -66,7 +68,7 @@ final class StrainedCluster implements AutoCloseable {
     cluster.settle();
     cluster.largeValues.create();
     cluster.mediumValues.create();
-    LockHolder.acquire(cluster);
+    cluster.smallValues.create();
     cluster.awaitServing(LIMIT);
     cluster.monitors.forEach(monitor -> cluster.samplers.start(() -> cluster.sample(monitor)));
     return cluster;
@@ -150,6 +152,11 @@ final class StrainedCluster implements AutoCloseable {
   /** Values of 100 kB. */
   Values mediumValues() {
     return mediumValues;
+  }
+
+  /** Values of 100 bytes. */
+  Values smallValues() {
+    return smallValues;
   }
 
   /** Stops the monitors, and fails if one of them has failed. */

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 
-/** Slows down the disks and links of containers, through the files that throttle.c describes. */
+/** Degrades the disks and links of containers, through the files that throttle.c describes. */
 final class Throttles {
 
   private static final String MOUNT_PATH = "/throttle";
@@ -40,6 +40,21 @@ final class Throttles {
   /** Delays each fsync of the node. Returns whether one has been delayed since. */
   BooleanSupplier slowDisk(NodeAddress node, int millis) {
     return set("disk", node, millis);
+  }
+
+  /** Blocks each fsync of the node. Returns whether one has been blocked since. */
+  BooleanSupplier hangDisk(NodeAddress node) {
+    return set("hang", node, 1);
+  }
+
+  /** Delays each fsync of a snapshot. Returns whether the node has begun such an fsync since. */
+  BooleanSupplier slowSnapshots(NodeAddress node, int millis) {
+    return set("snapshot", node, millis);
+  }
+
+  /** Sets the free space that the node sees. Returns whether the node has queried it since. */
+  BooleanSupplier limitFreeSpace(NodeAddress node, int mebibytes) {
+    return set("space", node, mebibytes);
   }
 
   /**

@@ -3,6 +3,7 @@ package io.quorate.it.strain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.it.support.client.WriteResult;
+import io.quorate.it.support.client.WriteTarget;
 import io.quorate.it.support.util.Eventually;
 import io.quorate.it.support.workload.ClusterClient;
 import java.util.Map;
@@ -38,20 +39,25 @@ final class Values {
     for (int index = 0; index < count; index++) {
       String key = key(index);
       Eventually.asserted(
-          () -> assertThat(put(key, sent.getAndIncrement(), "").status()).isEqualTo(200));
+          () -> assertThat(put(client, key, sent.getAndIncrement(), "").status()).isEqualTo(200));
     }
   }
 
   /** Overwrites the next key in turn. */
   WriteResult overwrite(String query) {
-    long number = sent.getAndIncrement();
-    return put(key(number), number, query);
+    return overwrite(client, query);
   }
 
-  private WriteResult put(String key, long number, String query) {
+  /** The same through another client. */
+  WriteResult overwrite(WriteTarget target, String query) {
+    long number = sent.getAndIncrement();
+    return put(target, key(number), number, query);
+  }
+
+  private WriteResult put(WriteTarget target, String key, long number, String query) {
     String stamp = number + " ";
     String value = stamp + "v".repeat(valueBytes - stamp.length());
-    WriteResult result = client.put(key, value, query);
+    WriteResult result = target.put(key, value, query);
     statuses.merge(result.status(), 1, Integer::sum);
     if (result.status() == 200 && !query.equals("w=0")) {
       ledger.recordOverwrite(key, value, result);

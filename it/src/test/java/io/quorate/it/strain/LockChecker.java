@@ -1,0 +1,85 @@
+package io.quorate.it.strain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.it.support.client.WriteResult;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Checks the renewals of a lock. While at most a minority of the nodes has been strained, the lock
+ * must survive. No renewal may ever be refused for lack of memory. Thread-safe.
+ */
+final class LockChecker {
+
+  /** Parts of the details with which a node refuses a request for lack of memory. */
+  private static final List<String> SHORTAGES = List.of("memory", "waiting for clients to read");
+
+  private final BooleanSupplier onlyMinorityStrained;
+  private long confirmedAtNanos;
+  private long longestGapNanos;
+  private boolean expired;
+  private String lastFailure = "none";
+
+  /** The first violation; empty if there is none. */
+  private String violation = "";
+
+  LockChecker(BooleanSupplier onlyMinorityStrained) {
+    this.onlyMinorityStrained = onlyMinorityStrained;
+  }
+
+  synchronized void onAcquired(long nowNanos) {
+    confirmedAtNanos = nowNanos;
+  }
+
+  synchronized void onRenewal(WriteResult result, long nowNanos) {
+    if (!expired) {
+      longestGapNanos = Math.max(longestGapNanos, nowNanos - confirmedAtNanos);
+    }
+    switch (result.status()) {
+      case 200 -> confirmedAtNanos = nowNanos;
+      case 412 -> expired = true;
+      case 0 -> lastFailure = "no response";
+      default -> lastFailure = result.status() + " " + result.detail();
+    }
+    if (!violation.isEmpty()) {
+      return;
+    }
+    if (!expired && isShortage(result)) {
+      violation = "a renewal was refused: " + lastFailure;
+    } else if (isLost() && onlyMinorityStrained.getAsBoolean()) {
+      violation = summary();
+    }
+  }
+
+  private static boolean isShortage(WriteResult result) {
+    return result.status() == 429
+        || result.status() == 507
+        || SHORTAGES.stream().anyMatch(result.detail()::contains);
+  }
+
+  /** Unconfirmed renewals may keep the key alive, but its holder cannot rely on them. */
+  private boolean isLost() {
+    return expired || longestGapNanos > LockHolder.TTL.toNanos();
+  }
+
+  synchronized boolean hasViolation() {
+    return !violation.isEmpty();
+  }
+
+  synchronized void assertNoViolation() {
+    assertThat(violation).withFailMessage("%s", violation).isEmpty();
+  }
+
+  synchronized String summary() {
+    return (isLost() ? "the lock was lost" : "the lock was held")
+        + (onlyMinorityStrained.getAsBoolean()
+            ? "; the check applied"
+            : "; the check applied only until a majority was strained")
+        + "; longest gap between renewals: "
+        + Duration.ofNanos(longestGapNanos).toMillis()
+        + " ms; last failed renewal: "
+        + lastFailure;
+  }
+}
