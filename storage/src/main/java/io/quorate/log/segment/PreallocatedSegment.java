@@ -82,6 +82,9 @@ public final class PreallocatedSegment {
     }
     try {
       StorageFile target = file == null ? begin(next, wantedBytes) : file;
+      if (reservedBytes > 0) {
+        requireSpace(sizeBytes - filledBytes); // the segment may have begun before the snapshot
+      }
       long to = Math.min(sizeBytes, filledBytes + maxBytes);
       Zeros.write(target, filledBytes, to);
       target.fsync();
@@ -152,10 +155,14 @@ public final class PreallocatedSegment {
     }
   }
 
-  private StorageFile begin(long next, long wantedBytes) throws IOException {
-    if (reservedBytes + (copiesOnWrite ? 2 : 1) * wantedBytes > storage.usableBytes()) {
+  private void requireSpace(long bytes) throws IOException {
+    if (reservedBytes + bytes > storage.usableBytes()) {
       throw new NoSpaceException("not enough free space for a segment in " + storage.name());
     }
+  }
+
+  private StorageFile begin(long next, long wantedBytes) throws IOException {
+    requireSpace((copiesOnWrite ? 2 : 1) * wantedBytes);
     StorageFile segment = storage.create(SegmentFormat.name(next));
     file = segment;
     number = next;
