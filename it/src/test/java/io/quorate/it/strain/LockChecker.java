@@ -53,9 +53,10 @@ final class LockChecker {
     }
   }
 
+  /** A full disk may refuse renewals until its node has handed over. The gap bounds that. */
   private static boolean isShortage(WriteResult result) {
     return result.status() == 429
-        || result.status() == 507
+        || (result.status() == 507 && !result.detail().contains("disk"))
         || SHORTAGES.stream().anyMatch(result.detail()::contains);
   }
 

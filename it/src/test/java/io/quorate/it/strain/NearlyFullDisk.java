@@ -4,7 +4,8 @@ import java.util.function.BooleanSupplier;
 
 /**
  * One node writes snapshots while its disk reports little free space. The space stays the same, as
- * if other files took whatever the node frees, so no write fails. DiskFaultsIT has full disks.
+ * if other files took whatever the node frees, so no write to a file fails. DiskFaultsIT has full
+ * disks.
  */
 final class NearlyFullDisk implements Strain {
 

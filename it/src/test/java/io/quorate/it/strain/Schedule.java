@@ -20,6 +20,10 @@ final class Schedule {
           StrainKind.BACKUPS,
           StrainKind.LARGE_VALUES);
 
+  /** Another of them: forwarded writes wait for a node that never acknowledges them. */
+  private static final Set<StrainKind> BLOCKED_FORWARDER =
+      Set.of(StrainKind.FORWARDING, StrainKind.HUNG_DISK, StrainKind.STALLED_READERS);
+
   private static final int MIN_STRAINS = 3;
   private static final int MAX_STRAINS = 7;
 
@@ -46,8 +50,10 @@ final class Schedule {
 
   private void dealAllStrains() {
     List<StrainKind> others = shuffled();
-    others.removeAll(MOST_MEMORY);
-    covering.add(EnumSet.copyOf(MOST_MEMORY));
+    for (Set<StrainKind> fixed : List.of(MOST_MEMORY, BLOCKED_FORWARDER)) {
+      others.removeAll(fixed);
+      covering.add(EnumSet.copyOf(fixed));
+    }
     int rounds = others.size() / MIN_STRAINS;
     for (int round = 0; round < rounds; round++) {
       int from = others.size() * round / rounds;
