@@ -10,9 +10,9 @@ enum Lane {
   /** Writes that need less than the default. They can succeed while default writes cannot. */
   LOW_QUORUM,
   DEFAULT_QUORUM,
-  /** Writes that need more followers or zones than the default, and reads that await a version. */
+  /** Writes that need more followers than the default, and reads that await a version. */
   HIGH_QUORUM,
-  /** Requests that any one slow follower delays. */
+  /** Requests that a single slow follower can delay. */
   ALL_FOLLOWERS,
   /** Writes that wait for their condition. */
   WAIT,

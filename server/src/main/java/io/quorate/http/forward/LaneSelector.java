@@ -61,7 +61,10 @@ final class LaneSelector {
       return Lane.ALL_FOLLOWERS; // the leader may know of more nodes, and accept the write
     }
     if (quorum > defaultQuorum || zones > defaultZones) {
-      return quorum == range.followers() || zones == nodes ? Lane.ALL_FOLLOWERS : Lane.HIGH_QUORUM;
+      // A further zone may have only one node.
+      return quorum == range.followers() || zones > defaultZones
+          ? Lane.ALL_FOLLOWERS
+          : Lane.HIGH_QUORUM;
     }
     return quorum < defaultQuorum || zones < defaultZones ? Lane.LOW_QUORUM : Lane.DEFAULT_QUORUM;
   }

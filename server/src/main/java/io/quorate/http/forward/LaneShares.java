@@ -51,7 +51,9 @@ final class LaneShares {
     long bytes = WaitBudget.bytesOf(exchange) + exchange.body().length;
     synchronized (this) {
       Usage usage = lanes.computeIfAbsent(lane, unused -> new Usage());
-      if (!hasPlace(usage, caller) || !hasMemory(usage, exchange, bodies)) {
+      // A small quorum does not cost a renewal the reserve that the budgets keep for it.
+      boolean hasReserve = lane == Lane.LOW_QUORUM && exchange.isRenewalOrDelete();
+      if (!hasPlace(usage, caller) || !(hasReserve || hasMemory(usage, exchange, bodies))) {
         return null;
       }
       usage.connections.merge(caller, 1, Integer::sum);

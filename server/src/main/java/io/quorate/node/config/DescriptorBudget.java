@@ -22,7 +22,7 @@ public record DescriptorBudget(long limit) {
   private static final long MAX_RESERVE = 4096;
 
   /** Each of the seven large lanes of forwarding may use the limit divided by this. */
-  private static final int FORWARDING_SHARE = 16;
+  private static final int FORWARDING_SHARE = 20;
 
   private static final Path LINUX_LIMITS = Path.of("/proc/self/limits");
   private static final Pattern OPEN_FILES = Pattern.compile("Max open files +([0-9]{1,18}) ");

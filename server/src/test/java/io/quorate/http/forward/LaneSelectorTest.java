@@ -20,7 +20,7 @@ final class LaneSelectorTest {
     "w=1, LOW_QUORUM",
     "zones=1, LOW_QUORUM",
     "w=majority, HIGH_QUORUM",
-    "w=1&zones=3, HIGH_QUORUM",
+    "w=1&zones=3, ALL_FOLLOWERS",
     "W=all, ALL_FOLLOWERS",
     "w=4, ALL_FOLLOWERS",
     "zones=5, ALL_FOLLOWERS",

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** How the limit of open files is divided. */
 final class DescriptorBudgetTest {
   @ParameterizedTest
-  @CsvSource({"1024, 1, 512, 64", "1024, 8, 512, 8", "10240, 2, 6144, 256", "16384, 8, 10000, 128"})
+  @CsvSource({"1024, 1, 512, 51", "1024, 8, 512, 6", "10240, 2, 6144, 256", "16384, 8, 10000, 102"})
   void clientsAndForwardingLeaveAReserve(long limit, int loops, int clients, int forwarding) {
     DescriptorBudget budget = new DescriptorBudget(limit);
     assertThat(budget.clientConnections(10_000)).isEqualTo(clients);
