@@ -10,6 +10,7 @@ import io.quorate.core.election.ElectionSchedule;
 import io.quorate.core.election.ElectionSettings.Cause;
 import io.quorate.core.election.ElectionTimer;
 import io.quorate.core.leader.Leader;
+import io.quorate.core.message.DiskSpeed;
 import io.quorate.core.message.LeaderHealth;
 import io.quorate.core.message.LeaderHeartbeat;
 import io.quorate.core.message.Outbox;
@@ -164,9 +165,17 @@ public final class RoleManager {
       // A node that is being removed may miss the heartbeat that completes its removal, and later
       // leaders do not contact it. The responses to a pre-vote have the current membership.
       startElection(Cause.TIMEOUT, false, members.withoutRemoved(), nowNanos);
-    } else if (mayRunUnattended() && monitor.tryTakeover(nowNanos)) {
+    } else if (mayRunUnattended() && hasSoundDisk() && monitor.tryTakeover(nowNanos)) {
       startElection(Cause.TAKEOVER, false, nowNanos);
     }
+  }
+
+  /**
+   * This node's own disk may be why the leader lacks its quorum. A takeover would then depose that
+   * leader again and again, and never serve better.
+   */
+  private boolean hasSoundDisk() {
+    return !state.disk().isFull() && !disk.staysSlow() && disk.speed() != DiskSpeed.STALLING;
   }
 
   private boolean electionTimedOut(long nowNanos) {

@@ -29,6 +29,12 @@ final class RuleMutants {
             "return leader.minimum().enforced();",
             "return Math.max(leader.minimum().defaultQuorum(), leader.minimum().enforced());"),
         Mutant.of(
+            "degraded: a follower with a hung disk takes over",
+            Invariant.NO_WORSE_THAN_DEAD,
+            "RoleManager.java",
+            "&& hasSoundDisk()",
+            ""),
+        Mutant.of(
             "degraded: a leader with a paused log keeps leading",
             Invariant.NO_WORSE_THAN_DEAD,
             "DiskMonitor.java",
