@@ -132,7 +132,7 @@ final class Clients {
     }
   }
 
-  private static boolean isUnawareOfRemoval(SimNode node, List<SimNode> voters) {
+  static boolean isUnawareOfRemoval(SimNode node, List<SimNode> voters) {
     Membership stored = node.node().state().membership();
     return !voters.contains(node) && stored != null && !stored.isRemoved();
   }

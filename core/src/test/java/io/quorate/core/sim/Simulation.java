@@ -225,7 +225,8 @@ final class Simulation {
           + " at "
           + oldest.node;
     }
-    if (world.oracle.waits.anyWaiting() || node.node().clients().queuedWrites() > 0) {
+    if (world.oracle.waits.anyWaiting(votersOf(members))
+        || node.node().clients().queuedWrites() > 0) {
       return "writes still wait for their conditions or their responses";
     }
     if (node.clusterChanges > 0 && node.node().budget().used(Account.HELD) > 0) {

@@ -42,8 +42,9 @@ final class WaitCheck {
   }
 
   /** Whether a client that has not disconnected waits for its turn or for its response. */
-  boolean anyWaiting() {
+  boolean anyWaiting(List<SimNode> voters) {
     return clients.stream()
+        .filter(client -> !isStranded(client, voters))
         .anyMatch(
             client ->
                 !hasEnded(client)
@@ -130,6 +131,13 @@ final class WaitCheck {
       }
     }
     clients.removeIf(WaitCheck::hasEnded);
+  }
+
+  /** Not promised: "A node may not learn that it was removed". */
+  private static boolean isStranded(WaitingClient client, List<SimNode> voters) {
+    return client.isProcessAlive()
+        && client.options.timeoutNanos() == Plan.LONG_TIMEOUT_NANOS
+        && Clients.isUnawareOfRemoval(client.request.node, voters);
   }
 
   private static boolean hasEnded(WaitingClient client) {
