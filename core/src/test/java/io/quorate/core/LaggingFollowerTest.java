@@ -156,7 +156,7 @@ final class LaggingFollowerTest {
     cluster.setDefaultQuorum(2);
     beginLag();
     cluster.run(NOTICED_NANOS);
-    cluster.write(2, LATE, put("report"));
+    assertThat(cluster.write(2, LATE, ScriptedCluster.delete("burst")).refusals).isEmpty();
     cluster.write(1, LATE, put("config"));
     cluster.run(TICK);
     assertThat(watchesHaveAll()).isTrue();

@@ -446,7 +446,7 @@ final class RareMutantsTest {
               "a burst waits for lost followers",
               "queue.BackPressureTest#nothingWaitsOnceTheFollowersAreLost",
               "BackPressure.java",
-              "&& defaultQuorum.isMetBy(pace.receivingMask())",
+              "&& defaultQuorum.isMetBy(pace.countingMask())",
               ""),
           Mutant.of(
               "a wide link takes no more than a narrow one",
@@ -512,8 +512,8 @@ final class RareMutantsTest {
               "a leader hands over although too few followers are faster",
               "all-disks-are-slow.txt",
               "DiskHandover.java",
-              "return helps ? targets.best(isFaster, nowNanos) : JointConfig.NO_NODE;",
-              "return targets.best(isFaster, nowNanos);"),
+              "return helps ? targets.best(",
+              "return true ? targets.best("),
           Mutant.of(
               "a follower with a slow disk does not reply to heartbeats",
               "all-disks-are-slow.txt",
