@@ -10,6 +10,7 @@ import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /**
  * Checks that a node would end its watches in time if it heard no more of a working leader. Few
@@ -41,6 +42,13 @@ final class CutOffRules implements Observer {
   /** When each leadership began to serve, on its leader's clock. */
   private final Map<Ledger, Long> servingNanos = new HashMap<>();
 
+  /**
+   * For each node that served after its last step: whether the quorum that it needed then follows
+   * it now. A step may find that quorum, and then end the leadership or change the minimum. After a
+   * pause, that step comes later than the slack allows.
+   */
+  private final Map<SimNode, BooleanSupplier> earlierQuorum = new HashMap<>();
+
   CutOffRules(SimWorld world, DeliveredReplies replies) {
     this.world = world;
     this.replies = replies;
@@ -49,6 +57,7 @@ final class CutOffRules implements Observer {
   @Override
   public void onStarted(SimNode node) {
     awaitingReply.remove(node);
+    earlierQuorum.remove(node);
     workingNanos.remove(node); // it counts from its first step, which a pause may delay
   }
 
@@ -95,7 +104,10 @@ final class CutOffRules implements Observer {
 
   @Override
   public void onStep(SimNode node) {
+    BooleanSupplier earlier =
+        node.isServing() ? earlierQuorum.put(node, quorumOf(node)) : earlierQuorum.remove(node);
     if (!workingNanos.containsKey(node)
+        || (earlier != null && earlier.getAsBoolean())
         || awaitingReply.getOrDefault(node, 0) > 0
         || (node.isServing() && isFollowed(node))) {
       workingNanos.put(node, node.nowNanos());
@@ -103,11 +115,19 @@ final class CutOffRules implements Observer {
   }
 
   private boolean isFollowed(SimNode node) {
+    return quorumOf(node).getAsBoolean();
+  }
+
+  private BooleanSupplier quorumOf(SimNode node) {
     LeaderRecord leader = world.plan.durable() ? replies.ofLeader(node) : null;
-    long sinceNanos = node.nowNanos() - world.plan.readLeaseNanos();
-    return leader == null
-        || leader.countVoters(voter -> voter.followedNanos >= sinceNanos)
-            >= leader.blockingQuorum(leader.minimum());
+    if (leader == null) {
+      return () -> true;
+    }
+    long needed = leader.blockingQuorum(leader.minimum());
+    return () -> {
+      long sinceNanos = node.nowNanos() - world.plan.readLeaseNanos();
+      return leader.countVoters(voter -> voter.followedNanos >= sinceNanos) >= needed;
+    };
   }
 
   @Override
