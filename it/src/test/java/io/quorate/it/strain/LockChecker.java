@@ -9,7 +9,8 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Checks the renewals of a lock. While at most a minority of the nodes has been strained, the lock
- * must survive. No renewal may ever be refused for lack of memory. Thread-safe.
+ * must survive. The lock may never vanish early, nor a renewal be refused for lack of memory.
+ * Thread-safe.
  */
 final class LockChecker {
 
@@ -20,6 +21,7 @@ final class LockChecker {
   private long confirmedAtNanos;
   private long longestGapNanos;
   private boolean expired;
+  private boolean diskLimited;
   private String lastFailure = "none";
 
   /** The first violation; empty if there is none. */
@@ -33,7 +35,16 @@ final class LockChecker {
     confirmedAtNanos = nowNanos;
   }
 
+  /** The test has taken disk space from a node. */
+  synchronized void onDiskLimited() {
+    diskLimited = true;
+  }
+
   synchronized void onRenewal(WriteResult result, long nowNanos) {
+    // The time to live begins up to a request's timeout before the response.
+    boolean vanishedEarly =
+        result.status() == 412
+            && nowNanos - confirmedAtNanos < LockHolder.TTL.minus(LockHolder.TIMEOUT).toNanos();
     if (!expired) {
       longestGapNanos = Math.max(longestGapNanos, nowNanos - confirmedAtNanos);
     }
@@ -48,15 +59,16 @@ final class LockChecker {
     }
     if (!expired && isShortage(result)) {
       violation = "a renewal was refused: " + lastFailure;
-    } else if (isLost() && onlyMinorityStrained.getAsBoolean()) {
+    } else if (vanishedEarly || (isLost() && onlyMinorityStrained.getAsBoolean())) {
       violation = summary();
     }
   }
 
   /** A full disk may refuse renewals until its node has handed over. The gap bounds that. */
-  private static boolean isShortage(WriteResult result) {
+  private boolean isShortage(WriteResult result) {
+    boolean diskFull = diskLimited && result.detail().contains("disk");
     return result.status() == 429
-        || (result.status() == 507 && !result.detail().contains("disk"))
+        || (result.status() == 507 && !diskFull)
         || SHORTAGES.stream().anyMatch(result.detail()::contains);
   }
 

@@ -1,9 +1,12 @@
 package io.quorate.it.strain;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.it.support.client.WriteResult;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class LockCheckerTest {
 
@@ -24,9 +27,9 @@ final class LockCheckerTest {
 
   @Test
   void laterStrainDoesNotExcuseAnExpiry() {
-    renew(412, 1);
+    renew(412, TTL_NANOS);
     minority = false;
-    renew(412, 2);
+    renew(412, TTL_NANOS + 1);
     assertThatThrownBy(checker::assertNoViolation).hasMessageContaining("the lock was lost");
   }
 
@@ -37,6 +40,24 @@ final class LockCheckerTest {
     checker.assertNoViolation();
     renew(429, 3 * TTL_NANOS);
     assertThatThrownBy(checker::assertNoViolation).hasMessageContaining("refused: 429");
+  }
+
+  @Test
+  void strainedMajorityDoesNotExcuseALockThatVanishesEarly() {
+    minority = false;
+    renew(412, TTL_NANOS / 2);
+    assertThat(checker.hasViolation()).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void fullDiskIsExcusedOnlyIfTheTestHasLimitedOne(boolean limited) {
+    if (limited) {
+      checker.onDiskLimited();
+    }
+    String full = "this node's disk is full";
+    checker.onRenewal(new WriteResult(507, 0, 0, 0, 0, full, full, full), 1);
+    assertThat(checker.hasViolation()).isEqualTo(!limited);
   }
 
   private void renew(int status, long nowNanos) {

@@ -30,7 +30,7 @@ final class LockHolder implements AutoCloseable {
   private static final Duration INTERVAL = Duration.ofMillis(200);
 
   /** A little more than the default WRITE_TIMEOUT_MS. */
-  private static final Duration TIMEOUT = Duration.ofSeconds(6);
+  static final Duration TIMEOUT = Duration.ofSeconds(6);
 
   /** Not shared, so that the clients of the strains cannot take the holder's connections. */
   private final Transport transport = new Transport(Access.adminCredentials().forClient());

@@ -97,6 +97,9 @@ final class Round implements AutoCloseable {
   }
 
   private Strain add(StrainKind kind) {
+    if (kind == StrainKind.NEARLY_FULL_DISK) {
+      lockChecker.onDiskLimited();
+    }
     Strain strain = kind.create(this);
     log(kind + ": " + strain.start());
     try {
