@@ -91,7 +91,7 @@ public final class DiskSpace {
     long peakBytes = 2 * (storeBytes + intervalBytes) + EXTRA_SEGMENTS * segmentBytes;
     // However large the log already is, only a snapshot can free its space.
     long neededBytes = Math.max(peakBytes - disk.usedBytes(), storeBytes + segmentBytes);
-    // The spare segment comes and goes, and the store varies. Neither may end the warning.
+    // The spare segment and the store vary in size. Neither may end the warning.
     long clearingBytes = neededBytes + segmentBytes + peakBytes / 10;
     nearlyFull = disk.freeBytes() < (nearlyFull ? clearingBytes : neededBytes);
     return nearlyFull ? clearingBytes - disk.freeBytes() : 0;
