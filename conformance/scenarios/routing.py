@@ -196,8 +196,14 @@ def node_is_slow(s: Stage) -> None:
 def node_is_behind_a_narrow_link(s: Stage) -> None:
     """A response that keeps arriving is not cut off at the end of an attempt's time."""
 
+    recorded: list[Response] = []
+
+    def record(exchange: Exchange) -> Response:
+        recorded.append(exchange.apply())
+        return recorded[-1]
+
     def trickle(exchange: Exchange) -> Response:
-        response = exchange.apply()
+        response = recorded[0]
         exchange.connection.sendall(response.head())
         for start in range(0, len(response.body), 4096):
             exchange.connection.sendall(response.body[start : start + 4096])
@@ -206,6 +212,10 @@ def node_is_behind_a_narrow_link(s: Stage) -> None:
 
     s.store.put("k", "v" * 100_000)
     client = s.connected_client()
+    # A busy real node takes seconds for a large value, and the client would rightly give up on that silence.
+    recording = s.a.on(is_read, record, ALWAYS)
+    client.get("k").succeeds()
+    recording.end()
     slow = s.a.on(is_read, trickle, ALWAYS)
     client.get("k").succeeds()
     expect_equal(len(slow.requests), 1)
