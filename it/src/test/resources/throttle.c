@@ -1,6 +1,6 @@
 /*
- * Preloaded into a node, degrades its disk and its links without any privilege. Files in /throttle control it, and
- * are named after the port of the node that they affect:
+ * Preloaded into a node, degrades its disk and its links without any privilege. Files in THROTTLE_DIR, or else
+ * in /throttle, control it, and are named after the port of the node that they affect:
  *
  *   disk-PORT       the milliseconds that each fsync of that node waits
  *   snapshot-PORT   the same, but only for the fsyncs of a snapshot
@@ -39,10 +39,15 @@ static int own_port(void) {
   return port ? atoi(port) : 0;
 }
 
+static const char *directory(void) {
+  const char *path = getenv("THROTTLE_DIR");
+  return path ? path : "/throttle";
+}
+
 /* Returns 0 if there is no such limit. */
 static int read_limit(const char *kind, int port) {
-  char path[64], text[16] = {0};
-  snprintf(path, sizeof path, "/throttle/%s-%d", kind, port);
+  char path[PATH_MAX], text[16] = {0};
+  snprintf(path, sizeof path, "%s/%s-%d", directory(), kind, port);
   int file = open(path, O_RDONLY | O_CLOEXEC);
   if (file < 0) return 0;
   ssize_t length = read(file, text, sizeof text - 1);
@@ -51,8 +56,8 @@ static int read_limit(const char *kind, int port) {
 }
 
 static void report_reached(const char *kind, int port) {
-  char path[64];
-  snprintf(path, sizeof path, "/throttle/%s-%d.reached", kind, port);
+  char path[PATH_MAX];
+  snprintf(path, sizeof path, "%s/%s-%d.reached", directory(), kind, port);
   int file = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0644);
   if (file >= 0) close(file);
 }

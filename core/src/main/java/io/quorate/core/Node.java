@@ -8,6 +8,7 @@ import io.quorate.core.follower.ArrivalOrder;
 import io.quorate.core.follower.Follower;
 import io.quorate.core.follower.PullServer;
 import io.quorate.core.membership.DiskHandover;
+import io.quorate.core.membership.LinkHandover;
 import io.quorate.core.membership.MembershipChange;
 import io.quorate.core.membership.MembershipRules;
 import io.quorate.core.membership.PreferredZone;
@@ -66,6 +67,7 @@ public final class Node {
   private final QuorumChanger quorums;
   private final PreferredZone preferredZone;
   private final DiskHandover diskHandover;
+  private final LinkHandover linkHandover;
 
   private final CommitNotifier notifier;
   private final ClusterIdGuard guard;
@@ -120,6 +122,7 @@ public final class Node {
     this.preferredZone = new PreferredZone(roles, state, switchover, listener, settings.limits());
     this.diskHandover =
         new DiskHandover(roles, state, diskMonitor, switchover, listener, settings.limits());
+    this.linkHandover = new LinkHandover(roles, outbox, settings.limits().linkTimeoutNanos());
     PullServer pulls = new PullServer(state, settings.process(), settings.limits().chunkBytes());
     this.peerRequests =
         new PeerRequestHandler(
@@ -144,6 +147,7 @@ public final class Node {
             follower,
             roles,
             switchover,
+            linkHandover,
             guard,
             peerRequests);
     this.operator =
@@ -189,6 +193,7 @@ public final class Node {
             switchover.tick(nowNanos);
             change.tick(nowNanos);
             diskHandover.tick(slot.isTaken(), nowNanos);
+            linkHandover.tick(nowNanos);
             preferredZone.tick(isChanging(), nowNanos);
             queue.tick(nowNanos);
             steps.advance(nowNanos);

@@ -165,7 +165,8 @@ public final class NodeDriver {
             recorder::onHeartbeat,
             this::afterPeerRequest,
             failover,
-            problems);
+            problems,
+            links.tests());
     this.diskHealth = new DiskHealth(core.diskMonitor(), writeTimeoutNanos);
     this.health = new Health(this, nodeSettings.limits(), credentials);
     this.publisher = new RolePublisher(this, failover, subscriber);

@@ -33,6 +33,9 @@ public final class ElectionSchedule {
   /** No election starts by itself before this time. */
   private long notBeforeNanos;
 
+  /** Until when this node takes no part in elections. */
+  private long abstainsUntilNanos = Long.MIN_VALUE;
+
   private long lastDefeatNanos;
 
   /**
@@ -75,7 +78,17 @@ public final class ElectionSchedule {
   }
 
   public boolean isDue(long nowNanos) {
-    return nowNanos >= Math.max(notBeforeNanos, backoffFromNanos + backoff.pauseNanos());
+    return nowNanos >= Math.max(notBeforeNanos, backoffFromNanos + backoff.pauseNanos())
+        && !abstains(nowNanos);
+  }
+
+  /** This node takes no part in elections until this time, or until it has a leader. */
+  public void abstainUntil(long nanos) {
+    abstainsUntilNanos = nanos;
+  }
+
+  public boolean abstains(long nowNanos) {
+    return nowNanos < abstainsUntilNanos;
   }
 
   public Leadership abandoned() {
@@ -104,6 +117,7 @@ public final class ElectionSchedule {
   }
 
   public void onWon(Election election) {
+    abstainsUntilNanos = Long.MIN_VALUE;
     countEpoch(election); // in case this node is deposed before it serves
     resigned = Leadership.NONE;
     seeksReelection = true;
@@ -150,6 +164,7 @@ public final class ElectionSchedule {
   }
 
   public void onFollowing() {
+    abstainsUntilNanos = Long.MIN_VALUE;
     readdressedMembers = null;
     seeksReelection = false;
     resigned = Leadership.NONE;

@@ -94,8 +94,12 @@ final class LagDetector {
     if (follower.hasFailingDisk()) {
       return follower.reached() < due.oldThrough();
     }
-    return follower.base() < due.oldThrough()
-        && tickedNanos - follower.returnedNanos > allowanceNanos(LAG_TIMEOUTS);
+    return follower.base() < due.oldThrough() && hasHadTime(follower);
+  }
+
+  /** Whether the follower has been back for long enough to catch up. */
+  boolean hasHadTime(FollowerProgress follower) {
+    return tickedNanos - follower.returnedNanos > allowanceNanos(LAG_TIMEOUTS);
   }
 
   /** Whether the follower has acknowledged all but the most recent writes. */

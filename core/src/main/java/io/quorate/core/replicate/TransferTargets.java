@@ -4,6 +4,7 @@ import io.quorate.core.data.JointConfig;
 import io.quorate.core.message.DiskSpeed;
 import io.quorate.core.state.NodeState;
 import java.util.Comparator;
+import java.util.List;
 import java.util.function.IntPredicate;
 
 /** Judges a leader's followers as its successors, and as nodes for which writes may be held. */
@@ -59,6 +60,19 @@ public final class TransferTargets {
         followers.all().stream()
             .filter(follower -> isStreamingVoter(follower, nowNanos) && among.test(follower.index))
             .count();
+  }
+
+  /**
+   * The connected voters that lag, although their disks work and they have had time to catch up.
+   */
+  public List<Integer> laggingWithSoundDisks(long nowNanos) {
+    return followers.all().stream()
+        .filter(follower -> follower.voter && follower.entered)
+        .filter(follower -> followers.isConnected(follower, nowNanos))
+        .filter(follower -> follower.lagging && followers.lag().hasHadTime(follower))
+        .filter(follower -> !follower.diskFull && follower.diskSpeed == DiskSpeed.NORMAL)
+        .map(follower -> follower.index)
+        .toList();
   }
 
   private boolean isStreamingVoter(FollowerProgress follower, long nowNanos) {

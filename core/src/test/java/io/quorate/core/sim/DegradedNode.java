@@ -26,11 +26,11 @@ final class DegradedNode {
     FULL_DISK,
     NEARLY_FULL_DISK,
     PAUSED_LOG,
-    BEHIND,
+    NARROW_LINK,
     CATCHING_UP;
 
     boolean canAffectLeader() {
-      return this != BEHIND && this != CATCHING_UP;
+      return this != CATCHING_UP;
     }
   }
 
@@ -123,7 +123,10 @@ final class DegradedNode {
       case FULL_DISK -> disk.setFreeBytes(0);
       case NEARLY_FULL_DISK -> disk.setFreeBytes(FEW_BYTES);
       case PAUSED_LOG -> disk.beBusy(random.nextBoolean() ? 0 : FEW_BYTES, Plan.LONG_TIMEOUT_NANOS);
-      case BEHIND -> link.lagBy(Plan.LONG_TIMEOUT_NANOS);
+      case NARROW_LINK -> {
+        link.lagBy(Plan.LONG_TIMEOUT_NANOS);
+        world.network.narrowBothWays(victim.index);
+      }
       case CATCHING_UP -> {
         victim.wipe();
         link.lagBy(Plan.LONG_TIMEOUT_NANOS);

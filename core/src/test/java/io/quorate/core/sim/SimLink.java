@@ -239,7 +239,12 @@ final class SimLink {
     this.<@Nullable SnapshotChunk>transmit(
         request,
         message,
-        (node, respond) -> node.peers().onPull(message, respond, target.nowNanos()),
+        (node, respond) -> {
+          // The chunk would take longer than the rest of the seed.
+          if (!world.network.sendsOverNarrowLink(target.index)) {
+            node.peers().onPull(message, respond, target.nowNanos());
+          }
+        },
         chunk -> {},
         chunk -> {
           request.done = true;
@@ -249,6 +254,21 @@ final class SimLink {
           }
           owner.node().peers().onPullReply(peer, number, chunk, owner.nowNanos());
         });
+  }
+
+  /** Has the target test its link to the other's target. */
+  void testLinkTo(SimLink other, long number) {
+    if (!world.network.sendsOverNarrowLink(owner.index)
+        || world.network.narrowLinkBetween(target.index, other.target.index).isLagging()) {
+      return;
+    }
+    Runnable report =
+        () -> {
+          if (!closed) {
+            owner.node().peers().onWiderLink(number, owner.nowNanos());
+          }
+        };
+    world.network.send(target.index, owner.index, () -> owner.run(report));
   }
 
   void invite(Leadership leadership) {
@@ -525,7 +545,7 @@ final class SimLink {
 
   /** A request that is still held when its connection closes is lost. */
   private void sendOverNarrowLink(Request request, Runnable transmission) {
-    NarrowLink narrow = world.network.narrowLinkTo(target.index);
+    NarrowLink narrow = world.network.narrowLinkBetween(owner.index, target.index);
     if (narrow.isLagging()) {
       world.network.recordDisturbance(owner.index, target.index);
     }

@@ -24,6 +24,9 @@ final class SimNetwork {
   /** Per node: the link over which it receives writes. */
   private final NarrowLink[] narrowLinks;
 
+  /** The node that also sends over its {@link #narrowLinks narrow link}; -1 for none. */
+  private int narrowSender = -1;
+
   /** Per node: how many of its messages were lost, late or for an ended process, or have failed. */
   private final long[] disturbances;
 
@@ -70,6 +73,19 @@ final class SimNetwork {
 
   NarrowLink narrowLinkTo(int node) {
     return narrowLinks[node];
+  }
+
+  /** From now on, the node's link also delays the writes that it sends. */
+  void narrowBothWays(int node) {
+    narrowSender = node;
+  }
+
+  NarrowLink narrowLinkBetween(int from, int to) {
+    return narrowLinks[from == narrowSender ? from : to];
+  }
+
+  boolean sendsOverNarrowLink(int node) {
+    return node == narrowSender;
   }
 
   long disturbances(int node) {

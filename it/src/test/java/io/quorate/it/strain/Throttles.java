@@ -1,5 +1,6 @@
 package io.quorate.it.strain;
 
+import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.cluster.NodeAddress;
 import io.quorate.it.support.container.ContainerNode;
 import io.quorate.it.support.process.PreloadedLibrary;
@@ -13,7 +14,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 
-/** Degrades the disks and links of containers, through the files that throttle.c describes. */
+/** Degrades the disks and links of nodes, through the files that throttle.c describes. */
 final class Throttles {
 
   private static final String MOUNT_PATH = "/throttle";
@@ -35,6 +36,12 @@ final class Throttles {
   /** Must precede the node's first start. */
   void attach(ContainerNode node) {
     node.share(directory, MOUNT_PATH);
+  }
+
+  /** Returns the plan for processes that can be degraded. */
+  ClusterPlan attach(ClusterPlan plan) {
+    return plan.everywhere("LD_PRELOAD", directory.resolve("throttle.so").toString())
+        .everywhere("THROTTLE_DIR", directory.toString());
   }
 
   /** Delays each fsync of the node. Returns whether one has been delayed since. */

@@ -25,8 +25,6 @@ final class Victims {
   private final List<NodeMonitor> unreserved;
   private final Set<NodeMonitor> strained = ConcurrentHashMap.newKeySet();
 
-  private volatile boolean allLinksStrained;
-
   /**
    * @param nodes with the leader first
    */
@@ -40,19 +38,6 @@ final class Victims {
   /** Draws the leader or a follower, but not a reserved one. */
   NodeMonitor draw() {
     return strainOneOf(random.nextInt(STRAY_ODDS) == 0 ? unreserved : List.of(preferred));
-  }
-
-  /**
-   * As {@link #draw}, for a strain on all links of the node. Those of the leader are the links over
-   * which each follower gets its writes, so all followers fall behind. Not promised: "A leader does
-   * not hand over because of a slow CPU or a narrow link".
-   */
-  NodeMonitor drawWithLinks() {
-    NodeMonitor victim = draw();
-    if (victim.equals(nodes.get(0))) {
-      allLinksStrained = true;
-    }
-    return victim;
   }
 
   /** Draws a follower that no later strain gets: a node cannot restart on a hung disk. */
@@ -71,7 +56,7 @@ final class Victims {
   }
 
   boolean areMinority() {
-    return !allLinksStrained && 2 * strained.size() < nodes.size();
+    return 2 * strained.size() < nodes.size();
   }
 
   /** The nodes that have not been drawn, with the likeliest next victim last. */
