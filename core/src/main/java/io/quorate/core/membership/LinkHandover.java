@@ -78,13 +78,13 @@ public final class LinkHandover {
 
   /**
    * The followers that could go on without this leader; empty unless its links may be at fault.
-   * With a default quorum of 0, lag delays no default write, and a failover would lose many.
+   * While all writes have {@code w=0}, the lag fails none, and a failover would lose many.
    */
   private List<Integer> successors(Leader leader, long nowNanos) {
     if (leader.followers().streaming() > 0
         || !leader.isServing()
         || !roles.isAutomaticFailover()
-        || leader.minimum().defaultQuorum() == 0
+        || !leader.writes().hasLackedFollowersSince(nowNanos - PAUSE_TIMEOUTS * linkTimeoutNanos)
         || leader.followers().keepingUpMask(nowNanos) != 0) {
       return List.of();
     }

@@ -85,6 +85,10 @@ final class Proposer {
     return lists;
   }
 
+  boolean hasLackedFollowersSince(long nanos) {
+    return admission.hasLackedFollowersSince(nanos);
+  }
+
   StoreSpace space() {
     return admission.space();
   }
