@@ -5,6 +5,7 @@ import static io.quorate.replication.ThreeNodes.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.quorate.core.Node;
 import io.quorate.core.data.Attributes;
@@ -38,6 +39,7 @@ import io.quorate.core.state.MemberSupport;
 import io.quorate.peer.format.Bytes;
 import io.quorate.peer.format.Formats;
 import io.quorate.peer.format.LeaderInfo;
+import io.quorate.peer.format.LinkTestFormat;
 import io.quorate.peer.format.ReplicationFormat;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -77,6 +79,30 @@ final class OddPeerMessagesTest {
     assertThat(outcomes)
         .contains("hello 200", "append 200", "snapshot 200", "grant 200", "pull 200", "led")
         .contains("hello 400", "append 400", "snapshot 400", "grant 400", "pull 400");
+  }
+
+  @Test
+  void linkTestNeedsAMemberAndAValidSize() {
+    var loops = new TestLoops(1);
+    try {
+      LoopbackNode node = loops.node("node", 1).follow();
+      assertThat(testLink(node, 200, 1)).isEqualTo("200 00");
+      assertThat(testLink(node, 0, -1)).startsWith("400");
+      assertThat(testLink(node, 0, Integer.MAX_VALUE)).startsWith("400");
+    } finally {
+      loops.close();
+    }
+  }
+
+  /** Returns the status, and the body in hexadecimal. */
+  private static String testLink(LoopbackNode node, int member, int bytes) {
+    ByteBuf body =
+        LinkTestFormat.writeRequest(Unpooled.buffer(), new LinkTestFormat.Request(member, bytes));
+    var response =
+        join(node.driver().services().onReplication(LinkTestFormat.PATH, null, null, body));
+    String text = response.status() + " " + ByteBufUtil.hexDump(response.body());
+    response.body().release();
+    return text;
   }
 
   private final class Sender {

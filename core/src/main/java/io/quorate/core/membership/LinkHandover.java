@@ -10,7 +10,7 @@ import java.util.List;
  * Replaces a leader whose own links are too narrow for its writes; see
  * docs/internals/leadership.md#narrow-links. Owned by {@code Node}.
  *
- * <p>All followers lag behind such a leader, but they also do in a network that is narrow
+ * <p>The followers lag behind such a leader, but they also do in a network that is narrow
  * everywhere, where a failover would only do harm. So one follower first tests its links to the
  * others.
  */
@@ -19,7 +19,7 @@ public final class LinkHandover {
   private static final int PAUSE_TIMEOUTS = 2;
 
   /** Tests take bandwidth from the writes, so each one doubles the pause. */
-  private static final int MAX_DOUBLINGS = 4;
+  private static final int MAX_DOUBLINGS = 2;
 
   private static final int FORGET_TIMEOUTS = PAUSE_TIMEOUTS << MAX_DOUBLINGS;
 
@@ -81,11 +81,12 @@ public final class LinkHandover {
    * While all writes have {@code w=0}, the lag fails none, and a failover would lose many.
    */
   private List<Integer> successors(Leader leader, long nowNanos) {
-    if (leader.followers().streaming() > 0
+    int needed = Math.max(followersNeeded(leader), leader.minimum().defaultQuorum());
+    if (leader.followers().streaming() >= needed
         || !leader.isServing()
         || !roles.isAutomaticFailover()
         || !leader.writes().hasLackedFollowersSince(nowNanos - PAUSE_TIMEOUTS * linkTimeoutNanos)
-        || leader.followers().keepingUpMask(nowNanos) != 0) {
+        || Long.bitCount(leader.followers().keepingUpMask(nowNanos)) >= needed) {
       return List.of();
     }
     List<Integer> lagging = leader.targets().laggingWithSoundDisks(nowNanos);

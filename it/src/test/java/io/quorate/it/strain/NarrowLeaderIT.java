@@ -29,7 +29,7 @@ final class NarrowLeaderIT {
     ProcessNode narrow = cluster.leader();
     assertThat(narrow.client().put("before", "kept", "").status()).isEqualTo(200);
 
-    throttles.narrowLinks(narrow, BYTES_PER_SECOND / 10);
+    throttles.narrowLinks(narrow, BYTES_PER_SECOND / 2);
     Eventually.asserted(
         () -> {
           narrow.client().put("large", TEN_SECONDS_OF_DATA, "");
@@ -51,9 +51,12 @@ final class NarrowLeaderIT {
     throttles.narrowLinks(cluster.follower(1), BYTES_PER_SECOND);
     throttles.narrowLinks(cluster.follower(2), BYTES_PER_SECOND);
 
-    // The limit takes a moment to apply, and the kernel lets the first bytes pass at once.
     Eventually.asserted(
-        () -> assertThat(leader.put("large", TEN_SECONDS_OF_DATA, "").status()).isEqualTo(504));
+        () -> {
+          leader.put("large", TEN_SECONDS_OF_DATA, "");
+          assertThat(cluster.leader().printed()).contains("is not clearly wider");
+        });
+    throttles.liftAll();
     Eventually.asserted(() -> assertThat(leader.put("small", "v", "").status()).isEqualTo(200));
 
     assertThat(cluster.leader().printed()).doesNotContain(STEPS_DOWN);

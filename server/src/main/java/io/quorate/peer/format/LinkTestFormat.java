@@ -15,7 +15,7 @@ public final class LinkTestFormat {
   public static final String PATH = "link-test";
 
   /** The most that a test sends. */
-  public static final int MAX_BYTES = 64 << 20;
+  public static final int MAX_BYTES = 1 << 30;
 
   /** Asks to send this many bytes to the member with this index. */
   public record Request(int node, int bytes) {}

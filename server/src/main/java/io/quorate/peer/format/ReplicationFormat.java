@@ -62,7 +62,7 @@ import java.util.List;
  *
  *  invite    u8 format | leadership that ends
  *
- *  ping      empty, without a format, and so is its response
+ *  ping      without a format; the body is ignored, and the response is empty
  *
  *  head      leadership | i64 attempt | i64 version | i64 since | i64 tombstone floor
  *            | u8 includes every write | epoch

@@ -368,10 +368,11 @@ public final class Links implements Outbox {
 
   @Override
   public void testLink(int sender, int receiver, long number) {
-    tests.request(
+    tests.compare(
         links,
         sender,
-        members().nodeOf(receiver),
+        receiver,
+        members(),
         () -> core().peers().onWiderLink(number, System.nanoTime()));
   }
 }
