@@ -4,15 +4,18 @@ import { MalformedError } from "./json.js";
 
 const BASE64_STEP = 8192; // bytes for each call of fromCharCode, whose arguments are on the stack
 
-const encoder = new TextEncoder();
-const decoder = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }); // the default would drop a leading U+FEFF
+// These are created on first use. Jest's jsdom lacks both classes, and its tests must be able to import the package.
+let encoder: InstanceType<typeof TextEncoder> | undefined;
+let decoder: InstanceType<typeof TextDecoder> | undefined;
 
 export function encodeUtf8(text: string): Uint8Array<ArrayBuffer> {
+  encoder ??= new TextEncoder();
   return encoder.encode(text);
 }
 
 /** Throws TypeError unless the bytes are UTF-8. */
 export function decodeUtf8(bytes: Uint8Array): string {
+  decoder ??= new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }); // the default would drop a leading U+FEFF
   return decoder.decode(bytes);
 }
 
