@@ -1,19 +1,53 @@
 // Compiles the package into dist, as ES modules and as CommonJS. Then compiles the tests and examples into build.
+// npm passes --prepare when it installs this folder. That compiles only the package, and only if it is out of date.
 import { spawnSync } from "node:child_process";
-import { rmSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
+
+const COMPILER = "node_modules/typescript/bin/tsc";
+
+/** Is written last, so it also marks a complete build. */
+const COMMONJS_MANIFEST = "dist/cjs/package.json";
+
+/** npm does not install the development dependencies of a folder that another project depends on. */
+function installCompiler() {
+  // This npm inherits the settings of the one that runs the script, so the flags override those that would break it.
+  const here = "--prefix=. --no-global --location=project --no-dry-run --package-lock";
+  const command = `npm ci ${here} --include=dev --include=optional --ignore-scripts --no-audit --no-fund`;
+  if (spawnSync(command, { shell: true, stdio: ["ignore", "ignore", "inherit"] }).status !== 0) {
+    console.error(`quorate: cannot install the TypeScript compiler: run "npm ci" in ${process.cwd()}`);
+    process.exit(1);
+  }
+}
 
 /** @param {string[]} options */
 function compile(...options) {
-  const { status } = spawnSync(process.execPath, ["node_modules/typescript/bin/tsc", ...options], { stdio: "inherit" });
+  const { status } = spawnSync(process.execPath, [COMPILER, ...options], { stdio: "inherit" });
   if (status !== 0) {
     process.exit(status ?? 1);
   }
 }
 
-for (const folder of ["dist", "build"]) {
-  rmSync(folder, { recursive: true, force: true });
+function isUpToDate() {
+  const built = statSync(COMMONJS_MANIFEST, { throwIfNoEntry: false });
+  const sources = readdirSync("src", { recursive: true }).map((name) => `src/${name}`);
+  const inputs = ["build.js", "package.json", "tsconfig.json", ...sources];
+  return built !== undefined && inputs.every((input) => statSync(input).mtimeMs <= built.mtimeMs);
 }
-compile("--project", "src");
-compile("--project", "src", "--module", "commonjs", "--moduleResolution", "bundler", "--outDir", "dist/cjs");
-writeFileSync("dist/cjs/package.json", '{ "type": "commonjs" }\n');
-compile("--project", ".");
+
+function buildPackage() {
+  if (!existsSync(COMPILER)) {
+    installCompiler();
+  }
+  rmSync("dist", { recursive: true, force: true });
+  compile("--project", "src");
+  compile("--project", "src", "--module", "commonjs", "--moduleResolution", "bundler", "--outDir", "dist/cjs");
+  writeFileSync(COMMONJS_MANIFEST, '{ "type": "commonjs" }\n');
+}
+
+if (!process.argv.includes("--prepare")) {
+  buildPackage();
+  rmSync("build", { recursive: true, force: true });
+  compile("--project", ".");
+} else if (!isUpToDate()) {
+  buildPackage();
+}
