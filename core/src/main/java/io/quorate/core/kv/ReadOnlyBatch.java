@@ -2,10 +2,12 @@ package io.quorate.core.kv;
 
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Refusal;
+import io.quorate.core.data.Revision;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.store.Presence;
 import io.quorate.core.store.Store;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The outcome of a batch of checks and gets. Like a confirmed read, such a batch sees the confirmed
@@ -13,8 +15,12 @@ import java.util.List;
  */
 public sealed interface ReadOnlyBatch {
 
-  /** All conditions hold. */
-  record Done(Results results) implements ReadOnlyBatch {}
+  /**
+   * All conditions hold.
+   *
+   * @param absentAt the newest {@link Store#absentAt} of the keys; null if all have a value
+   */
+  record Done(Results results, @Nullable Revision absentAt) implements ReadOnlyBatch {}
 
   /** The batch fails, for example because a condition does not hold. */
   record Refused(Refusal refusal) implements ReadOnlyBatch {}
@@ -47,6 +53,22 @@ public sealed interface ReadOnlyBatch {
     }
     Results results = Results.of(changes, store::confirmed);
     Refusal tooLarge = results.checkSize();
-    return tooLarge == null ? new Done(results) : new Refused(tooLarge);
+    return tooLarge == null
+        ? new Done(results, newestAbsence(store, changes, results))
+        : new Refused(tooLarge);
+  }
+
+  private static @Nullable Revision newestAbsence(
+      Store store, List<Change> changes, Results results) {
+    Revision newest = null;
+    for (int i = 0; i < changes.size(); i++) {
+      if (results.found().get(i).revision() == null) {
+        Revision absentAt = store.absentAt(store.confirmed(changes.get(i).key()));
+        if (newest == null || absentAt.compareTo(newest) > 0) {
+          newest = absentAt;
+        }
+      }
+    }
+    return newest;
   }
 }

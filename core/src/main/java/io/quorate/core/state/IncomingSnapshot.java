@@ -192,6 +192,9 @@ public final class IncomingSnapshot {
   public void complete() {
     SnapshotInstall arriving = arriving();
     SnapshotHead head = arriving.head();
+    if (head.isFull()) {
+      state.store().markDropped(head.epochState().leadership().epoch(), head.version());
+    }
     state.store().setPartial(head.isFull() || arriving.isInPlace());
     if (arriving.replacesAll()) {
       state.store().clientSlots().clear();

@@ -116,6 +116,7 @@ public final class NodeState {
   public void attach(Disk newDisk) {
     store.tombstoneList().sort();
     collectThrough(tombstoneFloor, Integer.MAX_VALUE);
+    store.markDropped(epochState.leadership().epoch(), tombstoneFloor);
     disk = newDisk;
   }
 
@@ -338,6 +339,8 @@ public final class NodeState {
       lastVersion = version;
       history.forgetGapAfter(version);
     }
+    // Every node in this epoch has the deletes of earlier ones.
+    store.markDropped(entered.leadership().epoch(), 0);
     epochState = entered;
     applied.addThrough(version);
     advanceLastVersion(version);

@@ -111,6 +111,12 @@ public final class Store {
   /** The store reflects every confirmed write through this one. Written by the owner. */
   private volatile Revision confirmedThrough = Revision.NONE;
 
+  /**
+   * Invariant: at least the revision of each delete of which no tombstone is left. Written by the
+   * owner before the entry goes, so a reader that finds no entry also finds this bound.
+   */
+  private volatile Revision droppedThrough = Revision.NONE;
+
   /** Number of entries with a value. Written by the owner. */
   private volatile long keys;
 
@@ -327,6 +333,22 @@ public final class Store {
 
   public void setConfirmedThrough(Revision revision) {
     confirmedThrough = revision;
+  }
+
+  /**
+   * A revision from which on no node shows an earlier value of a key that was just found absent.
+   *
+   * @param tombstone what the read has found; null for no entry
+   */
+  public Revision absentAt(@Nullable Entry tombstone) {
+    return tombstone == null ? droppedThrough : tombstone.revision();
+  }
+
+  /** Announces that deletes through this version of the node's epoch may lack their tombstones. */
+  public void markDropped(long nodeEpoch, long version) {
+    if (nodeEpoch != droppedThrough.epoch() || version > droppedThrough.version()) {
+      droppedThrough = new Revision(nodeEpoch, version);
+    }
   }
 
   /** How many keys have a value. */

@@ -101,6 +101,7 @@ public final class Tombstones {
     for (Entry.Tombstone next = oldest;
         next != null && next.version() <= floor && next.epoch() <= epoch && collected < max;
         next = oldest) {
+      store.markDropped(epoch, next.version());
       store.remove(next.key(), next.epoch(), next.version());
       collected++;
     }

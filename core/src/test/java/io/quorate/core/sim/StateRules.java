@@ -97,9 +97,15 @@ final class StateRules {
     }
   }
 
-  /** The node would send an incremental snapshot without a delete that its floor does not cover. */
+  /**
+   * The node would send an incremental snapshot without a delete that its floor does not cover, or
+   * report a key as absent at a revision before its delete.
+   */
   private void checkTombstoneFloor(NodeState state, Ledger entered, String where) {
-    for (long version = state.appliedVersion(); version > state.tombstoneFloor(); version--) {
+    long absentAt =
+        Math.max(state.epochState().startVersion(), state.store().absentAt(null).version());
+    long covered = Math.min(state.tombstoneFloor(), absentAt);
+    for (long version = state.appliedVersion(); version > covered; version--) {
       ClientWrite write = entered.inHistory(version);
       if (write != null && state.store().newestVersion(world.oracle.keys.get(write.key)) == 0) {
         throw new InvariantViolation(
@@ -108,7 +114,9 @@ final class StateRules {
                 + " has nothing of "
                 + write
                 + ", above its tombstone floor "
-                + state.tombstoneFloor());
+                + state.tombstoneFloor()
+                + " or the version of its absent keys, "
+                + absentAt);
       }
     }
     if (world.oracle.ledgerOf(entered.leader) == entered

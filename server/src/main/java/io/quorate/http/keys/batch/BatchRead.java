@@ -52,7 +52,7 @@ record BatchRead(
     } else if (outcome instanceof ReadOnlyBatch.Refused refused) {
       exchange.refuse(responses.refused(refused.refusal(), exchange));
     } else if (outcome instanceof ReadOnlyBatch.Done done) {
-      exchange.respond(responses.read(done.results()));
+      exchange.respond(responses.read(done.results(), done.absentAt()));
     }
   }
 }

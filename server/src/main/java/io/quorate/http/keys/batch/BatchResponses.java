@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Formats the responses to a batch. */
 final class BatchResponses implements WriteResponder.ResponseFormat {
@@ -78,8 +79,17 @@ final class BatchResponses implements WriteResponder.ResponseFormat {
   }
 
   /** Returns the response to a batch that only reads. */
-  Response read(Results results) {
-    return BatchResults.response(NO_WRITES, items, results, Revision.NONE, store);
+  Response read(Results results, @Nullable Revision absentAt) {
+    byte[] head =
+        absentAt == null
+            ? NO_WRITES
+            : JsonText.object(
+                json -> {
+                  json.writeArrayFieldStart("writes");
+                  json.writeEndArray();
+                  json.writeStringField("revision", absentAt.toString());
+                });
+    return BatchResults.response(head, items, results, Revision.NONE, store);
   }
 
   /**

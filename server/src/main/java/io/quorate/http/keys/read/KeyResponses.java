@@ -66,8 +66,12 @@ public final class KeyResponses {
   private static Response of(Exchange exchange, Key key, @Nullable Entry entry, Store store) {
     byte[] value = entry == null ? null : entry.value();
     if (entry == null || value == null) {
-      // The Java client recognizes an absent key by the words "no such key".
-      return Problem.notFound("this node has no such key").toResponse().with(VARY);
+      // Clients recognize an absent key by the words "no such key". The revision is no entity tag,
+      // because a client could take that for the revision of a value.
+      return Problem.notFound("this node has no such key")
+          .revision("revision", store.absentAt(entry))
+          .toResponse()
+          .with(VARY);
     }
     boolean json =
         AcceptHeader.prefersJson(
