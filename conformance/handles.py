@@ -91,10 +91,10 @@ class Cache(Handle):
 
 
 class Claim(Handle):
-    """A lock or a lease."""
+    """A lock, a lease or a registration."""
 
-    def put(self, key: str, value: str) -> Call:
-        return self._call("put", key=key, value=value)
+    def put(self, key: str, value: str, **conditions: bool) -> Call:
+        return self._call("put", key=key, value=value, **conditions)
 
     def is_held(self) -> bool:
         return bool(self._call("state").succeeds()["held"])
@@ -103,11 +103,22 @@ class Claim(Handle):
         self._wait_for(lambda: self._call("state").succeeds()["ended"], "the client reports the loss")
 
 
-class Election(Handle):
+class Task(Claim):
+    """A task that runs under a lock: once, or in each term of an election."""
+
     def reports(self, *leading: bool) -> None:
         """Expects exactly these starts and ends of the task."""
-        self._wait_for(lambda: len(self.notifications) >= len(leading), f"the candidate reports {leading}")
-        expect_equal([message.get("leading") for message in self.notifications], list(leading))
+        self._wait_for(lambda: len(self._terms()) >= len(leading), f"the task reports {leading}")
+        expect_equal(self._terms(), list(leading))
+
+    def lingers(self) -> None:
+        self._wait_for(lambda: any("stopping" in each for each in self.notifications), "the task is told to stop")
+
+    def finish(self) -> None:
+        self._call("finish").succeeds()
+
+    def _terms(self) -> list[bool]:
+        return [message["leading"] for message in self.notifications if "leading" in message]
 
 
 class Client(Handle):
@@ -127,6 +138,12 @@ class Client(Handle):
     def append(self, key: str, value: str) -> Call:
         return self._call("append", key=key, value=value)
 
+    def update(self, key: str, value: str) -> Call:
+        return self._call("update", key=key, value=value)
+
+    def get_all(self, key: str) -> Call:
+        return self._call("get_all", key=key)
+
     def take(self, key: str) -> Call:
         return self._call("take", key=key)
 
@@ -145,8 +162,14 @@ class Client(Handle):
     def lease(self, key: str, ttl_ms: int, **options: int) -> Claim:
         return Claim(self._channel, "lease", on=self._name, key=key, ttl_ms=ttl_ms, **options)
 
-    def campaign(self, key: str, ttl_ms: int) -> Election:
-        return Election(self._channel, "campaign", on=self._name, key=key, ttl_ms=ttl_ms)
+    def register(self, key: str, ttl_ms: int, attach: str, value: str) -> Claim:
+        return Claim(self._channel, "register", on=self._name, key=key, ttl_ms=ttl_ms, attach=attach, value=value)
+
+    def campaign(self, key: str, ttl_ms: int, **options: bool) -> Task:
+        return Task(self._channel, "campaign", on=self._name, key=key, ttl_ms=ttl_ms, **options)
+
+    def with_lock(self, key: str, ttl_ms: int, **options: bool) -> Task:
+        return Task(self._channel, "with_lock", on=self._name, key=key, ttl_ms=ttl_ms, **options)
 
 
 def _changes(message: Message) -> list[Change]:

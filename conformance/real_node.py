@@ -51,6 +51,9 @@ class Store:
     def put(self, key: str, value: str) -> str:
         return self.write({key: value})
 
+    def put_expiring(self, key: str, value: str, ttl_ms: int) -> None:
+        self._batch([{**self._item(key, value), "ttl": f"{ttl_ms}ms"}])
+
     def write(self, values: dict[str, str | None]) -> str:
         """Applies a batch, in which None deletes a key. Returns the revision of its last item."""
         written = self._batch([self._item(key, value) for key, value in values.items()])

@@ -69,6 +69,15 @@ class Stage:
     def wait_for(self, condition: Callable[[], T | None], demand: str) -> T:
         return wait_for(condition, demand, self._channel.patience)
 
+    def expect_warning(self, key: str, *nodes: Node) -> None:
+        """Waits for a warning that names the key, or one of the nodes."""
+        names = [self._channel.prefix + key, *(node.id for node in nodes)]
+
+        def has_warned() -> bool:
+            return any(self._channel.call("warnings", containing=name).succeeds()["warnings"] for name in names)
+
+        self.wait_for(has_warned, f"the client warns about {key}")
+
     def close(self) -> None:
         self._cleanups.close()
 

@@ -1,18 +1,37 @@
 """The scenarios, by topic. Importing a topic registers its scenarios."""
 
 from ..stage import SCENARIOS
-from . import access, caches, foreign, leases, locks, reads, routing, staleness, watches, writes
+from . import (
+    access,
+    bursts,
+    caches,
+    closing,
+    foreign,
+    leases,
+    locks,
+    reads,
+    recoveries,
+    routing,
+    staleness,
+    starts,
+    watches,
+    writes,
+)
 
 __all__ = [
     "SCENARIOS",
     "access",
+    "bursts",
     "caches",
+    "closing",
     "foreign",
     "leases",
     "locks",
     "reads",
+    "recoveries",
     "routing",
     "staleness",
+    "starts",
     "watches",
     "writes",
 ]

@@ -2,13 +2,17 @@
 
 from __future__ import annotations
 
-import time
-
 from .. import responses
 from ..checks import expect_equal
 from ..rules import ALWAYS, is_write, lose_response
 from ..stage import SHORT_TIMEOUT_MS, Stage, scenario
 from .locks import LONG_TTL_MS, SHORT_TTL_MS, TTL_MS
+
+
+def prevent_expiry(s: Stage) -> None:
+    """The real node has no outage that would start a grace period, so it gets a long time to live instead."""
+    ttl = f"{LONG_TTL_MS}ms"
+    s.a.on(is_write, lambda exchange: exchange.serve(exchange.request.with_query(ttl=ttl, grace=None)), ALWAYS)
 
 
 @scenario
@@ -34,9 +38,7 @@ def lease_name_is_reused(s: Stage) -> None:
 @scenario
 def lease_with_grace_outlasts_an_outage(s: Stage) -> None:
     """The lease is not held while renewals fail, and is held again once one succeeds."""
-    # The real node has no outage that would start the grace period, so it gets a long time to live instead.
-    ttl = f"{LONG_TTL_MS}ms"
-    s.a.on(is_write, lambda exchange: exchange.serve(exchange.request.with_query(ttl=ttl, grace=None)), ALWAYS)
+    prevent_expiry(s)
     lease = s.client().lease("lease", SHORT_TTL_MS, grace_ms=LONG_TTL_MS).opened()
     for node in s.cluster.nodes:
         node.stop()
@@ -69,32 +71,33 @@ def candidate_loses_its_lock(s: Stage) -> None:
 
 @scenario
 def candidate_outlasts_an_outage(s: Stage) -> None:
-    """A candidate waits for the cluster for longer than the client's timeout."""
+    """A candidate warns, and waits for the cluster for longer than the client's timeout."""
     client = s.client(timeout_ms=SHORT_TIMEOUT_MS)
     s.a.stop()
     election = client.campaign("leader", LONG_TTL_MS).opened()
-    time.sleep(2 * SHORT_TIMEOUT_MS / 1000)
+    s.expect_warning("leader")
     s.a.start()
     election.reports(True)
 
 
 @scenario
 def candidate_outlasts_a_refusal(s: Stage) -> None:
-    """A candidate tries again after any 5xx, also one that ends a single call."""
+    """A candidate warns and tries again after any 5xx, also one that ends a single call."""
     s.a.on(is_write, responses.STORE_FULL)
     s.a.on(is_write, responses.UNSUPPORTED)
     s.client().campaign("leader", LONG_TTL_MS).opened().reports(True)
+    s.expect_warning("leader")
 
 
 @scenario
 def candidate_waits_for_a_new_token(s: Stage) -> None:
-    """A candidate whose token is refused goes on once the token file is replaced."""
+    """A candidate whose token is refused warns, and goes on once the token file is replaced."""
     s.cluster.token = "old"
     file = s.file("old")
     client = s.client(token_file=str(file))
     client.put("k", "v").succeeds()
     s.cluster.token = "new"
     candidate = client.campaign("leader", LONG_TTL_MS).opened()
-    time.sleep(2)
+    s.expect_warning("leader")
     file.write_text("new", encoding="utf-8")
     candidate.reports(True)

@@ -149,6 +149,7 @@ def lock_holder_is_cut_off(s: Stage) -> None:
     s.wait_for(lambda: s.store.get("lock") is None, "the lock expires")
     expect(not lock.is_held(), "the lock is not held")
     lock.ends()
+    s.expect_warning("lock")
 
 
 @scenario

@@ -6,7 +6,8 @@ from dataclasses import replace
 
 from .. import responses
 from ..checks import expect_equal
-from ..messages import Request, Response
+from ..handles import Client
+from ..messages import Request, Response, encode_json
 from ..rules import ALWAYS, Exchange, is_listing, is_read, lose_request, version_of
 from ..stage import Stage, scenario
 
@@ -14,6 +15,27 @@ from ..stage import Stage, scenario
 def stale_read(exchange: Exchange) -> Response:
     """Responds to a read of the key `k` with the value of the key `k-before`."""
     return exchange.serve(replace(exchange.request, path=exchange.request.path + "-before"))
+
+
+def let_followers_lag(s: Stage) -> None:
+    """The followers keep the value "old" of the key `k`, and get no later write."""
+    known = version_of(s.store.write({"k-before": "old", "k": "old"}))
+
+    def lag(exchange: Exchange) -> Response:
+        needed = version_of(exchange.request.query.get("min_version", "0.0"))
+        return responses.BEHIND if needed > known else stale_read(exchange)
+
+    for follower in (s.b, s.c):
+        follower.on(is_read, lag, ALWAYS)
+
+
+def expect_deleted_key_to_stay_absent(s: Stage) -> None:
+    let_followers_lag(s)
+    s.store.write({"k": None})
+    for read in (Client.get, Client.get_all):
+        client = s.client()
+        expect_equal(read(client, "k").succeeds()["value"], None)
+        expect_equal(client.value_of("k", from_follower=True), None)
 
 
 def one_key_per_page(exchange: Exchange) -> Response:
@@ -37,17 +59,29 @@ def read_reaches_a_former_leader(s: Stage) -> None:
 @scenario
 def read_reaches_a_lagging_follower(s: Stage) -> None:
     """A read from a follower is never older than the client's own write."""
-    known = version_of(s.store.put("k-before", "old"))
-
-    def lag(exchange: Exchange) -> Response:
-        needed = version_of(exchange.request.query.get("min_version", "0.0"))
-        return responses.BEHIND if needed > known else stale_read(exchange)
-
-    for follower in (s.b, s.c):
-        follower.on(is_read, lag, ALWAYS)
+    let_followers_lag(s)
     client = s.client()
     client.put("k", "new").succeeds()
     expect_equal(client.value_of("k", from_follower=True), "new")
+
+
+@scenario
+def absent_key_is_on_a_lagging_follower(s: Stage) -> None:
+    """A key that a get or a batch has found absent does not come back from a follower."""
+    expect_deleted_key_to_stay_absent(s)
+
+
+@scenario
+def absent_key_has_no_revision(s: Stage) -> None:
+    """A key that an older leader has reported as absent does not come back from a follower."""
+
+    def omit_revision(exchange: Exchange) -> Response:
+        response = exchange.apply()
+        fields = {name: value for name, value in response.json().items() if name != "revision"}
+        return replace(response, body=encode_json(fields))
+
+    s.a.on(is_read, omit_revision, ALWAYS)
+    expect_deleted_key_to_stay_absent(s)
 
 
 @scenario
