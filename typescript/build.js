@@ -39,14 +39,15 @@ function buildPackage() {
     installCompiler();
   }
   rmSync("dist", { recursive: true, force: true });
-  compile("--project", "src");
-  compile("--project", "src", "--module", "commonjs", "--moduleResolution", "bundler", "--outDir", "dist/cjs");
+  compile("--project", "src/node");
+  compile("--project", "src/node", "--module", "commonjs", "--moduleResolution", "bundler", "--outDir", "dist/cjs");
   writeFileSync(COMMONJS_MANIFEST, '{ "type": "commonjs" }\n');
 }
 
 if (!process.argv.includes("--prepare")) {
   buildPackage();
   rmSync("build", { recursive: true, force: true });
+  compile("--project", "src"); // only checks that the portable part needs nothing of Node
   compile("--project", ".");
 } else if (!isUpToDate()) {
   buildPackage();

@@ -14,6 +14,7 @@ import {
   EXPIRY,
   WRITE,
 } from "./arguments.js";
+import { brand } from "./brand.js";
 import { acquire } from "./core/acquisition.js";
 import { Calls } from "./core/calls.js";
 import type { Claim } from "./core/claim.js";
@@ -24,6 +25,7 @@ import { HeldLease, HeldLock, runWithLock } from "./core/locks.js";
 import { Mirror } from "./core/mirror.js";
 import * as pages from "./core/pages.js";
 import { callScope } from "./core/scope.js";
+import type { SocketsFactory } from "./core/sender.js";
 import { checkedSettings } from "./core/settings.js";
 import { Store } from "./core/store.js";
 import type { Filter } from "./core/stream.js";
@@ -64,6 +66,13 @@ const LOCK = [...CAMPAIGN, "wait"];
  * the reason of its signal, except that a write which may be applied throws UnknownOutcomeError.
  */
 export class Client implements AsyncDisposable {
+  static {
+    brand(this, "Client");
+  }
+
+  /** @internal */
+  protected static readonly createSockets: SocketsFactory | undefined;
+
   readonly #store: Store;
   readonly #poller: LeaderPoller;
 
@@ -74,7 +83,7 @@ export class Client implements AsyncDisposable {
    * @throws {TypeError} A URL or an option is invalid.
    */
   constructor(urls: string | URL | readonly (string | URL)[], options: ClientOptions = {}) {
-    this.#store = new Store(new Calls(checkedSettings(urls, options)));
+    this.#store = new Store(new Calls(checkedSettings(urls, options, new.target.createSockets)));
     this.#poller = new LeaderPoller(this.#store);
   }
 
@@ -356,7 +365,7 @@ export class Client implements AsyncDisposable {
    * flight still gets its response, but no retry. Later calls throw UnavailableError. Never throws.
    */
   close(): Promise<void> {
-    return this.#store.calls.resources.close();
+    return this.#store.calls.close();
   }
 
   [Symbol.asyncDispose](): Promise<void> {

@@ -1,7 +1,6 @@
-/**
- * What a call throws. The class says whether a write may have been applied. Each name is set on the prototype, because
- * the first line of `stack` is fixed before an instance gets its fields.
- */
+/** What a call throws. The class says whether a write may have been applied. */
+
+import { brand } from "./brand.js";
 
 interface Details {
   readonly problem?: Readonly<Record<string, unknown>> | undefined;
@@ -11,7 +10,7 @@ interface Details {
 /** A call has failed. */
 export class QuorateError extends Error {
   static {
-    this.prototype.name = "QuorateError";
+    identify(this, "QuorateError");
   }
 
   /** The node's problem document, or an empty object. */
@@ -26,21 +25,21 @@ export class QuorateError extends Error {
 /** The write may be applied, now or later. */
 export class UnknownOutcomeError extends QuorateError {
   static {
-    this.prototype.name = "UnknownOutcomeError";
+    identify(this, "UnknownOutcomeError");
   }
 }
 
 /** The write was not applied, and never will be. */
 export class NotAppliedError extends QuorateError {
   static {
-    this.prototype.name = "NotAppliedError";
+    identify(this, "NotAppliedError");
   }
 }
 
 /** A condition does not hold, or a lease has ended. */
 export class ConditionFailedError extends NotAppliedError {
   static {
-    this.prototype.name = "ConditionFailedError";
+    identify(this, "ConditionFailedError");
   }
 
   /** The first operation that has failed, counted from 0. */
@@ -52,29 +51,35 @@ export class ConditionFailedError extends NotAppliedError {
 /** The request is invalid, forbidden or too large, or the client's settings cannot work. */
 export class RejectedError extends NotAppliedError {
   static {
-    this.prototype.name = "RejectedError";
+    identify(this, "RejectedError");
   }
 }
 
 /** No leader or no quorum was found in time, or the client is closed. */
 export class UnavailableError extends NotAppliedError {
   static {
-    this.prototype.name = "UnavailableError";
+    identify(this, "UnavailableError");
   }
 }
 
 /** The lock or lease is no longer held. */
 export class LockLostError extends NotAppliedError {
   static {
-    this.prototype.name = "LockLostError";
+    identify(this, "LockLostError");
   }
 }
 
 /** No node has the writes that a watch needs. */
 export class HistoryGoneError extends RejectedError {
   static {
-    this.prototype.name = "HistoryGoneError";
+    identify(this, "HistoryGoneError");
   }
+}
+
+/** Sets the name on the prototype, because the first line of `stack` is fixed before an instance gets its fields. */
+function identify(type: { readonly prototype: Error }, name: string): void {
+  type.prototype.name = name;
+  brand(type, name);
 }
 
 export function closedError(): UnavailableError {

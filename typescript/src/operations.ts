@@ -10,6 +10,7 @@ import {
   CONDITIONS,
   EXPIRY,
 } from "./arguments.js";
+import { brand } from "./brand.js";
 import type { Item } from "./core/item.js";
 import type { Lease } from "./handles.js";
 import type { AddOptions, Conditions, PutOptions } from "./options.js";
@@ -18,8 +19,15 @@ import type { Revision, Value } from "./values.js";
 const PUT = [...CONDITIONS, ...EXPIRY];
 const ADD = [...PUT, "ttlIfNew"];
 
+/** Lets another copy of this package read an operation, which a private field does not. */
+const ITEM = Symbol.for("quorate.Op.item");
+
 /** One item of a batch. For a wrong argument, each method throws TypeError or RangeError. */
 export class Op {
+  static {
+    brand(this, "Op");
+  }
+
   readonly #item: Item;
 
   private constructor(item: Item) {
@@ -61,7 +69,12 @@ export class Op {
     if (!list.every((operation) => operation instanceof Op)) {
       throw new TypeError("a batch is a list of operations: create each with Op.put or another method of Op");
     }
-    return list.map((operation) => operation.#item);
+    return list.map((operation) => operation[ITEM]);
+  }
+
+  /** @internal */
+  get [ITEM](): Item {
+    return this.#item;
   }
 }
 

@@ -34,12 +34,25 @@ export interface BodyReader {
   cancel(): Promise<void>;
 }
 
-export interface ClientOptions {
+/** The content of a PEM file. */
+export type Pem = string | Uint8Array;
+
+/** For Node, Deno and Bun. With any of these, the client never uses `fetch`. */
+export interface TlsOptions {
+  /** The certificates of the CAs to trust, in place of the runtime's. */
+  readonly ca?: Pem | readonly Pem[] | undefined;
+  /** A client certificate, followed by any intermediate ones. */
+  readonly cert?: Pem | undefined;
+  /** The unencrypted private key of `cert`. */
+  readonly key?: Pem | undefined;
+}
+
+export interface ClientOptions extends TlsOptions {
   /** How long each request is retried. Default: 10,000. */
   readonly timeout?: number | undefined;
   /** The token for a secured cluster. A function is called before the first request, and again after a 401. */
   readonly token?: string | (() => string | Promise<string>) | undefined;
-  /** Replaces the global `fetch`, for a private CA, a client certificate or a proxy. */
+  /** Sends every request, as for a proxy or for tracing. That is much slower than the client's own connections. */
   readonly fetch?: Fetch | undefined;
   /** Gets the failures that no call can throw, such as the loss of a lock. Default: `console.warn`. */
   readonly onWarning?: ((warning: Error) => void) | undefined;

@@ -1,5 +1,6 @@
 /** What calls return. Each `parse…` throws MalformedError for a document that no node would send. */
 
+import { brand } from "./brand.js";
 import { asInteger, asString, type Json, MalformedError, optional } from "./json.js";
 import { decodeBase64, decodeUtf8, encodeUtf8 } from "./text.js";
 
@@ -10,6 +11,10 @@ export type Value = Uint8Array | string;
 
 /** Identifies a write. A later write has a larger revision. */
 export class Revision {
+  static {
+    brand(this, "Revision");
+  }
+
   constructor(
     readonly epoch: number,
     readonly version: number,
@@ -44,6 +49,10 @@ export class Revision {
 
 /** A key with its value. The value is empty in a listing without values, and in the event of a delete. */
 export class Entry {
+  static {
+    brand(this, "Entry");
+  }
+
   constructor(
     readonly key: string,
     readonly value: Uint8Array,
@@ -88,6 +97,10 @@ export type ItemResult = Entry | bigint | "absent" | "lost" | undefined;
 
 /** The results of a batch, by the position of each operation. */
 export class BatchResult {
+  static {
+    brand(this, "BatchResult");
+  }
+
   /** Undefined if the batch only reads. */
   readonly write: WriteResult | undefined;
   readonly #items: readonly ItemResult[];
@@ -140,10 +153,11 @@ export function later(left: Revision, right: Revision): Revision {
 }
 
 export function asRevision(value: unknown): Revision {
-  if (!REVISION.test(asString(value))) {
+  const match = REVISION.exec(asString(value));
+  if (!match) {
     throw new MalformedError("expected a revision");
   }
-  return Revision.parse(asString(value));
+  return new Revision(Number(match[1]), Number(match[2]));
 }
 
 export function parseRevision(json: Json): Revision {

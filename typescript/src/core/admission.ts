@@ -1,4 +1,4 @@
-/** Limits concurrent calls, because `fetch` would open a connection for each call of a burst. */
+/** Limits concurrent calls, because a burst would otherwise take a connection or a slot for each call. */
 
 import { onAbort } from "./signals.js";
 import { now } from "./time.js";
@@ -21,11 +21,19 @@ export class Admission {
     this.#free = permits;
   }
 
+  /** Takes a permit if one is free. */
+  tryEnter(): boolean {
+    if (this.#free === 0) {
+      return false;
+    }
+    this.#free--;
+    return true;
+  }
+
   /** Waits for a permit. Returns when the call's timeout starts: waiting behind served calls does not count. */
   async enter(signal: AbortSignal | undefined): Promise<number> {
     const arrived = now();
-    if (this.#free > 0) {
-      this.#free--;
+    if (this.tryEnter()) {
       return arrived;
     }
     await new Promise<void>((resolve, reject) => {

@@ -5,6 +5,7 @@ import { MalformedError } from "../json.js";
 import type { CallKind } from "../reports.js";
 import { Backoff } from "./backoff.js";
 import type { Calls } from "./calls.js";
+import { FOLLOWER_READS, laneOf } from "./lanes.js";
 import { NetworkError } from "./network-error.js";
 import type { Route } from "./probe.js";
 import { isQueueFull, refusal, statusOf } from "./refusals.js";
@@ -13,7 +14,7 @@ import type { Request } from "./requests.js";
 import type { Scope } from "./scope.js";
 import { ignore } from "./signals.js";
 import { now, TIMER_SLACK_MS } from "./time.js";
-import type { Reply } from "./transport.js";
+import type { Reply } from "./sender.js";
 import type { Write } from "./writes.js";
 
 const FIRST_ATTEMPT_MS = 2000; // short, to get away from a frozen node
@@ -25,7 +26,7 @@ export type Parser<T> = (reply: Reply, route: Route) => T;
 
 export class Call<T> {
   readonly scope: Scope;
-  /** How many times the request was given to `fetch`. */
+  /** How many times the request was given to a sender. */
   attempts = 0;
   protected readonly calls: Calls;
   protected request: Request;
@@ -57,7 +58,7 @@ export class Call<T> {
       const [token, started] = [settings.token.value, now()];
       let route: Route | undefined;
       try {
-        route = await router.find(this.#timeout(deadline), this.scope.signal);
+        route = router.current(started) ?? (await router.find(this.#timeout(deadline), this.scope.signal));
         return await this.attempt(route, this.#timeout(deadline));
       } catch (error) {
         this.scope.signal?.throwIfAborted();
@@ -76,9 +77,18 @@ export class Call<T> {
   }
 
   /** Sends the request once. Throws UnavailableError if another attempt may succeed. */
-  async attempt(route: Route, timeout: number): Promise<T> {
-    this.#checkOpen();
-    const reply = await this.#send(route, timeout);
+  attempt(route: Route, timeout: number): Promise<T> {
+    const isDirect = route.isDirect && route.leads && !this.#needsForwarding;
+    const lane = isDirect ? laneOf(this.kind, this.request, this.#write?.items ?? [], this.scope) : undefined;
+    return this.#send(route, timeout, lane);
+  }
+
+  /** The same for a read that the follower serves by itself. */
+  attemptAtFollower(follower: Route, timeout: number): Promise<T> {
+    return this.#send(follower, timeout, follower.isDirect ? FOLLOWER_READS : undefined);
+  }
+
+  #interpret(reply: Reply, route: Route): T {
     try {
       if (reply.status === 200) {
         return this.#parse(reply, route);
@@ -91,34 +101,43 @@ export class Call<T> {
     throw refusal(route.url, reply, this.#write);
   }
 
-  async #send(route: Route, timeout: number): Promise<Reply> {
-    let isSent = false;
-    const request = this.#forAttempt(route, timeout, () => {
-      isSent = true;
-      this.attempts++;
-      this.#write?.onSend();
-    });
+  async #send(route: Route, timeout: number, lane: string | undefined): Promise<T> {
+    this.#checkOpen();
+    const earlierAttempts = this.attempts;
+    const request = this.#forAttempt(route, timeout, lane);
+    let reply: Reply;
     try {
-      return await this.calls.transport.send(route.url, request, timeout + RESPONSE_GRACE_MS, this.scope);
+      reply = await this.calls.transport.send(route.url, request, timeout + RESPONSE_GRACE_MS, this.scope);
     } catch (error) {
       if (!(error instanceof NetworkError)) {
         this.calls.router.doubt(route);
         throw error;
       }
-      if (isSent && error.kind !== "lost" && !this.calls.settings.mayResend) {
-        this.#write?.onNotApplied();
+      if (this.attempts > earlierAttempts && error.kind !== "lost") {
+        this.#write?.onUnsent();
       }
       throw new UnavailableError(`${route.url}: ${error.message}`, { cause: error.cause });
     }
+    return this.#interpret(reply, route);
   }
 
-  #forAttempt(route: Route, timeout: number, onSend: () => void): Request {
-    const { query } = this.request;
-    const headers = { ...this.request.headers, ...this.#write?.headers(route) };
-    if (this.#needsForwarding || !route.leads) {
+  /** Names each field, because V8 takes microseconds to add fields to an object that a spread has copied. */
+  #forAttempt(route: Route, timeout: number, lane: string | undefined): Request {
+    const { method, path, body, hold, isStream } = this.request;
+    const query = `${this.request.query}${this.request.query ? "&" : ""}timeout=${Math.ceil(timeout)}ms`;
+    const headers: Record<string, string> = Object.assign({}, this.request.headers);
+    const key = this.#write?.idempotencyKey(route);
+    if (key) {
+      headers["idempotency-key"] = key;
+    }
+    if (lane === undefined && (this.#needsForwarding || !route.leads)) {
       headers["follower-writes"] = "forward";
     }
-    return { ...this.request, query: `${query}${query ? "&" : ""}timeout=${Math.ceil(timeout)}ms`, headers, onSend };
+    const onSend = (mayResend: boolean): void => {
+      this.attempts++;
+      this.#write?.onSend(mayResend);
+    };
+    return { method, path, query, headers, body, hold, isStream, lane, onSend };
   }
 
   #checkOpen(): void {

@@ -50,12 +50,12 @@ export class Calls {
   /** Makes a single attempt at a follower. */
   readFrom<T>(follower: Route, request: Request, parse: Parser<T>, scope: Scope): Promise<T> {
     const call = new Call(this, request, parse, scope);
-    return this.#submit(call, this.#reads, () => call.attempt(follower, FOLLOWER_MS));
+    return this.#submit(call, this.#reads, () => call.attemptAtFollower(follower, FOLLOWER_MS));
   }
 
   /** Throws UnknownOutcomeError in place of any error that does not prove that the write was not applied. */
   write<T>(request: Request, items: readonly Item[], parse: Parser<T>, scope: Scope): Promise<T> {
-    const write = new Write(items, this.#freeSlots, this.settings.mayResend);
+    const write = new Write(items, this.#freeSlots);
     const call = new Call(this, request, parse, scope, write);
     return this.#submit(call, this.#writes, async (start) => {
       try {
@@ -73,6 +73,11 @@ export class Calls {
     });
   }
 
+  async close(): Promise<void> {
+    await this.resources.close();
+    this.transport.close();
+  }
+
   #submit<T>(call: Call<T>, admission: Admission, run: (start: number) => Promise<T>): Promise<T> {
     return this.reporter.observe(call, () => this.#admit(admission, call.scope, run));
   }
@@ -81,9 +86,10 @@ export class Calls {
     if (scope.isBackground) {
       return run(now());
     }
-    const start = await admission.enter(scope.signal);
+    const isQueued = !admission.tryEnter();
+    const start = isQueued ? await admission.enter(scope.signal) : now();
     try {
-      if (now() >= start + this.settings.timeout) {
+      if (isQueued && now() >= start + this.settings.timeout) {
         throw new UnavailableError("the cluster has served none of the earlier calls in time");
       }
       const result = await run(start);

@@ -5,7 +5,7 @@ import { asArray, asInteger, asString, optional } from "../json.js";
 import { getRequest } from "./requests.js";
 import type { Scope } from "./scope.js";
 import type { Store } from "./store.js";
-import type { Reply } from "./transport.js";
+import type { Reply } from "./sender.js";
 
 /** What the leader has at one moment. */
 export interface Head {

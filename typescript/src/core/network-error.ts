@@ -1,4 +1,4 @@
-/** Interprets the failures of `fetch`. The standard has only TypeError, so the details depend on the runtime. */
+/** Interprets the failures of sockets and of `fetch`, whose details depend on the runtime. */
 
 const MAX_CAUSES = 8;
 const CERTIFICATE_CODE = /CERT|UNABLE_TO_VERIFY|INVALID_CA/;
@@ -33,12 +33,18 @@ export function networkError(cause: unknown): NetworkError {
   const failures = innermost(cause, MAX_CAUSES);
   const message = failures.map(describe).join(", ");
   if (failures.some(isUntrustedCertificate)) {
-    return new NetworkError(`${message}: check the URL, and which CAs fetch trusts`, "misconfigured", { cause });
+    return new NetworkError(`${message}: check the URL, and which CAs the client trusts`, "misconfigured", { cause });
   }
   if (message === "bad port") {
     return new NetworkError("the Fetch standard blocks this port: give the node another", "misconfigured", { cause });
   }
   return new NetworkError(message, failures.every(isBeforeConnection) ? "unsent" : "lost", { cause });
+}
+
+/** For a request of which no byte has been written. */
+export function unsentError(cause: unknown): NetworkError {
+  const error = networkError(cause);
+  return error.kind === "lost" ? new NetworkError(error.message, "unsent", { cause }) : error;
 }
 
 /** Node says only "fetch failed", with the reason as its cause, or with one reason for each address of the host. */

@@ -8,7 +8,7 @@ import { type Entry, parseEntry, parseRevision } from "../values.js";
 import { getRequest, type Request } from "./requests.js";
 import { callScope, type Scope } from "./scope.js";
 import type { Store } from "./store.js";
-import type { Reply } from "./transport.js";
+import type { Reply } from "./sender.js";
 import { encodeQuery, type Query } from "./urls.js";
 
 const MAX_PAGE_KEYS = 1000;

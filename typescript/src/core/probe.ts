@@ -6,7 +6,8 @@ import { NetworkError } from "./network-error.js";
 import { detectPlatform } from "./platform.js";
 import { getRequest } from "./requests.js";
 import { backgroundScope } from "./scope.js";
-import type { Reply, Transport } from "./transport.js";
+import type { Reply } from "./sender.js";
+import type { Transport } from "./transport.js";
 import { parseNodeUrl } from "./urls.js";
 
 const STATUS = getRequest("/v1/status", {});
@@ -24,6 +25,8 @@ export type Nodes = ReadonlyMap<string, Identity | undefined>;
 export class Route {
   readonly url: string;
   readonly status: Json;
+  /** Whether the status has passed no proxy. Proxies serve pipelined requests one at a time. */
+  readonly isDirect: boolean;
   readonly leads: boolean;
   readonly epoch: number;
   /** The ID of the leader that this node knows. */
@@ -31,9 +34,10 @@ export class Route {
   readonly followers: readonly Json[];
 
   /** Throws MalformedError. */
-  constructor(url: string, status: Json) {
+  constructor(url: string, status: Json, isDirect: boolean) {
     this.url = url;
     this.status = status;
+    this.isDirect = isDirect;
     this.leads = status.role === "leader" && status.serving !== false;
     this.epoch = optional(status.epoch, asInteger) ?? 0;
     this.leader = optional(status.leader, asString);
@@ -90,11 +94,12 @@ export async function probe(
   }
 }
 
-function interpret({ status, json }: Reply, url: string, expected: Identity | undefined): Route | QuorateError {
+function interpret(reply: Reply, url: string, expected: Identity | undefined): Route | QuorateError {
+  const { status, json, isDirect } = reply;
   if (status === 200 && "role" in json && "incarnation" in json) {
     const isExpected =
       !expected || (json.id === expected.id && json.cluster_id === (expected.clusterId ?? json.cluster_id));
-    return isExpected ? new Route(url, json) : new UnavailableError(`${url} belongs to another cluster`);
+    return isExpected ? new Route(url, json, isDirect) : new UnavailableError(`${url} belongs to another cluster`);
   }
   const foreign = `status ${status} is not a node's response: check the URL and the proxy`;
   const Failure = [401, 403, 426].includes(status) ? RejectedError : UnavailableError;

@@ -1,7 +1,7 @@
 /** Turns a response without a result into an error. An UnavailableError means that another attempt may succeed. */
 
 import { ConditionFailedError, HistoryGoneError, QuorateError, RejectedError, UnavailableError } from "../errors.js";
-import type { Reply } from "./transport.js";
+import type { Reply } from "./sender.js";
 import type { Write } from "./writes.js";
 
 const TRANSIENT = [307, 408, 429, 500, 502, 503, 504];

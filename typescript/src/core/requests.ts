@@ -11,13 +11,21 @@ export interface Request {
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: Uint8Array<ArrayBuffer> | string | undefined;
   /** How long the node may hold the request, besides its timeout. */
-  readonly hold?: number;
+  readonly hold?: number | undefined;
   /** Whether the response is an event stream. */
-  readonly isStream?: boolean;
+  readonly isStream?: boolean | undefined;
   /** Whether to leave out the token. */
   readonly isAnonymous?: boolean;
-  /** Called when the request is given to `fetch`. */
-  readonly onSend?: () => void;
+  /** The quorum that the query names. */
+  readonly w?: Query[string];
+  /** Requests of the same lane may be pipelined. Only those that reach their node directly have one. */
+  readonly lane?: string | undefined;
+  /** Called when the request is given to a sender, with that sender's `mayResend`. */
+  readonly onSend?: (mayResend: boolean) => void;
+}
+
+export function targetOf({ path, query }: Request): string {
+  return query ? `${path}?${query}` : path;
 }
 
 export function getRequest(path: string, query: Query): Request {
@@ -42,6 +50,7 @@ export function singleRequest(item: Item, query: Query): Request {
     query: encodeQuery({ ttl: ttlParameter(item), grace: item.grace, lease: item.lease, ...query }),
     headers,
     body: item.value,
+    w: query.w,
   };
 }
 
@@ -52,6 +61,7 @@ export function batchRequest(items: readonly Item[], query: Query): Request {
     query: encodeQuery(query),
     headers: { "content-type": "application/json" },
     body: `[${items.map(itemToJson).join(",")}]`,
+    w: query.w,
   };
 }
 

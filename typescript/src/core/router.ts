@@ -49,11 +49,13 @@ export class Router {
     this.#given = new Map(given.map((url) => [url, undefined]));
   }
 
+  /** The route that needs no search at this time, if there is one. */
+  current(time: number): Route | undefined {
+    return time < this.#routeUntil ? this.#route : undefined;
+  }
+
   /** Throws RejectedError if no URL can work with the client's settings, UnavailableError, or the signal's reason. */
   async find(timeout: number, signal: AbortSignal | undefined): Promise<Route> {
-    if (this.#route && now() < this.#routeUntil) {
-      return this.#route;
-    }
     const search = (this.#search ??= this.#startSearch(now() + timeout));
     search.waiters++;
     try {

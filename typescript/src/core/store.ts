@@ -3,8 +3,9 @@
 import { asArray, asObject, type Json } from "../json.js";
 import type { Quorum } from "../options.js";
 import {
+  asRevision,
   BatchResult,
-  type Entry,
+  Entry,
   type ItemResult,
   later,
   NO_REVISION,
@@ -19,7 +20,7 @@ import type { Item } from "./item.js";
 import { isAbsentKey, statusOf } from "./refusals.js";
 import { batchRequest, getRequest, type Request, singleRequest } from "./requests.js";
 import type { Scope } from "./scope.js";
-import type { Reply } from "./transport.js";
+import type { Reply } from "./sender.js";
 import { fitsInPath, keyPath } from "./urls.js";
 
 const REFUSALS_OF_A_KEY = [400, 403, 414]; // these say nothing about the node
@@ -42,7 +43,11 @@ export class Store {
       return (await this.batch([{ op: "get", key }], undefined, scope)).entry(0);
     }
     try {
-      return await this.calls.read(getRequest(keyPath(key), { consistency: "confirmed" }), this.#parseEntry, scope);
+      return await this.calls.read(
+        { method: "GET", path: keyPath(key), query: "consistency=confirmed" },
+        (reply) => this.#parseValue(key, reply),
+        scope,
+      );
     } catch (error) {
       if (isAbsentKey(error)) {
         return undefined;
@@ -61,7 +66,7 @@ export class Store {
     }
     const request = getRequest(keyPath(key), { min_version: this.#seen.version ? this.#seen.toString() : undefined });
     try {
-      return await this.calls.readFrom(follower, request, this.#parseEntry, scope);
+      return await this.calls.readFrom(follower, request, (reply) => this.#parseValue(key, reply), scope);
     } catch (error) {
       if (isAbsentKey(error)) {
         return undefined;
@@ -104,6 +109,15 @@ export class Store {
       return "lost";
     }
     return "revision" in result ? this.#parseEntry({ json: result }) : "absent";
+  }
+
+  #parseValue(key: string, reply: Reply): Entry {
+    if (!reply.plain) {
+      return this.#parseEntry(reply);
+    }
+    const revision = asRevision(reply.plain.etag.slice(1, -1));
+    this.observe(revision);
+    return new Entry(key, reply.plain.value, revision);
   }
 
   readonly #parseEntry = ({ json }: Pick<Reply, "json">): Entry => {

@@ -11,7 +11,7 @@ import { getRequest, type Request } from "./requests.js";
 import type { Scope } from "./scope.js";
 import { type Filter, Stream } from "./stream.js";
 import { now } from "./time.js";
-import type { Reply } from "./transport.js";
+import type { Reply } from "./sender.js";
 
 const UNDECIDED_MS = 2000; // how long a 410 waits for a node that fails. Some clients never reach the followers
 

@@ -2,9 +2,9 @@
 
 import { MalformedError } from "../json.js";
 import { EventParser, type Step } from "./events.js";
-import type { Exchange } from "./exchange.js";
 import { NetworkError } from "./network-error.js";
 import type { Route } from "./probe.js";
+import type { EventStream } from "./sender.js";
 import { now } from "./time.js";
 
 export const MAX_SILENCE_MS = 3000; // three heartbeats
@@ -17,9 +17,9 @@ export class Stream {
   readonly route: Route;
   readonly parser = new EventParser();
   lastHeard = now();
-  readonly #exchange: Exchange;
+  readonly #exchange: EventStream;
 
-  constructor(route: Route, exchange: Exchange) {
+  constructor(route: Route, exchange: EventStream) {
     this.route = route;
     this.#exchange = exchange;
   }

@@ -5,6 +5,7 @@ import { ignore, onAbort } from "./signals.js";
 export const TIMER_SLACK_MS = 5; // by the clock of `now`, a timer can fire a little early
 const MAX_TIMER_MS = 2 ** 31 - 1; // a timer with a longer delay fires at once
 const MIN_SUSPENSION_MS = 500;
+const MAX_DRIFT_MS = 2; // `Date.now` has only whole milliseconds
 
 let suspended = 0;
 let lastOffset = Infinity; // of the wall clock from the monotonic one
@@ -15,12 +16,15 @@ let lastOffset = Infinity; // of the wall clock from the monotonic one
  */
 export function now(): number {
   // In this order, a pause of the process between the two readings is not taken for a jump.
-  const offsetAtLeast = Date.now() - performance.now();
+  const wall = Date.now();
   const monotonic = performance.now();
-  if (offsetAtLeast - lastOffset > MIN_SUSPENSION_MS) {
-    suspended += offsetAtLeast - lastOffset;
+  const jumpAtLeast = wall - monotonic - lastOffset;
+  if (jumpAtLeast > MIN_SUSPENSION_MS) {
+    suspended += jumpAtLeast;
   }
-  lastOffset = Date.now() - monotonic;
+  if (Math.abs(jumpAtLeast) > MAX_DRIFT_MS) {
+    lastOffset = Date.now() - monotonic;
+  }
   return monotonic + suspended;
 }
 

@@ -2,6 +2,9 @@
 
 import { checkedText } from "../arguments.js";
 
+/** Needs no encoding, and has no segment that is empty or starts with a dot. */
+const PLAIN_KEY = /^[\w-][\w.-]*(?:\/[\w-][\w.-]*)*$/;
+
 export type Query = Readonly<Record<string, string | number | undefined>>;
 
 /** Returns the URL without a final slash, or undefined if it is no node's. A proxy may serve the node under a path. */
@@ -23,6 +26,9 @@ export function fitsInPath(key: string): boolean {
 
 /** Slashes stay, because Apache refuses %2F, unless `fetch` or a proxy would normalize the path to another key. */
 export function keyPath(key: string): string {
+  if (PLAIN_KEY.test(key)) {
+    return `/v1/kv/${key}`;
+  }
   const segments = key.replace(/\/$/, "").split("/");
   const encoded = encodeURIComponent(key);
   const isNormalized = segments.every((segment) => segment !== "" && fitsInPath(segment));
@@ -32,7 +38,8 @@ export function keyPath(key: string): string {
 /** Omits parameters that are undefined. */
 export function encodeQuery(query: Query): string {
   const parameters: string[] = [];
-  for (const [name, value] of Object.entries(query)) {
+  for (const name of Object.keys(query)) {
+    const value = query[name];
     if (value !== undefined) {
       parameters.push(`${name}=${typeof value === "number" ? value : encodeURIComponent(checkedText(name, value))}`);
     }

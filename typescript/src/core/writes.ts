@@ -17,20 +17,19 @@ export interface Slot {
 export class Write {
   readonly items: readonly Item[];
   readonly #freeSlots: Slot[];
-  readonly #mayResend: boolean;
-  /** The attempts that were given to `fetch`, and are not known to be without effect. */
+  /** Whether any attempt was given to a sender that may have repeated it unnoticed. */
+  #mayResend = false;
+  /** The attempts that were given to a sender, and are not known to be without effect. */
   #attemptsInDoubt = 0;
-  #hasSent = false;
   /** Taken when a sequence is first needed. */
   #slot: Slot | undefined;
   /** Invariant: never changes once the write is in doubt, or the write could be applied twice. */
   #key: string | undefined;
   #keyKind: "sequence" | "random" | "none" = "sequence";
 
-  constructor(items: readonly Item[], freeSlots: Slot[], mayResend: boolean) {
+  constructor(items: readonly Item[], freeSlots: Slot[]) {
     this.items = items;
     this.#freeSlots = freeSlots;
-    this.#mayResend = mayResend;
   }
 
   get isRepeatable(): boolean {
@@ -42,21 +41,28 @@ export class Write {
   }
 
   /** The header for the next attempt. Throws ConditionFailedError if a lease of the write has ended. */
-  headers(route: Route): Record<string, string> {
+  idempotencyKey(route: Route): string | undefined {
     this.#checkLeases();
     if (this.#keyKind === "none") {
-      return {};
+      return undefined;
     }
     this.#key ??= this.#keyKind === "sequence" && route.status.sequenced_writes ? this.#nextSequence() : randomId();
-    return { "idempotency-key": this.#key };
+    return this.#key;
   }
 
-  onSend(): void {
+  onSend(mayResend: boolean): void {
     this.#attemptsInDoubt++;
-    this.#hasSent = true;
+    this.#mayResend ||= mayResend;
   }
 
-  /** The latest attempt has found no connection, or a node has reported that it was not applied. */
+  /** The latest attempt has found no connection. That proves nothing if a hidden attempt has preceded it. */
+  onUnsent(): void {
+    if (!this.#mayResend) {
+      this.#attemptsInDoubt--;
+    }
+  }
+
+  /** A node has reported that the latest attempt was not applied. */
   onNotApplied(): void {
     this.#attemptsInDoubt--;
   }
@@ -90,7 +96,7 @@ export class Write {
       const failed = error instanceof ConditionFailedError && !error.problem.no_such_lease && this.items[error.index];
       return failed ? needsRevision(failed) : false;
     }
-    if (this.#mayResend && this.#hasSent) {
+    if (this.#mayResend) {
       // A hidden first attempt may be applied. A leader that judges the write would have replayed that attempt,
       // but a 5xx may come before the leader looks for one.
       const isVerdict = error instanceof ConditionFailedError || error instanceof RejectedError;

@@ -1,15 +1,16 @@
 /** One call of `fetch`, from the request to the end of the response's body. */
 
 import type { BodyReader, Fetch, FetchInit, FetchResponse } from "../options.js";
-import { networkError } from "./network-error.js";
-import { ignore, onAbort } from "./signals.js";
-import { within } from "./time.js";
+import { networkError } from "../core/network-error.js";
+import type { EventStream } from "../core/sender.js";
+import { ignore, onAbort } from "../core/signals.js";
+import { within } from "../core/time.js";
 
 /**
  * Each method throws NetworkError or the signal's reason, and has then closed the connection. `fetch` never gets the
  * caller's signal, on which Node would leave a listener. No wait relies on `fetch` to honour an abort.
  */
-export class Exchange {
+export class Exchange implements EventStream {
   readonly #controller = new AbortController();
   readonly #signal: AbortSignal | undefined;
   readonly #stopListening: () => void;

@@ -1,0 +1,41 @@
+/**
+ * Decides which requests may be pipelined on one connection. Responses arrive in request order, so requests that wait
+ * for different things belong to different lanes.
+ */
+
+import type { CallKind } from "../reports.js";
+import type { Item } from "./item.js";
+import type { Request } from "./requests.js";
+import type { Scope } from "./scope.js";
+
+export const MAX_PIPELINED_BYTES = 16 * 1024;
+export const FOLLOWER_READS = "follower reads";
+
+const PIPELINED_KINDS: readonly CallKind[] = ["get", "put", "delete", "increment", "batch"];
+
+/** Returns undefined if the request needs a connection to itself. `items` are those of a write. */
+export function laneOf(kind: CallKind, request: Request, items: readonly Item[], scope: Scope): string | undefined {
+  if ((request.body?.length ?? 0) > MAX_PIPELINED_BYTES) {
+    return undefined;
+  }
+  if (kind === "renewal") {
+    return withQuorum("renewals", request);
+  }
+  if (scope.isBackground || !PIPELINED_KINDS.includes(kind)) {
+    return undefined;
+  }
+  if (items.length === 0) {
+    // A batch that only reads may wait for pending writes of its keys, unlike a single read.
+    return kind === "get" ? "reads" : "batch reads";
+  }
+  const isConditional = request.method === "POST" || items.some(dependsOnEarlierWrites);
+  return withQuorum(isConditional ? "conditional writes" : "writes", request);
+}
+
+function dependsOnEarlierWrites({ ifMatch, ifAbsent, lease, ttl }: Item): boolean {
+  return ifMatch !== undefined || ifAbsent === true || lease !== undefined || ttl === "keep";
+}
+
+function withQuorum(lane: string, { w }: Request): string {
+  return w === undefined ? lane : `${lane} with w=${w}`;
+}

@@ -1,0 +1,94 @@
+/** The URL of a node: how to connect to it, and how to write requests for it. */
+
+import { Buffer } from "node:buffer";
+import { connect, isIP, type Socket } from "node:net";
+import { connect as connectTls, type SecureContext } from "node:tls";
+import { MAX_PIPELINED_BYTES } from "../core/lanes.js";
+import { type Request, targetOf } from "../core/requests.js";
+import { STREAM_HEADERS } from "../core/sender.js";
+
+const READ_BYTES = 256 * 1024;
+
+/** Serves all sockets, because each read is parsed before the next one starts. */
+let readBuffer: Buffer | undefined;
+
+export class Endpoint {
+  readonly #url: URL;
+  readonly #tls: SecureContext | undefined;
+  /** The path under which a proxy serves the node. */
+  readonly #basePath: string;
+  readonly #afterTarget: string;
+
+  constructor(url: string, tls: SecureContext | undefined) {
+    this.#url = new URL(url);
+    this.#tls = tls;
+    this.#basePath = this.#url.pathname.replace(/\/$/, "");
+    this.#afterTarget = ` HTTP/1.1\r\nhost: ${this.#url.host}\r\nuser-agent: quorate\r\n`;
+  }
+
+  /** `onReady` follows the check of the certificate. The bytes of `onBytes` are valid only during the call. */
+  connect(onReady: () => void, onBytes: (bytes: Buffer) => void): Socket {
+    const isSecure = this.#url.protocol === "https:";
+    const host = this.#url.hostname.replace(/^\[|\]$/g, "");
+    const port = Number(this.#url.port || (isSecure ? 443 : 80));
+    const buffer = (readBuffer ??= Buffer.alloc(READ_BYTES));
+    const callback = (length: number): boolean => {
+      onBytes(buffer.subarray(0, length));
+      return true;
+    };
+    // Deno and Bun do not implement `onread` for every kind of socket.
+    const isNode = !process.versions.deno && !process.versions.bun;
+    const options = { host, port, ...(isNode && { onread: { buffer, callback } }) };
+    const servername = isIP(host) ? undefined : host;
+    const socket = isSecure
+      ? connectTls({ ...options, servername, secureContext: this.#tls, ALPNProtocols: ["http/1.1"] }, onReady)
+      : connect(options, onReady);
+    return socket.setNoDelay(true).on("data", onBytes);
+  }
+
+  /** Writes the requests with one system call. */
+  write(socket: Socket, messages: readonly { readonly request: Request; readonly token: string }[]): void {
+    let text = "";
+    for (const { request, token } of messages) {
+      const body = request.body === undefined ? undefined : toBuffer(request.body);
+      text += this.#head(request, token, body);
+      if (body && body.length > MAX_PIPELINED_BYTES) {
+        socket.cork();
+        socket.write(text, "latin1");
+        socket.write(body);
+        socket.uncork();
+        text = "";
+      } else if (body) {
+        text += body.toString("latin1");
+      }
+    }
+    if (text) {
+      socket.write(text, "latin1");
+    }
+  }
+
+  /** No part can contain a line break: keys and parameters are percent-encoded, and tokens and revisions checked. */
+  #head(request: Request, token: string, body: Buffer | undefined): string {
+    let head = `${request.method} ${this.#basePath}${targetOf(request)}${this.#afterTarget}`;
+    if (!request.isStream) {
+      head += acceptsPlain(request) ? "accept: application/json;if=expiring\r\n" : "accept: application/json\r\n";
+    }
+    const headers: Request["headers"] = request.isStream ? STREAM_HEADERS : request.headers;
+    for (const name of headers ? Object.keys(headers) : []) {
+      head += `${name}: ${headers?.[name]}\r\n`;
+    }
+    if (token) {
+      head += `authorization: Bearer ${token}\r\n`;
+    }
+    return body ? `${head}content-length: ${body.length}\r\n\r\n` : `${head}\r\n`;
+  }
+}
+
+/** A request with a lane passes no proxy, which could alter the ETag, or send a page that looks like a value. */
+export function acceptsPlain({ method, lane }: Request): boolean {
+  return method === "GET" && lane !== undefined;
+}
+
+function toBuffer(body: Uint8Array | string): Buffer {
+  return typeof body === "string" ? Buffer.from(body) : Buffer.from(body.buffer, body.byteOffset, body.length);
+}

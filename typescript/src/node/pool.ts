@@ -1,0 +1,96 @@
+/** Chooses the connection for each request of one client to one node. */
+
+import { unsentError } from "../core/network-error.js";
+import { Connection, type Owner } from "./connection.js";
+import type { Endpoint } from "./endpoint.js";
+import type { Exchange } from "./exchange.js";
+
+const MAX_CONNECTIONS_PER_LANE = 8;
+const MAX_DEPTH = 128; // a node stops reading a connection that has this many pending requests
+const MAX_IDLE = 128; // enough for all concurrent reads and writes of a client behind a proxy
+
+export class Pool implements Owner {
+  readonly #endpoint: Endpoint;
+  /** The most recently used one is last. Other pools may share this list. */
+  readonly #idle: Connection[];
+  /** The busy connections that take further requests of their lane. */
+  readonly #pipelines: Connection[] = [];
+  #isClosed = false;
+
+  constructor(endpoint: Endpoint, idle: Connection[]) {
+    this.#endpoint = endpoint;
+    this.#idle = idle;
+  }
+
+  send(exchange: Exchange): void {
+    const { lane } = exchange.request;
+    try {
+      const connection = lane === undefined ? this.#take(exchange.started) : this.#pipeline(lane, exchange.started);
+      connection.send(exchange);
+    } catch (error) {
+      exchange.fail(unsentError(error)); // the runtime may refuse to create a socket
+    }
+  }
+
+  onIdle(connection: Connection): void {
+    this.onRetired(connection);
+    if (this.#isClosed || this.#idle.length >= MAX_IDLE) {
+      connection.close();
+    } else {
+      this.#idle.push(connection);
+    }
+  }
+
+  onRetired(connection: Connection): void {
+    remove(this.#pipelines, connection);
+    remove(this.#idle, connection);
+  }
+
+  /** Whatever has broken one connection may have dropped the idle ones silently. */
+  onLoss(): void {
+    for (const connection of this.#idle.splice(0)) {
+      connection.close();
+    }
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    for (const connection of this.#idle.filter(({ owner }) => owner === this)) {
+      connection.close();
+    }
+  }
+
+  /** Fills one connection before the next, so that many requests share each system call. */
+  #pipeline(lane: string, time: number): Connection {
+    const ready = this.#pipelines.find((each) => each.lane === lane && each.load < MAX_DEPTH && !each.isStalled(time));
+    if (ready) {
+      return ready;
+    }
+    const busy = this.#pipelines.filter((each) => each.lane === lane);
+    if (busy.length >= MAX_CONNECTIONS_PER_LANE) {
+      return busy.reduce((best, each) => (each.load < best.load ? each : best));
+    }
+    const connection = this.#take(time);
+    this.#pipelines.push(connection);
+    return connection;
+  }
+
+  /** Checks the idle limit itself, because no timer runs while the process is suspended. */
+  #take(time: number): Connection {
+    for (let connection = this.#idle.pop(); connection; connection = this.#idle.pop()) {
+      if (time < connection.idleUntil) {
+        connection.owner = this;
+        return connection;
+      }
+      connection.close();
+    }
+    return new Connection(this.#endpoint, this);
+  }
+}
+
+function remove(connections: Connection[], connection: Connection): void {
+  const position = connections.indexOf(connection);
+  if (position >= 0) {
+    connections.splice(position, 1);
+  }
+}
