@@ -30,7 +30,7 @@ import { checkedSettings } from "./core/settings.js";
 import { Store } from "./core/store.js";
 import type { Filter } from "./core/stream.js";
 import { Subscription } from "./core/subscription.js";
-import { transact } from "./core/transactions.js";
+import { Transactions } from "./core/transactions.js";
 import type { Cache, Election, Lease, Lock, Registration, Transaction, Watch } from "./handles.js";
 import { newItem, Op } from "./operations.js";
 import type {
@@ -75,16 +75,24 @@ export class Client implements AsyncDisposable {
 
   readonly #store: Store;
   readonly #poller: LeaderPoller;
+  readonly #transactions: Transactions;
 
   /**
    * Sends nothing: the first call connects.
    *
    * @param urls Any nodes of the cluster, as a list or separated by commas.
    * @throws {TypeError} A URL or an option is invalid.
+   * @example
+   * ```ts
+   * const cluster = new Client(["http://127.0.0.1:8080", "http://127.0.0.1:8081"], { timeout: 5000 });
+   * await cluster.put("greeting", "hello");
+   * await cluster.close();
+   * ```
    */
   constructor(urls: string | URL | readonly (string | URL)[], options: ClientOptions = {}) {
     this.#store = new Store(new Calls(checkedSettings(urls, options, new.target.createSockets)));
     this.#poller = new LeaderPoller(this.#store);
+    this.#transactions = new Transactions(this.#store);
   }
 
   /**
@@ -92,6 +100,11 @@ export class Client implements AsyncDisposable {
    *
    * @throws {RejectedError} The request is invalid or forbidden.
    * @throws {UnavailableError} No leader was found in time.
+   * @example
+   * ```ts
+   * const entry = await client.get("greeting");
+   * console.log(entry?.text ?? "absent");
+   * ```
    */
   async get(key: string, options: CallOptions = {}): Promise<Entry | undefined> {
     checkOptions(options, CALL);
@@ -100,8 +113,7 @@ export class Client implements AsyncDisposable {
 
   /**
    * Returns a follower's value, or undefined if the key is absent. Reads the leader if no follower responds in time.
-   * The value may be stale, but is never older than a write of this client, or an entry that either kind of get has
-   * returned. An absent key has no revision, so a follower may still return a key that a get has found absent.
+   * The value may be stale, but is never older than what this client has written or read, including an absent key.
    *
    * @throws {RejectedError} The request is invalid or forbidden.
    * @throws {UnavailableError} No leader was found in time.
@@ -117,6 +129,11 @@ export class Client implements AsyncDisposable {
    * @throws {ConditionFailedError} A condition does not hold, or the lease has ended.
    * @throws {NotAppliedError} The write was refused, or has found no leader or quorum in time.
    * @throws {UnknownOutcomeError} The write may be applied, now or later.
+   * @example
+   * ```ts
+   * const { revision } = await client.put("sessions/7", "alice", { ttl: 60_000 });
+   * await client.put("sessions/7", "bob", { ifMatch: revision, ttl: "keep" });
+   * ```
    */
   async put(key: string, value: Value, options: PutOptions & WriteOptions = {}): Promise<WriteResult> {
     checkOptions(options, PUT);
@@ -130,6 +147,10 @@ export class Client implements AsyncDisposable {
    * @throws {ConditionFailedError} A condition does not hold.
    * @throws {NotAppliedError} The write was refused, or has found no leader or quorum in time.
    * @throws {UnknownOutcomeError} The write may be applied, now or later.
+   * @example
+   * ```ts
+   * await client.delete("sessions/7", { ifValue: "bob" });
+   * ```
    */
   async delete(key: string, options: Conditions & WriteOptions = {}): Promise<WriteResult> {
     checkOptions(options, DELETE);
@@ -143,6 +164,11 @@ export class Client implements AsyncDisposable {
    * @throws {RejectedError} The value or the sum is not a 64-bit integer.
    * @throws {NotAppliedError} The write was refused, or has found no leader or quorum in time.
    * @throws {UnknownOutcomeError} The write may be applied, now or later.
+   * @example
+   * ```ts
+   * const requests = await client.increment("requests/alice", 1, { ttlIfNew: 60_000 });
+   * console.log(requests > 100n ? "over the limit" : "allowed");
+   * ```
    */
   async increment(key: string, amount: bigint | number = 1, options: AddOptions & WriteOptions = {}): Promise<bigint> {
     checkOptions(options, INCREMENT);
@@ -156,6 +182,11 @@ export class Client implements AsyncDisposable {
    * @throws {ConditionFailedError} The condition of the operation at `index` does not hold.
    * @throws {NotAppliedError} The write was refused, or has found no leader or quorum in time.
    * @throws {UnknownOutcomeError} The write may be applied, now or later.
+   * @example
+   * ```ts
+   * const result = await client.batch([Op.put("orders/7", "new", { ifAbsent: true }), Op.add("order-count", 1)]);
+   * console.log(result.sum(1));
+   * ```
    */
   async batch(operations: Iterable<Op>, options: WriteOptions = {}): Promise<BatchResult> {
     checkOptions(options, WRITE);
@@ -163,12 +194,17 @@ export class Client implements AsyncDisposable {
   }
 
   /**
-   * Replaces a value with a function of it, and returns the new value. Keeps the time to live.
+   * Replaces a value with a function of it, and returns the new value. Keeps the time to live. The calls of one client
+   * on one key take turns.
    *
    * @param change Gets the entry, if there is one, and returns the new value. It runs again after a concurrent write.
    * @throws {ConditionFailedError} There were concurrent writes until the timeout.
    * @throws {NotAppliedError} The write was refused, or has found no leader or quorum in time.
    * @throws {UnknownOutcomeError} The write may be applied, now or later.
+   * @example
+   * ```ts
+   * await client.update("guests", (entry) => (entry ? `${entry.text},alice` : "alice"));
+   * ```
    */
   async update<V extends Value>(
     key: string,
@@ -176,12 +212,14 @@ export class Client implements AsyncDisposable {
     options: WriteOptions = {},
   ): Promise<V> {
     checkFunction("the change", change);
-    return this.transact(async (transaction) => {
+    checkOptions(options, WRITE);
+    const replace = async (transaction: Transaction): Promise<V> => {
       const entry = await transaction.get(key);
       const value = await change(entry);
       transaction.put(key, value, { ttl: entry ? "keep" : undefined });
       return value;
-    }, options);
+    };
+    return this.#transactions.run(replace, options.w, callScope(options), checkedKey(key));
   }
 
   /**
@@ -192,11 +230,21 @@ export class Client implements AsyncDisposable {
    * @throws {ConditionFailedError} There were conflicts until the timeout, or the lease of a put has ended.
    * @throws {NotAppliedError} The write was refused, or has found no leader or quorum in time.
    * @throws {UnknownOutcomeError} The write may be applied, now or later.
+   * @example
+   * ```ts
+   * await client.transact(async (transaction) => {
+   *   const draft = await transaction.get("drafts/7");
+   *   if (draft) {
+   *     transaction.put("posts/7", draft.value);
+   *     transaction.delete("drafts/7");
+   *   }
+   * });
+   * ```
    */
   async transact<T>(body: (transaction: Transaction) => T | Promise<T>, options: WriteOptions = {}): Promise<T> {
     checkFunction("the transaction", body);
     checkOptions(options, WRITE);
-    return transact(this.#store, body, options.w, callScope(options));
+    return this.#transactions.run(body, options.w, callScope(options));
   }
 
   /**
@@ -217,6 +265,12 @@ export class Client implements AsyncDisposable {
    *
    * @throws {RejectedError} The request is invalid or forbidden.
    * @throws {UnavailableError} No leader was found in time.
+   * @example
+   * ```ts
+   * for await (const entry of client.list("orders/", { limit: 10 })) {
+   *   console.log(entry.key, entry.text);
+   * }
+   * ```
    */
   async *list(prefix = "", options: ListOptions = {}): AsyncGenerator<Entry, void, undefined> {
     checkOptions(options, LIST);
@@ -254,6 +308,12 @@ export class Client implements AsyncDisposable {
    * @throws {HistoryGoneError} No node has the writes since `after`.
    * @throws {RejectedError} The request is invalid or forbidden, or `maxStreams` is reached.
    * @throws {UnavailableError} No leader was found in time, or no node has capacity for a watch.
+   * @example
+   * ```ts
+   * for await (const event of await client.watch("jobs/")) {
+   *   console.log(event.type, event.entry.key);
+   * }
+   * ```
    */
   async watch(prefix = "", options: WatchOptions = {}): Promise<Watch> {
     return this.#watch({ prefix: checkedText("the prefix", prefix) }, options);
@@ -275,6 +335,11 @@ export class Client implements AsyncDisposable {
    *
    * @throws {RejectedError} The request is invalid or forbidden, or `maxStreams` is reached.
    * @throws {UnavailableError} No leader was found in time, or no node has capacity for a watch.
+   * @example
+   * ```ts
+   * await using flags = await client.cache("flags/");
+   * console.log(flags.get("flags/dark-mode")?.text, flags.isCurrent);
+   * ```
    */
   async cache(prefix: string, options: CallOptions = {}): Promise<Cache> {
     checkOptions(options, CALL);
@@ -289,16 +354,30 @@ export class Client implements AsyncDisposable {
    * @throws {RejectedError} The request is invalid or forbidden, `w` is 0, or `maxStreams` is reached.
    * @throws {UnavailableError} No leader or quorum was found in time, or the client was closed.
    * @throws {UnknownOutcomeError} The key may have been created. It is then deleted, or left to expire.
+   * @example
+   * ```ts
+   * await using lock = await client.lock("job", { ttl: 10_000, wait: 60_000 });
+   * await lock.write([Op.put("report", "done")]);
+   * ```
    */
   async lock(key: string, options: LockOptions): Promise<Lock> {
     return new HeldLock(await this.#takeLock(key, options));
   }
 
   /**
-   * Takes a lock, runs a task, releases the lock, and returns the task's result. An abort during the task is passed on
-   * to `lock.signal`, and the lock is kept until the task has ended. Also throws the errors of `lock` and of the task.
+   * Takes a lock, runs a task, releases the lock, and returns the task's result. An abort during the task, or closing
+   * the client, is passed on to `lock.signal`, and the lock is kept for the task to end. Also throws the errors of
+   * `lock` and of the task.
    *
    * @throws {LockLostError} The task has returned, but the lock was lost before that. The task's effects remain.
+   * @example
+   * ```ts
+   * await client.withLock("import", { ttl: 10_000 }, async (lock) => {
+   *   for await (const row of client.list("inbox/", { signal: lock.signal })) {
+   *     await lock.write([Op.put(`imported/${row.key}`, row.value), Op.delete(row.key)]);
+   *   }
+   * });
+   * ```
    */
   async withLock<T>(key: string, options: LockOptions, task: (lock: Lock) => T | Promise<T>): Promise<T> {
     checkFunction("the task", task);
@@ -322,6 +401,15 @@ export class Client implements AsyncDisposable {
    *
    * @param task Runs for each term, and resigns by returning or throwing. It must end once `lock.signal` is aborted.
    * @throws {UnavailableError} The client is closed.
+   * @example
+   * ```ts
+   * const election = client.campaign("scheduler", { ttl: 10_000 }, async (lock) => {
+   *   for await (const event of await client.watch("jobs/", { signal: lock.signal })) {
+   *     await lock.write([Op.put("latest-job", event.entry.key)]);
+   *   }
+   * });
+   * await election.done;
+   * ```
    */
   campaign(key: string, options: CampaignOptions, task: (lock: Lock) => unknown): Election {
     checkOptions(options, CAMPAIGN);
@@ -335,6 +423,11 @@ export class Client implements AsyncDisposable {
    * @throws {ConditionFailedError} The key exists.
    * @throws {NotAppliedError} The write was refused, no leader or quorum was found in time, or the client was closed.
    * @throws {UnknownOutcomeError} The key may have been created. It is then deleted, or left to expire.
+   * @example
+   * ```ts
+   * await using lease = await client.lease(`workers/${crypto.randomUUID()}`, { ttl: 10_000 });
+   * await lease.put("claims/jobs/7", lease.key, { ifAbsent: true });
+   * ```
    */
   async lease(key: string, options: LeaseOptions): Promise<Lease> {
     checkOptions(options, LEASE);
@@ -344,12 +437,16 @@ export class Client implements AsyncDisposable {
 
   /**
    * Stores values under a lease, and does so again whenever the lease is lost, until the result is closed or its signal
-   * is aborted.
+   * is aborted. If the lease exists, as after a crash, this waits for it to expire.
    *
    * @param values From 1 to 1,000 keys with their values, which appear and disappear together.
-   * @throws {ConditionFailedError} The lease's key exists.
+   * @throws {ConditionFailedError} The lease's key still exists after `ttl`, `grace` and the client's timeout.
    * @throws {NotAppliedError} A write was refused, no leader or quorum was found in time, or the client was closed.
    * @throws {UnknownOutcomeError} The keys may have been created. They are then deleted, or left to expire.
+   * @example
+   * ```ts
+   * await client.register("instances/web-1", { ttl: 10_000 }, { "services/web-1": "10.0.0.1:80" });
+   * ```
    */
   async register(key: string, options: LeaseOptions, values: Readonly<Record<string, Value>>): Promise<Registration> {
     checkOptions(options, LEASE);
@@ -361,8 +458,14 @@ export class Client implements AsyncDisposable {
   }
 
   /**
-   * Ends watches, caches, elections and waits for locks, and releases locks and leases within one timeout. A request in
-   * flight still gets its response, but no retry. Later calls throw UnavailableError. Never throws.
+   * Ends watches, caches and waits for locks, and tells the tasks of `withLock` and `campaign` to stop. They have one
+   * timeout for that, in which their locks are renewed and calls still work, so do not await this within a task. Then
+   * releases all locks and leases within one timeout. Later calls throw UnavailableError. Never throws.
+   *
+   * @example
+   * ```ts
+   * process.once("SIGTERM", () => void client.close());
+   * ```
    */
   close(): Promise<void> {
     return this.#store.calls.close();

@@ -14,7 +14,7 @@ export interface Watch extends AsyncIterableIterator<WatchEvent>, AsyncDisposabl
    * Waits for the next event, for the cluster without a deadline. An error closes the watch.
    *
    * @throws {HistoryGoneError} The watch has fallen further behind than the history of every node.
-   * @throws {RejectedError} A node has refused to resume the watch.
+   * @throws {RejectedError} A node has refused for good to resume the watch.
    */
   next(): Promise<IteratorResult<WatchEvent, undefined>>;
 
@@ -60,7 +60,10 @@ interface Renewed extends AsyncDisposable {
   /** Whether the key cannot have expired yet, and is not known to be deleted. */
   readonly held: boolean;
 
-  /** Aborted once the key is lost, with a LockLostError as the reason, or is released. Both are final. */
+  /**
+   * Aborted once the key is lost, with a LockLostError as the reason, or is released. Both are final. For the task of
+   * `withLock` or `campaign`, it is also aborted when that should stop, while the lock is still held.
+   */
   readonly signal: AbortSignal;
 
   /** Deletes the key. Never throws: after a failure, the client warns, and the key expires. */
@@ -107,7 +110,10 @@ export interface Election extends AsyncDisposable {
    */
   readonly done: Promise<void>;
 
-  /** Aborts the lock's signal, and waits up to the client's timeout for the task and the release. Never throws. */
+  /**
+   * Aborts the lock's signal, and waits up to the client's timeout for the task and the release. The lock is renewed
+   * meanwhile, and otherwise left to expire. Never throws.
+   */
   close(): Promise<void>;
 }
 

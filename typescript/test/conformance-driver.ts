@@ -1,9 +1,19 @@
 /** The driver of the conformance suite. See docs/build/conformance.md. */
 
-import { once } from "node:events";
 import { readFile } from "node:fs/promises";
 import { createInterface } from "node:readline";
-import { type Cache, Client, type Election, type Lease, type Lock, Op, type Watch, type WatchEvent } from "quorate";
+import {
+  type Cache,
+  Client,
+  type Election,
+  type Lease,
+  type Lock,
+  Op,
+  type Registration,
+  type Watch,
+  type WatchEvent,
+} from "quorate";
+import { aborted } from "./support/helpers.js";
 import { trusting } from "./support/tls.js";
 
 /** Has only the fields of its `op`. */
@@ -29,6 +39,10 @@ interface Command {
   readonly ttl_ms: number;
   readonly grace_ms?: number;
   readonly call: number;
+  readonly containing: string;
+  readonly attach: string;
+  readonly linger?: boolean;
+  readonly closes_client?: boolean;
 }
 
 /** The commands that an object takes, by their `op`. */
@@ -45,6 +59,7 @@ const ERRORS: Readonly<Record<string, string>> = {
 };
 
 const targets = new Map<string, Target>();
+const warnings: string[] = [];
 const running = new Map<number, AbortController>();
 
 function emit(message: object): void {
@@ -65,10 +80,11 @@ const driver: Target = {
       timeout: timeout_ms,
       token: token_file ? () => readFile(token_file, "utf8") : token,
       fetch: ca ? await trusting(ca) : undefined,
-      onWarning: () => {},
+      onWarning: ({ message }) => warnings.push(message),
     });
     return clientTarget(client);
   },
+  warnings: ({ containing }) => ({ warnings: warnings.filter((text) => text.includes(containing)) }),
   cancel: ({ call }) => running.get(call)?.abort(),
 };
 
@@ -83,6 +99,10 @@ function clientTarget(client: Client): Target {
     increment: async ({ key, amount }) => ({ sum: String(await client.increment(key, BigInt(amount))) }),
     append: ({ key, value }) =>
       client.transact(async (transaction) => transaction.put(key, `${(await transaction.get(key))?.text}${value}`)),
+    async update({ key, value }) {
+      await client.update(key, (entry) => `${entry?.text ?? ""}${value}`);
+    },
+    get_all: async ({ key }) => ({ value: (await client.batch([Op.get(key)])).entry(0)?.text ?? null }),
     async take({ key }) {
       const result = await client.batch([Op.get(key), Op.delete(key)]);
       return result.readsLost ? { lost: true } : { value: result.entry(0)?.text ?? null };
@@ -98,13 +118,28 @@ function clientTarget(client: Client): Target {
     cache: async ({ handle, prefix }) => cacheTarget(handle, await client.cache(prefix)),
     lock: async ({ key, ttl_ms }, signal) => claimTarget(await client.lock(key, { ttl: ttl_ms, signal })),
     lease: async ({ key, ttl_ms, grace_ms }) => claimTarget(await client.lease(key, { ttl: ttl_ms, grace: grace_ms })),
-    campaign: ({ handle, key, ttl_ms }) =>
-      closable(client.campaign(key, { ttl: ttl_ms }, (lock) => lead(handle, lock))),
+    async register({ key, ttl_ms, attach, value }, signal) {
+      const registration = await client.register(key, { ttl: ttl_ms, signal }, { [attach]: value });
+      return { state: () => ({ held: registration.held }), ...closable(registration) };
+    },
+    campaign(command) {
+      const { task, target } = newTask(client, command);
+      const election = client.campaign(command.key, { ttl: command.ttl_ms }, task);
+      let ended = false;
+      void Promise.allSettled([election.done]).then(() => (ended = true));
+      return { ...target, state: () => ({ held: election.isLeader, ended }), ...closable(election) };
+    },
+    with_lock(command) {
+      const { task, target } = newTask(client, command);
+      const controller = new AbortController();
+      client.withLock(command.key, { ttl: command.ttl_ms, signal: controller.signal }, task).catch(() => {});
+      return { ...target, close: () => controller.abort() };
+    },
     ...closable(client),
   };
 }
 
-function closable(object: Client | Watch | Cache | Election): Target {
+function closable(object: Client | Watch | Cache | Election | Registration): Target {
   return { close: () => object.close() };
 }
 
@@ -132,17 +167,35 @@ function cacheTarget(from: string, cache: Cache): Target {
 
 function claimTarget(claim: Lock | Lease): Target {
   return {
-    put: async ({ key, value }) =>
-      "put" in claim ? claim.put(key, value) : (await claim.write([Op.put(key, value)])).write,
+    put: (command) => ("put" in claim ? claim.put(command.key, command.value) : putFenced(claim, command)),
     state: () => ({ held: claim.held, ended: claim.signal.aborted }),
     close: () => claim.release(),
   };
 }
 
-async function lead(from: string, lock: Lock): Promise<void> {
-  emit({ from, leading: true });
-  await once(lock.signal, "abort");
-  emit({ from, leading: false });
+async function putFenced(lock: Lock, { key, value, if_absent }: Command): Promise<unknown> {
+  return (await lock.write([Op.put(key, value, { ifAbsent: if_absent })])).write;
+}
+
+/** The task of `campaign` or `withLock`, and the commands that it takes. */
+function newTask(client: Client, command: Command): { task: (lock: Lock) => Promise<void>; target: Target } {
+  const from = command.handle;
+  const finished = new AbortController();
+  let latest: Lock;
+  const task = async (lock: Lock): Promise<void> => {
+    latest = lock;
+    emit({ from, leading: true });
+    if (command.closes_client) {
+      void client.close();
+    }
+    await aborted(lock.signal);
+    if (command.linger) {
+      emit({ from, stopping: true });
+      await aborted(finished.signal);
+    }
+    emit({ from, leading: false });
+  };
+  return { task, target: { put: (write) => putFenced(latest, write), finish: () => finished.abort() } };
 }
 
 async function execute(command: Command, signal: AbortSignal): Promise<unknown> {

@@ -1,10 +1,11 @@
 /** Creates the key of a lock or a lease, and undoes that if the caller gives up. */
 
-import { ConditionFailedError, RejectedError, UnavailableError, UnknownOutcomeError } from "../errors.js";
+import { ConditionFailedError, UnavailableError, UnknownOutcomeError } from "../errors.js";
 import { RESPONSE_GRACE_MS } from "./call.js";
 import type { Calls } from "./calls.js";
 import { Claim, RETRY_MS, warnOfFailedRelease } from "./claim.js";
 import type { ClaimKey, Grant } from "./claim-key.js";
+import { type FailureLog, UnsafeLockError } from "./failures.js";
 import { readHead } from "./head.js";
 import { unref } from "./platform.js";
 import { isQueueFull } from "./refusals.js";
@@ -24,6 +25,8 @@ interface Terms {
   readonly signal: AbortSignal | undefined;
   /** Closing the client releases the application's claims. A keeper releases its own, once its term has ended. */
   readonly owner: "application" | "keeper";
+  /** Gets the failures that do not end the wait. */
+  readonly failures?: FailureLog;
 }
 
 export function acquire(key: ClaimKey, terms: Terms): Promise<Claim> {
@@ -103,7 +106,7 @@ class Acquisition implements Resource {
       if (!this.#isInDoubt || !(await this.#key.refresh(this.#scope))) {
         throw error;
       }
-      return this.#topUp(await this.#key.renew(this.#scope));
+      return this.#topUp(await this.#renewOrCreate());
     }
   }
 
@@ -122,7 +125,7 @@ class Acquisition implements Resource {
 
   async #poll(left: number): Promise<Grant> {
     if (this.#isInDoubt && (await this.#key.refresh(this.#scope))) {
-      return this.#key.renew(this.#scope);
+      return this.#renewOrCreate();
     }
     if (left <= 0) {
       return this.#key.create(this.#scope);
@@ -155,6 +158,11 @@ class Acquisition implements Resource {
     if (left <= 0) {
       throw new ConditionFailedError(`${this.#key.description} is held: wait longer`, { problem });
     }
+    if (error instanceof UnknownOutcomeError) {
+      this.#terms.failures?.onFailure(error);
+    } else {
+      this.#terms.failures?.onSuccess();
+    }
     if (!problem.queued) {
       await sleep(RETRY_MS, this.#scope.signal);
     }
@@ -163,7 +171,7 @@ class Acquisition implements Resource {
   /** Requests the leader's status anew, because that of the route may be from before the node served. */
   async #checkQuorum(grant: Grant): Promise<void> {
     if (grant.write.required === 0 && (await readHead(this.#key.store, this.#scope)).hasFollowers) {
-      throw new RejectedError("a lock with w=0 can get a second holder in a failover: give w=1 or more");
+      throw new UnsafeLockError("a lock with w=0 can get a second holder in a failover: give w=1 or more");
     }
   }
 
@@ -175,9 +183,23 @@ class Acquisition implements Resource {
       if (now() > deadline) {
         throw new UnavailableError(`writes are too slow to keep ${this.#key.description}: give a longer ttl`);
       }
-      grant = await this.#key.renew(this.#scope);
+      grant = await this.#renewOrCreate();
     }
     return grant;
+  }
+
+  /** The key may have expired while its write was held up, which does not mean that another client has it. */
+  async #renewOrCreate(): Promise<Grant> {
+    do {
+      try {
+        return await this.#key.renew(this.#scope);
+      } catch (error) {
+        if (!(error instanceof ConditionFailedError)) {
+          throw error;
+        }
+      }
+    } while (await this.#key.refresh(this.#scope));
+    return this.#key.create(this.#scope);
   }
 
   /**

@@ -73,15 +73,12 @@ export class ClaimKey {
   }
 
   renew(scope: Scope): Promise<Grant> {
-    return this.#put(this.fence(), scope, {}, 0);
+    return this.#put(this.#ifUnchanged(), scope, {}, 0);
   }
 
-  /** A check that the key is still this claim's. */
+  /** A check that the key is still this claim's. A renewal would outdate a revision while the batch is queued. */
   fence(): Item {
-    if (!this.#revision) {
-      throw new Error(`${this.description} has no revision yet`);
-    }
-    return { op: "check", key: this.name, ifMatch: this.#revision.toString() };
+    return { op: "check", key: this.name, ifValue: this.#content };
   }
 
   /** Catches up with a write of unknown outcome. Returns whether the key is this claim's. */
@@ -96,7 +93,7 @@ export class ClaimKey {
 
   /** Deletes the key if it is this claim's, and returns whether it was. */
   async delete(scope: Scope): Promise<boolean> {
-    while (!(await this.#deleteIf(this.fence(), scope))) {
+    while (!(await this.#deleteIf(this.#ifUnchanged(), scope))) {
       if (!(await this.refresh(scope))) {
         return false;
       }
@@ -107,6 +104,13 @@ export class ClaimKey {
   /** Undoes a `create` of unknown outcome. A read would miss an unconfirmed write, but a condition sees it. */
   deleteUnconfirmed(scope: Scope): Promise<boolean> {
     return this.#deleteIf({ ifValue: this.#content }, scope);
+  }
+
+  #ifUnchanged(): Partial<Item> {
+    if (!this.#revision) {
+      throw new Error(`${this.description} has no revision yet`);
+    }
+    return { ifMatch: this.#revision.toString() };
   }
 
   async #deleteIf(condition: Partial<Item>, scope: Scope): Promise<boolean> {

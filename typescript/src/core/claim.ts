@@ -3,16 +3,20 @@
  *
  *     held ──────> released
  *       └──> lost
+ *
+ * `stop` is no transition: a task that is told to stop keeps its lock until it has ended, or the timeout has passed.
  */
 
-import { ConditionFailedError, LockLostError, messageOf, QuorateError } from "../errors.js";
+import { closedError, ConditionFailedError, LockLostError, messageOf, QuorateError } from "../errors.js";
 import type { BatchResult } from "../values.js";
 import type { Calls } from "./calls.js";
 import type { ClaimKey, Grant } from "./claim-key.js";
+import { FailureLog, mayPass } from "./failures.js";
 import type { Item } from "./item.js";
 import { statusOf } from "./refusals.js";
 import type { Resource } from "./resources.js";
 import { backgroundScope, type Scope } from "./scope.js";
+import { onAbort } from "./signals.js";
 import { now, sleep, startTimer, type Timer, TIMER_SLACK_MS } from "./time.js";
 
 export const RETRY_MS = 100;
@@ -31,6 +35,10 @@ export class Claim implements Resource {
   #state: "held" | "lost" | "released" = "held";
   /** Invariant: aborted unless the state is `held`. */
   readonly #ended = new AbortController();
+  readonly #stopped = new AbortController();
+  #hasTask = false;
+  #taskLimit: Timer | undefined;
+  readonly #failures: FailureLog;
   #loss: LockLostError | undefined;
   #validUntil = -Infinity;
   #expiry: Timer | undefined;
@@ -41,6 +49,7 @@ export class Claim implements Resource {
     this.key = key;
     this.token = grant.write.revision.version;
     this.#calls = key.store.calls;
+    this.#failures = new FailureLog(this.#calls.settings, `renew ${key.description}`);
     if (endsWithClient) {
       this.#calls.resources.add(this);
     }
@@ -51,6 +60,12 @@ export class Claim implements Resource {
   get signal(): AbortSignal {
     this.#checkClock();
     return this.#ended.signal;
+  }
+
+  /** Aborted once the claim has ended, or its task is told to stop. */
+  get stopSignal(): AbortSignal {
+    this.#checkClock();
+    return this.#stopped.signal;
   }
 
   get isHeld(): boolean {
@@ -64,7 +79,7 @@ export class Claim implements Resource {
 
   /** Applies a batch with a condition on the key. */
   async write(items: readonly Item[], scope: Scope): Promise<BatchResult> {
-    while (this.isHeld) {
+    if (this.isHeld) {
       try {
         return await this.key.store.batch([...items, this.key.fence()], this.key.w, scope);
       } catch (error) {
@@ -72,27 +87,49 @@ export class Claim implements Resource {
           throw error;
         }
       }
-      await this.#verify(scope); // a renewal also changes the revision
+      this.#lose("its key was deleted or replaced");
     }
     throw new LockLostError(`${this.key.description} is no longer held: take it again`, { cause: this.#loss });
   }
 
-  release(): Promise<void> {
-    this.stop();
-    return this.finish(now() + this.#calls.settings.timeout);
+  /** From now until `release`, closing the client does not delete the key, which would admit a second holder. */
+  beginTask(): void {
+    this.#hasTask = true;
   }
 
-  /** Stops the renewals. A reason means that not the holder but the client has ended the claim. */
-  stop(reason?: Error): void {
+  release(): Promise<void> {
+    this.#hasTask = false;
+    return this.#release(now() + this.#calls.settings.timeout);
+  }
+
+  stop(reason: unknown): void {
+    if (this.#hasTask && !this.stopSignal.aborted) {
+      const deadline = now() + this.#calls.settings.timeout;
+      this.#taskLimit = startTimer(deadline, () => this.#lose("its task has not stopped within the client's timeout"));
+    }
+    this.#stopped.abort(reason);
+  }
+
+  waitForTask(): Promise<unknown> | undefined {
+    return this.#hasTask ? new Promise((resolve) => onAbort(this.signal, resolve)) : undefined;
+  }
+
+  async finish(deadline: number): Promise<void> {
+    if (!this.#hasTask) {
+      await this.#release(deadline, closedError());
+    }
+  }
+
+  /**
+   * Deletes the key, also of a lost claim: the key may not have expired yet. A reason means that not the holder but the
+   * client has ended the claim.
+   */
+  #release(deadline: number, reason?: Error): Promise<void> {
     this.#checkClock(); // reports a loss that nobody has noticed yet
     if (this.#state === "held") {
       this.#loss = reason && this.#lossError(reason.message, reason);
       this.#end("released");
     }
-  }
-
-  /** Deletes the key, also of a lost claim: the key may not have expired yet. */
-  finish(deadline: number): Promise<void> {
     this.#deletion ??= this.#delete(deadline);
     return this.#deletion;
   }
@@ -125,25 +162,24 @@ export class Claim implements Resource {
       const grant = await this.key.renew(scope);
       if (!this.signal.aborted) {
         this.#extend(grant);
+        this.#failures.onSuccess();
       }
     } catch (error) {
       if (!(error instanceof ConditionFailedError)) {
         throw error;
       }
-      await this.#verify(scope);
+      if (!(await this.key.refresh(scope))) {
+        this.#lose("its key was deleted or replaced");
+      }
     }
   }
 
   /** With a grace period, a client that has lost its access would never learn of the end. */
   #onFailedRenewal(error: unknown): void {
-    if ([401, 403].includes(statusOf(error)) && !this.isHeld) {
+    if ([401, 403].includes(statusOf(error)) && !mayPass(error, this.#calls.settings) && !this.isHeld) {
       this.#lose(messageOf(error), error);
-    }
-  }
-
-  async #verify(scope: Scope): Promise<void> {
-    if (!(await this.key.refresh(scope))) {
-      this.#lose("its key was deleted or replaced");
+    } else if (!this.signal.aborted) {
+      this.#failures.onFailure(error);
     }
   }
 
@@ -180,7 +216,9 @@ export class Claim implements Resource {
   #end(state: "lost" | "released"): void {
     this.#state = state;
     clearTimeout(this.#expiry);
+    clearTimeout(this.#taskLimit);
     clearInterval(this.#wakeUpCheck);
     this.#ended.abort(this.#loss);
+    this.#stopped.abort(this.#ended.signal.reason);
   }
 }

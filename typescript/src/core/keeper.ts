@@ -1,20 +1,20 @@
 /** Takes a lock or a lease again whenever it is lost: for leader election, and for a registration. */
 
-import { messageOf, QuorateError, RejectedError } from "../errors.js";
+import { ConditionFailedError, LockLostError, messageOf, QuorateError } from "../errors.js";
 import type { Election, Lock, Registration } from "../handles.js";
 import { acquire } from "./acquisition.js";
 import type { Calls } from "./calls.js";
 import type { Claim } from "./claim.js";
 import type { ClaimKey } from "./claim-key.js";
+import { FailureLog, mayPass, PAUSE_AFTER_FAILURE_MS } from "./failures.js";
 import type { Item } from "./item.js";
 import { HeldLock } from "./locks.js";
-import { statusOf } from "./refusals.js";
 import type { Resource } from "./resources.js";
 import { backgroundScope } from "./scope.js";
 import { ignore, onAbort } from "./signals.js";
 import { now, sleep, within } from "./time.js";
 
-const PAUSE_AFTER_FAILURE_MS = 1000;
+const NAME_POLL_MS = 500;
 
 /** Runs one term after another, and releases each claim only once its term has ended. */
 abstract class Keeper implements Resource {
@@ -22,9 +22,12 @@ abstract class Keeper implements Resource {
   done: Promise<void> = Promise.resolve();
   protected readonly calls: Calls;
   protected readonly claimKey: ClaimKey;
+  protected readonly failures: FailureLog;
   readonly #controller = new AbortController();
   protected readonly stopped = this.#controller.signal;
   #stopListening = ignore;
+  /** One timeout after the keeper was stopped. */
+  #deadline = Infinity;
   /** Set during a term. */
   #claim: Claim | undefined;
 
@@ -32,25 +35,30 @@ abstract class Keeper implements Resource {
     this.key = key.name;
     this.claimKey = key;
     this.calls = key.store.calls;
+    this.failures = new FailureLog(this.calls.settings, `take ${key.description}`);
   }
 
   close(): Promise<void> {
-    this.stop();
-    return this.finish(now() + this.calls.settings.timeout);
+    return this.finish(Infinity);
   }
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
   }
 
-  stop(reason?: unknown): void {
-    this.#controller.abort(reason);
-    this.#claim?.stop();
+  stop(reason: Error): void {
+    this.#stop(reason);
+  }
+
+  waitForTask(): Promise<unknown> | undefined {
+    return this.#claim?.waitForTask();
   }
 
   /** If the term has not ended by the deadline, its key is left to expire. */
-  finish(deadline: number): Promise<void> {
-    return within(this.done, deadline).catch(ignore);
+  async finish(deadline: number): Promise<void> {
+    this.#stop();
+    await this.waitForTask();
+    await within(this.done, Math.min(deadline, this.#deadline)).catch(ignore);
   }
 
   protected get isHeld(): boolean {
@@ -62,14 +70,14 @@ abstract class Keeper implements Resource {
   /** Runs one term. */
   protected abstract serve(claim: Claim): Promise<unknown>;
 
-  /** Throws if another attempt is pointless. */
-  protected abstract onRefusal(error: unknown): void;
+  /** Whether another attempt is pointless. */
+  protected abstract isFinal(error: unknown): boolean;
 
   /** Throws UnavailableError if the client is closed, or the signal's reason. */
   protected register(signal: AbortSignal | undefined): void {
     signal?.throwIfAborted();
     this.calls.resources.add(this);
-    this.#stopListening = onAbort(signal, (reason) => this.stop(reason));
+    this.#stopListening = onAbort(signal, (reason) => this.#stop(reason));
   }
 
   /** Runs the keeper's whole life. */
@@ -82,14 +90,14 @@ abstract class Keeper implements Resource {
   }
 
   protected take(wait: number): Promise<Claim> {
-    return acquire(this.claimKey.successor(), { wait, signal: this.stopped, owner: "keeper" });
+    return acquire(this.claimKey.successor(), { wait, signal: this.stopped, owner: "keeper", failures: this.failures });
   }
 
   protected async runTerms(first?: Claim): Promise<void> {
     if (first) {
       await this.#runTerm(first);
     }
-    while (!this.stopped.aborted) {
+    while (!this.stopped.aborted && this.calls.resources.isOpen) {
       await this.acquire().then(
         (claim) => this.#runTerm(claim),
         (error: unknown) => this.#onFailure(error),
@@ -97,18 +105,30 @@ abstract class Keeper implements Resource {
     }
   }
 
-  protected warn(message: string, cause: unknown): void {
+  #stop(reason?: unknown): void {
+    this.#deadline = Math.min(this.#deadline, now() + this.calls.settings.timeout);
+    this.#controller.abort(reason);
+    this.#claim?.stop(reason);
+  }
+
+  #warn(message: string, cause: unknown): void {
     this.calls.settings.warn(new QuorateError(`${message}: ${messageOf(cause)}`, { cause }));
   }
 
   async #onFailure(error: unknown): Promise<void> {
-    if (!this.stopped.aborted) {
-      this.onRefusal(error);
-      await sleep(PAUSE_AFTER_FAILURE_MS, this.stopped);
+    if (this.stopped.aborted) {
+      return;
     }
+    if (this.isFinal(error)) {
+      this.#warn(`${this.claimKey.description} is no longer requested`, error);
+      throw error;
+    }
+    this.failures.onFailure(error);
+    await sleep(PAUSE_AFTER_FAILURE_MS, this.stopped);
   }
 
   async #runTerm(claim: Claim): Promise<void> {
+    this.failures.onSuccess();
     let hasFailed = false;
     try {
       this.#claim = claim;
@@ -116,9 +136,9 @@ abstract class Keeper implements Resource {
         await this.serve(claim);
       }
     } catch (error) {
-      hasFailed = !claim.signal.aborted; // a task that is told to stop usually throws
+      hasFailed = !isCausedBy(claim.stopSignal, error);
       if (hasFailed) {
-        this.warn(`the task of ${claim.key.description} has failed, which ends its term`, error);
+        this.#warn(`the task of ${claim.key.description} has failed, which ends its term`, error);
       }
     }
     this.#claim = undefined;
@@ -127,6 +147,13 @@ abstract class Keeper implements Resource {
       await sleep(PAUSE_AFTER_FAILURE_MS, this.stopped);
     }
   }
+}
+
+/** A task that is told to stop usually throws, which is no failure. */
+function isCausedBy(signal: AbortSignal, error: unknown): boolean {
+  const { name, cause } = Object(error) as Partial<Error>;
+  const isAbort = error === signal.reason || cause === signal.reason || name === "AbortError";
+  return signal.aborted && (isAbort || error instanceof LockLostError);
 }
 
 /** Waits for a lock, runs the application's task, and joins the end of the queue again. */
@@ -153,23 +180,18 @@ export class Candidate extends Keeper implements Election {
   }
 
   protected async serve(claim: Claim): Promise<unknown> {
-    return this.#task.call(undefined, new HeldLock(claim));
+    claim.beginTask();
+    return this.#task.call(undefined, new HeldLock(claim, claim.stopSignal));
   }
 
-  protected onRefusal(error: unknown): void {
-    const status = statusOf(error);
-    const mayPass = status >= 500 || (status === 401 && this.calls.settings.token.canChange);
-    if (!(error instanceof QuorateError) || (error instanceof RejectedError && !mayPass)) {
-      this.warn(`${this.claimKey.description} is no longer requested`, error);
-      throw error;
-    }
+  protected isFinal(error: unknown): boolean {
+    return !mayPass(error, this.calls.settings);
   }
 }
 
 /** Creates a lease with its keys, and waits for its end. */
 export class Registrant extends Keeper implements Registration {
   readonly #puts: readonly Item[];
-  #hasWarned = false;
 
   constructor(key: ClaimKey, puts: readonly Item[]) {
     super(key);
@@ -183,10 +205,17 @@ export class Registrant extends Keeper implements Registration {
   /** Makes the first registration, whose errors are the caller's. */
   async open(signal: AbortSignal | undefined): Promise<this> {
     this.register(signal);
-    const first = this.acquire();
+    const first = this.#waitForName();
     this.start(first.then((claim) => this.runTerms(claim)));
     await first;
     return this;
+  }
+
+  /** The keys stay while the client's tasks finish their steps. */
+  override stop(reason: Error): void {
+    if (!this.isHeld) {
+      super.stop(reason);
+    }
   }
 
   protected async acquire(): Promise<Claim> {
@@ -198,18 +227,35 @@ export class Registrant extends Keeper implements Registration {
       this.stopped.throwIfAborted();
       throw error;
     }
-    this.#hasWarned = false;
     return claim;
   }
 
   protected serve(claim: Claim): Promise<unknown> {
-    return new Promise((resolve) => onAbort(claim.signal, resolve));
+    return new Promise((resolve) => onAbort(claim.stopSignal, resolve));
   }
 
-  protected onRefusal(error: unknown): void {
-    if (!this.#hasWarned) {
-      this.#hasWarned = true;
-      this.warn(`cannot create ${this.claimKey.description} again, and will keep trying`, error);
+  protected isFinal(): boolean {
+    return false;
+  }
+
+  /** Outlasts the lease of a process that has crashed. A lease that lasts longer has a living owner. */
+  async #waitForName(): Promise<Claim> {
+    const { ttl, grace = 0, description } = this.claimKey;
+    const deadline = now() + ttl + grace + this.calls.settings.timeout;
+    for (;;) {
+      try {
+        return await this.acquire();
+      } catch (error) {
+        if (!(error instanceof ConditionFailedError) || this.stopped.aborted) {
+          throw error;
+        }
+        if (now() >= deadline) {
+          const { problem } = error;
+          throw new ConditionFailedError(`${description} is still in use: give each process its own name`, { problem });
+        }
+        this.failures.onFailure(error);
+      }
+      await sleep(NAME_POLL_MS, this.stopped);
     }
   }
 }

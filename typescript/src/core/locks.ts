@@ -67,11 +67,12 @@ export async function runWithLock<T>(
   signal: AbortSignal | undefined,
 ): Promise<T> {
   const controller = new AbortController();
-  follow(controller, claim.signal);
+  follow(controller, claim.stopSignal);
   const unfollow = follow(controller, signal);
   let result: T;
   try {
     controller.signal.throwIfAborted();
+    claim.beginTask();
     result = await task(new HeldLock(claim, controller.signal));
   } finally {
     unfollow();

@@ -12,6 +12,7 @@ import { type Entry, NO_REVISION } from "../values.js";
 import type { Calls } from "./calls.js";
 import { apply, Contents, type Listener } from "./contents.js";
 import type { Step } from "./events.js";
+import { FailureLog, PAUSE_AFTER_FAILURE_MS } from "./failures.js";
 import { continues, type Head, readHead } from "./head.js";
 import { Lag, type LeaderPoller } from "./lag.js";
 import { NetworkError } from "./network-error.js";
@@ -25,8 +26,6 @@ import { MAX_SILENCE_MS, RECONNECT_PAUSE_MS, type Stream } from "./stream.js";
 import { openStream } from "./stream-call.js";
 import { now, sleep } from "./time.js";
 
-const REFUSED_PAUSE_MS = 1000;
-
 interface Connection {
   readonly stream: Stream;
   /** What the copy must reach before it is current. */
@@ -39,6 +38,7 @@ export class Mirror implements Cache, Resource {
   readonly #store: Store;
   readonly #calls: Calls;
   readonly #poller: LeaderPoller;
+  readonly #failures: FailureLog;
   readonly #contents = new Contents((error) => this.#warn("has a listener that has failed", error));
   readonly #controller = new AbortController();
   readonly #signal = this.#controller.signal;
@@ -66,6 +66,7 @@ export class Mirror implements Cache, Resource {
     this.#store = store;
     this.#calls = store.calls;
     this.#poller = poller;
+    this.#failures = new FailureLog(store.calls.settings, `update the cache of ${JSON.stringify(prefix)}`);
   }
 
   /** Checks the clock itself, because the updates may not have had a chance to run. */
@@ -163,7 +164,7 @@ export class Mirror implements Cache, Resource {
         await this.#receive(this.#connection ?? (await this.#connect()));
       } catch (error) {
         if (!this.#signal.aborted) {
-          await this.#pauseOrEnd(this.#onFailure(error));
+          await this.#pauseOrEnd(error);
         }
       }
     }
@@ -267,6 +268,7 @@ export class Mirror implements Cache, Resource {
     }
     this.#error = undefined;
     this.#isUnbroken = true;
+    this.#failures.onSuccess();
   }
 
   #onFailure(cause: unknown): QuorateError {
@@ -288,12 +290,17 @@ export class Mirror implements Cache, Resource {
     return this.#error;
   }
 
-  async #pauseOrEnd(error: QuorateError): Promise<void> {
+  async #pauseOrEnd(cause: unknown): Promise<void> {
+    const error = this.#onFailure(cause);
     if ([401, 403].includes(statusOf(error)) && !this.#calls.settings.token.canChange) {
       this.stop();
       this.#warn("has ended", error);
+    } else if (cause instanceof NetworkError || cause instanceof HistoryGoneError) {
+      this.#failures.onBreak(error);
+    } else {
+      this.#failures.onFailure(error);
     }
-    await sleep(isRefusal(error) ? REFUSED_PAUSE_MS : RECONNECT_PAUSE_MS, this.#signal);
+    await sleep(isRefusal(error) ? PAUSE_AFTER_FAILURE_MS : RECONNECT_PAUSE_MS, this.#signal);
   }
 
   #warn(what: string, cause: unknown): void {

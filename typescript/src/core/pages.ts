@@ -4,7 +4,7 @@ import { checkedNumber, checkedRevision, checkedText } from "../arguments.js";
 import { asArray, asInteger, asObject, asString, type Json, optional } from "../json.js";
 import type { ListOptions, Quorum, RangeOptions } from "../options.js";
 import { compareKeys } from "../text.js";
-import { type Entry, parseEntry, parseRevision } from "../values.js";
+import { asRevision, type Entry, NO_REVISION, parseEntry, parseRevision } from "../values.js";
 import { getRequest, type Request } from "./requests.js";
 import { callScope, type Scope } from "./scope.js";
 import type { Store } from "./store.js";
@@ -30,7 +30,10 @@ export async function* listing<T>(
   const size = query.limit ?? MAX_PAGE_KEYS;
   // A node that would ignore one of these parameters refuses such a limit.
   const limit = RANGE_PARAMETERS.some((name) => query[name]) ? `ranged:${size}` : size;
-  const parsePage = ({ json }: Reply): Page<T> => ({ content: parse(json), next: optional(json.next, asString) });
+  const parsePage = ({ json }: Reply): Page<T> => {
+    store.observe(optional(json.revision, asRevision) ?? NO_REVISION);
+    return { content: parse(json), next: optional(json.next, asString) };
+  };
   let { after } = query;
   do {
     const request = getRequest("/v1/kv", { ...query, after, limit, consistency: "confirmed" });
@@ -58,6 +61,9 @@ export async function* entries(store: Store, prefix: string, options: ListOption
     return;
   }
   for await (const page of listing(store, query, (json) => parseEntries(json, values), callScope(options))) {
+    for (const entry of page) {
+      store.observe(entry.revision); // may be newer than its page
+    }
     yield* untilAborted(page.slice(0, left), options.signal);
     left -= page.length;
     if (left <= 0) {

@@ -34,7 +34,7 @@ export function statusOf(error: unknown): number {
 }
 
 /** A gateway or an unknown path also gives 404. */
-export function isAbsentKey(error: unknown): boolean {
+export function isAbsentKey(error: unknown): error is RejectedError & { problem: { status: 404 } } {
   return error instanceof RejectedError && statusOf(error) === 404 && error.message.includes("no such key");
 }
 

@@ -6,11 +6,13 @@ import { now } from "./time.js";
 
 const MAX_CONCURRENT_RELEASES = 32;
 
-/** Neither method throws. */
+/** The steps of closing the client, in order. None of them throws. */
 export interface Resource {
-  /** The first half of closing, which does not wait. */
+  /** Ends a stream or a wait, or tells a task to stop. */
   stop(reason: Error): void;
-  /** The second half, which deletes what the resource has in the cluster. */
+  /** If a task runs under a lock, resolves once it no longer does, at the latest one timeout after `stop`. */
+  waitForTask?(): Promise<unknown> | undefined;
+  /** Deletes what the resource has in the cluster. */
   finish?(deadline: number): Promise<void>;
 }
 
@@ -19,20 +21,25 @@ export class Resources {
   readonly #open = new Set<Resource>();
   /** Those that occupy a connection for an unlimited time. */
   readonly #streams = new Set<Resource>();
-  #isClosed = false;
+  /** While `draining`, nothing new is opened, but calls still work, so that tasks can finish their steps. */
+  #state: "open" | "draining" | "closed" = "open";
   #closing: Promise<void> | undefined;
 
   constructor(settings: Settings) {
     this.#settings = settings;
   }
 
+  get isOpen(): boolean {
+    return this.#state === "open";
+  }
+
   get isClosed(): boolean {
-    return this.#isClosed;
+    return this.#state === "closed";
   }
 
   /** Throws UnavailableError if the client is closed. */
   add(resource: Resource): void {
-    if (this.#isClosed) {
+    if (!this.isOpen) {
       throw closedError();
     }
     this.#open.add(resource);
@@ -57,18 +64,22 @@ export class Resources {
     this.#streams.delete(resource);
   }
 
-  /** Refuses new calls at once. All releases share one timeout. */
+  /** All tasks share one timeout, and then all releases share another. */
   close(): Promise<void> {
-    this.#isClosed = true;
     this.#closing ??= this.#closeAll([...this.#open]);
     return this.#closing;
   }
 
   async #closeAll(resources: Resource[]): Promise<void> {
-    const deadline = now() + this.#settings.timeout;
+    this.#state = "draining";
     for (const resource of resources) {
       resource.stop(closedError());
     }
+    for (const task of resources.flatMap((resource) => resource.waitForTask?.() ?? [])) {
+      await task;
+    }
+    this.#state = "closed";
+    const deadline = now() + this.#settings.timeout;
     // Releases run concurrently, so that one that lacks its quorum does not hold up the others.
     const finishRemaining = async (): Promise<void> => {
       while (resources.length > 0) {

@@ -7,8 +7,6 @@ import {
   BatchResult,
   Entry,
   type ItemResult,
-  later,
-  NO_REVISION,
   parseEntry,
   parseSum,
   parseWrite,
@@ -22,20 +20,20 @@ import { batchRequest, getRequest, type Request, singleRequest } from "./request
 import type { Scope } from "./scope.js";
 import type { Reply } from "./sender.js";
 import { fitsInPath, keyPath } from "./urls.js";
+import { Watermark } from "./watermark.js";
 
 const REFUSALS_OF_A_KEY = [400, 403, 414]; // these say nothing about the node
 
 export class Store {
   readonly calls: Calls;
-  /** The newest revision that this client has seen, which a follower must have before it serves this client. */
-  #seen = NO_REVISION;
+  readonly #seen = new Watermark();
 
   constructor(calls: Calls) {
     this.calls = calls;
   }
 
   observe(revision: Revision): void {
-    this.#seen = later(this.#seen, revision);
+    this.#seen.observe(revision);
   }
 
   async get(key: string, scope: Scope): Promise<Entry | undefined> {
@@ -50,6 +48,7 @@ export class Store {
       );
     } catch (error) {
       if (isAbsentKey(error)) {
+        this.#seen.observeAbsent(key, error.problem.revision);
         return undefined;
       }
       throw error;
@@ -61,14 +60,15 @@ export class Store {
     const { router, resources } = this.calls;
     scope.signal?.throwIfAborted();
     const follower = fitsInPath(key) && !resources.isClosed && (await router.findFollower(scope.signal));
-    if (!follower) {
+    if (!follower || !this.#seen.covers(key)) {
       return this.get(key, scope);
     }
-    const request = getRequest(keyPath(key), { min_version: this.#seen.version ? this.#seen.toString() : undefined });
+    const request = getRequest(keyPath(key), { min_version: this.#seen.minVersion });
     try {
       return await this.calls.readFrom(follower, request, (reply) => this.#parseValue(key, reply), scope);
     } catch (error) {
       if (isAbsentKey(error)) {
+        this.#seen.observeAbsent(key, error.problem.revision);
         return undefined;
       }
       if (!REFUSALS_OF_A_KEY.includes(statusOf(error))) {
@@ -91,6 +91,9 @@ export class Store {
     const writes = items.some(({ op }) => op !== "get" && op !== "check");
     const parse = (reply: Reply): BatchResult => {
       const results = items.map((item, position) => this.#parseItem(item, position, reply.json));
+      if (!writes) {
+        this.#seen.observeReads(items, reply.json);
+      }
       return new BatchResult(writes ? this.#parseWrite(reply) : undefined, results);
     };
     const request = batchRequest(items, { w });

@@ -6,6 +6,7 @@ import { later, NO_REVISION, type Revision, type WatchEvent } from "../values.js
 import { Backoff } from "./backoff.js";
 import type { Calls } from "./calls.js";
 import type { Step } from "./events.js";
+import { FailureLog, mayPass, PAUSE_AFTER_FAILURE_MS } from "./failures.js";
 import { NetworkError } from "./network-error.js";
 import type { Resource } from "./resources.js";
 import { backgroundScope } from "./scope.js";
@@ -18,6 +19,7 @@ import { now, sleep } from "./time.js";
 export class Subscription implements Watch, Resource {
   readonly #calls: Calls;
   readonly #filter: Filter;
+  readonly #failures: FailureLog;
   readonly #controller = new AbortController();
   readonly #signal = this.#controller.signal;
   #stopListening = ignore;
@@ -34,6 +36,8 @@ export class Subscription implements Watch, Resource {
     this.#calls = calls;
     this.#filter = filter;
     this.#position = after;
+    const keys = JSON.stringify("key" in filter ? filter.key : filter.prefix);
+    this.#failures = new FailureLog(calls.settings, `resume the watch of ${keys}`);
   }
 
   get position(): Revision {
@@ -98,9 +102,7 @@ export class Subscription implements Watch, Resource {
     try {
       for (;;) {
         yield* this.#takeEvents();
-        if (!(await this.#receive(Infinity).catch(ignoreOutage))) {
-          await sleep(RECONNECT_PAUSE_MS, this.#signal);
-        }
+        await this.#receiveOrPause();
       }
     } catch (error) {
       if (this.#isAborted || !this.#signal.aborted) {
@@ -124,27 +126,36 @@ export class Subscription implements Watch, Resource {
     this.#steps = [];
   }
 
+  async #receiveOrPause(): Promise<void> {
+    try {
+      if (!(await this.#receive(Infinity))) {
+        await sleep(RECONNECT_PAUSE_MS, this.#signal);
+      }
+    } catch (error) {
+      if (this.#signal.aborted || !mayPass(error, this.#calls.settings)) {
+        throw error;
+      }
+      this.#failures.onFailure(error);
+      await sleep(error instanceof UnavailableError ? RECONNECT_PAUSE_MS : PAUSE_AFTER_FAILURE_MS, this.#signal);
+    }
+  }
+
   /** Connects if necessary, and waits for data. Returns false if the stream has broken. */
   async #receive(deadline: number): Promise<boolean> {
     const scope = backgroundScope(this.#signal, deadline);
     const stream = (this.#stream ??= await openStream(this.#calls, this.#filter, this.#position, scope));
     try {
       this.#steps = await stream.read();
+      this.#failures.onSuccess();
       return true;
     } catch (error) {
       if (!(error instanceof NetworkError)) {
         throw error;
       }
       this.#stream = undefined;
+      this.#failures.onBreak(error);
       this.#calls.router.abandonNode(stream.route.url); // a node that is cut off would accept the watch again
       return false;
     }
   }
-}
-
-function ignoreOutage(error: unknown): false {
-  if (!(error instanceof UnavailableError)) {
-    throw error;
-  }
-  return false;
 }

@@ -1,7 +1,7 @@
 /** Optimistic transactions: each read becomes a condition of one batch, which is repeated after a conflict. */
 
 import { checkedKey, checkedValue, checkOptions, EXPIRY } from "../arguments.js";
-import { ConditionFailedError, QuorateError } from "../errors.js";
+import { ConditionFailedError, QuorateError, UnavailableError, UnknownOutcomeError } from "../errors.js";
 import type { Transaction } from "../handles.js";
 import { newItem } from "../operations.js";
 import type { Expiry, Quorum } from "../options.js";
@@ -11,26 +11,70 @@ import { type Item, needsRevision } from "./item.js";
 import type { Scope } from "./scope.js";
 import type { Store } from "./store.js";
 import { now } from "./time.js";
+import { type Queues, Turn } from "./turns.js";
 
 type Body<T> = (transaction: Transaction) => T | Promise<T>;
 
 /** The key in the message has changed since it was read. */
 class ConflictError extends Error {}
 
-export async function transact<T>(store: Store, body: Body<T>, w: Quorum | undefined, scope: Scope): Promise<T> {
-  const backoff = new Backoff(now() + store.calls.settings.timeout, scope.signal);
-  scope.signal?.throwIfAborted();
-  for (;;) {
+export class Transactions {
+  readonly #store: Store;
+  readonly #timeout: number;
+  readonly #queues: Queues = new Map();
+
+  constructor(store: Store) {
+    this.#store = store;
+    this.#timeout = store.calls.settings.timeout;
+  }
+
+  /** @param key What the body will write, if that is known. Otherwise, only a conflict makes it wait for a turn. */
+  async run<T>(body: Body<T>, w: Quorum | undefined, scope: Scope, key?: string): Promise<T> {
+    scope.signal?.throwIfAborted();
+    const turn = new Turn(this.#queues, this.#timeout);
     try {
-      return await new Attempt(store, w, scope).run(body);
+      if (key !== undefined) {
+        await turn.take(key, scope.signal);
+      }
+      return await this.#repeat(() => this.#attempt(body, w, scope, turn), turn, scope.signal);
+    } finally {
+      turn.leave();
+    }
+  }
+
+  /** The timeout starts with the first conflict, and stands still while those ahead in the queue are served. */
+  async #repeat<T>(attempt: () => Promise<T>, turn: Turn, signal: AbortSignal | undefined): Promise<T> {
+    const backoff = new Backoff(Infinity, signal);
+    let deadline: number | undefined;
+    for (;;) {
+      try {
+        return await attempt();
+      } catch (error) {
+        if (!(error instanceof ConflictError)) {
+          throw error;
+        }
+        deadline ??= now() + this.#timeout;
+        if (now() >= deadline) {
+          const message = `there were conflicts until the timeout, last on the key ${error.message}`;
+          throw new ConditionFailedError(message, { cause: error.cause });
+        }
+        await backoff.pause();
+        deadline += await turn.take(error.message, signal);
+      }
+    }
+  }
+
+  async #attempt<T>(body: Body<T>, w: Quorum | undefined, scope: Scope, turn: Turn): Promise<T> {
+    try {
+      const result = await new Attempt(this.#store, w, scope).run(body);
+      turn.onServed();
+      return result;
     } catch (error) {
-      if (!(error instanceof ConflictError)) {
-        throw error;
+      const isOutage = error instanceof UnavailableError || error instanceof UnknownOutcomeError;
+      if (!isOutage && !(error instanceof ConflictError) && !scope.signal?.aborted) {
+        turn.onServed();
       }
-      if (!(await backoff.pause())) {
-        const message = `there were conflicts until the timeout, last on the key ${error.message}`;
-        throw new ConditionFailedError(message, { cause: error.cause });
-      }
+      throw error;
     }
   }
 }

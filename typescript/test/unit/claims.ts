@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { LockLostError, RejectedError } from "quorate";
+import { LockLostError, Op, RejectedError } from "quorate";
 import { HOUR, moveWallClock } from "../support/clock.js";
 import { FakeNode, STATUS } from "../support/fake-node.js";
 import { aborted, eventually } from "../support/helpers.js";
@@ -52,12 +52,36 @@ test("an abort reaches the task of withLock, whose lock is kept until it has end
   assert.deepEqual(methods(node), ["PUT", "GET", "DELETE"]);
 });
 
-test("withLock reports that closing the client has taken its lock", async () => {
-  await using node = await FakeNode.start();
+test("closing the client lets the task of withLock finish its step, and then releases all keys", async () => {
+  await using node = await FakeNode.start((exchange) => exchange.succeed({ results: [{}, {}] }));
   const client = node.client();
-  await assert.rejects(
-    client.withLock("k", { ttl: HOUR }, () => client.close()),
-    /is lost: the client is closed/,
+  const lease = await client.lease("lease", { ttl: HOUR });
+  await client.withLock("k", { ttl: HOUR }, async (lock) => {
+    void client.close();
+    await assert.rejects(client.lock("other", { ttl: HOUR }), /is closed/);
+    await client.get("k");
+    await lock.write([Op.put("report", "done")]);
+    assert.deepEqual([lock.signal.aborted, lock.held, lease.held], [true, true, true]);
+  });
+  await client.close();
+  assert.deepEqual(methods(node), ["PUT", "PUT", "GET", "POST", "DELETE", "DELETE"]);
+  assert.deepEqual(node.warnings, []);
+});
+
+test("a task that fails while it stops is reported, unless it only passes on the abort", async () => {
+  await using node = await FakeNode.start();
+  const failure = new Error("cannot save the progress");
+  for (const own of [undefined, failure]) {
+    const election = node.client().campaign("k", { ttl: HOUR }, async ({ signal }) => {
+      await aborted(signal);
+      throw own ?? (signal.reason as Error);
+    });
+    await eventually(() => election.isLeader);
+    await election.close();
+  }
+  assert.deepEqual(
+    node.warnings.map(({ cause }) => cause),
+    [failure],
   );
 });
 
