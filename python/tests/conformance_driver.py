@@ -10,10 +10,11 @@ import signal
 import sys
 import threading
 from concurrent.futures import CancelledError
+from contextlib import suppress
 from datetime import datetime, timezone
 from typing import Any, Callable
 
-from support.bridge import Bridge
+from support.bridge import Bridge, unwrap
 
 import quorate
 
@@ -28,6 +29,8 @@ ERRORS = {
     quorate.LockLostError: "lock_lost",
     CancelledError: "cancelled",
 }
+
+POLL_SECONDS = 0.05
 
 printing = threading.Lock()
 
@@ -48,6 +51,70 @@ def changes(events: list[quorate.Event]) -> list[Message]:
     ]
 
 
+class Warnings(logging.Handler):
+    def __init__(self) -> None:
+        super().__init__(logging.WARNING)
+        self.texts: list[str] = []
+
+    def emit(self, record: logging.LogRecord) -> None:
+        self.texts.append(self.format(record))
+
+
+class Task:
+    """What runs under the lock of `campaign` or `with_lock`, in a form for each client."""
+
+    election: quorate.Election
+    close: Callable[[], object]
+
+    def __init__(self, client: Any, handle: str, linger: bool = False, closes_client: bool = False) -> None:
+        self.lock: Any = None
+        self.aborted = threading.Event()
+        self.finished = threading.Event()
+        self._client = client
+        self._handle = handle
+        self._linger = linger
+        self._closes_client = closes_client
+
+    def run(self, lock: quorate.Lock) -> None:
+        self.lock = lock
+        self._notify(leading=True)
+        if self._closes_client:
+            self._client.close()
+        while not lock.wait_ended(POLL_SECONDS) and not self.aborted.is_set():
+            pass
+        if self._linger:
+            self._notify(stopping=True)
+            self.finished.wait()
+        self._notify(leading=False)
+
+    async def run_async(self, lock: quorate.AsyncLock, is_block: bool = False) -> None:
+        """An election cancels its task, but a block has to watch its lock."""
+        self.lock = lock
+        self._notify(leading=True)
+        with suppress(asyncio.CancelledError):
+            if self._closes_client:
+                await self._client.close()
+            else:
+                await (lock.wait_ended() if is_block else asyncio.Event().wait())
+        if self._linger:
+            self._notify(stopping=True)
+            while not self.finished.is_set():
+                with suppress(asyncio.CancelledError):
+                    await asyncio.sleep(POLL_SECONDS)
+        self._notify(leading=False)
+
+    def run_block(self, key: str, ttl: float) -> None:
+        with suppress(quorate.QuorateError), self._client.lock(key, ttl) as lock:
+            self.run(lock)
+
+    async def run_async_block(self, key: str, ttl: float) -> None:
+        async with self._client.lock(key, ttl) as lock:
+            await self.run_async(lock, is_block=True)
+
+    def _notify(self, **state: bool) -> None:
+        emit({"from": self._handle, **state})
+
+
 class Commands:
     """One method for each `op`. The bridge gives `AsyncClient` the interface of `Client`."""
 
@@ -55,6 +122,8 @@ class Commands:
         self._bridge = bridge
         self._objects: dict[str, Any] = {}
         self._kinds: dict[str, str] = {}  # the op that has created each object
+        self._warnings = Warnings()
+        logging.getLogger("quorate").addHandler(self._warnings)
 
     def execute(self, command: Message) -> Message:
         fields = {name: value for name, value in command.items() if name not in ("id", "op", "on", "cancellable")}
@@ -71,6 +140,9 @@ class Commands:
         new_client = self._bridge.client if self._bridge else quorate.Client
         return new_client(*urls, timeout=timeout_ms / 1000, **settings)
 
+    def warnings(self, containing: str) -> Message:
+        return {"warnings": [text for text in self._warnings.texts if containing in text]}
+
     def close(self, target: Any) -> None:
         target.close()
 
@@ -86,8 +158,20 @@ class Commands:
     def put(self, target: quorate.Client | quorate.Lease, key: str, value: str, **conditions: Any) -> Message:
         return {"revision": str(target.put(key, value, **conditions).revision)}
 
-    def put_of_lock(self, lock: quorate.Lock, key: str, value: str) -> Message:
-        return {"revision": str(lock.write(quorate.Op.put(key, value)).write.revision)}
+    def put_of_lock(self, lock: quorate.Lock, key: str, value: str, if_absent: bool = False) -> Message:
+        return {"revision": str(lock.write(quorate.Op.put(key, value, if_absent=if_absent)).write.revision)}
+
+    def put_of_campaign(self, task: Task, **write: Any) -> Message:
+        return self.put_of_lock(self._bridge.call(lambda: task.lock) if self._bridge else task.lock, **write)
+
+    put_of_with_lock = put_of_campaign
+
+    def get_all(self, client: quorate.Client, key: str) -> Message:
+        entry = client.batch([quorate.Op.get(key)]).entry(0)
+        return {"value": entry and entry.text}
+
+    def update(self, client: quorate.Client, key: str, value: str) -> None:
+        client.update(key, lambda entry: (entry.text if entry else "") + value)
 
     def increment(self, client: quorate.Client, key: str, amount: str) -> Message:
         return {"sum": str(client.increment(key, int(amount)))}
@@ -137,20 +221,38 @@ class Commands:
     def state(self, claim: quorate.Lock | quorate.Lease) -> Message:
         return {"held": claim.held, "ended": claim.wait_ended(0)}
 
-    def campaign(self, client: quorate.Client, handle: str, key: str, ttl_ms: int) -> quorate.Election:
-        def lead(lock: quorate.Lock) -> None:
-            emit({"from": handle, "leading": True})
-            lock.wait_ended()
-            emit({"from": handle, "leading": False})
+    def register(
+        self, client: quorate.Client, handle: str, key: str, ttl_ms: int, attach: str, value: str
+    ) -> quorate.Registration:
+        return client.register(key, ttl_ms / 1000, {attach: value})
 
-        async def lead_until_cancelled(_: quorate.AsyncLock) -> None:
-            emit({"from": handle, "leading": True})
-            try:
-                await asyncio.Event().wait()
-            finally:
-                emit({"from": handle, "leading": False})
+    def state_of_register(self, registration: quorate.Registration) -> Message:
+        return {"held": registration.held}
 
-        return client.campaign(key, ttl_ms / 1000, lead_until_cancelled if self._bridge else lead)
+    def campaign(self, client: quorate.Client, handle: str, key: str, ttl_ms: int, **options: bool) -> Task:
+        task = Task(unwrap(client), handle, **options)
+        task.election = client.campaign(key, ttl_ms / 1000, task.run_async if self._bridge else task.run)
+        task.close = task.election.close
+        return task
+
+    def state_of_campaign(self, task: Task) -> Message:
+        try:
+            ended = task.election.wait_ended(0)
+        except (quorate.RejectedError, ValueError):
+            ended = True
+        return {"held": task.election.is_leader, "ended": ended}
+
+    def with_lock(self, client: quorate.Client, handle: str, key: str, ttl_ms: int, **options: bool) -> Task:
+        task = Task(unwrap(client), handle, **options)
+        if self._bridge:
+            task.close = self._bridge.start(task.run_async_block(key, ttl_ms / 1000)).cancel
+        else:
+            threading.Thread(target=task.run_block, args=[key, ttl_ms / 1000], daemon=True).start()
+            task.close = task.aborted.set
+        return task
+
+    def finish(self, task: Task) -> None:
+        task.finished.set()
 
 
 def texts(cache: quorate.Cache) -> dict[str, str]:
@@ -210,5 +312,4 @@ class Driver:
 
 
 if __name__ == "__main__":
-    logging.getLogger("quorate").addHandler(logging.NullHandler())
     Driver(Bridge() if {"blocking": False, "asyncio": True}[sys.argv[1]] else None).run()

@@ -6,6 +6,8 @@ import asyncio
 import gc
 import socket
 import threading
+import warnings
+import weakref
 from concurrent.futures import ThreadPoolExecutor
 from unittest import mock
 
@@ -36,6 +38,29 @@ class EventLoops(FakeNodeCase):
             eventually(lambda: not self.node.connections)
         asyncio.run(client.close())
         self.assertRaisesRegex(quorate.UnavailableError, "closed", asyncio.run, client.get("k"))
+
+    def test_a_loop_that_is_dropped_without_being_closed_is_collected_with_its_connections(self) -> None:
+        warnings.simplefilter("ignore", ResourceWarning)
+        client, loop = self.connect_async(written()), asyncio.new_event_loop()
+        loop.run_until_complete(client.put("k", "v"))
+        reference = weakref.ref(loop)
+        del loop
+        gc.collect()
+        self.assertIsNone(reference())
+        eventually(lambda: not self.node.connections)
+
+    def test_a_block_keeps_its_renewals_when_a_shutdown_cancels_all_tasks(self) -> None:
+        async def main() -> None:
+            async with self.connect_async(written()) as client, client.lock("job", 600) as lock:
+                await asyncio.sleep(0)
+                for task in asyncio.all_tasks() - {asyncio.current_task()}:
+                    task.cancel()
+                await asyncio.to_thread(eventually, lambda: len(self.node.requests) > 3)
+                await lock.write(quorate.Op.put("k", "v"))
+
+        self.start_patch(mock.patch("quorate._core.claim.RENEWAL_SHARE", 1))
+        asyncio.run(main())
+        self.assertIn("DELETE", [request.method for request in self.node.requests])
 
     def test_an_unreachable_client_closes_its_connections(self) -> None:
         async def main() -> None:

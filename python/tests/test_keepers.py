@@ -39,9 +39,8 @@ class Registrations(KeeperCase):
                 eventually(lambda: self.registered() == ["1", "2"] and registration.held)
         self.assertEqual((registration.held, registration.wait_ended(0), self.registered()), (False, True, []))
 
-    def test_a_name_that_is_taken_is_an_error_at_first_and_is_waited_for_later(self) -> None:
+    def test_a_name_that_is_taken_after_a_loss_is_waited_for(self) -> None:
         with self.register(self.client) as registration, self.assertLogs("quorate") as logs:
-            self.assertRaises(quorate.ConditionFailedError, self.register, self.client)
             self.client.batch([Op.delete(self.prefix + "s/a"), Op.delete(self.prefix + "s/b")])
             self.client.put(self.key, "another process", ttl=600)
             eventually(lambda: any("will keep trying" in line for line in logs.output))

@@ -31,6 +31,12 @@ class OlderNodes(FakeNodeCase):
         self.assertIn("ttl=graced%3A1500ms", graced.path)
         self.assertEqual(json.loads(conditional.body), [{"op": "delete", "key": "k", "if_value": "v"}])
 
+    def test_a_lock_fences_by_revision_if_the_node_cannot_compare_values(self) -> None:
+        refusal = problem(400, detail="item 2: if_value is not a field of an item")
+        with self.connect(written(7), refusal, written(8, results=[{}, {}])).lock("job", 600) as lock:
+            lock.write(quorate.Op.put("k", "v"))
+        self.assertEqual(json.loads(self.node.requests[2].body)[1], {"op": "check", "key": "job", "if_match": "1.7"})
+
 
 class AsyncOlderNodes(WithAsyncClient, OlderNodes):
     pass

@@ -123,6 +123,16 @@ class Signals(FakeNodeCase):
         self.assertRaisesRegex(quorate.UnavailableError, "closed", client.lock, "job", 600)
         self.assertEqual(self.node.requests[-1].method, "DELETE")
 
+    def test_a_handler_that_closes_the_client_within_a_block_leaves_the_release_to_the_block(self) -> None:
+        client = self.connect(written())
+        with client.lock("job", 600) as lock:
+            self.during_next_wait(client.close)
+            client.put("step", "1")
+            self.assertFalse(lock.held)
+            client.put("step", "2")
+        self.assertEqual([request.method for request in self.node.requests], ["PUT", "PUT", "PUT", "DELETE"])
+        self.assertRaisesRegex(quorate.UnavailableError, "closed", client.get, "k")
+
     def test_a_handler_may_release_a_lock_during_its_release(self) -> None:
         lock = self.connect(written()).lock("job", 600)
         self.during_next_wait(lock.release)

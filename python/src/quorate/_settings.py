@@ -31,5 +31,5 @@ class Settings:
 
     def new_session(self, runtime: Runtime) -> Session:
         calls = Calls(runtime, self._endpoints, self._credentials, self._timeout, self._listener)
-        calls.closed = self.closed
+        calls.closing = calls.closed = self.closed
         return Session(calls, self._seen)

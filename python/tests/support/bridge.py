@@ -5,7 +5,8 @@ from __future__ import annotations
 import asyncio
 import inspect
 import threading
-from collections.abc import AsyncIterator, Awaitable
+from collections.abc import AsyncIterator, Awaitable, Coroutine
+from concurrent.futures import Future
 from typing import Any, Callable, cast
 
 import quorate
@@ -27,12 +28,15 @@ class Bridge:
     def client(self, *urls: str, **options: Any) -> quorate.Client:
         return cast(quorate.Client, self._wrap(quorate.AsyncClient(*urls, **options)))
 
+    def start(self, coroutine: Coroutine[Any, Any, object]) -> Future[object]:
+        return asyncio.run_coroutine_threadsafe(coroutine, self._loop)
+
     def call(self, function: Callable[..., object], *arguments: object, **options: object) -> object:
         async def on_loop() -> object:
             result = function(*map(self._to_async, arguments), **options)
             return await result if isinstance(result, Awaitable) else result
 
-        outcome = asyncio.run_coroutine_threadsafe(on_loop(), self._loop)
+        outcome = self.start(on_loop())
         try:
             return self._wrap(outcome.result())
         finally:
@@ -81,6 +85,10 @@ class _Blocking:
             return self._bridge.call(self._target.__anext__)
         except StopAsyncIteration:
             raise StopIteration from None
+
+
+def unwrap(value: object) -> object:
+    return value._target if isinstance(value, _Blocking) else value
 
 
 def _without_loop(ready: Awaitable[object]) -> object:

@@ -86,8 +86,7 @@ class AsyncClient:
     async def get_from_follower(self, key: str) -> Entry | None:
         """Returns a follower's value, or None if the key is absent. Reads the leader if no follower responds in time.
 
-        The value may be stale, but is never older than a write of this client, or an entry that either kind of get has
-        returned. An absent key has no revision, so a follower may still return a key that a get has found absent.
+        The value may be stale, but is never older than what this client has written or read, including an absent key.
 
         Args:
             key: The key.
@@ -166,6 +165,8 @@ class AsyncClient:
         self, key: str, function: Callable[[Entry | None], Awaitable[bytes | str] | bytes | str], *, w: Quorum = None
     ) -> bytes:
         """Replaces a value with a function of it, and returns the new value. Keeps the time to live.
+
+        The calls of one client on one key take turns.
 
         Args:
             key: The key.
@@ -345,6 +346,7 @@ class AsyncClient:
     ) -> Opening[AsyncRegistration]:
         """Stores values under a lease, and does so again whenever the lease is lost, until the result is closed.
 
+        If the lease exists, as after a crash, this waits for it to expire.
         Use the result with `async with`, or await it.
 
         Args:
@@ -355,7 +357,7 @@ class AsyncClient:
             w: The quorum: a number of followers, "auto", "majority" or "all". Default: the cluster's.
 
         Raises:
-            ConditionFailedError: The lease's key exists.
+            ConditionFailedError: The lease's key still exists after `ttl`, `grace` and the client's timeout.
             NotAppliedError: A write was refused, no leader or quorum was found in time, or the client was closed.
             UnknownOutcomeError: The keys may have been created. They are then deleted, or left to expire.
         """
@@ -437,8 +439,9 @@ class AsyncClient:
     async def close(self) -> None:
         """Ends watches, caches, elections and waits for locks, releases locks and leases, and disconnects.
 
-        All releases share one timeout, and a failed one is only logged. A request in flight still gets its response,
-        but no retry. Later calls raise UnavailableError.
+        The tasks of elections and the blocks of locks have one timeout to end, in which their locks are renewed and
+        calls still work. Then all releases share one timeout, and a failed one is only logged. A request in flight
+        still gets its response, but no retry. Later calls raise UnavailableError.
         """
         await self._sessions.close()
 

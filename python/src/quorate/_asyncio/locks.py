@@ -23,7 +23,7 @@ class AsyncClaim(ClaimHandle):
         self._loop = asyncio.get_running_loop()
 
     async def wait_ended(self, timeout: Duration | None = None) -> bool:
-        """Waits until this is lost or released, which is final, and returns whether it is.
+        """Waits until this is lost, released or being closed, which is final, and returns whether it is.
 
         Args:
             timeout: How long to wait; None means no limit.
@@ -75,6 +75,10 @@ class AsyncLock(AsyncClaim):
     def __init__(self, claim: Claim) -> None:
         super().__init__(claim)
         self.token = claim.token
+
+    async def __aenter__(self) -> AsyncLock:
+        self._claim.begin_task()
+        return self
 
     async def write(self, *operations: Op) -> BatchResult:
         """Applies a batch only if the cluster still has this lock.

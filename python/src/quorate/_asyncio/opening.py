@@ -30,6 +30,7 @@ class Opening(Coroutine[Any, Any, R]):
 
     async def __aenter__(self) -> R:
         self._resource = await self._coroutine
+        await self._resource.__aenter__()
         return self._resource
 
     async def __aexit__(

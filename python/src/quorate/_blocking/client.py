@@ -82,8 +82,7 @@ class Client:
     def get_from_follower(self, key: str) -> Entry | None:
         """Returns a follower's value, or None if the key is absent. Reads the leader if no follower responds in time.
 
-        The value may be stale, but is never older than a write of this client, or an entry that either kind of get has
-        returned. An absent key has no revision, so a follower may still return a key that a get has found absent.
+        The value may be stale, but is never older than what this client has written or read, including an absent key.
 
         Args:
             key: The key.
@@ -158,6 +157,8 @@ class Client:
 
     def update(self, key: str, function: Callable[[Entry | None], bytes | str], *, w: Quorum = None) -> bytes:
         """Replaces a value with a function of it, and returns the new value. Keeps the time to live.
+
+        The calls of one client on one key take turns.
 
         Args:
             key: The key.
@@ -316,6 +317,8 @@ class Client:
     ) -> Registration:
         """Stores values under a lease, and does so again whenever the lease is lost, until the result is closed.
 
+        If the lease exists, as after a crash, this waits for it to expire.
+
         Args:
             key: The name of the lease.
             ttl: How long the lease outlives its last renewal: at least a second.
@@ -324,7 +327,7 @@ class Client:
             w: The quorum: a number of followers, "auto", "majority" or "all". Default: the cluster's.
 
         Raises:
-            ConditionFailedError: The lease's key exists.
+            ConditionFailedError: The lease's key still exists after `ttl`, `grace` and the client's timeout.
             NotAppliedError: A write was refused, no leader or quorum was found in time, or the client was closed.
             UnknownOutcomeError: The keys may have been created. They are then deleted, or left to expire.
         """
@@ -384,8 +387,9 @@ class Client:
     def close(self) -> None:
         """Ends watches, caches, elections and waits for locks, releases locks and leases, and disconnects.
 
-        All releases share one timeout, and a failed one is only logged. A request in flight still gets its response,
-        but no retry. Later calls raise UnavailableError.
+        The tasks of elections and the blocks of locks have one timeout to end, in which their locks are renewed and
+        calls still work. Then all releases share one timeout, and a failed one is only logged. A request in flight
+        still gets its response, but no retry. Later calls raise UnavailableError.
         """
         self._sessions.close()
 

@@ -40,7 +40,7 @@ class BlockingKeeper:
 
 
 class Election(BlockingKeeper):
-    """One candidate, on a thread of its own. `close` ends its lock at once, but releases it only after the task."""
+    """One candidate, on a thread of its own. `close` tells the task to stop, and releases the lock after it."""
 
     @property
     def is_leader(self) -> bool:

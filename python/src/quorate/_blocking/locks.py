@@ -18,7 +18,7 @@ C = TypeVar("C", bound="BlockingClaim")
 
 class BlockingClaim(ClaimHandle):
     def wait_ended(self, timeout: Duration | None = None) -> bool:
-        """Waits until this is lost or released, which is final, and returns whether it is.
+        """Waits until this is lost, released or being closed, which is final, and returns whether it is.
 
         Args:
             timeout: How long to wait; None means no limit.
@@ -63,6 +63,10 @@ class Lock(BlockingClaim):
     def __init__(self, claim: Claim) -> None:
         super().__init__(claim)
         self.token = claim.token
+
+    def __enter__(self) -> Lock:
+        self._claim.begin_task()
+        return self
 
     def write(self, *operations: Op) -> BatchResult:
         """Applies a batch only if the cluster still has this lock.

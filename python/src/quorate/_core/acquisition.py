@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-import math
 from contextlib import suppress
 
 from .._errors import ConditionFailedError, NotAppliedError, UnavailableError, UnknownOutcomeError
 from .._operations import millis
 from .calls import RESPONSE_GRACE_SECONDS
 from .claim_key import ClaimKey, Grant
+from .failures import FailureLog
 from .head import read_head
 from .ports import NetworkError
 from .refusals import is_queue_full
@@ -22,7 +22,8 @@ WITHDRAWAL_SECONDS = POLL_SECONDS + RESPONSE_GRACE_SECONDS  # behind a proxy, a 
 
 
 class Acquisition:
-    def __init__(self, key: ClaimKey, wait: float = math.inf) -> None:
+    def __init__(self, key: ClaimKey, wait: float, failures: FailureLog | None) -> None:
+        self._failures = failures  # gets those that do not end the wait
         self.scope = GrantScope()
         self._key = key
         self._calls = key.store.calls
@@ -57,7 +58,7 @@ class Acquisition:
             self._in_doubt = True
             if not await self._key.refresh(self.scope):
                 raise
-            grant = await self._key.renew(self.scope)
+            grant = await self._renew_or_create()
         return await self._top_up(grant)
 
     async def _wait_for_lock(self) -> Grant:
@@ -74,7 +75,7 @@ class Acquisition:
 
     async def _poll(self, left: float) -> Grant:
         if self._in_doubt and await self._key.refresh(self.scope):
-            return await self._key.renew(self.scope)
+            return await self._renew_or_create()
         if left <= 0:
             return await self._key.create(self.scope, {})
         poll = min(left, POLL_SECONDS)
@@ -97,6 +98,10 @@ class Acquisition:
             raise error
         if left <= 0:
             raise ConditionFailedError(f"{self._key} is held: wait longer", error.problem) from None
+        if self._failures and isinstance(error, UnknownOutcomeError):
+            self._failures.on_failure(error)
+        elif self._failures:
+            self._failures.on_success()
 
     async def _check_quorum(self, grant: Grant) -> None:
         """Requests the leader's status anew, because that of the route may be from before the node served."""
@@ -109,5 +114,15 @@ class Acquisition:
         while grant.valid_until - self._runtime.now() < self._key.ttl / 2:
             if self._runtime.now() > deadline:
                 raise UnavailableError(f"writes are too slow to keep {self._key.name}: give a longer ttl")
-            grant = await self._key.renew(self.scope)
+            grant = await self._renew_or_create()
         return grant
+
+    async def _renew_or_create(self) -> Grant:
+        """The key may have expired while its write was held up, which does not mean that another client has it."""
+        is_own = True
+        while is_own:
+            with suppress(ConditionFailedError):
+                return await self._key.renew(self.scope)
+            is_own = await self._key.refresh(self.scope)
+        self._key.revision = None  # `undo` must allow for an unconfirmed creation again
+        return await self._key.create(self.scope, {})

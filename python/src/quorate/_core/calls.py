@@ -49,7 +49,8 @@ class Calls:
         self.transport = Transport(runtime, credentials)
         self._reporter = Reporter(runtime, listener) if listener else None
         self.router = Router(runtime, self.transport, endpoints, self._reporter)
-        self.closed = False
+        self.closing = False  # nothing new is opened, but tasks under a lock may still make calls
+        self.closed = False  # Invariant: implies `closing`.
         self._free_slots: list[Slot] = []
         self._reads = Admission(runtime, runtime.max_calls) if runtime.max_calls else None
         self._writes = Admission(runtime, runtime.max_calls) if runtime.max_calls else None

@@ -3,6 +3,8 @@
 ACQUIRING ──> HELD ──────> RELEASING ──> RELEASED
     │           └──> LOST ───^
     └──> ABANDONED
+
+`stop` leaves a claim HELD: a task keeps its lock until it has ended, or the client's timeout has passed.
 """
 
 from __future__ import annotations
@@ -18,6 +20,7 @@ from .._operations import Op
 from .._values import BatchResult, WriteResult
 from .acquisition import RETRY_SECONDS, WITHDRAWAL_SECONDS, Acquisition
 from .claim_key import ClaimKey, Grant
+from .failures import FailureLog, may_pass
 from .ports import Background
 from .scope import Scope, closed_error
 
@@ -37,18 +40,24 @@ class State(Enum):
 class Claim:
     """A claim belongs to the process that has made it: in a forked child, it has ended."""
 
-    def __init__(self, key: ClaimKey, wait: float, unregister: Callable[[Claim], None]) -> None:
+    def __init__(
+        self, key: ClaimKey, wait: float, unregister: Callable[[Claim], None], failures: FailureLog | None = None
+    ) -> None:
         self.key = key
         self.token = 0
         self.has_keeper = False  # whether the client itself will release it
+        self.runner: object = None  # the thread or task that runs under the lock, and will release it
         self._unregister = unregister  # called once closing the client has nothing left to do for this claim
         self._calls = key.store.calls
         self._runtime = self._calls.runtime
         self._state = State.ACQUIRING
         self._mutex = self._runtime.mutex()
-        self._acquisition = Acquisition(key, wait)
+        self._acquisition = Acquisition(key, wait, failures)
         self._acquirer = self._runtime.caller()
         self._valid_until = -math.inf
+        self._task_deadline = math.inf  # finite once the holder is told to stop
+        self._stopped = self._runtime.latch()  # set then, or when the renewals stop
+        self._failures = FailureLog(self._calls, f"renew {key}")
         self._renewals = Scope()
         self._loss_logged = False
         self._deletions = 0  # how many releases have begun to delete the key
@@ -59,27 +68,35 @@ class Claim:
     def is_renewed(self) -> bool:
         return self._state is State.HELD and not self._runtime.is_inherited()
 
+    @property
+    def has_task(self) -> bool:
+        return self.runner is not None and self.is_renewed
+
     def is_held(self) -> bool:
-        valid = self._runtime.now() < self._valid_until
-        return not self.has_ended() and (valid or not self.key.grace)
+        """Also false once the holder is told to stop, because a thread has no other way to learn of that."""
+        return self._is_valid() and not self._should_stop()
 
     def has_ended(self) -> bool:
         """Checks the clock itself, because the renewer may not have had a chance to run."""
-        if self.is_renewed and self._runtime.now() >= self._ends_at():
-            self._lose("it was not renewed in time")
+        if self.is_renewed and (now := self._runtime.now()) >= self._ends_at():
+            is_overdue = self.runner is not None and now >= self._task_deadline
+            self._lose(
+                "its task has not stopped within the client's timeout" if is_overdue else "it was not renewed in time"
+            )
         return not self.is_renewed
 
     async def wait_ended(self, timeout: float | None) -> bool:
-        deadline = math.inf if timeout is None else self._runtime.now() + timeout
-        while not self.has_ended():
-            if self._runtime.now() >= deadline:
-                return False
-            await self._ended.wait(min(deadline, self._ends_at()))
-        return True
+        """Also returns once the holder is told to stop."""
+        return await self._wait_until(self._should_stop, math.inf if timeout is None else timeout)
+
+    async def wait_for_task(self, caller: object) -> None:
+        """After `stop`, waits until no task but the caller runs under the lock."""
+        if self.runner not in (None, caller):
+            await self._wait_until(self.has_ended, math.inf)
 
     async def acquire(self) -> None:
         try:
-            if self._calls.closed:
+            if self._calls.closing:
                 raise closed_error()
             self._hold(await self._acquisition.run())
         except GeneratorExit:  # the coroutine is being destroyed, and cannot await
@@ -98,29 +115,35 @@ class Claim:
 
     async def write(self, operations: Sequence[Op]) -> BatchResult:
         """Applies a batch with a condition on the key."""
-        while self.is_held():
-            fence = Op.check(self.key.name, if_match=self.key.revision)
-            try:
-                return await self.key.store.batch([*operations, fence], self.key.w)
-            except ConditionFailedError as error:
-                if error.index < len(operations):
-                    raise
-            await self._verify(None)  # a renewal also changes the revision
+        if self._is_valid():
+            if result := await self.key.write(operations):
+                return result
+            self._on_replaced()
         raise LockLostError(f"{self.key} is no longer held: take it again")
 
     async def release(self, cancelled: bool = False) -> None:
         if not self._runtime.is_inherited():
+            self.runner = None
             self.resign()
             deadline = self._runtime.now() + self._calls.timeout
             await self._runtime.clean_up(partial(self.finish, deadline), cancelled=cancelled)
 
-    def resign(self) -> None:
-        """The first half of a release, which does not wait: stops the acquisition or the renewals."""
+    def begin_task(self) -> None:
+        """The caller runs under the lock from now until its `release`."""
+        self.runner = self._runtime.task()
+
+    def stop(self) -> None:
+        """Ends the acquisition, or tells the holder to stop. The renewals go on."""
         if self._move(State.ABANDONED, State.ACQUIRING):
             self._acquisition.scope.abort()
-            return
+        self._task_deadline = min(self._task_deadline, self._runtime.now() + self._calls.timeout)
+        self._stopped.set()
+
+    def resign(self) -> None:
+        """The first half of a release, which does not wait. Under a running task, it would admit a second holder."""
+        self.stop()
         self.has_ended()  # reports a loss that nobody has noticed yet
-        if self._move(State.RELEASING, State.HELD, State.LOST):
+        if self.runner is None and self._move(State.RELEASING, State.HELD, State.LOST):
             self._stop_renewals()
 
     async def finish(self, deadline: float) -> None:
@@ -144,17 +167,39 @@ class Claim:
                 self._state = target
             return allowed
 
+    def _is_valid(self) -> bool:
+        valid = self._runtime.now() < self._valid_until
+        return not self.has_ended() and (valid or not self.key.grace)
+
+    def _should_stop(self) -> bool:
+        return self.has_ended() or self._task_deadline < math.inf
+
     def _ends_at(self) -> float:
+        if self.runner is not None:
+            return min(self._valid_until, self._task_deadline)
         return math.inf if self.key.grace else self._valid_until
+
+    async def _wait_until(self, condition: Callable[[], bool], timeout: float) -> bool:
+        deadline = self._runtime.now() + timeout
+        while True:
+            change = self._ended if self._should_stop() else self._stopped  # chosen first, so that none is missed
+            if condition():
+                return True
+            if self._runtime.now() >= deadline:
+                return False
+            await change.wait(min(deadline, self._ends_at()))
 
     def _hold(self, grant: Grant) -> None:
         self.token, self._valid_until = grant.write.revision.version, grant.valid_until
         if not self._move(State.HELD, State.ACQUIRING):
             raise closed_error()
+        self._start_renewer()
+
+    def _start_renewer(self) -> None:
         self._renewer = self._runtime.spawn(self._keep_renewing(), "quorate-renew")
 
     async def _undo(self, cause: BaseException) -> None:
-        in_outage = isinstance(cause, UnavailableError) and not self._calls.closed  # has taken one timeout already
+        in_outage = isinstance(cause, UnavailableError) and not self._calls.closing  # has taken one timeout already
         try:
             if self._acquisition.may_have_created_key(cause) and not self._runtime.is_inherited():
                 await self._delete_or_warn(
@@ -177,14 +222,26 @@ class Claim:
             self._runtime.log.warning("cannot release %s, so it is left to expire: %s", str(self.key), str(error))
 
     async def _keep_renewing(self) -> None:
-        while not await self.wait_ended(self._time_to_renewal()):
-            try:
-                await self._renew()
-            except QuorateError as error:
-                # With a grace period, a client that has lost its access would never learn of the end.
-                if error.problem.get("status") in (401, 403) and not self.is_held():
-                    self._lose(str(error))
-        self._ended.set()
+        try:
+            while not await self._wait_until(self.has_ended, self._time_to_renewal()):
+                try:
+                    await self._renew()
+                except QuorateError as error:
+                    self._on_failed_renewal(error)
+        except self._runtime.cancellation:
+            if self.has_task:  # a shutdown cancels all tasks, and the holder may take a while to stop
+                self.stop()
+                self._start_renewer()
+            raise
+        self._stop_renewals()
+
+    def _on_failed_renewal(self, error: QuorateError) -> None:
+        """With a grace period, a client that has lost its access would never learn of the end."""
+        is_denied = error.problem.get("status") in (401, 403) and not may_pass(error, self._calls.credentials)
+        if is_denied and not self._is_valid():
+            self._lose(str(error))
+        elif not self._renewals.aborted:
+            self._failures.on_failure(error)
 
     def _time_to_renewal(self) -> float:
         return max(self._valid_until - RENEWAL_SHARE * self.key.ttl - self._runtime.now(), RETRY_SECONDS)
@@ -194,15 +251,16 @@ class Claim:
         try:
             grant = await self.key.renew(self._renewals)
         except ConditionFailedError:
-            await self._verify(self._renewals)
+            if not await self.key.refresh(self._renewals):
+                self._on_replaced()
         else:
+            self._failures.on_success()
             if not self.has_ended():
                 self._valid_until = grant.valid_until
 
-    async def _verify(self, scope: Scope | None) -> None:
-        if not await self.key.refresh(scope):
-            self._lose("its key was deleted or replaced")
-            self._stop_renewals()
+    def _on_replaced(self) -> None:
+        self._lose("its key was deleted or replaced")
+        self._stop_renewals()
 
     def _lose(self, reason: str) -> None:
         """Touches no latch or connection, so that a worker thread may check a claim of an event loop."""
@@ -217,4 +275,5 @@ class Claim:
 
     def _stop_renewals(self) -> None:
         self._renewals.abort()
+        self._stopped.set()
         self._ended.set()

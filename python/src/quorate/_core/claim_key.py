@@ -2,14 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from typing import Literal, NamedTuple
 from uuid import UUID
 
 from .._errors import ConditionFailedError, RejectedError
 from .._operations import Duration, Op, Quorum, checked_key, seconds
-from .._values import Entry, Revision, WriteResult
+from .._values import BatchResult, Entry, Revision, WriteResult
+from .refusals import is_from_older_release
 from .requests import single_request
 from .scope import Scope
 from .store import Store
@@ -51,6 +52,7 @@ class ClaimKey:
         self.grace = grace
         self.revision: Revision | None = None  # the latest known one with this claim's content
         self._runtime = store.calls.runtime
+        self._fences_by_revision = self._runtime.turn()
         # The first line is unique to this claim, and has the form that the Java client reads.
         owner = f"{kind} {UUID(bytes=self._runtime.random_bytes(16), version=4)} of process {self._runtime.pid}"
         self._content = (owner + "\n" + value if value else owner).encode()
@@ -64,6 +66,19 @@ class ClaimKey:
 
     async def renew(self, scope: Scope) -> Grant:
         return await self._put(self.revision, scope, {}, 0)
+
+    async def write(self, operations: Sequence[Op]) -> BatchResult | None:
+        """Applies a batch if the key is this claim's. A renewal would outdate a revision while the batch is queued."""
+        try:
+            return await self._write_if(operations, Op.check(self.name, if_value=self._content))
+        except RejectedError as error:
+            if not is_from_older_release(error.problem):
+                raise
+        async with self._fences_by_revision:  # one at a time, so that they do not queue behind each other
+            while True:
+                result = await self._write_if(operations, Op.check(self.name, if_match=self.revision))
+                if result or not await self.refresh(None):
+                    return result
 
     async def refresh(self, scope: Scope | None) -> bool:
         """Catches up with a write of unknown outcome. Returns whether the key is this claim's."""
@@ -90,6 +105,14 @@ class ClaimKey:
                 await self.store.write(Op.delete(self.name, if_value=self._content), self.w, scope)
         except RejectedError:  # the nodes are too old for if_value
             await self.delete(scope)
+
+    async def _write_if(self, operations: Sequence[Op], fence: Op) -> BatchResult | None:
+        try:
+            return await self.store.batch([*operations, fence], self.w)
+        except ConditionFailedError as error:
+            if error.index < len(operations):
+                raise
+            return None
 
     async def _put(self, revision: Revision | None, scope: Scope, queue: Mapping[str, object], hold: float) -> Grant:
         # Counted from before the first attempt, because any attempt may be the one that was applied.

@@ -7,14 +7,16 @@ from abc import ABC, abstractmethod
 from collections.abc import Awaitable, Sequence
 from typing import Callable
 
-from .._errors import LockLostError, QuorateError, RejectedError
-from .._operations import Op
+from .._errors import ConditionFailedError, LockLostError, QuorateError
+from .._operations import Op, seconds
 from .claim import Claim
 from .claim_key import ClaimKey
+from .failures import FailureLog, may_pass
 from .ports import Background, Runtime
 from .scope import closed_error
 
 PAUSE_AFTER_FAILURE_SECONDS = 1.0
+NAME_POLL_SECONDS = 0.5
 
 
 class Term:
@@ -34,7 +36,7 @@ class Term:
             self._stopped_by_other.set()
 
     async def wait_for_interruption(self) -> None:
-        """Returns when the claim has ended, unless only the runner has ended it, which needs no telling."""
+        """Returns when the task should stop, unless only the runner has stopped it, which needs no telling."""
         await self.claim.wait_ended(None)
         if self._is_stopped_by_runner:
             await self._stopped_by_other.wait(math.inf)
@@ -50,13 +52,20 @@ class Keeper(ABC):
         self._unregister = unregister
         self._calls = self.key.store.calls
         self._runtime = self._calls.runtime
+        self._failures = FailureLog(self._calls, f"take {self.key}")
         self._claim: Claim | None = None
         self._term: Term | None = None
         self._stopped = False
+        self._deadline = math.inf  # one timeout after the latest `stop`
         self._stopping = self._runtime.latch()
         self._ended = self._runtime.latch()
         self._background: Background | None = None
         self._runner: object = None  # the thread or task, once it has started
+
+    @property
+    def has_task(self) -> bool:
+        claim = self._claim
+        return claim is not None and claim.has_task
 
     def is_held(self) -> bool:
         term = self._term
@@ -84,19 +93,32 @@ class Keeper(ABC):
             await self._runtime.clean_up(lambda: self.finish(deadline, caller), cancelled=cancelled)
 
     def stop(self) -> None:
-        """The first half of `close`, which does not wait: ends the wait for the key, or the term."""
+        """The first half of `close`, which does not wait: ends the wait for the key, or tells the task to stop."""
         self._stopped = True
+        self._deadline = self._runtime.now() + self._calls.timeout
         self._stopping.set()
         if term := self._term:
             term.on_stop()
         if claim := self._claim:
             claim.resign()
 
+    def on_client_closing(self) -> None:
+        self.stop()
+
+    def on_tasks_ended(self) -> None:
+        if not self._stopped:
+            self.stop()
+
+    async def wait_for_task(self, caller: object) -> None:
+        if (claim := self._claim) and not self.is_run_by(caller):
+            await claim.wait_for_task(caller)
+
     async def finish(self, deadline: float, caller: object) -> None:
         """Waits for the release. If the term has not ended by the deadline, its key is left to expire."""
         if not self._background or self.is_run_by(caller):
             return
-        if self._runner is not None and not await self._ended.wait(deadline):
+        await self.wait_for_task(caller)
+        if self._runner is not None and not await self._ended.wait(min(deadline, self._deadline)):
             self._claim = None
             await self._background.stop()
             return
@@ -112,12 +134,12 @@ class Keeper(ABC):
         """Runs one term."""
 
     @abstractmethod
-    def _on_refusal(self, error: QuorateError) -> None:
-        """Raises if another attempt is pointless."""
+    def _is_final(self, error: QuorateError) -> bool:
+        """Whether another attempt is pointless."""
 
     async def _take(self, wait: float) -> Claim:
         self.key = self._new_key()
-        claim = self._claim = Claim(self.key, wait, lambda _: None)
+        claim = self._claim = Claim(self.key, wait, lambda _: None, self._failures)
         claim.has_keeper = True
         if self._stopped:  # checked last, so that a concurrent `stop` cannot miss the claim
             raise closed_error()
@@ -129,16 +151,17 @@ class Keeper(ABC):
         try:
             if first:
                 await self._run_term(first)
-            while not self._stopped and not self._calls.closed and not self._runtime.is_inherited():
+            while not self._stopped and not self._calls.closing and not self._runtime.is_inherited():
                 try:
                     await self._run_term(await self._acquire())
                 except QuorateError as error:
-                    self._on_refusal(error)
-                    await self._pause()
+                    if self._is_final(error):
+                        raise
+                    await self._on_failure(error)
                 except RuntimeError as error:
                     if "thread" not in str(error):  # otherwise there was none for the renewals, which may pass
                         raise
-                    await self._pause()
+                    await self._on_failure(error)
         except Exception as error:
             self.failure = error
             self._runtime.log.warning("%s is no longer requested: %s", str(self.key), str(error))
@@ -151,7 +174,13 @@ class Keeper(ABC):
         self._unregister(self)
         self._ended.set()
 
+    async def _on_failure(self, error: Exception) -> None:
+        if not self._stopped and not self._calls.closing:
+            self._failures.on_failure(error)
+            await self._pause()
+
     async def _run_term(self, claim: Claim) -> None:
+        self._failures.on_success()
         failed = False
         try:
             self._term = Term(self._runtime, claim, self._runner)
@@ -163,7 +192,7 @@ class Keeper(ABC):
             if failed or not isinstance(error, LockLostError):
                 self._runtime.log.exception("the task of %s has failed, which ends its term", str(self.key))
         finally:
-            self._term = None
+            self._term = claim.runner = None
         await claim.release()
         if failed:
             await self._pause()
@@ -188,14 +217,12 @@ class Candidate(Keeper):
         return await self._take(math.inf)
 
     async def _serve(self, term: Term) -> None:
-        if term.claim.is_held():
+        term.claim.begin_task()
+        if term.claim.is_held():  # checked last, so that a concurrent `stop` cannot miss the task
             await self._lead(term)
 
-    def _on_refusal(self, error: QuorateError) -> None:
-        status = error.problem.get("status", 0)
-        may_pass = status >= 500 or (status == 401 and self._calls.credentials.has_token_file)
-        if isinstance(error, RejectedError) and not may_pass:
-            raise error
+    def _is_final(self, error: QuorateError) -> bool:
+        return not may_pass(error, self._calls.credentials)
 
 
 class Registrant(Keeper):
@@ -206,11 +233,15 @@ class Registrant(Keeper):
     ) -> None:
         super().__init__(new_key, unregister)
         self._puts = puts
-        self._last_refusal = ""
+
+    def on_client_closing(self) -> None:
+        """The keys stay while the client's tasks finish their steps."""
+        if not self.is_held():
+            self.stop()
 
     async def open(self) -> None:
         """The first registration, whose errors are the caller's."""
-        claim = await self._acquire()
+        claim = await self._wait_for_name()
         self._term = Term(self._runtime, claim, runner=None)  # held already, before the background task starts
         try:
             self.start(claim)
@@ -229,13 +260,24 @@ class Registrant(Keeper):
         except BaseException as error:
             await claim.release(cancelled=isinstance(error, self._runtime.cancellation))
             raise
-        self._last_refusal = ""
         return claim
 
     async def _serve(self, term: Term) -> None:
         await term.claim.wait_ended(None)
 
-    def _on_refusal(self, error: QuorateError) -> None:
-        if not self._stopped and type(error).__name__ != self._last_refusal:
-            self._last_refusal = type(error).__name__
-            self._runtime.log.warning("cannot create %s again, and will keep trying: %s", str(self.key), str(error))
+    def _is_final(self, error: QuorateError) -> bool:
+        return False
+
+    async def _wait_for_name(self) -> Claim:
+        """Outlasts the lease of a process that has crashed. A lease that lasts longer has a living owner."""
+        grace = seconds("grace", self.key.grace) if self.key.grace else 0
+        deadline = self._runtime.now() + self.key.ttl + grace + self._calls.timeout
+        while True:
+            try:
+                return await self._acquire()
+            except ConditionFailedError as error:
+                if self._runtime.now() >= deadline:
+                    message = f"{self.key} is still in use: give each process its own name"
+                    raise ConditionFailedError(message, error.problem) from None
+                self._failures.on_failure(error)
+            await self._stopping.wait(self._runtime.now() + NAME_POLL_SECONDS)

@@ -15,6 +15,7 @@ from .._signals import reraise_if_from_handler
 from .._values import Event, Revision
 from .contents import Contents, differences
 from .events import Step
+from .failures import REFUSED_PAUSE_SECONDS, FailureLog
 from .head import Head, read_head
 from .lag import Lag
 from .poller import LeaderPoller
@@ -27,7 +28,6 @@ from .stream import MAX_SILENCE_SECONDS, Filter, Stream, open_stream
 Listener = Callable[[list[Event]], Awaitable[None]]
 
 RECONNECT_PAUSE_SECONDS = 0.1
-REFUSED_PAUSE_SECONDS = 1.0
 
 
 class Moment(NamedTuple):
@@ -46,6 +46,7 @@ class Mirror:
         self._store = store
         self._poller = poller
         self._unregister = unregister
+        self._failures = FailureLog(store.calls, f"update the cache of {prefix!r}")
         self._listeners: list[Listener] = []
         self._turn = self.runtime.turn()  # held while the copy changes, and while a listener runs
         self._scope = Scope()
@@ -67,7 +68,7 @@ class Mirror:
 
     @property
     def closed(self) -> bool:
-        return self._scope.aborted or self._store.calls.closed
+        return self._scope.aborted or self._store.calls.closing
 
     def stale_since_ms(self) -> int | None:
         """Checks the clock itself, because the background coroutine may not have had a chance to run."""
@@ -245,6 +246,7 @@ class Mirror:
             self._fresh = self._moment(monotonic)
         self.error = None
         self._is_unbroken = True
+        self._failures.on_success()
 
     def _moment(self, monotonic: float) -> Moment:
         return Moment(monotonic, self.runtime.wall_clock_ms() - round(1000 * (self.runtime.now() - monotonic)))
@@ -263,10 +265,15 @@ class Mirror:
             self._head = None
 
     async def _pause_or_end(self, error: QuorateError | NetworkError) -> None:
-        if not isinstance(error, RejectedError) or isinstance(error, HistoryGoneError):
+        if self.closed or self.runtime.is_inherited():
+            return
+        if isinstance(error, (NetworkError, HistoryGoneError)):
+            self._failures.on_break(error)
             await self._closing.wait(self.runtime.now() + RECONNECT_PAUSE_SECONDS)
         elif error.problem.get("status") in (401, 403) and not self._store.calls.credentials.has_token_file:
             self.runtime.log.warning("the cache of %r has ended: %s", self.prefix, str(error))
             self.close()
         else:
-            await self._closing.wait(self.runtime.now() + REFUSED_PAUSE_SECONDS)
+            self._failures.on_failure(error)
+            pause = REFUSED_PAUSE_SECONDS if isinstance(error, RejectedError) else RECONNECT_PAUSE_SECONDS
+            await self._closing.wait(self.runtime.now() + pause)

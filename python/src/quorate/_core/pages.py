@@ -40,6 +40,8 @@ class Pages(Generic[T]):
         request = Request(self._method, "/v1/kv", encode_query(self._query))
         if self._method == "GET":
             items, after = await store.calls.read(request, self._parse, scope)
+            revisions = [item.revision for item in items if isinstance(item, Entry)]  # may be newer than their page
+            store.seen.observe(max([self.revision or Revision(0, 0), *revisions]))
         else:
             items, after = await store.calls.write(request, [], self._parse)
         if self._left is not None:

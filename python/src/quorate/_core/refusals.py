@@ -30,9 +30,13 @@ def refusal(endpoint: Endpoint, response: Response, write: Write | None) -> Quor
         return RejectedError(message) if status in PROXY_REFUSALS else UnavailableError(message)
     if (write and write.correct_key(problem)) or status in TRANSIENT:
         return UnavailableError(f"{endpoint}: {problem['detail']}", problem)
-    if status == 400 and FROM_OLDER_RELEASE.search(problem["detail"]):
+    if is_from_older_release(problem):
         return RejectedError("the node's release is too old for this call: upgrade all nodes", problem)
     return {410: HistoryGoneError, 412: ConditionFailedError}.get(status, RejectedError)(problem["detail"], problem)
+
+
+def is_from_older_release(problem: dict[str, Any]) -> bool:
+    return problem.get("status") == 400 and bool(FROM_OLDER_RELEASE.search(problem["detail"]))
 
 
 def is_absent_key(error: QuorateError) -> bool:

@@ -25,7 +25,7 @@ MAX_CONCURRENT_RELEASES = 32
 
 
 class Session:
-    """Whatever stays open is registered before it checks `closed`, so `close` cannot miss it."""
+    """Whatever stays open is registered before it checks `closing`, so `close` cannot miss it."""
 
     def __init__(self, calls: Calls, seen: Watermark) -> None:
         self.calls = calls
@@ -70,10 +70,10 @@ class Session:
         self, key: str, ttl: Duration, lead: Callable[[Term], Awaitable[None]], value: str, w: Quorum
     ) -> Keeper:
         new_key = partial(ClaimKey, self.store, "lock", key, ttl, w, value=value)
-        candidate = Candidate(new_key, lead, self._keepers.discard)
+        candidate = Candidate(new_key, lead, self._forget)
         try:
             self._keepers.add(candidate)
-            if self.calls.closed:
+            if self.calls.closing:
                 raise closed_error()
             candidate.start()
         except BaseException:
@@ -117,15 +117,20 @@ class Session:
             self._subscriptions.add(subscription)
             subscription.bind(self.calls, self._subscriptions.discard)
 
+    def begin_closing(self) -> None:
+        """Refuses to open anything, and refuses all calls once no task runs under a lock. Any thread may call this."""
+        self.calls.closing = True
+        self._refuse_calls_after_tasks()
+
     async def close(self, cancelled: bool = False) -> None:
-        """Refuses new calls at once. All releases share one timeout."""
-        self.calls.closed = True
+        """All tasks share one timeout, and then all releases share another. Does not wait for the caller's task."""
+        self.begin_closing()
         mirrors, claims, keepers = self._mirrors.copy(), self._claims.copy(), self._keepers.copy()
         self._close_streams()
         for claim in claims:
-            claim.resign()
+            claim.stop()
         for keeper in keepers:
-            keeper.stop()
+            keeper.on_client_closing()
         finish = partial(self._finish, claims, keepers, self._runtime.caller(), self._runtime.task())
         try:
             await self._runtime.clean_up(finish, cancelled=cancelled)
@@ -133,14 +138,26 @@ class Session:
             for mirror in mirrors:
                 await mirror.finish()
 
-    def is_in_term(self) -> bool:
-        """Whether the caller is the task of an election."""
-        return any(keeper.is_run_by(self._runtime.task()) for keeper in self._keepers.copy())
+    def is_in_task(self) -> bool:
+        """Whether the caller runs under a lock, or is the task of an election."""
+        task = self._runtime.task()
+        is_in_block = any(claim.runner == task for claim in self._claims.copy())
+        return is_in_block or any(keeper.is_run_by(task) for keeper in self._keepers.copy())
 
     def disconnect(self) -> None:
         """Closes the connections without a request, so claims are left to expire."""
         self._close_streams()
         self.calls.transport.pool.close()
+
+    def _forget(self, ended: Claim | Keeper) -> None:
+        self._claims.discard(ended)
+        self._keepers.discard(ended)
+        self._refuse_calls_after_tasks()
+
+    def _refuse_calls_after_tasks(self) -> None:
+        is_draining = self.calls.closing and not self.calls.closed
+        if is_draining and not any(holder.has_task for holder in self._claims | self._keepers):
+            self.calls.closed = True
 
     def _close_streams(self) -> None:
         for subscription in self._subscriptions.copy():
@@ -149,14 +166,21 @@ class Session:
             mirror.close()
 
     async def _claim(self, key: ClaimKey, wait: float) -> Claim:
-        claim = Claim(key, wait, self._claims.discard)
+        claim = Claim(key, wait, self._forget)
         self._claims.add(claim)
         await claim.acquire()
         return claim
 
     async def _finish(self, claims: set[Claim], keepers: set[Keeper], caller: object, task: object) -> None:
-        deadline = self._runtime.now() + self.calls.timeout
         try:
+            for holder in claims | keepers:
+                await holder.wait_for_task(task)
+            self._refuse_calls_after_tasks()
+            for claim in claims:
+                claim.resign()
+            for keeper in keepers:
+                keeper.on_tasks_ended()
+            deadline = self._runtime.now() + self.calls.timeout
             await self._release_all(list(claims), deadline)
             for claim in claims:
                 await claim.wait_undone(deadline, caller)

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Awaitable, Sequence
+from typing import Any
 
 from .._errors import QuorateError, RejectedError
 from .._operations import Op, Quorum, checked_key
-from .._values import BatchResult, Entry, WriteResult
+from .._values import BatchResult, Entry, Revision, WriteResult
 from .calls import Calls
 from .http import Request, Response
+from .key_queues import KeyQueues
 from .refusals import is_absent_key
 from .requests import batch_request, single_request
 from .scope import Scope
@@ -20,6 +22,7 @@ class Store:
     def __init__(self, calls: Calls, seen: Watermark) -> None:
         self.calls = calls
         self.seen = seen
+        self.queues = KeyQueues(calls.runtime)
 
     async def get(self, key: str, scope: Scope | None = None) -> Entry | None:
         request = Request("GET", key_path(checked_key(key)), "consistency=confirmed")
@@ -27,18 +30,21 @@ class Store:
             return await self.calls.read(request, self._parse_entry, scope)
         except RejectedError as error:
             if is_absent_key(error):
+                self.seen.observe_absent(checked_key(key), error.problem.get("revision"))
                 return None
             raise
 
     async def get_from_follower(self, key: str) -> Entry | None:
         """Sends no `consistency`, so that a follower that has become the leader shows no unconfirmed write."""
-        path, minimum = key_path(checked_key(key)), self.seen.revision
-        if not self.calls.closed and (follower := await self.calls.router.find_follower()):
+        key = checked_key(key)
+        path, minimum = key_path(key), self.seen.revision
+        if not self.calls.closed and self.seen.covers(key) and (follower := await self.calls.router.find_follower()):
             request = Request("GET", path, encode_query({"min_version": minimum if minimum.version else None}))
             try:
                 return await self.calls.read_from(follower, request, self._parse_entry)
             except QuorateError as error:
                 if is_absent_key(error):
+                    self.seen.observe_absent(key, error.problem.get("revision"))
                     return None
                 if error.problem.get("status") not in (400, 403, 414):  # these concern the key, not the node
                     self.calls.router.abandon(follower, error)
@@ -56,11 +62,20 @@ class Store:
         writes = bool(kinds - {"get", "check"})
 
         def parse(response: Response) -> BatchResult:
-            results = response.json()["results"] if kinds - {"put", "delete"} else []
-            return BatchResult(self._parse_write(response) if writes else None, results)
+            body = response.json() if kinds - {"put", "delete"} else {"results": []}
+            if not writes:
+                self._observe_reads(operations, body)
+            return BatchResult(self._parse_write(response) if writes else None, body["results"])
 
         request = batch_request(operations, {"w": w})
         return await (self.calls.write(request, operations, parse) if writes else self.calls.read(request, parse))
+
+    def _observe_reads(self, operations: Sequence[Op], body: dict[str, Any]) -> None:
+        for operation, result in zip(operations, body["results"]):
+            if "revision" in result:
+                self.seen.observe(Revision.parse(result["revision"]))
+            else:
+                self.seen.observe_absent(operation._fields["key"], body.get("revision"))
 
     def _parse_entry(self, response: Response) -> Entry:
         entry = Entry.from_json(response.json())

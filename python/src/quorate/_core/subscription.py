@@ -4,14 +4,14 @@ from __future__ import annotations
 
 import math
 from collections import deque
-from contextlib import suppress
 from typing import Callable
 
-from .._errors import UnavailableError
+from .._errors import QuorateError, RejectedError, UnavailableError
 from .._values import Event, Revision
 from .backoff import Backoff
 from .calls import Calls
 from .events import Step
+from .failures import REFUSED_PAUSE_SECONDS, FailureLog, may_pass
 from .ports import NetworkError
 from .scope import Scope, closed_error
 from .stream import Filter, Stream, open_stream
@@ -33,6 +33,7 @@ class Subscription:
     ) -> None:
         self.position = after or Revision(0, 0)  # of the last whole batch that the reader has got
         self._has_position = after is not None
+        self._name = key or prefix or ""
         self._keys = Filter(prefix, key)
         self._scope = Scope()
         # Invariant: empty whenever a stream is opened, because that resumes after `position`.
@@ -47,12 +48,13 @@ class Subscription:
         self.calls = calls
         self._runtime = calls.runtime
         self._unregister = unregister
+        self._failures = FailureLog(calls, f"resume the watch of {self._name!r}")
         self._reading = False
         self._disconnect()
 
     @property
     def closed(self) -> bool:
-        return self._scope.aborted or self.calls.closed
+        return self._scope.aborted or self.calls.closing
 
     async def open(self) -> None:
         """Waits for the stream's first position, so that the watch sees every write after this call."""
@@ -109,12 +111,15 @@ class Subscription:
         try:
             steps = await stream.read(deadline)
             self._steps.extend(steps or ())
+            if steps:
+                self._failures.on_success()
             return steps is not None
         except NetworkError as error:
             self._disconnect()
             self._reconnect_at = self._runtime.now() + RECONNECT_PAUSE_SECONDS
             if not self.closed:
                 stream.abandon_node(error)
+                self._failures.on_break(error)
             return False
         except self._runtime.cancellation:
             raise
@@ -126,8 +131,15 @@ class Subscription:
         await self._runtime.sleep(max(min(self._reconnect_at, deadline) - self._runtime.now(), 0))
         if self._runtime.now() >= self._reconnect_at:
             self._reconnect_at = self._runtime.now() + RECONNECT_PAUSE_SECONDS
-            with suppress(UnavailableError):
+            try:
                 await self._connect(max(deadline, self._runtime.now() + MIN_RECONNECT_SECONDS))
+            except QuorateError as error:
+                if not may_pass(error, self.calls.credentials):
+                    raise
+                if not self.closed:
+                    self._failures.on_failure(error)
+                if isinstance(error, RejectedError):
+                    self._reconnect_at = self._runtime.now() + REFUSED_PAUSE_SECONDS
 
     async def _connect(self, deadline: float) -> None:
         if self.closed:

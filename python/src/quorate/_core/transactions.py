@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Awaitable
 from typing import Callable, TypeVar
 
-from .._errors import ConditionFailedError, QuorateError
+from .._errors import ConditionFailedError, QuorateError, UnavailableError, UnknownOutcomeError
 from .._operations import Op, Quorum, checked_key, to_bytes
 from .._signals import reraise_if_from_handler
 from .._values import Entry, Revision
 from .backoff import Backoff
+from .key_queues import Place
 from .store import Store
 
 T = TypeVar("T")
@@ -91,17 +93,61 @@ class Attempt:
         return sorted(batch.values(), key=lambda item: not item._needs_revision())
 
 
-async def transact(store: Store, function: Callable[[Attempt], Awaitable[T]], w: Quorum) -> T:
-    runtime = store.calls.runtime
-    backoff = Backoff(runtime, runtime.now() + store.calls.timeout)
-    while True:
+class _Transaction:
+    """The timeout for conflicts starts with the first one, and stands still while those ahead in a queue are served."""
+
+    def __init__(self, store: Store, w: Quorum) -> None:
+        self._store = store
+        self._w = w
+        self._runtime = store.calls.runtime
+        self._backoff = Backoff(self._runtime, math.inf)
+        self._deadline = math.inf
+        self._place: Place | None = None
+
+    async def run(self, function: Callable[[Attempt], Awaitable[T]], key: str | None) -> T:
+        """`key` is what the function will write, if that is known. Otherwise, only a conflict makes it queue."""
         try:
-            return await Attempt(store, w).run(function)
-        except _ConflictError as conflict:
-            if not await backoff.pause():
-                raise ConditionFailedError(
-                    f"there were conflicts until the timeout, last on the key {conflict}"
-                ) from None
+            while True:
+                if key is not None:
+                    await self._take_turn(key)
+                try:
+                    return await self._attempt(function)
+                except _ConflictError as conflict:
+                    key = str(conflict)
+                await self._on_conflict(key)
+        finally:
+            if self._place:
+                self._place.leave()
+
+    async def _take_turn(self, key: str) -> None:
+        if self._place and self._place.key != key:
+            self._place.leave()
+        if not self._place or self._place.has_left:
+            self._place = self._store.queues.new_place(key)
+            self._deadline += await self._place.wait(self._store.calls.timeout)
+
+    async def _attempt(self, function: Callable[[Attempt], Awaitable[T]]) -> T:
+        is_served = True
+        try:
+            return await Attempt(self._store, self._w).run(function)
+        except (_ConflictError, UnavailableError, UnknownOutcomeError, self._runtime.cancellation):
+            is_served = False
+            raise
+        finally:
+            if is_served and self._place:
+                self._place.on_served()
+
+    async def _on_conflict(self, key: str) -> None:
+        now = self._runtime.now()
+        if self._deadline == math.inf:
+            self._deadline = now + self._store.calls.timeout
+        if now >= self._deadline:
+            raise ConditionFailedError(f"there were conflicts until the timeout, last on the key {key}")
+        await self._backoff.pause()
+
+
+async def transact(store: Store, function: Callable[[Attempt], Awaitable[T]], w: Quorum) -> T:
+    return await _Transaction(store, w).run(function, None)
 
 
 async def update(
@@ -113,4 +159,4 @@ async def update(
         attempt.write(Op.put(key, value, ttl="keep" if entry else None))
         return value
 
-    return await transact(store, replace, w)
+    return await _Transaction(store, w).run(replace, checked_key(key))
