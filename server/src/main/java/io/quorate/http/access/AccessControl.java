@@ -25,10 +25,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AccessControl {
 
+  private static final AsciiString BEARER_CHALLENGE =
+      Response.field(HttpHeaderNames.WWW_AUTHENTICATE, "Bearer realm=\"quorate\"");
+
   /** The Basic challenge makes browsers prompt for a login; the password is the token. */
   private static final AsciiString CHALLENGES =
       Response.field(HttpHeaderNames.WWW_AUTHENTICATE, "Basic realm=\"quorate\", charset=\"UTF-8\"")
-          .concat(Response.field(HttpHeaderNames.WWW_AUTHENTICATE, "Bearer realm=\"quorate\""));
+          .concat(BEARER_CHALLENGE);
 
   private static final String LOST_IN_REDIRECT =
       "; most HTTP clients drop it when a follower redirects them, so call the leader directly, or"
@@ -146,7 +149,13 @@ public final class AccessControl {
             : "there is no token" + adviceWithoutToken;
     return exchange
         .refusal(Problem.of(HttpResponseStatus.UNAUTHORIZED, needed + ", and " + reason))
-        .with(CHALLENGES);
+        .with(hasBearerToken(exchange) ? BEARER_CHALLENGE : CHALLENGES);
+  }
+
+  /** A login prompt would hide the 401 from a script that can replace its token. */
+  private static boolean hasBearerToken(Exchange exchange) {
+    return exchange.authorizations().stream()
+        .anyMatch(value -> value.regionMatches(true, 0, "Bearer", 0, "Bearer".length()));
   }
 
   private static Response forbidden(Exchange exchange, String reason) {

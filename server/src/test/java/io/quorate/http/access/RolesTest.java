@@ -171,6 +171,24 @@ final class RolesTest {
     everyRouteIsOpenToItsRolesOnly(new TestFollower());
   }
 
+  @Test
+  void aRefusedBearerTokenMakesNoBrowserPromptForALogin() {
+    assertThat(rawRefusal(authorization("unknown")))
+        .contains("Bearer realm")
+        .doesNotContain("Basic realm");
+    assertThat(rawRefusal()).contains("Bearer realm", "Basic realm");
+    assertThat(rawRefusal("Authorization: Basic YTpi")).contains("Basic realm");
+  }
+
+  private String rawRefusal(String... headers) {
+    var options = TestOptions.withTestRoutes();
+    Wire wire = new Wire(HttpServer.routes(leader, options), options, credentials);
+    wire.send(Wire.request("GET", "/v1/kv/key", "", headers));
+    String response = new String(wire.received(), StandardCharsets.ISO_8859_1);
+    wire.channel.close();
+    return response;
+  }
+
   /** The table of docs/operate/access.md. To change it, copy the rows that this test expects. */
   @Test
   void documentationListsWhatEachRouteNeeds() throws IOException {
