@@ -1,5 +1,7 @@
 package io.quorate.client;
 
+import org.jspecify.annotations.Nullable;
+
 /** Deletes a key that would otherwise stay until its time to live has passed. */
 final class Cleanup {
 
@@ -7,27 +9,27 @@ final class Cleanup {
 
   /**
    * Runs repeatable calls to their end, even on an interrupted thread, which stays interrupted.
-   * Returns false after any other failure, which leaves the key to expire.
+   * Returns any other failure, which leaves the key to expire, or else null.
    */
-  static boolean run(Runnable calls) {
+  static @Nullable QuorateException run(Runnable calls) {
     boolean interrupted = Thread.interrupted();
-    boolean succeeded = succeeds(calls);
-    while (!succeeded && Thread.interrupted()) {
+    QuorateException failure = attempt(calls);
+    while (failure != null && Thread.interrupted()) {
       interrupted = true;
-      succeeded = succeeds(calls);
+      failure = attempt(calls);
     }
     if (interrupted) {
       Thread.currentThread().interrupt();
     }
-    return succeeded;
+    return failure;
   }
 
-  private static boolean succeeds(Runnable calls) {
+  private static @Nullable QuorateException attempt(Runnable calls) {
     try {
       calls.run();
-      return true;
+      return null;
     } catch (QuorateException failed) {
-      return false;
+      return failed;
     }
   }
 }

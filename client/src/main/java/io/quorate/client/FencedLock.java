@@ -1,14 +1,16 @@
 package io.quorate.client;
 
+import io.quorate.client.call.Failures;
 import io.quorate.client.lock.Renewer;
+import io.quorate.client.lock.Turns;
 import io.quorate.client.lock.Validity;
+import io.quorate.client.thread.Warnings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,18 +21,25 @@ import org.jspecify.annotations.Nullable;
  * to the cluster through {@link #write}, and pass {@link #token} to other systems.
  */
 public final class FencedLock implements AutoCloseable {
+
+  /** The work that {@link QuorateClient#withLock} does under a lock. */
+  @FunctionalInterface
+  public interface Task<T extends @Nullable Object, E extends Exception> {
+    /** Runs once. The thread is interrupted if the lock is lost or the client is closed. */
+    T run(FencedLock lock) throws E, InterruptedException;
+  }
+
   private final LockCalls calls;
   private final LockClaim claim;
   private final long token;
   private final Validity validity;
   private final Releaser releaser;
+  private final Warnings warnings;
 
   /**
-   * The end of the last turn. Writes of the key take turns, because each needs the revision of the
-   * one before. A monitor would block the thread that all renewals share.
+   * Renewals go first: writes whose own conditions fail do not renew, and could outlast the lock.
    */
-  private final AtomicReference<CompletableFuture<?>> lastTurn =
-      new AtomicReference<>(CompletableFuture.completedFuture(null));
+  private final Turns turns = new Turns();
 
   /** The latest known revision of the lock's key. Used only during a turn. */
   private Revision revision;
@@ -41,11 +50,12 @@ public final class FencedLock implements AutoCloseable {
     this.token = acquired.version();
     this.revision = acquired;
     this.validity = validity;
-    this.releaser = new Releaser(validity, claim.quorum(), this::deleteInTurn);
+    this.warnings = new Warnings(calls.caller().threads().callbacks(), "the lock " + claim.name());
+    this.releaser = new Releaser(validity, claim.quorum(), warnings, this::deleteInTurn);
   }
 
   FencedLock start() {
-    Renewer.start(calls.dispatcher().threads(), validity, claim.ttl(), this::renewInTurn);
+    Renewer.start(calls.dispatcher().threads(), validity, claim.ttl(), warnings, this::renewInTurn);
     return this;
   }
 
@@ -84,25 +94,34 @@ public final class FencedLock implements AutoCloseable {
    */
   public WriteResult write(List<Operation> operations) {
     if (isHeld()) {
-      CompletableFuture<?> turn = awaitTurn();
+      long joinedNanos = System.nanoTime();
+      CompletableFuture<Void> turn = turns.joinLast();
       try {
+        turn.join();
+        if (isHeld() && turns.stalledNanos(joinedNanos) > calls.timeout().toNanos()) {
+          throw Failures.waitedTooLong();
+        }
         WriteResult result = writeFenced(operations);
         if (result != null) {
           return result;
         }
       } finally {
-        turn.complete(null);
+        turns.leave(turn);
       }
     }
     validity.end();
-    throw new LockLostException("the lock " + claim.name() + " is no longer held");
+    throw lost();
   }
 
-  /** Returns the end of the caller's turn, which the caller must complete. */
-  private CompletableFuture<?> awaitTurn() {
-    CompletableFuture<?> turn = new CompletableFuture<>();
-    lastTurn.getAndSet(turn).join();
-    return turn;
+  /** Throws if the lock has ended without a release. */
+  void checkNotLost() {
+    if (!isHeld() && !releaser.isReleased()) {
+      throw lost();
+    }
+  }
+
+  private LockLostException lost() {
+    return new LockLostException("the lock " + claim.name() + " is no longer held");
   }
 
   /** Null if the lock is lost. */
@@ -113,6 +132,7 @@ public final class FencedLock implements AutoCloseable {
       batch.addAll(operations);
       try {
         WriteResult result = calls.batch(batch);
+        turns.onServed();
         revision =
             new Revision(
                 result.revision().epoch(),
@@ -121,6 +141,7 @@ public final class FencedLock implements AutoCloseable {
         validity.extend(sentNanos);
         return result;
       } catch (ConditionFailedException failed) {
+        turns.onServed();
         if (failed.index() > 0) {
           throw new ConditionFailedException(
               String.valueOf(failed.getMessage()), failed.index() - 1, failed.isLeaseMissing());
@@ -137,11 +158,8 @@ public final class FencedLock implements AutoCloseable {
   }
 
   private CompletionStage<?> renewInTurn() {
-    CompletableFuture<?> turn = new CompletableFuture<>();
-    return lastTurn
-        .getAndSet(turn)
-        .thenCompose(previous -> renew())
-        .whenComplete((result, failure) -> turn.complete(null));
+    CompletableFuture<Void> turn = turns.joinFirst();
+    return turn.thenCompose(begun -> renew()).whenComplete((result, failure) -> turns.leave(turn));
   }
 
   private CompletionStage<Void> renew() {
@@ -185,11 +203,12 @@ public final class FencedLock implements AutoCloseable {
   }
 
   private void deleteInTurn() {
-    CompletableFuture<?> turn = awaitTurn();
+    CompletableFuture<Void> turn = turns.joinFirst();
     try {
+      turn.join();
       calls.release(revision);
     } finally {
-      turn.complete(null);
+      turns.leave(turn);
     }
   }
 }

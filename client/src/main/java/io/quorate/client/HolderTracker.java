@@ -29,12 +29,7 @@ final class HolderTracker {
       QuorateClient client, Watches watches, String name, Consumer<Optional<String>> listener) {
     CopyEntries entries = new CopyEntries();
     Watch watch =
-        new Watch(
-            watches.openCopy(
-                WatchFilter.key(name),
-                after -> read(client, name),
-                entries,
-                /* outlastsRefusedToken= */ false));
+        new Watch(watches.openCopy(WatchFilter.key(name), after -> read(client, name), entries));
     try {
       entries.addListener(new HolderTracker(listener)::onChange);
       return watch;

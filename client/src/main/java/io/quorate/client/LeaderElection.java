@@ -5,13 +5,11 @@ import io.quorate.client.call.Failures;
 import io.quorate.client.call.Retries;
 import io.quorate.client.thread.ClientThreads;
 import io.quorate.client.thread.Completion;
+import io.quorate.client.thread.Warnings;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One candidate in an election among applications. On a thread of its own, it waits for a lock,
@@ -48,21 +46,10 @@ public final class LeaderElection implements AutoCloseable {
   private final Quorum quorum;
   private final Task task;
   private final Thread thread;
-  private final ClientThreads threads;
-  private final boolean awaitsNewToken;
+  private final TaskThread taskThread;
+  private final Caller caller;
+  private final Warnings warnings;
   private final Completion done;
-
-  /** Opens when the thread has released its last lock. */
-  private final CountDownLatch ended = new CountDownLatch(1);
-
-  /** Until when the task may run once the election is stopped. Written before {@link #stopped}. */
-  private volatile long graceEndNanos;
-
-  /** The lock while the task runs. Guarded by this. */
-  private @Nullable FencedLock term;
-
-  /** Written under this. */
-  private volatile boolean stopped;
 
   LeaderElection(
       QuorateClient client,
@@ -79,10 +66,16 @@ public final class LeaderElection implements AutoCloseable {
     this.ttl = ttl;
     this.quorum = quorum;
     this.task = Objects.requireNonNull(task, "task");
-    this.threads = caller.threads();
-    this.awaitsNewToken = caller.hasTokenSource();
+    this.caller = caller;
+    ClientThreads threads = caller.threads();
+    this.warnings = new Warnings(threads.callbacks(), "the candidate for " + name);
     this.done = new Completion(threads.callbacks());
     this.thread = threads.create("election", this::run);
+    this.taskThread = new TaskThread(thread, threads, client.timeout());
+  }
+
+  TaskThread taskThread() {
+    return taskThread;
   }
 
   void start() {
@@ -94,8 +87,8 @@ public final class LeaderElection implements AutoCloseable {
   }
 
   /** Whether this candidate leads now, as {@link FencedLock#isHeld}. */
-  public synchronized boolean isLeader() {
-    return term != null && term.isHeld();
+  public boolean isLeader() {
+    return taskThread.holdsLock();
   }
 
   /**
@@ -109,8 +102,8 @@ public final class LeaderElection implements AutoCloseable {
 
   private void run() {
     try {
-      while (!stopped) {
-        if (!runTerm() && !stopped) {
+      while (!taskThread.isStopped()) {
+        if (!runTerm() && !taskThread.isStopped()) {
           Retries.sleep(PAUSE_AFTER_FAILURE_MILLIS);
         }
       }
@@ -119,35 +112,25 @@ public final class LeaderElection implements AutoCloseable {
       log("the election " + name + " has failed", failure);
       done.complete(failure);
     } finally {
-      ended.countDown();
+      taskThread.end();
     }
   }
 
   /** Returns false after a failure that may pass. */
   private boolean runTerm() {
     try (FencedLock lock = client.tryLock(name, value, ttl, Locks.FOREVER, quorum).orElseThrow()) {
-      return begin(lock) && lead(lock);
-    } catch (UnavailableException | InterruptedException notElected) {
+      warnings.onSuccess();
+      return taskThread.beginTerm(lock) && lead(lock);
+    } catch (InterruptedException stopped) {
       return false;
-    } catch (RejectedException refused) {
-      if (refused.status() < 500 && !(refused.status() == 401 && awaitsNewToken)) {
-        throw refused;
+    } catch (UnavailableException | RejectedException failure) {
+      if (failure instanceof RejectedException refusal && !caller.canPass(refusal)) {
+        throw refusal;
       }
-      return false; // the store or a disk is full, or the token is about to be replaced
-    }
-  }
-
-  private synchronized boolean begin(FencedLock lock) {
-    if (!stopped) {
-      term = lock;
-      lock.releaser().whenEnded(() -> interruptDuring(lock));
-    }
-    return !stopped;
-  }
-
-  private synchronized void interruptDuring(FencedLock lock) {
-    if (lock.equals(term)) {
-      thread.interrupt();
+      if (!taskThread.isStopped()) {
+        warnings.onFailure("cannot request its lock, and keeps trying", failure);
+      }
+      return false;
     }
   }
 
@@ -156,55 +139,18 @@ public final class LeaderElection implements AutoCloseable {
       task.lead(lock);
       return true;
     } catch (Throwable failure) {
-      if (lock.isHeld() && !stopped) {
+      if (lock.isHeld() && !taskThread.isStopped()) {
         log("the leader of " + name + " resigns, because its task has failed", failure);
       }
       return !lock.isHeld();
     } finally {
-      synchronized (this) {
-        term = null;
-        Thread.interrupted(); // an interrupt was meant for this term only
-      }
+      taskThread.endTerm();
+      Thread.interrupted(); // any interrupt was meant for this term only
     }
   }
 
   private static void log(String message, Throwable cause) {
     System.getLogger("io.quorate.client").log(Level.WARNING, message, cause);
-  }
-
-  synchronized void stop() {
-    if (!stopped) {
-      long graceNanos = client.timeout().toNanos();
-      graceEndNanos = System.nanoTime() + graceNanos;
-      stopped = true;
-      thread.interrupt();
-      threads.schedule(() -> threads.callbacks().executeFirst(this::resign), graceNanos);
-    }
-  }
-
-  private void awaitEnd() {
-    boolean interrupted = false;
-    while (ended.getCount() > 0 && graceEndNanos - System.nanoTime() > 0) {
-      try {
-        ended.await(graceEndNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
-      } catch (InterruptedException kept) {
-        interrupted = true;
-      }
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
-  /** A task that has swallowed its interrupt would otherwise lead forever. */
-  private void resign() {
-    FencedLock last;
-    synchronized (this) {
-      last = term;
-    }
-    if (last != null) {
-      last.releaser().resign();
-    }
   }
 
   /**
@@ -214,10 +160,9 @@ public final class LeaderElection implements AutoCloseable {
    */
   @Override
   public void close() {
-    stop();
-    if (!Thread.currentThread().equals(thread)) {
-      awaitEnd();
-      resign();
+    taskThread.stop();
+    if (!taskThread.isCurrent()) {
+      taskThread.awaitEnd();
     }
   }
 }

@@ -1,13 +1,16 @@
 package io.quorate.client;
 
 import io.quorate.client.call.Call;
+import io.quorate.client.call.Caller;
 import io.quorate.client.call.Calls;
 import io.quorate.client.call.Dispatcher;
 import io.quorate.client.call.Retries;
 import io.quorate.client.lock.Renewer;
 import io.quorate.client.lock.Validity;
+import io.quorate.client.thread.Warnings;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -29,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 public final class Lease implements AutoCloseable {
 
   private final Calls calls;
+  private final Caller caller;
   private final Dispatcher dispatcher;
   private final String key;
   private final Duration ttl;
@@ -47,9 +51,11 @@ public final class Lease implements AutoCloseable {
 
   private final Validity validity;
   private final Releaser releaser;
+  private final Warnings warnings;
 
   private Lease(
       Calls calls,
+      Caller caller,
       Dispatcher dispatcher,
       String key,
       Duration ttl,
@@ -57,18 +63,21 @@ public final class Lease implements AutoCloseable {
       Quorum quorum,
       Duration timeout) {
     this.calls = calls;
+    this.caller = caller;
     this.dispatcher = dispatcher;
     this.key = key;
     this.ttl = ttl;
     this.grace = grace;
     this.quorum = quorum;
     this.validity = create(new Retries(timeout));
-    this.releaser = new Releaser(validity, quorum, this::revoke);
+    this.warnings = new Warnings(caller.threads().callbacks(), "the lease " + key);
+    this.releaser = new Releaser(validity, quorum, warnings, this::revoke);
   }
 
   /** Creates the key, and starts to renew it. */
   static Lease open(
       Calls calls,
+      Caller caller,
       Dispatcher dispatcher,
       String key,
       Duration ttl,
@@ -83,8 +92,8 @@ public final class Lease implements AutoCloseable {
       throw new IllegalArgumentException(
           "the grace period of a lease is from a second to a year, not " + grace);
     }
-    Lease lease = new Lease(calls, dispatcher, key, ttl, grace, quorum, timeout);
-    Renewer.start(dispatcher.threads(), lease.validity, ttl, lease::renew);
+    Lease lease = new Lease(calls, caller, dispatcher, key, ttl, grace, quorum, timeout);
+    Renewer.start(dispatcher.threads(), lease.validity, ttl, lease.warnings, lease::renew);
     return lease;
   }
 
@@ -105,7 +114,15 @@ public final class Lease implements AutoCloseable {
               System.nanoTime(),
               /* resumable= */ !grace.isZero(),
               dispatcher.threads().callbacks());
-      revision = dispatcher.run(guarded(put)).revision();
+      try {
+        revision = dispatcher.run(guarded(put)).revision();
+      } catch (ConditionFailedException failed) {
+        if (!put.item.failsForGood()) {
+          throw failed;
+        }
+        put = put.ifAbsent(); // the key of the last round has expired meanwhile
+        continue;
+      }
       if (created.remainingNanos() > ttl.toNanos() / 2) {
         return created;
       }
@@ -140,8 +157,8 @@ public final class Lease implements AutoCloseable {
    *
    * <p>Without a grace period, failing renewals complete this before the cluster deletes the keys.
    * With one, the client goes on until the cluster reports the lease gone, or denies access to it
-   * while it is not {@linkplain #isAlive alive}. A client that is cut off thus finds out only after
-   * the keys are deleted.
+   * for good while it is not {@linkplain #isAlive alive}. A client that is cut off thus finds out
+   * only after the keys are deleted.
    */
   public CompletableFuture<Void> ended() {
     return validity.ended();
@@ -162,6 +179,19 @@ public final class Lease implements AutoCloseable {
     return dispatcher.run(calls.write(Operation.put(attachedKey, value).lease(this), quorum));
   }
 
+  /** Applies the puts in one batch, or else closes the lease. */
+  Lease attachOrClose(List<Operation> puts) {
+    try {
+      if (!puts.isEmpty()) {
+        dispatcher.run(calls.batch(puts.stream().map(put -> put.lease(this)).toList(), quorum));
+      }
+      return this;
+    } catch (RuntimeException | Error failure) {
+      close();
+      throw failure;
+    }
+  }
+
   private CompletionStage<?> renew() {
     long sentNanos = System.nanoTime();
     return dispatcher
@@ -171,7 +201,15 @@ public final class Lease implements AutoCloseable {
               revision = renewed.revision();
               validity.extend(sentNanos);
             })
-        .exceptionallyCompose(failure -> endIfLost());
+        .exceptionallyCompose(
+            failure -> endIfLost().thenCompose(checked -> unlessConflict(failure)));
+  }
+
+  /** A conflict is no failure, because {@link #endIfLost} has resolved it. */
+  private static CompletionStage<Void> unlessConflict(Throwable failure) {
+    return failure.getCause() instanceof ConditionFailedException
+        ? CompletableFuture.completedFuture(null)
+        : CompletableFuture.failedFuture(failure);
   }
 
   private CompletionStage<Void> endIfLost() {
@@ -191,6 +229,7 @@ public final class Lease implements AutoCloseable {
     if (failure instanceof CompletionException
         && failure.getCause() instanceof RejectedException rejected
         && (rejected.status() == 401 || rejected.status() == 403)
+        && !caller.canPass(rejected)
         && !isAlive()) {
       validity.endSoon();
     }

@@ -9,13 +9,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The locks that one client holds or waits for, its leases and its elections. Thread-safe. */
+/** The locks that one client holds or waits for, its leases and its tasks. Thread-safe. */
 final class Locks {
 
   static final Duration FOREVER = Duration.ofDays(Integer.MAX_VALUE);
+
+  private static final int REGISTRATION_THREADS = 4;
 
   /** A waiting thread. Keeps the interrupt from {@link #close} apart from the application's. */
   private static final class Waiter {
@@ -48,17 +51,23 @@ final class Locks {
     }
   }
 
+  /** Creates lost registrations again. Its queue has at most one task for each. */
+  final Executor registrations;
+
   private final ClientThreads threads;
+  private final Duration timeout;
   private final Set<Releaser> held = ConcurrentHashMap.newKeySet();
-  private final Set<LeaderElection> elections = ConcurrentHashMap.newKeySet();
+  private final Set<TaskThread> tasks = ConcurrentHashMap.newKeySet();
 
   /** Guarded by this, like the next field. */
   private final Set<Waiter> waiting = new HashSet<>();
 
   private boolean closed;
 
-  Locks(ClientThreads threads) {
+  Locks(ClientThreads threads, Duration timeout) {
     this.threads = threads;
+    this.timeout = timeout;
+    this.registrations = threads.newPool("registration", REGISTRATION_THREADS);
   }
 
   Optional<FencedLock> acquire(String name, LockWait wait) throws InterruptedException {
@@ -119,6 +128,10 @@ final class Locks {
     waiting.remove(waiter);
   }
 
+  synchronized boolean isClosed() {
+    return closed;
+  }
+
   private synchronized void checkOpen() {
     if (closed) {
       throw Failures.closed();
@@ -129,18 +142,52 @@ final class Locks {
     checkOpen();
     reserveThreads();
     election.start();
-    elections.add(election);
-    election.done().whenComplete((result, failure) -> elections.remove(election));
+    tasks.add(election.taskThread());
+    election.done().whenComplete((result, failure) -> tasks.remove(election.taskThread()));
     return election;
+  }
+
+  /** Runs a task on the calling thread, and then releases its lock. */
+  <T extends @Nullable Object, E extends Exception> T run(
+      FencedLock lock, FencedLock.Task<T, E> task) throws E, InterruptedException {
+    TaskThread thread = new TaskThread(Thread.currentThread(), threads, timeout);
+    try {
+      synchronized (this) {
+        checkOpen();
+        tasks.add(thread);
+        thread.beginTerm(lock);
+      }
+      T result = task.run(lock);
+      lock.checkNotLost();
+      return result;
+    } catch (InterruptedException interrupted) {
+      lock.checkNotLost();
+      throw interrupted;
+    } finally {
+      thread.endTerm();
+      lock.close();
+      thread.end();
+      tasks.remove(thread);
+    }
+  }
+
+  /** Whether the calling thread runs a task, which {@link #close} would wait for. */
+  boolean isInTask() {
+    return tasks.stream().anyMatch(TaskThread::isCurrent);
+  }
+
+  /** Refuses new locks and leases, and tells all tasks and waiters to stop. */
+  synchronized void stop() {
+    tasks.forEach(TaskThread::stop);
+    waiting.forEach(Waiter::wake);
+    closed = true;
   }
 
   /** Ends the waits first, so that none gets a lock when the client can no longer release it. */
   void close() {
     List<Waiter> waiters;
     synchronized (this) {
-      closed = true;
-      elections.forEach(LeaderElection::stop);
-      waiting.forEach(Waiter::wake);
+      stop();
       waiters = List.copyOf(waiting);
     }
     for (Waiter waiter : waiters) {
@@ -149,7 +196,7 @@ final class Locks {
         waiter.ended.join();
       }
     }
-    elections.forEach(LeaderElection::close);
+    tasks.forEach(TaskThread::awaitEnd);
     releaseAll();
   }
 
@@ -159,8 +206,8 @@ final class Locks {
     for (Releaser releaser : held) {
       String quorum = releaser.quorum().toString();
       if (failedQuorums.contains(quorum)) {
-        releaser.resign();
-      } else if (!releaser.release()) {
+        releaser.abandon("the release of another key has failed");
+      } else if (!releaser.isAbandoned() && !releaser.release()) {
         failedQuorums.add(quorum);
       }
     }

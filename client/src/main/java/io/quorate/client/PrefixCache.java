@@ -33,8 +33,7 @@ public final class PrefixCache implements AutoCloseable {
         watches.openCopy(
             WatchFilter.prefix(prefix),
             after -> client.page(prefix, after, Calls.MAX_PAGE, /* values= */ true),
-            entries,
-            /* outlastsRefusedToken= */ true);
+            entries);
     this.watch = new Watch(subscription);
   }
 

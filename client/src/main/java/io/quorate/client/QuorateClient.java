@@ -7,7 +7,6 @@ import io.quorate.client.call.ClusterReader;
 import io.quorate.client.call.Dispatcher;
 import io.quorate.client.call.PagingIterator;
 import io.quorate.client.call.Reporter;
-import io.quorate.client.call.Retries;
 import io.quorate.client.call.Shutdown;
 import io.quorate.client.cluster.Router;
 import io.quorate.client.http.Credentials;
@@ -61,6 +60,7 @@ public final class QuorateClient implements AutoCloseable {
 
   private final AsyncClient async;
   private final Watches watches;
+  private final Conflicts conflicts;
 
   /** What {@link #close} has to close. */
   private final Locks locks;
@@ -84,7 +84,8 @@ public final class QuorateClient implements AutoCloseable {
     this.dispatcher = new Dispatcher(transport, router, caller, calls, timeout);
     this.cluster = new ClusterReader(transport, router, caller, timeout);
     this.watches = new Watches(caller, timeout);
-    this.locks = new Locks(threads);
+    this.locks = new Locks(threads, timeout);
+    this.conflicts = new Conflicts(timeout);
     this.async = new AsyncClient(this, calls, dispatcher);
     this.shutdown = new Shutdown(threads, transport, dispatcher);
   }
@@ -221,7 +222,7 @@ public final class QuorateClient implements AutoCloseable {
    * @throws UnknownOutcomeException if the commit may have been applied
    */
   public <T extends @Nullable Object> T transact(Function<Transaction, T> function, Quorum quorum) {
-    return Transaction.run(this, function, quorum);
+    return conflicts.run(() -> new Transaction(this).attempt(function, quorum));
   }
 
   /** As {@link #deletePrefix(String, Quorum)}, with the cluster's write quorum. */
@@ -258,28 +259,29 @@ public final class QuorateClient implements AutoCloseable {
 
   /**
    * Replaces the value with a function of it, loses no concurrent update, and returns the new
-   * value. The time to live is kept. For several keys, use {@link #transact(Function, Quorum)}.
+   * value. The time to live is kept. Calls of this client that conflict take turns. For several
+   * keys, use {@link #transact(Function, Quorum)}.
    *
    * @param function called again whenever another client was faster
    * @throws ConditionFailedException if others were faster until the timeout
    * @throws UnknownOutcomeException if the write may have been applied
    */
   public byte[] update(String key, Function<Optional<KeyValue>, byte[]> function, Quorum quorum) {
-    Retries retries = new Retries(timeout);
-    while (true) {
-      Optional<KeyValue> current = get(key);
-      byte[] next = function.apply(current);
-      Operation put = Operation.put(key, next);
-      try {
-        write(
-            current.isEmpty() ? put.ifAbsent() : put.keepTtl().ifMatch(current.get().revision()),
-            quorum);
-        return next;
-      } catch (ConditionFailedException overtaken) {
-        if (!retries.pause()) {
-          throw overtaken;
-        }
-      }
+    return conflicts.run(key, () -> tryUpdate(key, function, quorum));
+  }
+
+  private byte[] tryUpdate(String key, Function<Optional<KeyValue>, byte[]> function, Quorum quorum)
+      throws ConflictException {
+    Optional<KeyValue> current = get(key);
+    byte[] next = function.apply(current);
+    Operation put = Operation.put(key, next);
+    try {
+      write(
+          current.isEmpty() ? put.ifAbsent() : put.keepTtl().ifMatch(current.get().revision()),
+          quorum);
+      return next;
+    } catch (ConditionFailedException overtaken) {
+      throw new ConflictException(key, overtaken);
     }
   }
 
@@ -339,8 +341,8 @@ public final class QuorateClient implements AutoCloseable {
   }
 
   /**
-   * A follower's value, which is at least as new as every write of this client and every value that
-   * it has got. Reads the leader if no follower has that within a second.
+   * A follower's value, which is at least as new as every write of this client and every result of
+   * its gets, also an absent key. Reads the leader if no follower has that within a second.
    */
   public Optional<KeyValue> getFromFollower(String key) {
     return dispatcher.run(calls.getFromFollower(key));
@@ -471,7 +473,44 @@ public final class QuorateClient implements AutoCloseable {
    * @throws RejectedException for a grace period while a node is of release 1.1 or earlier
    */
   public Lease lease(String name, Duration ttl, Duration grace, Quorum quorum) {
-    return locks.open(() -> Lease.open(calls, dispatcher, name, ttl, grace, quorum, timeout));
+    return locks.open(
+        () -> Lease.open(calls, caller, dispatcher, name, ttl, grace, quorum, timeout));
+  }
+
+  /** As {@link #register(String, Duration, Duration, Map)}, without a grace period. */
+  public Registration register(String name, Duration ttl, Map<String, String> values) {
+    return register(name, ttl, Duration.ZERO, values);
+  }
+
+  /**
+   * As {@link #register(String, Duration, Duration, Map, Quorum)}, with the cluster's write quorum.
+   */
+  public Registration register(
+      String name, Duration ttl, Duration grace, Map<String, String> values) {
+    return register(name, ttl, grace, values, Quorum.DEFAULT);
+  }
+
+  /**
+   * Creates a {@linkplain #lease(String, Duration, Duration, Quorum) lease}, attaches the values in
+   * one batch, and does both again whenever the lease is lost. If the name is in use, as after a
+   * crash of this service, the call waits for that lease to expire.
+   *
+   * @param values by key
+   * @throws ConditionFailedException if the name is still in use after the time to live, the grace
+   *     period and the timeout
+   */
+  public Registration register(
+      String name, Duration ttl, Duration grace, Map<String, String> values, Quorum quorum) {
+    List<Operation> puts =
+        values.entrySet().stream()
+            .map(each -> Operation.put(each.getKey(), each.getValue()))
+            .toList();
+    return Registration.open(
+        locks,
+        caller.threads(),
+        name,
+        ttl.plus(grace).plus(timeout),
+        () -> lease(name, ttl, grace, quorum).attachOrClose(puts));
   }
 
   /**
@@ -510,6 +549,19 @@ public final class QuorateClient implements AutoCloseable {
     LockClaim claim = LockClaim.of(name, value, ttl, quorum);
     LockCalls requests = new LockCalls(claim, calls, caller, dispatcher, timeout);
     return locks.acquire(name, new LockWait(this, requests, wait));
+  }
+
+  /**
+   * Takes a {@link #lock}, runs the task on the calling thread, releases the lock, and returns the
+   * task's result. Choose this if another thread may {@link #close} the client, such as a shutdown
+   * hook: the lock is then kept until the task has ended.
+   *
+   * @throws LockLostException if the lock was lost before the task returned. The task's effects
+   *     remain
+   */
+  public <T extends @Nullable Object, E extends Exception> T withLock(
+      String name, Duration ttl, FencedLock.Task<T, E> task) throws E, InterruptedException {
+    return locks.run(lock(name, ttl), task);
   }
 
   /** The value of the lock's holder, or of the election's leader; empty if there is no holder. */
@@ -576,12 +628,21 @@ public final class QuorateClient implements AutoCloseable {
    * Any thread may call this, also a callback or a shutdown hook. Later calls fail with an {@link
    * UnavailableException}.
    *
+   * <p>First, the tasks of {@link #withLock} and {@link #campaign} are interrupted. They keep their
+   * locks, and can use the client, until they end or the timeout has passed. Within such a task,
+   * this method returns at once, and the rest follows in the background.
+   *
    * <p>Calls that are running make no further attempt. Requests in flight and running callbacks get
    * two seconds. Then the requests fail, and the callbacks are interrupted. A thread of the client
    * does not wait for that.
    */
   @Override
   public void close() {
+    if (locks.isInTask()) {
+      locks.stop();
+      caller.threads().start("close", this::close);
+      return;
+    }
     locks.close();
     watches.close();
     dispatcher.close();

@@ -1,7 +1,9 @@
 package io.quorate.client;
 
 import io.quorate.client.lock.Validity;
+import io.quorate.client.thread.Warnings;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Deletes the key of a lock or a lease, once. Every caller waits for that: the end of the validity
@@ -11,6 +13,7 @@ final class Releaser {
 
   private final Validity validity;
   private final Quorum quorum;
+  private final Warnings warnings;
   private final Runnable delete;
 
   /** Completes when nothing is left to do, with false if the delete has failed. */
@@ -20,14 +23,20 @@ final class Releaser {
   private volatile boolean resigned;
 
   private volatile boolean released;
+  private final AtomicBoolean abandoned = new AtomicBoolean();
 
-  Releaser(Validity validity, Quorum quorum, Runnable delete) {
+  Releaser(Validity validity, Quorum quorum, Warnings warnings, Runnable delete) {
     this.validity = validity;
     this.quorum = quorum;
+    this.warnings = warnings;
     this.delete = delete;
     validity.whenEnded(
         () -> {
           if (!resigned) {
+            warnings.add(
+                validity.remainingNanos() > 0
+                    ? "is lost: its key was deleted or replaced"
+                    : "is lost: it was not renewed in time");
             done.complete(true);
           }
         });
@@ -52,7 +61,18 @@ final class Releaser {
   }
 
   /** Ends the validity and the renewals. The key stays until {@link #release}, or its expiry. */
-  void resign() {
+  void abandon(String reason) {
+    if (!abandoned.getAndSet(true) && !validity.hasEnded()) {
+      warnings.add("is left to expire: " + reason);
+    }
+    resign();
+  }
+
+  boolean isAbandoned() {
+    return abandoned.get();
+  }
+
+  private void resign() {
     if (!validity.hasEnded()) {
       resigned = true;
     }
@@ -65,9 +85,17 @@ final class Releaser {
     resign();
     synchronized (this) {
       if (!done.isDone()) {
-        done.complete(!resigned || Cleanup.run(delete));
+        done.complete(!resigned || tryDelete());
       }
     }
     return done.join();
+  }
+
+  private boolean tryDelete() {
+    QuorateException failure = Cleanup.run(delete);
+    if (failure != null && !isAbandoned()) {
+      warnings.add("cannot be released, and is left to expire: " + failure.getMessage());
+    }
+    return failure == null;
   }
 }

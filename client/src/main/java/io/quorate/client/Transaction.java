@@ -1,8 +1,6 @@
 package io.quorate.client;
 
-import io.quorate.client.call.Failures;
 import io.quorate.client.call.Item;
-import io.quorate.client.call.Retries;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -29,7 +27,7 @@ public final class Transaction {
   private int readRequests;
   private boolean ended;
 
-  private Transaction(QuorateClient client) {
+  Transaction(QuorateClient client) {
     this.client = client;
   }
 
@@ -102,26 +100,7 @@ public final class Transaction {
     }
   }
 
-  static <T extends @Nullable Object> T run(
-      QuorateClient client, Function<Transaction, T> function, Quorum quorum) {
-    Retries retries = new Retries(client.timeout());
-    while (true) {
-      try {
-        return new Transaction(client).attempt(function, quorum);
-      } catch (ConflictException conflict) {
-        if (!retries.pause()) {
-          throw Thread.currentThread().isInterrupted()
-              ? Failures.interrupted()
-              : new ConditionFailedException(
-                  "the transaction had conflicts until its timeout, last on the key "
-                      + conflict.key,
-                  0);
-        }
-      }
-    }
-  }
-
-  private <T extends @Nullable Object> T attempt(Function<Transaction, T> function, Quorum quorum)
+  <T extends @Nullable Object> T attempt(Function<Transaction, T> function, Quorum quorum)
       throws ConflictException {
     T result;
     try {
@@ -160,7 +139,11 @@ public final class Transaction {
     } catch (ConditionFailedException failed) {
       Operation operation = batch.get(failed.index());
       if (!failed.isLeaseMissing()) {
-        throw new ConflictException(operation.item.key());
+        String key = operation.item.key();
+        throw new ConflictException(
+            key,
+            new ConditionFailedException(
+                "the transaction had conflicts until its timeout, last on the key " + key, 0));
       }
       // The function may have chosen the lease from a stale read. Otherwise no retry would help.
       writes.clear();
@@ -188,17 +171,5 @@ public final class Transaction {
     batch.sort(Comparator.comparing(operation -> !operation.item.failsForGood()));
     batch.addAll(unconditional.values());
     return batch;
-  }
-
-  /** A key has changed since it was read. */
-  private static final class ConflictException extends Exception {
-    private static final long serialVersionUID = 1;
-
-    final String key;
-
-    ConflictException(String key) {
-      super(key, null, false, false);
-      this.key = key;
-    }
   }
 }

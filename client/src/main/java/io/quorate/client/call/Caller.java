@@ -3,6 +3,7 @@ package io.quorate.client.call;
 import io.quorate.client.CallReport;
 import io.quorate.client.HistoryGoneException;
 import io.quorate.client.QuorateException;
+import io.quorate.client.RejectedException;
 import io.quorate.client.cluster.Router;
 import io.quorate.client.cluster.Router.Route;
 import io.quorate.client.cluster.WatchHosts;
@@ -122,7 +123,7 @@ public final class Caller {
     this.router = router;
     this.threads = threads;
     this.reporter = reporter;
-    this.log = new FailureLog(threads.callbacks(), "a request has failed: ");
+    this.log = new FailureLog(threads.callbacks(), "a request has failed:");
   }
 
   public ClientThreads threads() {
@@ -265,6 +266,11 @@ public final class Caller {
   /** Whether the token can change. */
   public boolean hasTokenSource() {
     return transport.credentials().hasTokenSource();
+  }
+
+  /** Whether a refusal can end without a change of the program: any 5xx, or a replaceable token. */
+  public boolean canPass(RejectedException refusal) {
+    return refusal.status() >= 500 || (refusal.status() == 401 && hasTokenSource());
   }
 
   public boolean isClosed() {

@@ -17,7 +17,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 
 /** Builds the calls that the blocking and the asynchronous API share. Thread-safe. */
@@ -29,9 +28,7 @@ public final class Calls {
 
   private final IdempotencyKeys keys = new IdempotencyKeys();
   private final boolean idempotent;
-
-  /** The newest revision that this client has written or read. */
-  private final AtomicReference<Revision> newest = new AtomicReference<>(Revision.NONE);
+  private final Watermark watermark = new Watermark();
 
   private final Function<DecodedResponse, WriteResult> writeResult = this::toWriteResult;
 
@@ -112,6 +109,7 @@ public final class Calls {
   /** A batch that only reads is retried like any read, and never has an unknown outcome. */
   private <T> Call<T> anyBatch(
       Request request, List<Item> items, Quorum quorum, Function<DecodedResponse, T> convert) {
+    boolean onlyReads = onlyReads(items);
     Function<DecodedResponse, T> result =
         response -> {
           if (response.status() == 412) {
@@ -119,11 +117,16 @@ public final class Calls {
                 response.describe(), (int) response.json().getLong("item", 1) - 1);
           }
           for (JsonObject item : observe(response).getObjects("results")) {
-            advanceTo(Revision.parse(item.getString("revision", "0.0")));
+            String revision = item.getString("revision");
+            if (revision != null) {
+              watermark.advanceTo(Revision.parse(revision));
+            } else if (onlyReads) {
+              watermark.onAbsent(item.getString("key", ""), response.json());
+            }
           }
           return convert.apply(response);
         };
-    return onlyReads(items)
+    return onlyReads
         ? new ReadCall<>(Lane.ofBatchRead(request), request, ResponseShape.BATCH_READ, result)
         : write(request, items, quorum, result);
   }
@@ -156,16 +159,17 @@ public final class Calls {
   }
 
   public Call<Optional<KeyValue>> get(String key) {
-    return new GetCall(key, null, this::advanceTo);
+    return new GetCall(key, null, watermark);
   }
 
   public Call<Optional<KeyValue>> getFromFollower(String key) {
-    return new GetCall(key, newest.get(), this::advanceTo);
+    return new GetCall(key, watermark.minimumFor(key), watermark);
   }
 
   /** A page or the count of a listing. */
   public <T> Call<T> listing(Request request, ResponseShape shape, Function<JsonObject, T> result) {
-    return new ReadCall<>(Lane.PAGES, request, shape, response -> result.apply(response.result()));
+    return new ReadCall<>(
+        Lane.PAGES, request, shape, response -> result.apply(observePage(response)));
   }
 
   public Call<Optional<WriteStatus>> lookUp(Revision write) {
@@ -186,11 +190,14 @@ public final class Calls {
 
   private JsonObject observe(DecodedResponse response) {
     JsonObject json = response.result();
-    advanceTo(Results.revision(json));
+    watermark.advanceTo(Results.revision(json));
     return json;
   }
 
-  private void advanceTo(Revision seen) {
-    newest.accumulateAndGet(seen, (one, other) -> one.isAfter(other) ? one : other);
+  private JsonObject observePage(DecodedResponse response) {
+    JsonObject page = response.result();
+    watermark.advanceTo(Revision.parse(page.getString("revision", "0.0")));
+    page.getObjects("keys").forEach(entry -> watermark.advanceTo(Results.revision(entry)));
+    return page;
   }
 }

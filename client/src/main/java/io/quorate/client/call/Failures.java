@@ -18,7 +18,7 @@ public final class Failures {
     return new UnavailableException("the process is at its limit of threads");
   }
 
-  static UnavailableException waitedTooLong() {
+  public static UnavailableException waitedTooLong() {
     return new UnavailableException(
         "the call has timed out behind others that the cluster has not served");
   }

@@ -6,7 +6,6 @@ import io.quorate.client.Revision;
 import io.quorate.client.http.Request;
 import io.quorate.client.http.Response;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A read of one key. */
@@ -19,19 +18,18 @@ final class GetCall implements Call<Optional<KeyValue>> {
   private final String key;
   private final Request request;
   private final @Nullable Revision minimum;
-  private final Consumer<Revision> observer;
+  private final Watermark watermark;
 
   /**
    * Prepares the read.
    *
    * @param minimum the revision that a follower must have; null to read only the leader
-   * @param observer gets the revision of the value
    */
-  GetCall(String key, @Nullable Revision minimum, Consumer<Revision> observer) {
+  GetCall(String key, @Nullable Revision minimum, Watermark watermark) {
     this.key = key;
     this.request = Request.ofKey("GET", key);
     this.minimum = minimum;
-    this.observer = observer;
+    this.watermark = watermark;
   }
 
   @Override
@@ -77,11 +75,15 @@ final class GetCall implements Call<Optional<KeyValue>> {
     if (!attempts.accept(response) || refusedByFollower) {
       return null;
     }
-    return raw.status() == 404 ? Optional.empty() : found(Results.entry(response.result()));
+    if (raw.status() == 404) {
+      watermark.onAbsent(key, response.json());
+      return Optional.empty();
+    }
+    return found(Results.entry(response.result()));
   }
 
   private Optional<KeyValue> found(KeyValue entry) {
-    observer.accept(entry.revision());
+    watermark.advanceTo(entry.revision());
     return Optional.of(entry);
   }
 }

@@ -54,7 +54,7 @@ public final class Reporter {
   public Reporter(ClientListener listener, ClientThreads threads) {
     this.listener = listener;
     this.thread = threads.newPool("listener", 1);
-    this.log = new FailureLog(threads.callbacks(), "the client's listener has missed a report: ");
+    this.log = new FailureLog(threads.callbacks(), "the client's listener has missed a report:");
   }
 
   /** Begins a call of the application, on its thread. */

@@ -1,6 +1,7 @@
 package io.quorate.client.lock;
 
 import io.quorate.client.thread.ClientThreads;
+import io.quorate.client.thread.Warnings;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
@@ -21,6 +22,7 @@ public final class Renewer {
   private final ClientThreads threads;
 
   private final Validity validity;
+  private final Warnings warnings;
   private final Supplier<? extends CompletionStage<?>> renew;
 
   /** A renewal is due when only this much of the validity remains. */
@@ -35,9 +37,11 @@ public final class Renewer {
       ClientThreads threads,
       Validity validity,
       Duration ttl,
+      Warnings warnings,
       Supplier<? extends CompletionStage<?>> renew) {
     this.threads = threads;
     this.validity = validity;
+    this.warnings = warnings;
     this.renew = renew;
     this.dueNanos = ttl.minus(ttl.dividedBy(RENEWALS_PER_TTL)).toNanos();
   }
@@ -52,8 +56,9 @@ public final class Renewer {
       ClientThreads threads,
       Validity validity,
       Duration ttl,
+      Warnings warnings,
       Supplier<? extends CompletionStage<?>> renew) {
-    Renewer renewer = new Renewer(threads, validity, ttl, renew);
+    Renewer renewer = new Renewer(threads, validity, ttl, warnings, renew);
     renewer.schedule(validity.remainingNanos() - renewer.dueNanos);
     validity.whenEnded(renewer::cancel);
   }
@@ -68,12 +73,17 @@ public final class Renewer {
       schedule(validity.nanosUntilEnd());
       if (!renewing) {
         renewing = true;
-        renew.get().whenComplete((result, failure) -> onRenewalEnded());
+        renew.get().whenComplete((result, failure) -> onRenewalEnded(failure));
       }
     }
   }
 
-  private synchronized void onRenewalEnded() {
+  private synchronized void onRenewalEnded(@Nullable Throwable failure) {
+    if (failure == null) {
+      warnings.onSuccess();
+    } else if (!validity.hasEnded()) {
+      warnings.onFailure("cannot be renewed, and the client keeps trying", failure);
+    }
     renewing = false;
     schedule(Math.min(RETRY_NANOS, validity.nanosUntilEnd()));
   }

@@ -1,6 +1,5 @@
 package io.quorate.client.thread;
 
-import java.lang.System.Logger.Level;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -10,15 +9,13 @@ import java.util.concurrent.TimeUnit;
 public final class FailureLog {
   private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  private final Callbacks callbacks;
-  private final String subject;
+  private final Warnings warnings;
   private long nextNanos = System.nanoTime();
   private long skipped;
 
   /** The subject begins each message. */
   public FailureLog(Callbacks callbacks, String subject) {
-    this.subject = subject;
-    this.callbacks = callbacks;
+    this.warnings = new Warnings(callbacks, subject);
   }
 
   public synchronized void add(String problem) {
@@ -27,12 +24,9 @@ public final class FailureLog {
       return;
     }
     String message =
-        subject
-            + problem
-            + (skipped == 0 ? "" : " (and " + skipped + " more since the last message)");
+        problem + (skipped == 0 ? "" : " (and " + skipped + " more since the last message)");
     nextNanos = System.nanoTime() + INTERVAL_NANOS;
     skipped = 0;
-    // The application's logging may block, and the caller may be the event loop.
-    callbacks.execute(() -> System.getLogger("io.quorate.client").log(Level.WARNING, message));
+    warnings.add(message);
   }
 }

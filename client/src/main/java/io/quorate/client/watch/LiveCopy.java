@@ -20,9 +20,6 @@ final class LiveCopy {
   /** Completes when the entries first show the cluster's keys. */
   final CompletableFuture<Void> loaded = new CompletableFuture<>();
 
-  /** Whether to try again after a 401 or 403, because the token can change. */
-  final boolean awaitsNewToken;
-
   private final CopyEntries entries;
   private final Function<String, Page> pages;
   private final LeaderPositions leaders;
@@ -39,16 +36,10 @@ final class LiveCopy {
   /** While a load is staged: the entries reflect every write through this revision. */
   private volatile Revision shownAt = Revision.NONE;
 
-  LiveCopy(
-      CopyEntries entries,
-      Function<String, Page> pages,
-      LeaderPositions leaders,
-      Load first,
-      boolean awaitsNewToken) {
+  LiveCopy(CopyEntries entries, Function<String, Page> pages, LeaderPositions leaders, Load first) {
     this.entries = entries;
     this.pages = pages;
     this.leaders = leaders;
-    this.awaitsNewToken = awaitsNewToken;
     this.leader = first.leader();
     this.staged = first;
     this.pageDue = first.singlePage();

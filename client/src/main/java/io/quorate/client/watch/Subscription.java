@@ -7,6 +7,7 @@ import io.quorate.client.Revision;
 import io.quorate.client.UnavailableException;
 import io.quorate.client.call.Access;
 import io.quorate.client.thread.Completion;
+import io.quorate.client.thread.Warnings;
 import java.lang.System.Logger.Level;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -27,14 +28,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Subscription {
   private static final long MAX_QUEUED_BYTES = 4 << 20;
-  private static final long NEW_TOKEN_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long PAUSE_AFTER_REFUSAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private enum State {
     /** On a stream, or waiting for one. */
     ACTIVE,
     /** Without a stream until the listener has caught up. */
     PAUSED,
-    /** A live copy that must consult the leader, and perhaps load its keys again. */
+    /** Pauses after a refusal. A live copy must also consult the leader, and perhaps reload. */
     STALE,
     /** Fails once the listener has caught up. */
     FAILING,
@@ -53,6 +54,7 @@ public final class Subscription {
   public final Completion done;
 
   private final Watches watches;
+  private final Warnings warnings;
   private final Consumer<List<Event>> listener;
 
   /** Null for a plain watch. */
@@ -78,7 +80,7 @@ public final class Subscription {
   /** Since when the state is {@link State#STALE}. */
   private long staleNanos;
 
-  /** The pause before a copy that is {@link State#STALE} next tries to resume. */
+  /** The pause before a subscription that is {@link State#STALE} next tries to resume. */
   private long resumeDelayNanos;
 
   /** Invariant: null unless {@link State#ACTIVE}. */
@@ -100,6 +102,8 @@ public final class Subscription {
       @Nullable LiveCopy copy) {
     this.watches = watches;
     this.done = new Completion(watches.threads.callbacks());
+    String subject = (copy == null ? "the watch of '" : "the cache of '") + filter.text() + "'";
+    this.warnings = new Warnings(watches.threads.callbacks(), subject);
     this.filter = filter;
     this.weight = filter.weight();
     this.listener = listener;
@@ -164,6 +168,7 @@ public final class Subscription {
       detach();
       stream = next;
       connected = true;
+      warnings.onSuccess();
       next.add(this);
       if (copy != null && copy.awaitedVersion() >= 0) {
         next.wakeAt(copy.awaitedVersion(), this);
@@ -228,8 +233,8 @@ public final class Subscription {
     failure = cause;
     if (copy != null && cause instanceof HistoryGoneException) {
       interrupt();
-    } else if (awaitsNewToken(cause)) {
-      awaitNewToken(cause);
+    } else if (canPass(cause)) {
+      pauseAfter(cause);
       interrupt();
     } else {
       freshness.onInterrupted();
@@ -237,11 +242,13 @@ public final class Subscription {
     }
   }
 
-  private boolean awaitsNewToken(Throwable refusal) {
-    return copy != null
-        && copy.awaitsNewToken
-        && refusal instanceof RejectedException rejected
-        && (rejected.status() == 401 || rejected.status() == 403);
+  /**
+   * A copy also waits for a token with more rights, because it reports itself as stale meanwhile.
+   */
+  private boolean canPass(Throwable refusal) {
+    return refusal instanceof RejectedException rejected
+        && (watches.caller.canPass(rejected)
+            || (copy != null && rejected.status() == 403 && watches.caller.hasTokenSource()));
   }
 
   /** A stream alone cannot make a copy current again, because its node may have no leader. */
@@ -314,7 +321,7 @@ public final class Subscription {
           interrupt();
         }
       }
-      case STALE -> start(this::reloadAfterDelay, this::resumeCopy);
+      case STALE -> start(this::reloadAfterDelay, this::resume);
       case FAILING -> start(watches.threads.callbacks(), () -> end(failure));
       case ACTIVE, ENDED -> {}
     }
@@ -361,12 +368,16 @@ public final class Subscription {
   }
 
   /** Unless this succeeds, the state stays {@link State#STALE}, and the task is scheduled again. */
-  private void resumeCopy() {
+  private void resume() {
     Revision delivered;
     long sinceNanos;
     Throwable refusal;
     synchronized (watches) {
-      if (state != State.STALE || copy == null) {
+      if (state != State.STALE) {
+        return;
+      }
+      if (copy == null) {
+        activate();
         return;
       }
       delivered = received;
@@ -381,18 +392,18 @@ public final class Subscription {
         resumeDelayNanos = WatchScheduler.RETRY_NANOS;
       }
     } catch (RejectedException refused) {
-      if (!awaitsNewToken(refused)) {
+      if (!canPass(refused)) {
         throw refused;
       }
       synchronized (watches) {
-        awaitNewToken(refused);
+        pauseAfter(refused);
       }
     }
   }
 
-  private void awaitNewToken(Throwable refusal) {
-    watches.lostStreams.add("the cache of '" + filter.text() + "' needs a new token: " + refusal);
-    resumeDelayNanos = NEW_TOKEN_NANOS;
+  private void pauseAfter(Throwable refusal) {
+    warnings.onFailure("is refused, and keeps trying", refusal);
+    resumeDelayNanos = PAUSE_AFTER_REFUSAL_NANOS;
   }
 
   private void onResumed(Revision after, LeaderPositions.Position leader) {
@@ -400,12 +411,16 @@ public final class Subscription {
       if (state == State.STALE) {
         received = after;
         lag = new Lag(leader);
-        failure = null;
-        resumeDelayNanos = 0;
-        state = State.ACTIVE;
-        awaitStream();
+        activate();
       }
     }
+  }
+
+  private void activate() {
+    failure = null;
+    resumeDelayNanos = 0;
+    state = State.ACTIVE;
+    awaitStream();
   }
 
   /** Ends the watch: with this failure, or as closed. */

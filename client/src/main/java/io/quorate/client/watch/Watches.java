@@ -50,7 +50,7 @@ public final class Watches {
 
   final ClientThreads threads;
   final FailureLog lostStreams;
-  private final Caller caller;
+  final Caller caller;
   private final Duration timeout;
   private final LeaderPositions leaders;
   private final LeaderPoller poller;
@@ -77,7 +77,7 @@ public final class Watches {
     leaders = new LeaderPositions(caller, timeout);
     poller = new LeaderPoller(this, leaders);
     reloads = threads.newPool("cache", RELOAD_THREADS);
-    lostStreams = new FailureLog(threads.callbacks(), "a request has failed: ");
+    lostStreams = new FailureLog(threads.callbacks(), "a request has failed:");
     connector = new WatchConnector(caller, timeout);
     scheduler = new WatchScheduler(this, connector);
   }
@@ -122,17 +122,12 @@ public final class Watches {
    * Fills the entries with the keys of the filter, and keeps them current.
    *
    * @param pages returns the page of those keys that follows a key
-   * @param outlastsRefusedToken whether to wait for a new token, if the client can get one
    */
   public Subscription openCopy(
-      WatchFilter filter,
-      Function<String, Page> pages,
-      CopyEntries entries,
-      boolean outlastsRefusedToken) {
-    boolean awaitsNewToken = outlastsRefusedToken && caller.hasTokenSource();
+      WatchFilter filter, Function<String, Page> pages, CopyEntries entries) {
     for (int attempt = 0; attempt < 2; attempt++) {
       Load load = Load.read(pages, leaders);
-      LiveCopy copy = new LiveCopy(entries, pages, leaders, load, awaitsNewToken);
+      LiveCopy copy = new LiveCopy(entries, pages, leaders, load);
       copy.advance(load.start());
       try {
         return awaitLoaded(copy, open(filter, load.start(), copy::apply, copy));

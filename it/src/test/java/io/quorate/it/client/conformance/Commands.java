@@ -14,12 +14,14 @@ import io.quorate.client.Operation;
 import io.quorate.client.PrefixCache;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.Quorum;
+import io.quorate.client.Registration;
 import io.quorate.client.Revision;
 import io.quorate.client.Transaction;
 import io.quorate.client.Watch;
 import io.quorate.client.WriteResult;
 import io.quorate.client.http.Credentials;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,13 +31,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Translates the commands of the protocol into calls of the client. Thread-safe. */
 final class Commands {
   private final Form form;
+  private final LoggedWarnings warnings = LoggedWarnings.install();
   private final Map<String, AutoCloseable> objects = new ConcurrentHashMap<>();
 
   Commands(Form form) {
@@ -52,6 +54,8 @@ final class Commands {
       case "put" -> Messages.object().put("revision", put(command).revision().toString());
       case "increment" -> increment(client(command), key, command.path("amount").asLong());
       case "append" -> append(client(command), key, text(command, "value"));
+      case "update" -> update(client(command), key, text(command, "value"));
+      case "get_all" -> getAll(client(command), key);
       case "take" -> take(client(command), key);
       case "list" -> list(command);
       case "watch" -> keep(command, watch(command));
@@ -59,7 +63,11 @@ final class Commands {
       case "state" -> state(target(command));
       case "lock" -> keep(command, client(command).lock(key, millis(command, "ttl_ms")));
       case "lease" -> keep(command, lease(command));
-      case "campaign" -> keep(command, campaign(command));
+      case "campaign" -> keep(command, new DriverTask(client(command), command).campaign());
+      case "with_lock" -> keep(command, new DriverTask(client(command), command).withLock());
+      case "finish" -> ((DriverTask) target(command)).finish();
+      case "register" -> keep(command, register(command));
+      case "warnings" -> warnings.containing(text(command, "containing"));
       default -> throw new IllegalArgumentException("unknown command: " + command);
     };
   }
@@ -125,6 +133,8 @@ final class Commands {
         conditional(Operation.put(text(command, "key"), text(command, "value")), command);
     if (target(command) instanceof FencedLock lock) {
       return lock.write(put);
+    } else if (target(command) instanceof DriverTask task) {
+      return task.lock().write(put);
     } else if (target(command) instanceof Lease lease) {
       return lease.put(text(command, "key"), text(command, "value"));
     }
@@ -155,6 +165,23 @@ final class Commands {
         };
     return form.call(
         client, sync -> sync.transact(append), async -> async.transact(append, Quorum.DEFAULT));
+  }
+
+  private JsonNode update(QuorateClient client, String key, String suffix) throws Throwable {
+    Function<Optional<KeyValue>, byte[]> append =
+        entry -> (entry.map(KeyValue::text).orElse("") + suffix).getBytes(StandardCharsets.UTF_8);
+    form.call(
+        client,
+        sync -> sync.update(key, append),
+        async -> async.update(key, append, Quorum.DEFAULT));
+    return Messages.object();
+  }
+
+  private JsonNode getAll(QuorateClient client, String key) throws Throwable {
+    List<String> keys = List.of(key);
+    KeyValue entry =
+        form.call(client, sync -> sync.getAll(keys), async -> async.getAll(keys)).get(key);
+    return Messages.object().put("value", entry == null ? null : entry.text());
   }
 
   private JsonNode take(QuorateClient client, String key) throws Throwable {
@@ -229,6 +256,10 @@ final class Commands {
       return state.put("held", lock.isHeld()).put("ended", lock.ended().isDone());
     } else if (object instanceof Lease lease) {
       return state.put("held", lease.isAlive()).put("ended", lease.ended().isDone());
+    } else if (object instanceof Registration registration) {
+      return state.put("held", registration.isHeld());
+    } else if (object instanceof DriverTask task) {
+      return task.electionState();
     }
     PrefixCache cache = (PrefixCache) object;
     Optional<Long> staleMillis =
@@ -245,19 +276,8 @@ final class Commands {
         : client(command).lease(key, ttl);
   }
 
-  private AutoCloseable campaign(JsonNode command) {
-    String handle = text(command, "handle");
-    return client(command)
-        .campaign(text(command, "key"), "", millis(command, "ttl_ms"), lock -> lead(handle));
-  }
-
-  /** The end of the term interrupts the wait. */
-  private static void lead(String handle) throws InterruptedException {
-    Messages.send(Messages.from(handle).put("leading", true));
-    try {
-      new CountDownLatch(1).await();
-    } finally {
-      Messages.send(Messages.from(handle).put("leading", false));
-    }
+  private Registration register(JsonNode command) {
+    Map<String, String> values = Map.of(text(command, "attach"), text(command, "value"));
+    return client(command).register(text(command, "key"), millis(command, "ttl_ms"), values);
   }
 }

@@ -1,0 +1,113 @@
+package io.quorate.client;
+
+import io.quorate.client.call.Failures;
+import io.quorate.client.call.Retries;
+import io.quorate.client.lock.Turns;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Repeats the updates and transactions of one client. Those that conflict on a key take turns, or
+ * else n calls would need about n² attempts. The turns are not needed for correctness. Thread-safe.
+ */
+final class Conflicts {
+
+  /** Reads, runs the application's function, and writes. */
+  interface Attempt<T extends @Nullable Object> {
+    T run() throws ConflictException;
+  }
+
+  private final Duration timeout;
+
+  /** By key. Guarded by this. Invariant: none is idle. */
+  private final Map<String, Turns> queues = new HashMap<>();
+
+  /** The threads in a queue. Their nested calls take no turn, which could wait for their own. */
+  private final Set<Thread> queued = ConcurrentHashMap.newKeySet();
+
+  Conflicts(Duration timeout) {
+    this.timeout = timeout;
+  }
+
+  /** For an attempt whose key is known in advance, and which therefore passes no queue. */
+  <T extends @Nullable Object> T run(String key, Attempt<T> attempt) {
+    return isContended(key) ? runInTurn(key, attempt) : run(attempt);
+  }
+
+  <T extends @Nullable Object> T run(Attempt<T> attempt) {
+    try {
+      return attempt.run();
+    } catch (ConflictException conflict) {
+      return runInTurn(conflict.key, attempt);
+    }
+  }
+
+  private synchronized boolean isContended(String key) {
+    return queues.containsKey(key);
+  }
+
+  private <T extends @Nullable Object> T runInTurn(String key, Attempt<T> attempt) {
+    if (!queued.add(Thread.currentThread())) {
+      return repeat(attempt);
+    }
+    Turns turns;
+    CompletableFuture<Void> turn;
+    synchronized (this) {
+      turns = queues.computeIfAbsent(key, uncontended -> new Turns());
+      turn = turns.joinLast();
+    }
+    try {
+      await(turn, turns);
+      T result = repeat(attempt);
+      turns.onServed();
+      return result;
+    } finally {
+      queued.remove(Thread.currentThread());
+      leave(key, turns, turn);
+    }
+  }
+
+  /** Returns early if the queue stalls for the timeout, as in an outage or behind a deadlock. */
+  private void await(CompletableFuture<Void> turn, Turns turns) {
+    long joinedNanos = System.nanoTime();
+    long remainingNanos = timeout.toNanos();
+    while (!turn.isDone() && remainingNanos > 0) {
+      try {
+        turn.get(remainingNanos, TimeUnit.NANOSECONDS);
+      } catch (TimeoutException | ExecutionException notYet) {
+        remainingNanos = timeout.toNanos() - turns.stalledNanos(joinedNanos);
+      } catch (InterruptedException interrupted) {
+        Thread.currentThread().interrupt();
+        throw Failures.interrupted();
+      }
+    }
+  }
+
+  private <T extends @Nullable Object> T repeat(Attempt<T> attempt) {
+    Retries retries = new Retries(timeout);
+    while (true) {
+      try {
+        return attempt.run();
+      } catch (ConflictException conflict) {
+        if (!retries.pause()) {
+          throw Thread.currentThread().isInterrupted() ? Failures.interrupted() : conflict.failure;
+        }
+      }
+    }
+  }
+
+  private synchronized void leave(String key, Turns turns, CompletableFuture<Void> turn) {
+    turns.leave(turn);
+    if (turns.isIdle()) {
+      queues.remove(key);
+    }
+  }
+}

@@ -1,0 +1,125 @@
+package io.quorate.client;
+
+import io.quorate.client.thread.ClientThreads;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A thread that runs the application's task under a lock. Once told to stop, the task keeps its
+ * lock until it has ended, or the timeout has passed. Thread-safe.
+ */
+final class TaskThread {
+  private final Thread thread;
+  private final ClientThreads threads;
+  private final Duration timeout;
+
+  /** Opens when the thread has released its last lock. */
+  private final CountDownLatch ended = new CountDownLatch(1);
+
+  /** Until when the task may run once it is stopped. Written before {@link #stopped}. */
+  private volatile long graceEndNanos;
+
+  /** Written under this. */
+  private volatile boolean stopped;
+
+  /** The lock while the task runs. Guarded by this, like the next field. */
+  private @Nullable FencedLock term;
+
+  /** Whether the thread's interrupt comes from this class, and not from the application. */
+  private boolean ownsInterrupt;
+
+  TaskThread(Thread thread, ClientThreads threads, Duration timeout) {
+    this.thread = thread;
+    this.threads = threads;
+    this.timeout = timeout;
+  }
+
+  boolean isCurrent() {
+    return Thread.currentThread().equals(thread);
+  }
+
+  boolean isStopped() {
+    return stopped;
+  }
+
+  synchronized boolean holdsLock() {
+    return term != null && term.isHeld();
+  }
+
+  /**
+   * Returns false if the task must not start. From now on, the lock's end interrupts the thread.
+   */
+  synchronized boolean beginTerm(FencedLock lock) {
+    if (!stopped) {
+      term = lock;
+      lock.releaser().whenEnded(() -> interruptDuring(lock));
+    }
+    return !stopped;
+  }
+
+  /** The thread calls this when its task has returned. */
+  synchronized void endTerm() {
+    term = null;
+    if (ownsInterrupt) {
+      ownsInterrupt = false;
+      Thread.interrupted();
+    }
+  }
+
+  /** The thread calls this after its last release, and is never interrupted again. */
+  synchronized void end() {
+    endTerm();
+    stopped = true;
+    ended.countDown();
+  }
+
+  private synchronized void interruptDuring(FencedLock lock) {
+    if (lock.equals(term)) {
+      interrupt();
+    }
+  }
+
+  private void interrupt() {
+    ownsInterrupt |= !thread.isInterrupted();
+    thread.interrupt();
+  }
+
+  synchronized void stop() {
+    if (!stopped) {
+      graceEndNanos = System.nanoTime() + timeout.toNanos();
+      stopped = true;
+      interrupt();
+      threads.schedule(
+          () -> threads.callbacks().executeFirst(this::abandonLock), timeout.toNanos());
+    }
+  }
+
+  /** Waits after {@link #stop}, even on an interrupted thread. */
+  void awaitEnd() {
+    boolean interrupted = false;
+    while (ended.getCount() > 0 && graceEndNanos - System.nanoTime() > 0) {
+      try {
+        ended.await(graceEndNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+      } catch (InterruptedException kept) {
+        interrupted = true;
+      }
+    }
+    abandonLock();
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** A task that has swallowed its interrupt would otherwise hold its lock forever. */
+  private void abandonLock() {
+    FencedLock last;
+    synchronized (this) {
+      last = term;
+    }
+    if (last != null) {
+      last.releaser().abandon("its task has not ended within the timeout");
+    }
+  }
+}

@@ -1,0 +1,90 @@
+package io.quorate.it.client.conformance;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.client.FencedLock;
+import io.quorate.client.LeaderElection;
+import io.quorate.client.QuorateClient;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/** The task of a {@code campaign} or a {@code with_lock}. Thread-safe. */
+final class DriverTask implements AutoCloseable {
+  private final QuorateClient client;
+  private final JsonNode command;
+  private final String key;
+  private final Duration ttl;
+  private final CompletableFuture<Boolean> finished = new CompletableFuture<>();
+  private volatile Runnable stop = () -> {};
+  private volatile @Nullable LeaderElection election;
+  private volatile @Nullable FencedLock latestLock;
+
+  DriverTask(QuorateClient client, JsonNode command) {
+    this.client = client;
+    this.command = command;
+    this.key = command.path("key").asText();
+    this.ttl = Duration.ofMillis(command.path("ttl_ms").asLong());
+  }
+
+  DriverTask campaign() {
+    LeaderElection joined = client.campaign(key, "", ttl, this::run);
+    election = joined;
+    stop = joined::close;
+    return this;
+  }
+
+  DriverTask withLock() {
+    FencedLock.Task<Boolean, RuntimeException> task =
+        lock -> {
+          run(lock);
+          return true;
+        };
+    Thread thread = new Thread(new FutureTask<>(() -> client.withLock(key, ttl, task)));
+    thread.setDaemon(true);
+    thread.start();
+    stop = thread::interrupt;
+    return this;
+  }
+
+  private void run(FencedLock lock) {
+    latestLock = lock;
+    report("leading", true);
+    if (command.path("closes_client").asBoolean()) {
+      client.close();
+    }
+    while (!Thread.interrupted()) {
+      LockSupport.park();
+    }
+    if (command.path("linger").asBoolean()) {
+      report("stopping", true);
+      finished.join();
+    }
+    report("leading", false);
+  }
+
+  private void report(String field, boolean value) {
+    Messages.send(Messages.from(command.path("handle").asText()).put(field, value));
+  }
+
+  FencedLock lock() {
+    return Objects.requireNonNull(latestLock);
+  }
+
+  JsonNode electionState() {
+    LeaderElection joined = Objects.requireNonNull(election);
+    return Messages.object().put("held", joined.isLeader()).put("ended", joined.done().isDone());
+  }
+
+  JsonNode finish() {
+    finished.complete(true);
+    return Messages.object();
+  }
+
+  @Override
+  public void close() {
+    stop.run();
+  }
+}
