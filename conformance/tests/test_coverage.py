@@ -25,6 +25,12 @@ class Coverage(unittest.TestCase):
     def test_the_rules_name_every_scenario_and_no_other(self) -> None:
         self.assertEqual({name for names in scenarios_by_rule().values() for name in names}, set(SCENARIOS))
 
+    def test_every_row_of_the_lifecycle_names_scenarios(self) -> None:
+        page = (ROOT / "docs/build/lifecycle.md").read_text(encoding="utf-8")
+        cells = re.findall(r"^\| .* \| (.*) \|$", page, re.MULTILINE)
+        names = {name.strip("`") for cell in cells for name in cell.split(", ")}
+        self.assertEqual(names - set(SCENARIOS), {"Scenario"})
+
     def test_every_scenario_has_a_mutant_of_the_python_client_that_still_compiles(self) -> None:
         mutants = read_table(ROOT / "python/tests/conformance_mutants.txt")
         self.assertEqual({name for mutant in mutants for name in mutant.scenarios}, set(SCENARIOS))
