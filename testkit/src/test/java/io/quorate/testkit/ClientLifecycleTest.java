@@ -105,7 +105,6 @@ final class ClientLifecycleTest {
   }
 
   @Test
-  @Tag("soak")
   void burstOfUpdatesLosesNone() throws Exception {
     for (Future<Future<byte[]>> call :
         threads.invokeAll(
@@ -122,7 +121,6 @@ final class ClientLifecycleTest {
   }
 
   @Test
-  @Tag("soak")
   void burstOfFencedWritesKeepsTheLock() throws Exception {
     try (FencedLock lock = client.lock("import", Duration.ofSeconds(10))) {
       runBurst(() -> lock.write(Operation.add("rows", 1)));
