@@ -5,6 +5,8 @@ import "./unit/browser.js";
 import "./unit/caches.js";
 import "./unit/claims.js";
 import "./unit/fetch.js";
+import "./unit/loading.js";
 import "./unit/process.js";
+import "./unit/released.js";
 import "./unit/reports.js";
 import "./unit/signals.js";
