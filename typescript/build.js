@@ -1,7 +1,7 @@
 // Compiles the package into dist, as ES modules and as CommonJS. Then compiles the tests and examples into build.
 // npm passes --prepare when it installs this folder. That compiles only the package, and only if it is out of date.
 import { spawnSync } from "node:child_process";
-import { existsSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 
 const COMPILER = "node_modules/typescript/bin/tsc";
 
@@ -9,12 +9,16 @@ const COMPILER = "node_modules/typescript/bin/tsc";
 const COMMONJS_MANIFEST = "dist/cjs/package.json";
 
 /** npm does not install the development dependencies of a folder that another project depends on. */
-function installCompiler() {
+function installMissingTools() {
+  const { devDependencies } = JSON.parse(readFileSync("package.json", "utf8"));
+  if (Object.keys(devDependencies).every((name) => existsSync(`node_modules/${name}`))) {
+    return;
+  }
   // This npm inherits the settings of the one that runs the script, so the flags override those that would break it.
   const here = "--prefix=. --no-global --location=project --no-dry-run --package-lock";
   const command = `npm ci ${here} --include=dev --include=optional --ignore-scripts --no-audit --no-fund`;
   if (spawnSync(command, { shell: true, stdio: ["ignore", "ignore", "inherit"] }).status !== 0) {
-    console.error(`quorate: cannot install the TypeScript compiler: run "npm ci" in ${process.cwd()}`);
+    console.error(`quorate: cannot install the build tools: run "npm ci" in ${process.cwd()}`);
     process.exit(1);
   }
 }
@@ -35,9 +39,7 @@ function isUpToDate() {
 }
 
 function buildPackage() {
-  if (!existsSync(COMPILER)) {
-    installCompiler();
-  }
+  installMissingTools();
   rmSync("dist", { recursive: true, force: true });
   compile("--project", "src/node");
   compile("--project", "src/node", "--module", "commonjs", "--moduleResolution", "bundler", "--outDir", "dist/cjs");

@@ -16,6 +16,7 @@ import io.quorate.bench.rows.LargeStoreRows;
 import io.quorate.bench.rows.ReadRows;
 import io.quorate.bench.rows.RestartRows;
 import io.quorate.bench.rows.RoundTripRows;
+import io.quorate.bench.rows.ScriptRows;
 import io.quorate.bench.rows.TlsRows;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Tool;
@@ -50,6 +51,7 @@ public final class Experiments {
         new RoundTripRows(),
         new ColdWritesRow(),
         new ApplicationRows(),
+        new ScriptRows(root),
         new RestartRows(),
         new LargeStoreRows());
   }

@@ -13,8 +13,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * An {@link Application} in a JVM of its own, so that it has Java's default options, and shares
- * neither compiled code nor garbage with another system's client.
+ * An {@link Application} or a {@link ScriptDriver} in a process of its own, so that it has its
+ * runtime's default options, and shares neither compiled code nor garbage with another system's
+ * client.
  */
 public final class ApplicationProcess implements AutoCloseable {
   /** Includes the start, and the inserts before the first turn. */
@@ -23,27 +24,20 @@ public final class ApplicationProcess implements AutoCloseable {
   private static final Duration POLL = Duration.ofMillis(50);
 
   private final Bench bench;
+  private final String label;
   private final String name;
   private final Process child;
 
   /** Starts the application, for the leader at this port of loopback. */
   public ApplicationProcess(Bench bench, Application.Store store, int port)
       throws CommandException {
+    this(bench, store.label(), javaCommand(store, port));
+  }
+
+  ApplicationProcess(Bench bench, String label, List<String> command) throws CommandException {
     this.bench = bench;
-    name = "the client of " + store.label();
-    List<String> command =
-        List.of(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-Xmx1g",
-            "-Xlog:disable",
-            "-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider",
-            // Lettuce cannot connect if it finds both epoll and io_uring.
-            "-Dio.lettuce.core.iouring=false",
-            "-cp",
-            System.getProperty("java.class.path"),
-            Application.class.getName(),
-            store.name(),
-            Integer.toString(port));
+    this.label = label;
+    name = "the client of " + label;
     try {
       child =
           Launcher.builder(command, NodeProcess.inheritedVariables())
@@ -54,12 +48,37 @@ public final class ApplicationProcess implements AutoCloseable {
     }
   }
 
+  private static List<String> javaCommand(Application.Store store, int port) {
+    return List.of(
+        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        "-Xmx1g",
+        "-Xlog:disable",
+        "-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider",
+        // Lettuce cannot connect if it finds both epoll and io_uring.
+        "-Dio.lettuce.core.iouring=false",
+        "-cp",
+        System.getProperty("java.class.path"),
+        Application.class.getName(),
+        store.name(),
+        Integer.toString(port));
+  }
+
+  /** The system, with its client if it has several. */
+  public String label() {
+    return label;
+  }
+
   public long pid() {
     return child.pid();
   }
 
   /** Runs the load, and returns its operations per second. One failed call fails the turn. */
   public double perSecond(Application.Load load, Duration length) throws CommandException {
+    return perSecond(load.name(), length);
+  }
+
+  /** The same for a load in the notation of the process. */
+  public double perSecond(String load, Duration length) throws CommandException {
     // If the child has exited, this write fails silently, and its last line has the reason.
     new PrintWriter(child.outputWriter(StandardCharsets.UTF_8), true)
         .println(load + " " + length.toMillis());

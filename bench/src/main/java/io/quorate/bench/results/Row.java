@@ -5,7 +5,10 @@ import static io.quorate.bench.results.Target.atMost;
 import static io.quorate.bench.tools.Tool.ETCD;
 import static io.quorate.bench.tools.Tool.JCMD;
 import static io.quorate.bench.tools.Tool.NGINX;
+import static io.quorate.bench.tools.Tool.NODE;
+import static io.quorate.bench.tools.Tool.NPM;
 import static io.quorate.bench.tools.Tool.OPENSSL;
+import static io.quorate.bench.tools.Tool.PYTHON;
 import static io.quorate.bench.tools.Tool.VALKEY;
 import static io.quorate.bench.tools.Tool.WRK;
 
@@ -27,6 +30,18 @@ public enum Row {
   TRANSFER("transfers between accounts, 32 threads", "etcd", "", atLeast(3.5, 3.5), ETCD),
   SCAN("scans of 50 records, 8 threads", "etcd", "", atLeast(2, 2), ETCD),
   WATCH("puts that 100 watches see", "etcd", "", atLeast(2, 2), ETCD),
+  TS_GET("TypeScript: get, one caller", "Valkey", "", atLeast(0.8, 1), VALKEY, NODE, NPM),
+  TS_PUT("TypeScript: put, one caller", "Valkey", "", atLeast(0.9, 1), VALKEY, NODE, NPM),
+  TS_GET_32("TypeScript: get, 32 callers", "Valkey", "", atLeast(0.5, 1), VALKEY, NODE, NPM),
+  TS_PUT_32("TypeScript: put, 32 callers", "Valkey", "", atLeast(0.8, 1), VALKEY, NODE, NPM),
+  TS_GET_LARGE(
+      "TypeScript: get of 64 KiB, 8 callers", "Valkey", "", atLeast(0.7, 1), VALKEY, NODE, NPM),
+  TS_PUT_LARGE(
+      "TypeScript: put of 64 KiB, 8 callers", "Valkey", "", atLeast(0.8, 1), VALKEY, NODE, NPM),
+  PY_GET("Python: get, one thread", "Valkey", "", atLeast(0.75, 1), VALKEY, PYTHON),
+  PY_PUT("Python: put, one thread", "Valkey", "", atLeast(0.95, 1), VALKEY, PYTHON),
+  PY_GET_32("Python: get, 32 asyncio tasks", "Valkey", "", atLeast(1, 1), VALKEY, PYTHON),
+  PY_PUT_32("Python: put, 32 asyncio tasks", "Valkey", "", atLeast(1, 1), VALKEY, PYTHON),
   LARGE_WAIT("large store: longest wait of a write", "", "s", atMost(0.25, 0.05), VALKEY),
   LARGE_MEMORY("large store: resident memory of the leader", "", "MB", atMost(1_050, 700), VALKEY),
   LARGE_RATE("large store: write rate", "Valkey", "", atLeast(0.85, 1), VALKEY),

@@ -23,8 +23,8 @@ public record Plan(int rounds, Duration turn, Duration warmup, Duration idle, lo
   }
 
   /**
-   * The plan of the Java workloads, which also discard a first round. Three or four rounds become
-   * five shorter ones, which take the same time.
+   * The plan of the workloads of clients, which also discard a first round. Three or four rounds
+   * become five shorter ones, which take the same time.
    */
   public Plan forApplications() {
     if (rounds < QUICK_ROUNDS || rounds >= DEFAULT_ROUNDS) {

@@ -19,6 +19,9 @@ public enum Tool {
   NGINX("nginx", "apt-get install nginx, or brew install nginx", "-v"),
   ETCD("etcd", "apt-get install etcd-server, or brew install etcd", "--version"),
   OPENSSL("openssl", "apt-get install openssl, or brew install openssl", "version"),
+  NODE("node", "micromamba install -c conda-forge nodejs, or brew install node", "--version"),
+  NPM("npm", "micromamba install -c conda-forge nodejs, or brew install node", "--version"),
+  PYTHON("python3", "apt-get install python3, or brew install python", "--version"),
   PERF("perf", "apt-get install linux-perf; only on Linux", "--version"),
   JCMD("jcmd", "apt-get install openjdk-17-jdk-headless, or brew install openjdk", "-h");
 

@@ -6,18 +6,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.bench.SyntheticRun;
 import io.quorate.bench.results.Row;
+import io.quorate.bench.rows.ScriptRows;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.util.Arrays;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class GeneratorTest {
   private final ObjectNode json = SyntheticRun.json();
 
   @Test
-  void everyRowIsInOneTable() {
-    assertThat(Arrays.stream(Section.values()).flatMap(section -> section.rows().stream()))
+  void everyRowIsInOneSectionOrAmongTheScriptRows() {
+    assertThat(Stream.concat(Section.allRows().stream(), ScriptRows.ROWS.stream()))
         .containsExactlyInAnyOrder(Row.values());
   }
 

@@ -13,7 +13,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A {@code bench.json} that may be published: every row, measured on one commit in enough rounds.
+ * A {@code bench.json} that may be published: every row of its tables, measured on one commit in
+ * enough rounds.
  */
 final class PublishedRun {
   private static final int MIN_ROUNDS = 3;
@@ -29,7 +30,7 @@ final class PublishedRun {
     json.path("rows").forEach(row -> rows.put(row.path("row").asText(), row));
     require(Versions.isCleanCommit(text("commit")), "its commit is '" + text("commit") + "'");
     require(json.path("rounds").asInt() >= MIN_ROUNDS, "it has too few rounds");
-    for (Row row : Row.values()) {
+    for (Row row : Section.allRows()) {
       JsonNode result = result(row);
       require(
           result.path("median").isNumber(),

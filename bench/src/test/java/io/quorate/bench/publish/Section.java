@@ -1,6 +1,7 @@
 package io.quorate.bench.publish;
 
 import io.quorate.bench.results.Row;
+import java.util.Arrays;
 import java.util.List;
 
 /** A table of the page. Its name in lower case is that of its block. */
@@ -35,6 +36,11 @@ enum Section {
 
   Section(Row... rows) {
     this.rows = List.of(rows);
+  }
+
+  /** The rows of all sections. */
+  static List<Row> allRows() {
+    return Arrays.stream(values()).flatMap(section -> section.rows.stream()).toList();
   }
 
   List<Row> rows() {
