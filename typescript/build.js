@@ -32,6 +32,9 @@ function compile(...options) {
 }
 
 function isUpToDate() {
+  if (!existsSync("src")) {
+    return true; // an unpacked tarball
+  }
   const built = statSync(COMMONJS_MANIFEST, { throwIfNoEntry: false });
   const sources = readdirSync("src", { recursive: true }).map((name) => `src/${name}`);
   const inputs = ["build.js", "package.json", "tsconfig.json", ...sources];

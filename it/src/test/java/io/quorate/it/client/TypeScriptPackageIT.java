@@ -48,7 +48,7 @@ final class TypeScriptPackageIT {
 
   @BeforeEach
   void install() throws IOException {
-    // The script prepack would build the client again, while other tests use it.
+    // The script prepare could build the client again, while other tests use it.
     Command.output(
         TypeScript.command(
             "npm", "pack", "--silent", "--ignore-scripts", "--pack-destination=" + directory));
