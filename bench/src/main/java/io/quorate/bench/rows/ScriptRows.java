@@ -150,6 +150,7 @@ public final class ScriptRows implements Experiment {
       otherRates.add(load.perSecond(other, plan.turn()));
     }
     Operands operands = Operands.rates(other.label(), "calls/s", ourRates, otherRates);
-    return Result.compared(load.row(), operands, other.label() + ": " + operands.describe());
+    String measured = other.label() + ": " + operands.describe() + "; rounds: " + plan.rounds();
+    return Result.compared(load.row(), operands, measured);
   }
 }
