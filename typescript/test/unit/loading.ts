@@ -17,16 +17,16 @@ const MISSING = [
   "structuredClone",
 ];
 
-for (const condition of ["browser", "node"]) {
-  test(`a client can be created with only jsdom's globals, under the export condition ${condition}`, async () => {
+// Jest loads the first, or the second if a project sets the export condition "node".
+for (const entry of ["./dist/cjs/index.js", "./dist/cjs/node/index.js"]) {
+  test(`a client can be created with only jsdom's globals, from ${entry}`, async () => {
     const program = `
       for (const name of ${JSON.stringify(MISSING)}) delete globalThis[name];
       globalThis.document = {};
-      const { Client } = require("quorate");
+      const { Client } = require("${entry}");
       new Client("http://127.0.0.1:1").close().then(() => console.log("closed"));`;
-    const options = ["--no-experimental-require-module", `--conditions=${condition}`, "--input-type=commonjs"];
 
-    const { stdout } = await promisify(execFile)(process.execPath, [...options, "--eval", program]);
+    const { stdout } = await promisify(execFile)(process.execPath, ["--input-type=commonjs", "--eval", program]);
 
     assert.equal(stdout, "closed\n");
   });
