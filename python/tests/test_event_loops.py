@@ -51,7 +51,7 @@ class EventLoops(FakeNodeCase):
 
     def test_a_block_keeps_its_renewals_when_a_shutdown_cancels_all_tasks(self) -> None:
         async def main() -> None:
-            async with self.connect_async(written()) as client, client.lock("job", 600) as lock:
+            async with self.connect_async(written(results=[{}, {}])) as client, client.lock("job", 600) as lock:
                 await asyncio.sleep(0)
                 for task in asyncio.all_tasks() - {asyncio.current_task()}:
                     task.cancel()
@@ -148,6 +148,31 @@ class EventLoops(FakeNodeCase):
         self.put_concurrently(self.connect_async(written()), 20)
         self.assertEqual(len(self.node.probes), 1)
         self.assertLessEqual(len({request.port for request in self.node.requests}), 3)
+
+    def test_a_burst_of_locks_takes_few_connections(self) -> None:
+        async def main() -> None:
+            async with self.connect_async(written()) as client:
+                locks = await asyncio.gather(*(client.lock(f"job/{number}", 600) for number in range(20)))
+                await asyncio.gather(*(lock.release() for lock in locks))
+
+        self.start_patch(mock.patch("quorate._core.claim_limits.MAX_REQUESTS", 3))
+        asyncio.run(main())
+        self.assertEqual(len(self.node.requests), 40)
+        self.assertLessEqual(len({request.port for request in self.node.requests}), 3)
+
+    def test_further_waiters_for_a_lock_queue_in_the_client_until_their_wait_or_the_client_ends(self) -> None:
+        async def main() -> list[object]:
+            async with self.connect_async(Seen.wait_for_hang_up, problem(412)) as client:
+                waiters = asyncio.gather(*(client.lock("job", 600) for _ in range(5)), return_exceptions=True)
+                await asyncio.to_thread(eventually, lambda: self.node.requests)
+                with self.assertRaises(quorate.ConditionFailedError):
+                    await client.lock("job", 600, wait=0.01)
+            return await waiters
+
+        self.start_patch(mock.patch("quorate._core.claim_limits.MAX_WAITERS_PER_LOCK", 1))
+        self.assertEqual(set(map(type, asyncio.run(main()))), {quorate.UnavailableError})
+        owners = {request.body for request in self.node.requests if request.method == "PUT"}
+        self.assertEqual(len(owners), 2)
 
     def test_queued_calls_fail_together_in_an_outage(self) -> None:
         def refuse(_: Seen) -> Reply:

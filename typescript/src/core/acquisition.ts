@@ -1,10 +1,11 @@
 /** Creates the key of a lock or a lease, and undoes that if the caller gives up. */
 
-import { ConditionFailedError, UnavailableError, UnknownOutcomeError } from "../errors.js";
+import { ConditionFailedError, RejectedError, UnavailableError, UnknownOutcomeError } from "../errors.js";
 import { RESPONSE_GRACE_MS } from "./call.js";
 import type { Calls } from "./calls.js";
 import { Claim, RETRY_MS, warnOfFailedRelease } from "./claim.js";
 import type { ClaimKey, Grant } from "./claim-key.js";
+import { Permits } from "./claim-limits.js";
 import { type FailureLog, UnsafeLockError } from "./failures.js";
 import { readHead } from "./head.js";
 import { unref } from "./platform.js";
@@ -15,6 +16,7 @@ import { follow, ignore } from "./signals.js";
 import { now, sleep, startTimer, type Timer, within } from "./time.js";
 
 const POLL_MS = 2000;
+const CROWDED_POLL_MS = 1;
 const MAX_WAIT_MS = 3_600_000; // the longest that a node accepts
 const OUTSIDE_QUEUE_MS = 500; // the pause before each attempt while the leader's queue is full
 const WITHDRAWAL_MS = POLL_MS + RESPONSE_GRACE_MS; // behind a proxy, a poll may have to run out
@@ -38,6 +40,7 @@ class Acquisition implements Resource {
   readonly #terms: Terms;
   readonly #calls: Calls;
   readonly #deadline: number;
+  readonly #permits: Permits;
   readonly #controller = new AbortController();
   readonly #scope = backgroundScope(this.#controller.signal);
   /** The place in the leader's queue. */
@@ -54,6 +57,7 @@ class Acquisition implements Resource {
     this.#terms = terms;
     this.#calls = key.store.calls;
     this.#deadline = now() + terms.wait;
+    this.#permits = new Permits(this.#calls.resources.claimLimits, key.name, this.#calls.settings.timeout + POLL_MS);
   }
 
   async run(): Promise<Claim> {
@@ -83,7 +87,7 @@ class Acquisition implements Resource {
     const { signal } = this.#controller;
     const unfollow = follow(this.#controller, this.#terms.signal);
     try {
-      const grant = await (this.#key.kind === "lock" ? this.#waitForLock() : this.#createLease());
+      const grant = await this.#acquireInTurn(signal);
       signal.throwIfAborted();
       this.#calls.resources.delete(this);
       return new Claim(this.#key, grant, this.#terms.owner === "application");
@@ -95,6 +99,25 @@ class Acquisition implements Resource {
       throw reason;
     } finally {
       unfollow();
+    }
+  }
+
+  async #acquireInTurn(signal: AbortSignal): Promise<Grant> {
+    try {
+      if (this.#terms.wait > 0) {
+        await this.#permits.joinWaiters(this.#deadline, signal);
+      }
+      await this.#permits.start(signal);
+      const grant = await (this.#key.kind === "lock" ? this.#waitForLock() : this.#createLease());
+      this.#permits.onResponse();
+      return grant;
+    } catch (error) {
+      if (error instanceof ConditionFailedError || error instanceof RejectedError) {
+        this.#permits.onResponse();
+      }
+      throw error;
+    } finally {
+      this.#permits.leave();
     }
   }
 
@@ -130,7 +153,7 @@ class Acquisition implements Resource {
     if (left <= 0) {
       return this.#key.create(this.#scope);
     }
-    const poll = Math.min(left, POLL_MS);
+    const poll = Math.min(left, this.#permits.isCrowded ? CROWDED_POLL_MS : POLL_MS);
     try {
       return await this.#key.create(this.#scope, { wait: `${left}ms`, poll: `${poll}ms`, ticket: this.#ticket }, poll);
     } catch (error) {
@@ -162,7 +185,9 @@ class Acquisition implements Resource {
       this.#terms.failures?.onFailure(error);
     } else {
       this.#terms.failures?.onSuccess();
+      this.#permits.onResponse();
     }
+    this.#permits.endStart();
     if (!problem.queued) {
       await sleep(RETRY_MS, this.#scope.signal);
     }

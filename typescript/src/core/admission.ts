@@ -47,6 +47,10 @@ export class Admission {
     return Math.max(arrived, this.#lastResponse);
   }
 
+  get free(): number {
+    return this.#free;
+  }
+
   /** Notes that the cluster has served an admitted call. */
   onResponse(): void {
     this.#lastResponse = now();

@@ -99,7 +99,7 @@ export class Claim implements Resource {
 
   release(): Promise<void> {
     this.#hasTask = false;
-    return this.#release(now() + this.#calls.settings.timeout);
+    return this.#release(Infinity);
   }
 
   stop(reason: unknown): void {
@@ -134,15 +134,19 @@ export class Claim implements Resource {
     return this.#deletion;
   }
 
-  async #delete(deadline: number): Promise<void> {
+  async #delete(limit: number): Promise<void> {
+    const { releases } = this.#calls.resources.claimLimits;
+    const deadline = Math.min((await releases.enter(undefined)) + this.#calls.settings.timeout, limit);
     try {
       if (!(await this.key.delete(backgroundScope(undefined, deadline))) && !this.#loss) {
         this.#loss = this.#lossError("its key was deleted or replaced before the release");
         this.#calls.settings.warn(this.#loss);
       }
+      releases.onResponse();
     } catch (error) {
       warnOfFailedRelease(this.key, error);
     }
+    releases.leave();
     this.#calls.resources.delete(this);
   }
 

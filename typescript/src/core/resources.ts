@@ -1,6 +1,7 @@
 /** Everything that a client has open, and must end when it is closed. */
 
 import { closedError, RejectedError } from "../errors.js";
+import { ClaimLimits } from "./claim-limits.js";
 import type { Settings } from "./settings.js";
 import { now } from "./time.js";
 
@@ -17,6 +18,7 @@ export interface Resource {
 }
 
 export class Resources {
+  readonly claimLimits = new ClaimLimits();
   readonly #settings: Settings;
   readonly #open = new Set<Resource>();
   /** Those that occupy a connection for an unlimited time. */

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { LockLostError, Op, RejectedError } from "quorate";
+import { ConditionFailedError, LockLostError, Op, RejectedError } from "quorate";
 import { HOUR, moveWallClock } from "../support/clock.js";
 import { FakeNode, STATUS } from "../support/fake-node.js";
 import { aborted, eventually } from "../support/helpers.js";
@@ -83,6 +83,32 @@ test("a task that fails while it stops is reported, unless it only passes on the
     node.warnings.map(({ cause }) => cause),
     [failure],
   );
+});
+
+test("further waiters for a lock queue in the client, until their turn or the end of their wait", async () => {
+  await using node = await FakeNode.start((exchange) => exchange.refuse(412));
+  const client = node.client();
+  const owners = (): number => new Set(node.exchanges.map(({ body }) => body)).size;
+  const tasks = Array.from({ length: 80 }, () => client.withLock("k", { ttl: HOUR }, () => {}));
+  await eventually(() => owners() >= 16);
+  await assert.rejects(client.lock("k", { ttl: HOUR, wait: 10 }), ConditionFailedError);
+  assert.equal(owners(), 17);
+  node.respond = (exchange) => exchange.succeed();
+  await Promise.all(tasks);
+});
+
+test("an update that waits for another one of its key does not wait for ever", async (t) => {
+  await using node = await FakeNode.start();
+  const client = node.client();
+  const outer = client.update("k", () => {
+    t.mock.timers.enable({ apis: ["setTimeout"] });
+    const inner = client.update("k", () => "inner");
+    moveWallClock(t, HOUR);
+    t.mock.timers.runAll();
+    t.mock.timers.reset();
+    return inner;
+  });
+  assert.equal(await outer, "inner");
 });
 
 test("if the cleanup of an aborted wait may have overtaken the grant, it is repeated", async () => {

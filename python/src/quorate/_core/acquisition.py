@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from contextlib import suppress
 
-from .._errors import ConditionFailedError, NotAppliedError, UnavailableError, UnknownOutcomeError
+from .._errors import ConditionFailedError, NotAppliedError, RejectedError, UnavailableError, UnknownOutcomeError
 from .._operations import millis
 from .calls import RESPONSE_GRACE_SECONDS
 from .claim_key import ClaimKey, Grant
+from .claim_limits import Permits
 from .failures import FailureLog
 from .head import read_head
 from .ports import NetworkError
@@ -15,6 +16,7 @@ from .refusals import is_queue_full
 from .scope import GrantScope, Scope, closed_error
 
 POLL_SECONDS = 2.0
+CROWDED_POLL_SECONDS = 0.001
 MAX_WAIT_SECONDS = 3600  # the longest that a node accepts
 RETRY_SECONDS = 0.1
 OUTSIDE_QUEUE_SECONDS = 0.5  # the pause before each attempt while the leader's queue is full
@@ -29,11 +31,24 @@ class Acquisition:
         self._calls = key.store.calls
         self._runtime = self._calls.runtime
         self._deadline = self._runtime.now() + wait
+        self._permits = Permits(key.store.claim_limits, self._runtime, self._calls.timeout + POLL_SECONDS)
         self._ticket: str | None = None  # the place in the leader's queue
         self._in_doubt = False  # whether a write of unknown outcome may have created the key
 
-    async def run(self) -> Grant:
-        return await (self._wait_for_lock() if self._key.kind == "lock" else self._create_lease())
+    async def run(self, has_keeper: bool) -> Grant:
+        """A keeper does not queue behind the client's other waiters, where only a cancellation could end its wait."""
+        try:
+            if not has_keeper and self._runtime.now() < self._deadline:
+                await self._permits.join_waiters(self._key.name, self._deadline)
+            await self._permits.start()
+            grant = await (self._wait_for_lock() if self._key.kind == "lock" else self._create_lease())
+            self._permits.on_response()
+            return grant
+        except (ConditionFailedError, RejectedError):
+            self._permits.on_response()
+            raise
+        finally:
+            self._permits.leave()
 
     def may_have_created_key(self, error: BaseException) -> bool:
         if isinstance(error, NotAppliedError):
@@ -78,7 +93,7 @@ class Acquisition:
             return await self._renew_or_create()
         if left <= 0:
             return await self._key.create(self.scope, {})
-        poll = min(left, POLL_SECONDS)
+        poll = min(left, CROWDED_POLL_SECONDS if self._permits.is_crowded else POLL_SECONDS)
         queue = {"wait": millis("wait", left), "poll": millis("poll", poll), "ticket": self._ticket}
         try:
             return await self._key.create(self.scope, queue, poll)
@@ -98,6 +113,9 @@ class Acquisition:
             raise error
         if left <= 0:
             raise ConditionFailedError(f"{self._key} is held: wait longer", error.problem) from None
+        if isinstance(error, ConditionFailedError):
+            self._permits.on_response()
+        self._permits.end_start()
         if self._failures and isinstance(error, UnknownOutcomeError):
             self._failures.on_failure(error)
         elif self._failures:

@@ -17,8 +17,15 @@ class Admission:
         self._free = permits  # Invariant: 0 while anyone waits.
         self._waiters: OrderedDict[Latch, None] = OrderedDict()
 
-    async def enter(self) -> float:
-        """Waits for a permit. Returns when the call's timeout starts: waiting behind served calls does not count."""
+    @property
+    def free(self) -> int:
+        return self._free
+
+    async def enter(self, deadline: float = math.inf) -> float:
+        """Waits for a permit, or raises TimeoutError.
+
+        Returns when the call's timeout starts: waiting behind served calls does not count.
+        """
         arrived = self._runtime.now()
         if self._free:
             self._free -= 1
@@ -26,8 +33,9 @@ class Admission:
         turn = self._runtime.latch()
         self._waiters[turn] = None
         try:
-            await turn.wait(math.inf)
-        except self._runtime.cancellation:
+            if not await turn.wait(deadline):
+                raise TimeoutError
+        except (self._runtime.cancellation, TimeoutError):
             if turn in self._waiters:
                 del self._waiters[turn]
             else:

@@ -98,7 +98,7 @@ class Claim:
         try:
             if self._calls.closing:
                 raise closed_error()
-            self._hold(await self._acquisition.run())
+            self._hold(await self._acquisition.run(self.has_keeper))
         except GeneratorExit:  # the coroutine is being destroyed, and cannot await
             raise
         except BaseException as error:
@@ -125,8 +125,7 @@ class Claim:
         if not self._runtime.is_inherited():
             self.runner = None
             self.resign()
-            deadline = self._runtime.now() + self._calls.timeout
-            await self._runtime.clean_up(partial(self.finish, deadline), cancelled=cancelled)
+            await self._runtime.clean_up(self._finish_in_turn, cancelled=cancelled)
 
     def begin_task(self) -> None:
         """The caller runs under the lock from now until its `release`."""
@@ -209,11 +208,23 @@ class Claim:
             self._unregister(self)
             self._ended.set()
 
+    async def _finish_in_turn(self) -> None:
+        if not (limits := self.key.store.claim_limits):
+            await self.finish(self._runtime.now() + self._calls.timeout)
+            return
+        start = await limits.releases.enter()
+        try:
+            await self.finish(start + self._calls.timeout)
+        finally:
+            limits.releases.leave()
+
     async def _delete(self, deadline: float) -> None:
         """Reports a loss since the last renewal, unless another release of this claim may have deleted the key."""
         self._deletions += 1
         if not await self.key.delete(Scope(deadline)) and self._deletions == 1:
             self._log_loss("its key was deleted or replaced before the release")
+        if limits := self.key.store.claim_limits:
+            limits.releases.last_response = self._runtime.now()
 
     async def _delete_or_warn(self, deletion: Awaitable[None]) -> None:
         try:

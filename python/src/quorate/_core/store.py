@@ -9,6 +9,7 @@ from .._errors import QuorateError, RejectedError
 from .._operations import Op, Quorum, checked_key
 from .._values import BatchResult, Entry, Revision, WriteResult
 from .calls import Calls
+from .claim_limits import ClaimLimits
 from .http import Request, Response
 from .key_queues import KeyQueues
 from .refusals import is_absent_key
@@ -23,6 +24,7 @@ class Store:
         self.calls = calls
         self.seen = seen
         self.queues = KeyQueues(calls.runtime)
+        self.claim_limits = ClaimLimits(calls.runtime) if calls.runtime.max_calls else None
 
     async def get(self, key: str, scope: Scope | None = None) -> Entry | None:
         request = Request("GET", key_path(checked_key(key)), "consistency=confirmed")
