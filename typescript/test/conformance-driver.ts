@@ -14,7 +14,7 @@ import {
   type WatchEvent,
 } from "quorate";
 import { aborted } from "./support/helpers.js";
-import { trusting } from "./support/tls.js";
+import { transportOptions } from "./support/transport.js";
 
 /** Has only the fields of its `op`. */
 interface Command {
@@ -79,7 +79,7 @@ const driver: Target = {
     const client = new Client(urls, {
       timeout: timeout_ms,
       token: token_file ? () => readFile(token_file, "utf8") : token,
-      fetch: ca ? await trusting(ca) : undefined,
+      ...(await transportOptions(ca)),
       onWarning: ({ message }) => warnings.push(message),
     });
     return clientTarget(client);

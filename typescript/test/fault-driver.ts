@@ -2,8 +2,9 @@
 
 import { createInterface } from "node:readline";
 import { Client, type Lock, NotAppliedError, Op, UnknownOutcomeError } from "quorate";
+import { transportOptions } from "./support/transport.js";
 
-const client = new Client(process.argv[2] ?? "", { timeout: 60_000 });
+const client = new Client(process.argv[2] ?? "", { timeout: 60_000, ...(await transportOptions()) });
 const locks = new Map<string, Lock>();
 
 async function call(command = "", key = "", value = ""): Promise<unknown> {

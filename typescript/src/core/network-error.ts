@@ -2,6 +2,7 @@
 
 const MAX_CAUSES = 8;
 const CERTIFICATE_CODE = /CERT|UNABLE_TO_VERIFY|INVALID_CA/;
+const CLIENT_CERTIFICATE_CODE = /ALERT_.*(CERTIFICATE|UNKNOWN_CA)/;
 
 /**
  * - `misconfigured`: nothing was sent, and no retry can help.
@@ -32,6 +33,10 @@ interface Failure {
 export function networkError(cause: unknown): NetworkError {
   const failures = innermost(cause, MAX_CAUSES);
   const message = failures.map(describe).join(", ");
+  if (failures.some(({ code }) => CLIENT_CERTIFICATE_CODE.test(String(code)))) {
+    const advice = "the server wants a client certificate that it trusts: check cert and key";
+    return new NetworkError(advice, "misconfigured", { cause });
+  }
   if (failures.some(isUntrustedCertificate)) {
     return new NetworkError(`${message}: check the URL, and which CAs the client trusts`, "misconfigured", { cause });
   }

@@ -11,11 +11,11 @@ import type { Settings } from "./settings.js";
 import { now } from "./time.js";
 
 const KINDS_OF_ITEMS: Partial<Record<Item["op"], CallKind>> = { put: "put", delete: "delete", add: "increment" };
-const KINDS_OF_PATHS: Partial<Record<string, CallKind>> = {
-  "/v1/batch": "batch",
-  "/v1/status": "status",
-  "/v1/watch": "watch",
-};
+const KINDS_OF_PATHS = [
+  { path: "/v1/batch", kind: "batch" },
+  { path: "/v1/status", kind: "status" },
+  { path: "/v1/watch", kind: "watch" },
+] as const;
 
 interface ObservedCall {
   readonly kind: CallKind;
@@ -81,7 +81,7 @@ export function kindOf(request: Request, items: readonly Item[], scope: Scope): 
   }
   const [item] = items;
   if (!item || items.length > 1) {
-    return KINDS_OF_PATHS[request.path] ?? "get";
+    return KINDS_OF_PATHS.find(({ path }) => path === request.path)?.kind ?? "get";
   }
   if (scope.isBackground && item.op === "put" && needsRevision(item)) {
     return "renewal";

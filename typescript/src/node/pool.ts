@@ -89,8 +89,9 @@ export class Pool implements Owner {
 }
 
 function remove(connections: Connection[], connection: Connection): void {
-  const position = connections.indexOf(connection);
-  if (position >= 0) {
-    connections.splice(position, 1);
+  if (connections.at(-1) === connection) {
+    connections.pop(); // the usual case, in which `splice` would allocate
+  } else if (connections.includes(connection)) {
+    connections.splice(connections.indexOf(connection), 1);
   }
 }

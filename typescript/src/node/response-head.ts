@@ -3,11 +3,28 @@
 import { mediaType } from "../core/sender.js";
 
 const HEAD = /^HTTP\/1\.[01] [1-9]\d\d(?: [\t -~\x80-\xff]*)?\r\n(?:[\w!#$%&'*+.^`|~-]+:[\t -~\x80-\xff]*\r\n)*$/;
+
+/** How a node responds to a get or a put. One match takes a fraction of the time that the general path does. */
+const USUAL_HEAD = new RegExp(
+  [
+    "^HTTP/1\\.1 200 OK",
+    "content-type: application/(?:json|(octet-stream))",
+    'etag: ("[\\d.]+")',
+    "(?:vary: accept\r\n)?(?:x-content-type-options: nosniff\r\n)?content-length: (\\d{1,15})",
+    "date: [\\w ,:]+",
+    "cache-control: no-store",
+    "connection: keep-alive",
+    "keep-alive: (timeout=\\d+)",
+    "$",
+  ].join("\r\n"),
+);
+
+const PADDING = /^[\t ]+|(?<![\t ])[\t ]+$/g;
 const STATUS_OFFSET = "HTTP/1.1 ".length;
 
 /** Keeps only the fields that the client uses. */
 export class ResponseHead {
-  readonly status: number;
+  status = 200;
   contentType = "";
   etag = "";
   /** The header WWW-Authenticate. */
@@ -18,23 +35,19 @@ export class ResponseHead {
   framing: number | "chunked" | "close" = "close";
   #connection = "";
   #namesProxy = false;
-  readonly #isHttp11: boolean;
+  #isHttp11 = true;
 
   /** Takes the lines before the blank one, each with its CR LF. Throws if they are invalid or ambiguous. */
   constructor(text: string) {
-    if (!HEAD.test(text)) {
-      throw new Error("the response is not valid HTTP/1.1");
-    }
-    this.#isHttp11 = text.startsWith("HTTP/1.1");
-    this.status = Number(text.slice(STATUS_OFFSET, STATUS_OFFSET + 3));
-    for (let start = text.indexOf("\n") + 1; start < text.length;) {
-      const colon = text.indexOf(":", start);
-      const end = text.indexOf("\r", colon);
-      this.#onField(text.slice(start, colon).toLowerCase(), text.slice(colon + 1, end).trim());
-      start = end + 2;
-    }
-    if (this.status === 204 || this.status === 304) {
-      this.framing = 0;
+    const usual = USUAL_HEAD.exec(text);
+    if (usual) {
+      this.contentType = usual[1] ? "application/octet-stream" : "application/json";
+      this.etag = usual[2] ?? "";
+      this.framing = Number(usual[3]);
+      this.keepAlive = usual[4] ?? "";
+      this.#connection = "keep-alive";
+    } else {
+      this.#parse(text);
     }
   }
 
@@ -47,6 +60,23 @@ export class ResponseHead {
   /** Whether a node is at the other end. A proxy either names itself, or drops the node's hop-by-hop headers. */
   get isDirect(): boolean {
     return this.#connection === "keep-alive" && this.keepAlive !== "" && !this.#namesProxy;
+  }
+
+  #parse(text: string): void {
+    if (!HEAD.test(text)) {
+      throw new Error("the response is not valid HTTP/1.1");
+    }
+    this.#isHttp11 = text.startsWith("HTTP/1.1");
+    this.status = Number(text.slice(STATUS_OFFSET, STATUS_OFFSET + 3));
+    for (let start = text.indexOf("\n") + 1; start < text.length;) {
+      const colon = text.indexOf(":", start);
+      const end = text.indexOf("\r", colon);
+      this.#onField(text.slice(start, colon).toLowerCase(), text.slice(colon + 1, end).replace(PADDING, ""));
+      start = end + 2;
+    }
+    if (this.status === 204 || this.status === 304) {
+      this.framing = 0;
+    }
   }
 
   #onField(name: string, value: string): void {

@@ -48,6 +48,7 @@ export class FakeNode implements AsyncDisposable {
   readonly exchanges: Exchange[] = [];
   readonly warnings: Error[] = [];
   status: object = STATUS;
+  statusHeaders: Record<string, string> = {};
   connections = 0;
   url = "";
   readonly #server: Server = createServer((request, response) => void this.#serve(request, response).catch(() => {}));
@@ -57,6 +58,7 @@ export class FakeNode implements AsyncDisposable {
 
   static async start(respond = (exchange: Exchange): void => exchange.succeed()): Promise<FakeNode> {
     const node = new FakeNode(respond);
+    node.#server.keepAliveTimeout = 600_000; // longer than any test, so that only the client ends an idle connection
     node.#server.on("connection", () => node.connections++);
     await once(node.#server.listen(0, "127.0.0.1"), "listening");
     node.url = `http://127.0.0.1:${(node.#server.address() as AddressInfo).port}`;
@@ -85,7 +87,7 @@ export class FakeNode implements AsyncDisposable {
   async #serve(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const exchange = new Exchange(request, await text(request), response);
     if (request.url === "/v1/status") {
-      response.end(JSON.stringify(this.status));
+      response.writeHead(200, this.statusHeaders).end(JSON.stringify(this.status));
     } else {
       this.exchanges.push(exchange);
       this.respond(exchange);

@@ -34,6 +34,8 @@ interface ClientDriver extends AutoCloseable {
       case "java" -> new InJava(urls);
       case "typescript" ->
           new Subprocess(TypeScript.command("node", "build/test/fault-driver.js", urls));
+      case "fetch" ->
+          new Subprocess(TypeScript.command("node", "build/test/fault-driver.js", urls, "--fetch"));
       default -> new Subprocess(Python.command("tests/driver.py", kind, urls));
     };
   }

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 final class ClientFaultsIT {
   private static final List<String> CLIENTS =
       TypeScript.isBuilt()
-          ? List.of("java", "python", "asyncio", "typescript")
+          ? List.of("java", "python", "asyncio", "typescript", "fetch")
           : List.of("java", "python", "asyncio");
   private static final String LOCK_SECONDS = "20";
   private static final int DISTURBED_ONE_IN = 11;

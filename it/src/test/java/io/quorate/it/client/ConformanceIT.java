@@ -37,9 +37,8 @@ final class ConformanceIT {
         start("Java, asynchronous", node, javaDriver("async")),
         start("Python, blocking", node, List.of("python3", "-B", PYTHON_DRIVER, "blocking")),
         start("Python, asyncio", node, List.of("python3", "-B", PYTHON_DRIVER, "asyncio")),
-        TypeScript.isBuilt()
-            ? start("TypeScript", node, List.of("node", TYPESCRIPT_DRIVER))
-            : dynamicTest("TypeScript", TypeScript::assumeBuilt));
+        startTypeScript("TypeScript, sockets", node, List.of("node", TYPESCRIPT_DRIVER)),
+        startTypeScript("TypeScript, fetch", node, List.of("node", TYPESCRIPT_DRIVER, "--fetch")));
   }
 
   @Test
@@ -68,7 +67,7 @@ final class ConformanceIT {
     assertSucceeded(Command.run(mutate));
   }
 
-  /** A stream depends most on how a runtime's fetch treats a broken connection. */
+  /** A stream depends most on how a runtime treats a broken connection. */
   @ParameterizedTest
   @Tag("soak")
   @Timeout(900)
@@ -80,10 +79,18 @@ final class ConformanceIT {
     run.command().addAll(driver);
 
     assertSucceeded(Command.run(run));
+    run.command().add("--fetch");
+    assertSucceeded(Command.run(run));
   }
 
   private String startNode() {
     return nodes.processes(ClusterPlan.of(0)).leader().url();
+  }
+
+  private static DynamicTest startTypeScript(String form, String node, List<String> driver) {
+    return TypeScript.isBuilt()
+        ? start(form, node, driver)
+        : dynamicTest(form, TypeScript::assumeBuilt);
   }
 
   private static DynamicTest start(String form, String node, List<String> driver) {

@@ -1,0 +1,64 @@
+/** When the client uses the global `fetch`. Each program has its own process, because it changes global state. */
+
+import assert from "node:assert/strict";
+import { execFile } from "node:child_process";
+import { test } from "node:test";
+import { promisify } from "node:util";
+import { FakeNode } from "../support/fake-node.js";
+
+/** Returns the transport of each `get` that the program makes. */
+async function transportsOf(beforeImport: string, statements: string): Promise<string[]> {
+  await using node = await FakeNode.start();
+  const program = `
+    const original = fetch;
+    ${beforeImport}
+    const { Client } = await import("quorate");
+    const client = new Client("${node.url}", { timeout: 60_000 });
+    let count = 0;
+    const get = () => client.get(String(count++));
+    ${statements}`;
+  await promisify(execFile)(process.execPath, ["--input-type=module", "--eval", program]);
+  const agents = new Map(
+    node.exchanges.map(({ request }) => [request.url?.split("?")[0], request.headers["user-agent"]]),
+  );
+  return [...agents.values()].map((agent) => (agent === "quorate" ? "sockets" : "fetch"));
+}
+
+test("a replaced fetch gets the requests, whether it was replaced before the import or after a call", async () => {
+  const transports = await transportsOf(
+    "globalThis.fetch = function fetch(url, init) { return original(url, init); };",
+    `await get();
+    globalThis.fetch = original;
+    await get();
+    globalThis.fetch = new Proxy(original, {});
+    await get();
+    delete globalThis.fetch;
+    await get();`,
+  );
+  assert.deepEqual(transports, ["fetch", "sockets", "fetch", "sockets"]);
+});
+
+test("a global dispatcher gets the requests, unless it is the default one", async () => {
+  const transports = await transportsOf(
+    `const { Agent, MockAgent, Pool, setGlobalDispatcher } = await import("undici");`,
+    `await get();
+    for (const dispatcher of [
+      new Agent({ connect: { timeout: 60_000 } }),
+      new Agent({ factory: (origin) => new Pool(origin) }),
+      new Agent().compose((dispatch) => (options, handler) => dispatch(options, handler)),
+      new MockAgent(),
+    ]) {
+      setGlobalDispatcher(dispatcher);
+      await get();
+    }`,
+  );
+  assert.deepEqual(transports, ["sockets", "fetch", "fetch", "fetch", "fetch"]);
+});
+
+test("no request may be served from the cache of a framework", async (t) => {
+  await using node = await FakeNode.start();
+  const { mock } = t.mock.method(globalThis, "fetch");
+  await node.client().get("k");
+  const modes = mock.calls.map(({ arguments: [, init = {}] }): unknown => Reflect.get(init, "cache"));
+  assert.deepEqual(new Set(modes), new Set(["no-store"]));
+});
