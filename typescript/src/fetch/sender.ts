@@ -77,7 +77,9 @@ export class FetchSender implements Sender {
 /** A Cloudflare Worker with an early compatibility date throws for any value of `cache`. */
 function hasCacheOption(): boolean {
   try {
-    void (globalThis.Request && new globalThis.Request("http://localhost", { cache: "no-store" }));
+    if ("Request" in globalThis) {
+      new globalThis.Request("http://localhost", { cache: "no-store" });
+    }
     return true;
   } catch {
     return false;

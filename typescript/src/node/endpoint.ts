@@ -1,11 +1,12 @@
 /** The URL of a node: how to connect to it, and how to write requests for it. */
 
 import { Buffer } from "node:buffer";
-import { connect, isIP, type Socket } from "node:net";
-import { connect as connectTls, type SecureContext } from "node:tls";
+import { connect, type Socket } from "node:net";
+import type { SecureContext } from "node:tls";
 import { MAX_PIPELINED_BYTES } from "../core/lanes.js";
 import { type Request, targetOf } from "../core/requests.js";
 import { STREAM_HEADERS } from "../core/sender.js";
+import { connectSecurely } from "./tls.js";
 
 const READ_BYTES = 256 * 1024;
 
@@ -36,12 +37,11 @@ export class Endpoint {
       onBytes(buffer.subarray(0, length));
       return true;
     };
-    // Deno and Bun do not implement `onread` for every kind of socket.
+    // `onread` saves an allocation for each read. Deno and Bun only emulate this API, and get the more common "data".
     const isNode = !process.versions.deno && !process.versions.bun;
     const options = { host, port, ...(isNode && { onread: { buffer, callback } }) };
-    const servername = isIP(host) ? undefined : host;
     const socket = isSecure
-      ? connectTls({ ...options, servername, secureContext: this.#tls, ALPNProtocols: ["http/1.1"] }, onReady)
+      ? connectSecurely({ ...options, secureContext: this.#tls }, onReady)
       : connect(options, onReady);
     return socket.setNoDelay(true).on("data", onBytes);
   }

@@ -11,7 +11,7 @@ const PROXY_VARIABLES = ["HTTP_PROXY", "HTTPS_PROXY", "ALL_PROXY", "http_proxy",
 
 /** Text that the source of the built-in `fetch` contains, in one version or another. */
 const SOURCES_IN_NODE = ["internal/deps/undici", "lazyUndici()"];
-const SOURCES_IN_DENO = ["lazyFetch()", "Failed to execute 'fetch'"];
+const SOURCES_IN_DENO = ["lazyFetch()"];
 
 interface Globals {
   readonly fetch?: unknown;

@@ -22,6 +22,7 @@ export class SocketSender implements Sockets {
   readonly mayResend = false;
   readonly #tls: SecureContext | undefined;
   readonly #globalFetch = new GlobalFetch();
+  readonly #isTestedRuntime = isTestedRuntime();
   readonly #pools = new Map<string, Pool>();
 
   constructor(tls: TlsOptions | undefined) {
@@ -30,7 +31,7 @@ export class SocketSender implements Sockets {
 
   /** `fetch` has no way to take the TLS options. */
   get isUsable(): boolean {
-    return this.#tls !== undefined || !this.#globalFetch.isCustomized;
+    return this.#tls !== undefined || (this.#isTestedRuntime && !this.#globalFetch.isCustomized);
   }
 
   send(node: string, request: Request, token: string, timeout: number, scope: Scope): Promise<Reply> {
@@ -51,6 +52,17 @@ export class SocketSender implements Sockets {
     this.#pools.set(node, pool);
     return pool;
   }
+}
+
+/** Deno and Bun emulate Node's sockets, and their earlier versions may do so less faithfully. */
+function isTestedRuntime(): boolean {
+  const { deno, bun } = process.versions;
+  return (!deno || isAtLeast(deno, 2, 8)) && (!bun || isAtLeast(bun, 1, 3));
+}
+
+function isAtLeast(version: string, leastMajor: number, leastMinor: number): boolean {
+  const [major = 0, minor = 0] = version.split(".").map(Number);
+  return major > leastMajor || (major === leastMajor && minor >= leastMinor);
 }
 
 function sharedIdleOf(node: string): Connection[] {

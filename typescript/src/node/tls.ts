@@ -1,10 +1,34 @@
-/** Checks the options `ca`, `cert` and `key`. */
+/** Opens TLS connections, and checks the options `ca`, `cert` and `key`. */
 
 import { Buffer } from "node:buffer";
 import { X509Certificate } from "node:crypto";
-import { createSecureContext, type SecureContext } from "node:tls";
+import { isIP } from "node:net";
+import {
+  checkServerIdentity,
+  connect,
+  type ConnectionOptions,
+  createSecureContext,
+  type SecureContext,
+  type TLSSocket,
+} from "node:tls";
 import { messageOf } from "../errors.js";
 import type { Pem, TlsOptions } from "../options.js";
+
+/** Calls back only if the server's certificate is trusted, and names the host. */
+export function connectSecurely(options: ConnectionOptions & { host: string }, onReady: () => void): TLSSocket {
+  const { host } = options;
+  const socket = connect({ ...options, servername: isIP(host) ? undefined : host, ALPNProtocols: ["http/1.1"] });
+  return socket.once("secureConnect", () => {
+    // Bun 1.3 accepts a trusted certificate for any host.
+    const mustCheck = process.versions.bun && process.env.NODE_TLS_REJECT_UNAUTHORIZED !== "0";
+    const mismatch = mustCheck ? checkServerIdentity(host, socket.getPeerCertificate()) : undefined;
+    if (mismatch) {
+      socket.destroy(mismatch);
+    } else {
+      onReady();
+    }
+  });
+}
 
 /** Throws TypeError. */
 export function secureContext({ ca, cert, key }: TlsOptions): SecureContext {
@@ -34,7 +58,7 @@ function checkedCas(cas: readonly Pem[]): string[] {
 function checkedCertificate(name: string, pem: Pem): string {
   const text = checkedPem(name, pem);
   try {
-    void new X509Certificate(text);
+    new X509Certificate(text);
   } catch (cause) {
     throw new TypeError(`${name} has no valid certificate: give a file with BEGIN CERTIFICATE`, { cause });
   }
