@@ -1,12 +1,12 @@
 /** Runs a request through its attempts, until it has a result or its time is up. */
 
-import { closedError, type QuorateError, RejectedError, UnavailableError } from "../errors.js";
+import { closedError, QuorateError, RejectedError, UnavailableError } from "../errors.js";
 import { MalformedError } from "../json.js";
 import type { CallKind } from "../reports.js";
 import { Backoff } from "./backoff.js";
 import type { Calls } from "./calls.js";
 import { FOLLOWER_READS, laneOf } from "./lanes.js";
-import { NetworkError } from "./network-error.js";
+import { isInterruption, NetworkError } from "./network-error.js";
 import type { Route } from "./probe.js";
 import { isQueueFull, refusal, statusOf } from "./refusals.js";
 import { kindOf } from "./reporter.js";
@@ -62,6 +62,9 @@ export class Call<T> {
         return await this.attempt(route, this.#timeout(deadline));
       } catch (error) {
         this.scope.signal?.throwIfAborted();
+        if (error instanceof QuorateError && isInterruption(error.cause)) {
+          throw error.cause;
+        }
         if (error instanceof UnavailableError && this.#mayRepeat(error)) {
           this.#onUnavailable(error, route, started, deadline);
         } else if (error instanceof RejectedError && (await this.#hasNewToken(error, token, deadline))) {

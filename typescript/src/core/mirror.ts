@@ -15,7 +15,7 @@ import type { Step } from "./events.js";
 import { FailureLog, PAUSE_AFTER_FAILURE_MS } from "./failures.js";
 import { continues, type Head, readHead } from "./head.js";
 import { Lag, type LeaderPoller } from "./lag.js";
-import { NetworkError } from "./network-error.js";
+import { isInterruption, NetworkError } from "./network-error.js";
 import { statusOf } from "./refusals.js";
 import type { Resource } from "./resources.js";
 import { backgroundScope } from "./scope.js";
@@ -130,6 +130,9 @@ export class Mirror implements Cache, Resource {
         await this.#catchUp(await this.#connect());
       } catch (error) {
         this.#signal.throwIfAborted();
+        if (isInterruption(error)) {
+          throw error;
+        }
         const failure = this.#onFailure(error);
         // A watch that can resume, as on another follower, keeps its progress. Each new connection has a later goal,
         // so only progress towards the first one extends the deadline.

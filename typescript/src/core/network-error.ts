@@ -40,10 +40,22 @@ export function networkError(cause: unknown): NetworkError {
   if (failures.some(isUntrustedCertificate)) {
     return new NetworkError(`${message}: check the URL, and which CAs the client trusts`, "misconfigured", { cause });
   }
+  if (isInterruption(cause)) {
+    return new NetworkError(message, "misconfigured", { cause });
+  }
   if (message === "bad port") {
     return new NetworkError("the Fetch standard blocks this port: give the node another", "misconfigured", { cause });
   }
   return new NetworkError(message, failures.every(isBeforeConnection) ? "unsent" : "lost", { cause });
+}
+
+/**
+ * Whether a framework's `fetch` has thrown this to end a prerendering, without sending the request. Next.js must get
+ * the same object back to render the page for each request instead. Any other error fails the application's build.
+ */
+export function isInterruption(error: unknown): boolean {
+  const { digest, $$typeof: type } = Object(error) as { digest?: unknown; $$typeof?: unknown };
+  return typeof digest === "string" || type === Symbol.for("react.postpone");
 }
 
 /** For a request of which no byte has been written. */

@@ -3,6 +3,7 @@
 import { ConditionFailedError, messageOf, NotAppliedError, QuorateError, UnavailableError } from "../errors.js";
 import type { CallKind, CallOutcome, CallReport } from "../reports.js";
 import { type Item, needsRevision } from "./item.js";
+import { isInterruption } from "./network-error.js";
 import type { Route } from "./probe.js";
 import { isAbsentKey } from "./refusals.js";
 import type { Request } from "./requests.js";
@@ -91,7 +92,7 @@ export function kindOf(request: Request, items: readonly Item[], scope: Scope): 
 
 function endingOf(error: unknown, signal: AbortSignal | undefined): Ending {
   // Checked first, because a signal's reason may be the error of another call.
-  if (signal?.aborted && error === signal.reason) {
+  if ((signal?.aborted && error === signal.reason) || isInterruption(error)) {
     return { outcome: "aborted", error: undefined };
   }
   if (isAbsentKey(error)) {

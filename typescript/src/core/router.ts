@@ -1,6 +1,7 @@
 /** Chooses the node that gets a request: the leader, or else a follower that forwards it. */
 
-import { UnavailableError } from "../errors.js";
+import { QuorateError, UnavailableError } from "../errors.js";
+import { isInterruption } from "./network-error.js";
 import { type Nodes, probe, Route } from "./probe.js";
 import type { Reporter } from "./reporter.js";
 import { Search } from "./search.js";
@@ -56,11 +57,15 @@ export class Router {
 
   /** Throws RejectedError if no URL can work with the client's settings, UnavailableError, or the signal's reason. */
   async find(timeout: number, signal: AbortSignal | undefined): Promise<Route> {
+    const hasJoined = this.#search !== undefined;
     const search = (this.#search ??= this.#startSearch(now() + timeout));
     search.waiters++;
     try {
       return await within(search.result, now() + timeout + SEARCH_GRACE_MS, signal);
     } catch (error) {
+      if (hasJoined && error instanceof QuorateError && isInterruption(error.cause)) {
+        throw new UnavailableError(error.message); // it concerns only the caller that has started the search
+      }
       throw error instanceof DeadlineError ? new UnavailableError("no node has responded in time") : error;
     } finally {
       if (--search.waiters === 0) {

@@ -1,6 +1,7 @@
 /** When the client uses the global `fetch`. Each program has its own process, because it changes global state. */
 
 import assert from "node:assert/strict";
+import { AsyncLocalStorage } from "node:async_hooks";
 import { execFile } from "node:child_process";
 import { test } from "node:test";
 import { promisify } from "node:util";
@@ -61,4 +62,21 @@ test("no request may be served from the cache of a framework", async (t) => {
   await node.client().get("k");
   const modes = mock.calls.map(({ arguments: [, init = {}] }): unknown => Reflect.get(init, "cache"));
   assert.deepEqual(new Set(modes), new Set(["no-store"]));
+});
+
+test("the error with which Next.js ends a prerendering reaches that caller unchanged, and no other", async () => {
+  await using node = await FakeNode.start();
+  const interruption = Object.assign(new Error("Dynamic server usage"), { digest: "DYNAMIC_SERVER_USAGE" });
+  const isPrerendering = new AsyncLocalStorage<true>();
+  const client = node.client({
+    fetch: (url, init) => (isPrerendering.getStore() ? Promise.reject(interruption) : fetch(url, init)),
+  });
+  const prerender = (call: () => Promise<unknown>): Promise<void> =>
+    assert.rejects(isPrerendering.run(true, call), (error) => error === interruption);
+  await Promise.all([prerender(() => client.get("k")), client.get("k")]);
+  await prerender(() => client.get("k"));
+  await prerender(() => client.put("k", "v"));
+  await prerender(() => client.getFromFollower("k"));
+  await prerender(() => client.cache(""));
+  await prerender(() => client.lock("k", { ttl: 60_000 }));
 });
