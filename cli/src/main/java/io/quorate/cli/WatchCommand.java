@@ -5,6 +5,7 @@ import io.quorate.client.KeyValue;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.QuorateException;
 import io.quorate.client.Revision;
+import io.quorate.client.UnavailableException;
 import io.quorate.client.Watch;
 import io.quorate.command.ClientCommand;
 import io.quorate.command.ExitStatus;
@@ -14,6 +15,9 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -42,8 +46,13 @@ final class WatchCommand extends ClientCommand {
   @Override
   protected int run(QuorateClient client, Terminal terminal)
       throws IOException, InterruptedException {
-    try (Watch watch = open(client, events -> print(events, terminal))) {
-      watch.done().get();
+    try (Watch watch = open(client, after, events -> print(events, terminal))) {
+      Future<?> done = watch.done();
+      while (!endsSoon(done)) {
+        if (!watch.isConnected()) {
+          throwIfRefused(client);
+        }
+      }
       return ExitStatus.OK;
     } catch (ExecutionException ended) {
       if (ended.getCause() instanceof UncheckedIOException unwritable) {
@@ -55,11 +64,30 @@ final class WatchCommand extends ClientCommand {
     }
   }
 
-  private Watch open(QuorateClient client, Consumer<List<Event>> listener) {
-    if (after == null) {
+  private static boolean endsSoon(Future<?> done) throws ExecutionException, InterruptedException {
+    try {
+      done.get(1, TimeUnit.SECONDS);
+      return true;
+    } catch (TimeoutException notYet) {
+      return false;
+    }
+  }
+
+  /** An open watch would wait for a new token in its file, but a command reports the refusal. */
+  private void throwIfRefused(QuorateClient client) {
+    try {
+      open(client, null, events -> {}).close();
+    } catch (UnavailableException outage) {
+      // The watch resumes by itself.
+    }
+  }
+
+  private Watch open(
+      QuorateClient client, @Nullable Revision start, Consumer<List<Event>> listener) {
+    if (start == null) {
       return exact ? client.watchKey(prefix, listener) : client.watch(prefix, listener);
     }
-    return exact ? client.watchKey(prefix, after, listener) : client.watch(prefix, after, listener);
+    return exact ? client.watchKey(prefix, start, listener) : client.watch(prefix, start, listener);
   }
 
   private void print(List<Event> events, Terminal terminal) {
