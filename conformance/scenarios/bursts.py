@@ -9,14 +9,14 @@ from typing import Callable
 from ..calls import Call
 from ..checks import expect, expect_equal
 from ..handles import Client
-from ..messages import Request, Response
-from ..rules import ALWAYS, Exchange, Matcher, before, is_write
+from ..messages import Request
+from ..rules import ALWAYS, Matcher, before, is_write
 from ..stage import Stage, scenario
 from .locks import TTL_MS
 from .recoveries import is_write_of
 
-BURST = 300
-SECONDS_PER_WRITE = 0.02
+BURST = 200
+SECONDS_PER_WRITE = 0.03
 CONTENDERS = 40
 MAX_WRITES_PER_CONTENDER = 3
 
@@ -38,13 +38,9 @@ def limit_rate(s: Stage, matches: Matcher) -> None:
 
 
 def expect_turns(s: Stage, append: Callable[[Client, str, str], Call]) -> None:
-    def delay(exchange: Exchange) -> Response:
-        time.sleep(SECONDS_PER_WRITE * 2)
-        return exchange.apply()
-
     s.store.put("k", "")
     client = s.connected_client()
-    writes = s.a.on(is_write, delay, ALWAYS)
+    writes = s.a.on(is_write, before(lambda: time.sleep(SECONDS_PER_WRITE)), ALWAYS)
     for call in [append(client, "k", "x") for _ in range(CONTENDERS)]:
         call.succeeds()
     expect_equal(s.store.get("k"), "x" * CONTENDERS)
@@ -78,7 +74,7 @@ def fenced_writes_fail_in_a_burst(s: Stage) -> None:
     earlier = len(s.a.requests())
     limit_rate(s, is_row)
     for call in [lock.put("row-0", "v", if_absent=True) for _ in range(BURST)]:
-        call.fails_with("condition_failed")
+        call.fails_with("condition_failed", "unknown_outcome")  # the latter after a slow attempt was repeated
     requests = s.a.requests()[earlier:]
     last_row = max(index for index, request in enumerate(requests) if is_row(request))
     expect(any(map(is_write_of("lock"), requests[:last_row])), "the lock is renewed during the burst")

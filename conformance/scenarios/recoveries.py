@@ -48,14 +48,15 @@ def record_statuses(s: Stage, matches: Matcher) -> list[int]:
 
 @scenario
 def renewals_fail_in_each_way(s: Stage) -> None:
-    """A lock and a lease are renewed once the failures have passed."""
-    client = s.client()
-    claims = {"lock": client.lock("lock", TTL_MS).opened(), "lease": client.lease("lease", TTL_MS).opened()}
-    for key in claims:
-        fail_in_each_way(s, is_write_of(key))
+    """Locks and leases are renewed after each kind of failure that can pass."""
+    client, claims = s.client(), {}
+    for number, failure in enumerate(PASSING_FAILURES):
+        for key, create in ((f"lock-{number}", client.lock), (f"lease-{number}", client.lease)):
+            claims[key] = create(key, TTL_MS).opened()
+            s.a.on(is_write_of(key), failure)
     renewals = [record_statuses(s, is_write_of(key)) for key in claims]
-    s.wait_for(lambda: all(200 in statuses for statuses in renewals), "both are renewed")
-    expect(all(claim.is_held() for claim in claims.values()), "both are held")
+    s.wait_for(lambda: all(200 in statuses for statuses in renewals), "all are renewed")
+    expect(all(claim.is_held() for claim in claims.values()), "all are held")
 
 
 @scenario
@@ -104,8 +105,8 @@ def streams_wait_for_a_new_token(s: Stage) -> None:
     """A watch and a cache warn, and resume once the token file is replaced."""
     s.cluster.token = "old"
     file = s.file("old")
-    watch = s.client(token_file=str(file), timeout_ms=SHORT_TIMEOUT_MS).watch("watched").opened()
-    cache = s.client(token_file=str(file), timeout_ms=SHORT_TIMEOUT_MS).cache("cached").opened()
+    watch = s.connected_client(token_file=str(file), timeout_ms=SHORT_TIMEOUT_MS).watch("watched").opened()
+    cache = s.connected_client(token_file=str(file), timeout_ms=SHORT_TIMEOUT_MS).cache("cached").opened()
     s.cluster.token = "new"
     s.a.drop_connections()
     s.store.write({"watched": "1", "cached": "2"})

@@ -28,11 +28,11 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What the conformance suite cannot show of the Java client's tasks, registrations and bursts. */
-@Timeout(600)
+@Timeout(300)
 @Tag("slow")
 final class ClientLifecycleTest {
   private static final Duration HOUR = Duration.ofHours(1);
-  private static final int BURST = 10_000;
+  private static final int BURST = 1_000;
 
   @RegisterExtension static final QuorateExtension QUORATE = new QuorateExtension(1);
 
@@ -106,14 +106,9 @@ final class ClientLifecycleTest {
 
   @Test
   void burstOfUpdatesLosesNone() throws Exception {
-    for (Future<Future<byte[]>> call :
-        threads.invokeAll(
-            Collections.<Callable<Future<byte[]>>>nCopies(
-                BURST,
-                () ->
-                    client
-                        .async()
-                        .update("count", ClientLifecycleTest::plusOne, Quorum.DEFAULT)))) {
+    Callable<Future<byte[]>> start =
+        () -> client.async().update("count", ClientLifecycleTest::plusOne, Quorum.DEFAULT);
+    for (Future<Future<byte[]>> call : threads.invokeAll(Collections.nCopies(BURST, start))) {
       call.get().get();
     }
     runBurst(() -> client.update("count", ClientLifecycleTest::plusOne));

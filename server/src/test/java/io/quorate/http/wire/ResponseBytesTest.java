@@ -116,7 +116,7 @@ final class ResponseBytesTest {
                 + "vary: accept\r\ncontent-length: 109\r\n"
                 + KEEP_ALIVE_HEADERS
                 + "{\"type\":\"about:blank\",\"title\":\"Not Found\",\"status\":404,"
-                + "\"detail\":\"this node has no such key\",\"revision\":\"0.0\"}");
+                + "\"detail\":\"this node has no such key\",\"revision\":\"1.0\"}");
     wire.send(
         "PUT /v1/kv/k HTTP/1.1\r\nHost: a\r\nExpect: 100-continue\r\nContent-Length: 1\r\n\r\n");
     assertThat(received()).isEqualTo("HTTP/1.1 100 Continue\r\n\r\n");
