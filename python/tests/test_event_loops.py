@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import gc
+import itertools
 import socket
 import threading
 import warnings
@@ -173,6 +174,27 @@ class EventLoops(FakeNodeCase):
         self.assertEqual(set(map(type, asyncio.run(main()))), {quorate.UnavailableError})
         owners = {request.body for request in self.node.requests if request.method == "PUT"}
         self.assertEqual(len(owners), 2)
+
+    def test_a_turn_does_not_time_out_behind_the_first_attempts_of_a_burst(self) -> None:
+        writes = itertools.count()
+
+        def respond(request: Seen) -> Reply:
+            if request.method == "GET":
+                return entry("v")
+            self.advance_clock(PATIENCE / 10)
+            return problem(412) if next(writes) <= 30 else written()
+
+        async def replace(transaction: quorate.AsyncTransaction) -> None:
+            await transaction.get("k")
+            transaction.put("k", "v")
+
+        async def main() -> None:
+            async with self.connect_async(respond) as client:
+                await asyncio.gather(*(client.transact(replace) for _ in range(30)))
+
+        self.limit_calls(1)
+        asyncio.run(main())
+        self.assertEqual(next(writes), 61)
 
     def test_queued_calls_fail_together_in_an_outage(self) -> None:
         def refuse(_: Seen) -> Reply:

@@ -12,7 +12,6 @@ import { isQueueFull, refusal, statusOf } from "./refusals.js";
 import { kindOf } from "./reporter.js";
 import type { Request } from "./requests.js";
 import type { Scope } from "./scope.js";
-import { ignore } from "./signals.js";
 import { now, TIMER_SLACK_MS } from "./time.js";
 import type { Reply } from "./sender.js";
 import type { Write } from "./writes.js";
@@ -179,11 +178,11 @@ export class Call<T> {
   }
 
   async #hasNewToken(error: RejectedError, refused: string | undefined, deadline: number): Promise<boolean> {
-    const { token } = this.calls.settings;
+    const { token, warn } = this.calls.settings;
     if (statusOf(error) !== 401 || !token.canChange) {
       return false;
     }
-    await token.load(deadline, this.scope.signal).catch(ignore);
+    await token.reload(deadline, this.scope.signal, warn);
     this.scope.signal?.throwIfAborted();
     return token.value !== refused;
   }

@@ -1,5 +1,6 @@
 /** The client's token, which is fixed or comes from a function. */
 
+import { messageOf, QuorateError } from "../errors.js";
 import { DeadlineError, within } from "./time.js";
 
 type Source = () => string | Promise<string>;
@@ -7,6 +8,7 @@ type Source = () => string | Promise<string>;
 export class Token {
   readonly #source: Source | undefined;
   #value: string | undefined;
+  #hasWarned = false;
   #loading: Promise<string> | undefined;
 
   constructor(token: string | Source) {
@@ -33,6 +35,19 @@ export class Token {
     } finally {
       if (this.#loading === loading) {
         this.#loading = undefined;
+      }
+    }
+  }
+
+  /** Like `load`, after a 401. The caller reports only that, so a failure of the function becomes a warning. */
+  async reload(deadline: number, signal: AbortSignal | undefined, warn: (warning: Error) => void): Promise<void> {
+    try {
+      await this.load(deadline, signal);
+      this.#hasWarned = false;
+    } catch (cause) {
+      if (!signal?.aborted && !this.#hasWarned) {
+        this.#hasWarned = true;
+        warn(new QuorateError(`the function for the token has failed: ${messageOf(cause)}`, { cause }));
       }
     }
   }

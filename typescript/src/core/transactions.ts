@@ -54,7 +54,7 @@ export class Transactions {
           throw error;
         }
         deadline ??= now() + this.#timeout;
-        if (now() >= deadline) {
+        if (now() >= deadline && !turn.isAdvancingOn(error.message)) {
           const message = `there were conflicts until the timeout, last on the key ${error.message}`;
           throw new ConditionFailedError(message, { cause: error.cause });
         }

@@ -11,6 +11,8 @@ interface Queue {
   readonly members: Map<Turn, () => void>;
   /** When the cluster has last served a member. */
   advanced: number;
+  /** When the latest turn has begun. */
+  turnStarted: number;
 }
 
 /** By key. Invariant: no queue is empty. */
@@ -20,11 +22,18 @@ export type Queues = Map<string, Queue>;
 export class Turn {
   readonly #queues: Queues;
   readonly #timeout: number;
+  /** When the transaction has begun, until it first joins a queue. */
+  #started = now();
   #place: { readonly key: string; readonly queue: Queue } | undefined;
 
   constructor(queues: Queues, timeout: number) {
     this.#queues = queues;
     this.#timeout = timeout;
+  }
+
+  /** Whether this has the turn on the key, and its queue has advanced within the timeout. */
+  isAdvancingOn(key: string): boolean {
+    return this.#place?.key === key && now() < this.#place.queue.advanced + this.#timeout;
   }
 
   /**
@@ -38,11 +47,16 @@ export class Turn {
       return 0;
     }
     this.leave();
-    const queue: Queue = this.#queues.get(key) ?? { members: new Map(), advanced: -Infinity };
+    const queue: Queue = this.#queues.get(key) ?? { members: new Map(), advanced: -Infinity, turnStarted: -Infinity };
     const woken = new Promise<void>((resolve) => queue.members.set(this, resolve));
     this.#queues.set(key, queue);
     this.#place = { key, queue };
     const arrived = now();
+    // The requests of the turn may be queued behind the first attempts of a burst, so those count as progress.
+    if (this.#started < queue.turnStarted) {
+      queue.advanced = arrived;
+    }
+    this.#started = Infinity;
     while (this.#place && first(queue.members.keys()) !== this) {
       const deadline = Math.max(arrived, queue.advanced) + this.#timeout;
       if (now() >= deadline) {
@@ -52,6 +66,7 @@ export class Turn {
         signal?.throwIfAborted();
       }
     }
+    queue.turnStarted = now();
     return Math.max(queue.advanced - arrived, 0);
   }
 

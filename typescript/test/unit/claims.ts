@@ -111,6 +111,16 @@ test("an update that waits for another one of its key does not wait for ever", a
   assert.equal(await outer, "inner");
 });
 
+test("a candidate outlasts a function for the token that fails, and its error is reported", async () => {
+  await using node = await FakeNode.start((exchange) => exchange.refuse(401));
+  const failure = new Error("the vault is sealed");
+  const token = (): Promise<string> => (node.exchanges.length > 0 ? Promise.reject(failure) : Promise.resolve("old"));
+  const election = node.client({ token }).campaign("k", { ttl: HOUR }, (lock) => aborted(lock.signal));
+  await eventually(() => node.warnings.some(({ cause }) => cause === failure));
+  node.respond = (exchange) => exchange.succeed();
+  await eventually(() => election.isLeader);
+});
+
 test("if the cleanup of an aborted wait may have overtaken the grant, it is repeated", async () => {
   const controller = new AbortController();
   await using node = await FakeNode.start((each) => (each.isCleanup ? each.refuse(412) : controller.abort("enough")));

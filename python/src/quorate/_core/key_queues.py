@@ -19,6 +19,7 @@ class KeyQueue:
     def __init__(self) -> None:
         self.places: deque[Place] = deque()  # the first one has the turn
         self.advanced = -math.inf  # when the cluster has last served one of them
+        self.turn_started = -math.inf
 
 
 class KeyQueues:
@@ -54,7 +55,16 @@ class Place:
                 first._remove()
             else:
                 await self._woken.wait(deadline)
+        self._queue.turn_started = self._runtime.now()
         return max(self._queue.advanced - arrived, 0)
+
+    def is_advancing(self, timeout: float) -> bool:
+        return not self.has_left and self._runtime.now() < self._queue.advanced + timeout
+
+    def on_first_attempt(self, started: float) -> None:
+        """The requests of the turn may be queued behind the first attempts of a burst, so those count as progress."""
+        if started < self._queue.turn_started:
+            self.on_served()
 
     def on_served(self) -> None:
         self._queue.advanced = self._runtime.now()

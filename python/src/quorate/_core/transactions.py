@@ -101,6 +101,7 @@ class _Transaction:
         self._w = w
         self._runtime = store.calls.runtime
         self._backoff = Backoff(self._runtime, math.inf)
+        self._started = self._runtime.now()
         self._deadline = math.inf
         self._place: Place | None = None
 
@@ -123,7 +124,9 @@ class _Transaction:
         if self._place and self._place.key != key:
             self._place.leave()
         if not self._place or self._place.has_left:
-            self._place = self._store.queues.new_place(key)
+            earlier, self._place = self._place, self._store.queues.new_place(key)
+            if not earlier:
+                self._place.on_first_attempt(self._started)
             self._deadline += await self._place.wait(self._store.calls.timeout)
 
     async def _attempt(self, function: Callable[[Attempt], Awaitable[T]]) -> T:
@@ -141,7 +144,8 @@ class _Transaction:
         now = self._runtime.now()
         if self._deadline == math.inf:
             self._deadline = now + self._store.calls.timeout
-        if now >= self._deadline:
+        is_advancing = self._place and self._place.key == key and self._place.is_advancing(self._store.calls.timeout)
+        if now >= self._deadline and not is_advancing:
             raise ConditionFailedError(f"there were conflicts until the timeout, last on the key {key}")
         await self._backoff.pause()
 
