@@ -5,12 +5,12 @@ from __future__ import annotations
 from .. import responses
 from ..checks import expect, expect_equal
 from ..messages import Request, Response
-from ..rules import ALWAYS, Exchange, Matcher, is_watch, is_write, lose_request
+from ..rules import ALWAYS, Action, Exchange, Matcher, is_watch, is_write, lose_request
 from ..stage import SHORT_TIMEOUT_MS, Stage, scenario
 from .leases import prevent_expiry
 from .locks import LONG_TTL_MS, SHORT_TTL_MS, TTL_MS
 
-PASSING_FAILURES = (
+PASSING_FAILURES: tuple[Action, ...] = (
     lose_request,
     responses.STORE_FULL,
     responses.not_applied(responses.NO_LEADER),

@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -59,7 +58,7 @@ final class Conflicts {
       return repeat(attempt);
     }
     Turns turns;
-    CompletableFuture<Void> turn;
+    Turns.Turn turn;
     synchronized (this) {
       turns = queues.computeIfAbsent(key, uncontended -> new Turns());
       turn = turns.joinLast();
@@ -76,12 +75,12 @@ final class Conflicts {
   }
 
   /** Returns early if the queue stalls for the timeout, as in an outage or behind a deadlock. */
-  private void await(CompletableFuture<Void> turn, Turns turns) {
+  private void await(Turns.Turn turn, Turns turns) {
     long joinedNanos = System.nanoTime();
     long remainingNanos = timeout.toNanos();
-    while (!turn.isDone() && remainingNanos > 0) {
+    while (!turn.begun.isDone() && remainingNanos > 0) {
       try {
-        turn.get(remainingNanos, TimeUnit.NANOSECONDS);
+        turn.begun.get(remainingNanos, TimeUnit.NANOSECONDS);
       } catch (TimeoutException | ExecutionException notYet) {
         remainingNanos = timeout.toNanos() - turns.stalledNanos(joinedNanos);
       } catch (InterruptedException interrupted) {
@@ -104,7 +103,7 @@ final class Conflicts {
     }
   }
 
-  private synchronized void leave(String key, Turns turns, CompletableFuture<Void> turn) {
+  private synchronized void leave(String key, Turns turns, Turns.Turn turn) {
     turns.leave(turn);
     if (turns.isIdle()) {
       queues.remove(key);

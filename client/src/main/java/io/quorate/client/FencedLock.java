@@ -95,9 +95,9 @@ public final class FencedLock implements AutoCloseable {
   public WriteResult write(List<Operation> operations) {
     if (isHeld()) {
       long joinedNanos = System.nanoTime();
-      CompletableFuture<Void> turn = turns.joinLast();
+      Turns.Turn turn = turns.joinLast();
       try {
-        turn.join();
+        turn.begun.join();
         if (isHeld() && turns.stalledNanos(joinedNanos) > calls.timeout().toNanos()) {
           throw Failures.waitedTooLong();
         }
@@ -158,8 +158,10 @@ public final class FencedLock implements AutoCloseable {
   }
 
   private CompletionStage<?> renewInTurn() {
-    CompletableFuture<Void> turn = turns.joinFirst();
-    return turn.thenCompose(begun -> renew()).whenComplete((result, failure) -> turns.leave(turn));
+    Turns.Turn turn = turns.joinFirst();
+    return turn.begun
+        .thenCompose(begun -> renew())
+        .whenComplete((result, failure) -> turns.leave(turn));
   }
 
   private CompletionStage<Void> renew() {
@@ -203,9 +205,9 @@ public final class FencedLock implements AutoCloseable {
   }
 
   private void deleteInTurn() {
-    CompletableFuture<Void> turn = turns.joinFirst();
+    Turns.Turn turn = turns.joinFirst();
     try {
-      turn.join();
+      turn.begun.join();
       calls.release(revision);
     } finally {
       turns.leave(turn);

@@ -7,18 +7,23 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lets the writers of one key take turns, because each needs the revision of the one before. A turn
- * is a future, so that a renewal can wait without a thread. Thread-safe.
+ * has a future, so that a renewal can wait without a thread. Thread-safe.
  */
 public final class Turns {
-  /** Guarded by this, like all fields. Invariant: empty if {@link #current} is null. */
-  private final Deque<CompletableFuture<Void>> waiting = new ArrayDeque<>(1);
+  /** The place of one writer. */
+  public static final class Turn {
+    public final CompletableFuture<Void> begun = new CompletableFuture<>();
+  }
 
-  private @Nullable CompletableFuture<Void> current;
+  /** Guarded by this, like all fields. Invariant: empty if {@link #current} is null. */
+  private final Deque<Turn> waiting = new ArrayDeque<>(1);
+
+  private @Nullable Turn current;
   private long servedNanos = System.nanoTime();
 
-  /** The future completes when the turn begins. The caller must pass it to {@link #leave}. */
-  public synchronized CompletableFuture<Void> joinLast() {
-    CompletableFuture<Void> turn = new CompletableFuture<>();
+  /** The caller must pass the turn to {@link #leave}. */
+  public synchronized Turn joinLast() {
+    Turn turn = new Turn();
     if (!beginIfIdle(turn)) {
       waiting.addLast(turn);
     }
@@ -26,26 +31,26 @@ public final class Turns {
   }
 
   /** As {@link #joinLast}, but ahead of all that wait. */
-  public synchronized CompletableFuture<Void> joinFirst() {
-    CompletableFuture<Void> turn = new CompletableFuture<>();
+  public synchronized Turn joinFirst() {
+    Turn turn = new Turn();
     if (!beginIfIdle(turn)) {
       waiting.addFirst(turn);
     }
     return turn;
   }
 
-  private boolean beginIfIdle(CompletableFuture<Void> turn) {
+  private boolean beginIfIdle(Turn turn) {
     if (current != null) {
       return false;
     }
     current = turn;
-    turn.complete(null);
+    turn.begun.complete(null);
     return true;
   }
 
   /** Ends a turn, or the wait for it. */
-  public void leave(CompletableFuture<Void> turn) {
-    CompletableFuture<Void> next;
+  public void leave(Turn turn) {
+    Turn next;
     synchronized (this) {
       if (!turn.equals(current)) {
         waiting.remove(turn);
@@ -55,7 +60,7 @@ public final class Turns {
       current = next;
     }
     if (next != null) {
-      next.complete(null);
+      next.begun.complete(null);
     }
   }
 
