@@ -123,6 +123,16 @@ class Elections(KeeperCase):
             eventually(lambda: election.is_leader)
         self.assertEqual(failures, [])
 
+    def test_a_cache_is_updated_while_a_block_finishes_its_step(self) -> None:
+        cache, closer = self.client.cache(self.prefix), threading.Thread(target=self.client.close)
+        with self.client.lock(self.key, 600) as lock:
+            closer.start()
+            lock.wait_ended()
+            lock.write(Op.put(self.key + "2", "v"))
+            eventually(lambda: cache.get(self.key + "2"))
+        closer.join()
+        self.assertFalse(cache.is_current)
+
     def test_a_waiting_candidate_leaves_the_queue(self) -> None:
         lead = mock.Mock()
         with self.client.lock(self.key, 600):

@@ -133,6 +133,14 @@ class Signals(FakeNodeCase):
         self.assertEqual([request.method for request in self.node.requests], ["PUT", "PUT", "PUT", "DELETE"])
         self.assertRaisesRegex(quorate.UnavailableError, "closed", client.get, "k")
 
+    def test_a_nested_update_does_not_wait_for_the_turn_of_its_own_thread(self) -> None:
+        def change(old: quorate.Entry) -> bytes:
+            return client.update("k", lambda _: "inner") if old.text == "second" else b"outer"
+
+        client = self.connect(entry("first"), problem(412), entry("second"), entry("second"), written())
+        with mock.patch("quorate._blocking.runtime.ThreadLatch.wait", side_effect=AssertionError("the update waits")):
+            self.assertEqual(client.update("k", change), b"inner")
+
     def test_a_handler_may_release_a_lock_during_its_release(self) -> None:
         lock = self.connect(written()).lock("job", 600)
         self.during_next_wait(lock.release)

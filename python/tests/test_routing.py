@@ -130,7 +130,7 @@ class Routing(FakeNodeCase):
 
     def test_a_follower_must_have_what_the_client_has_seen_or_else_the_leader_is_read(self) -> None:
         leader = FakeNode(self, written(7), entry("leader", 9))
-        absent = problem(404, detail="no such key", revision="1.9")
+        absent = problem(404, detail="no such key", revision="2.0")  # as after a failover
         follower = FakeNode(self, entry("follower", 8), absent, problem(504), role="follower", leader="a")
         with (
             mock.patch("quorate._core.search.AFTER_FIRST_RESPONSE_SECONDS", PATIENCE),
@@ -140,7 +140,7 @@ class Routing(FakeNodeCase):
             client.put("k", "v")
             found = [client.get_from_follower("k") for _ in range(4)]
         self.assertEqual([each and each.text for each in found], ["follower", None, "leader", "leader"])
-        self.assertEqual([request.query["min_version"] for request in follower.requests], ["1.7", "1.8", "1.9"])
+        self.assertEqual([request.query["min_version"] for request in follower.requests], ["1.7", "1.8", "2.0"])
 
 
 class AsyncRouting(WithAsyncClient, Routing):

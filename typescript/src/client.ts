@@ -195,7 +195,7 @@ export class Client implements AsyncDisposable {
 
   /**
    * Replaces a value with a function of it, and returns the new value. Keeps the time to live. The calls of one client
-   * on one key take turns.
+   * on one key take turns once they conflict.
    *
    * @param change Gets the entry, if there is one, and returns the new value. It runs again after a concurrent write.
    * @throws {ConditionFailedError} There were concurrent writes until the timeout.
@@ -458,9 +458,10 @@ export class Client implements AsyncDisposable {
   }
 
   /**
-   * Ends watches, caches and waits for locks, and tells the tasks of `withLock` and `campaign` to stop. They have one
+   * Ends watches and waits for locks, and tells the tasks of `withLock` and `campaign` to stop. They have one
    * timeout for that, in which their locks are renewed and calls still work, so do not await this within a task. Then
-   * releases all locks and leases within one timeout. Later calls throw UnavailableError. Never throws.
+   * ends the caches, and releases all locks and leases within one timeout. Later calls throw UnavailableError. Never
+   * throws.
    *
    * @example
    * ```ts

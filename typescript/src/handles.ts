@@ -57,12 +57,12 @@ export interface Cache extends AsyncDisposable {
 interface Renewed extends AsyncDisposable {
   readonly key: string;
 
-  /** Whether the key cannot have expired yet, and is not known to be deleted. */
+  /** Whether the key cannot have expired yet, and is not known to be deleted. Closing also makes this false. */
   readonly held: boolean;
 
   /**
    * Aborted once the key is lost, with a LockLostError as the reason, or is released. Both are final. For the task of
-   * `withLock` or `campaign`, it is also aborted when that should stop, while the lock is still held.
+   * `withLock` or `campaign`, it is also aborted when that should stop, while the lock is still renewed.
    */
   readonly signal: AbortSignal;
 

@@ -68,7 +68,12 @@ export class Claim implements Resource {
     return this.#stopped.signal;
   }
 
+  /** Also false once the holder is told to stop, which ends a loop on `held`. */
   get isHeld(): boolean {
+    return this.#isValid && !this.#stopped.signal.aborted;
+  }
+
+  get #isValid(): boolean {
     return !this.signal.aborted && now() < this.#validUntil;
   }
 
@@ -79,7 +84,7 @@ export class Claim implements Resource {
 
   /** Applies a batch with a condition on the key. */
   async write(items: readonly Item[], scope: Scope): Promise<BatchResult> {
-    if (this.isHeld) {
+    if (this.#isValid) {
       try {
         return await this.key.store.batch([...items, this.key.fence()], this.key.w, scope);
       } catch (error) {
@@ -105,7 +110,8 @@ export class Claim implements Resource {
   stop(reason: unknown): void {
     if (this.#hasTask && !this.stopSignal.aborted) {
       const deadline = now() + this.#calls.settings.timeout;
-      this.#taskLimit = startTimer(deadline, () => this.#lose("its task has not stopped within the client's timeout"));
+      const advice = "it must end once lock.signal is aborted, and must not await close()";
+      this.#taskLimit = startTimer(deadline, () => this.#lose(`its task has not stopped in time: ${advice}`));
     }
     this.#stopped.abort(reason);
   }
@@ -180,7 +186,7 @@ export class Claim implements Resource {
 
   /** With a grace period, a client that has lost its access would never learn of the end. */
   #onFailedRenewal(error: unknown): void {
-    if ([401, 403].includes(statusOf(error)) && !mayPass(error, this.#calls.settings) && !this.isHeld) {
+    if ([401, 403].includes(statusOf(error)) && !mayPass(error, this.#calls.settings) && !this.#isValid) {
       this.#lose(messageOf(error), error);
     } else if (!this.signal.aborted) {
       this.#failures.onFailure(error);

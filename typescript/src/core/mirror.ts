@@ -35,6 +35,7 @@ interface Connection {
 
 export class Mirror implements Cache, Resource {
   readonly prefix: string;
+  readonly outlastsTasks = true;
   readonly #store: Store;
   readonly #calls: Calls;
   readonly #poller: LeaderPoller;

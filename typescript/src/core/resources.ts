@@ -9,6 +9,8 @@ const MAX_CONCURRENT_RELEASES = 32;
 
 /** The steps of closing the client, in order. None of them throws. */
 export interface Resource {
+  /** Whether `stop` waits until the tasks have ended, because their last steps may use this. */
+  readonly outlastsTasks?: boolean;
   /** Ends a stream or a wait, or tells a task to stop. */
   stop(reason: Error): void;
   /** If a task runs under a lock, resolves once it no longer does, at the latest one timeout after `stop`. */
@@ -74,13 +76,16 @@ export class Resources {
 
   async #closeAll(resources: Resource[]): Promise<void> {
     this.#state = "draining";
-    for (const resource of resources) {
+    for (const resource of resources.filter((each) => !each.outlastsTasks)) {
       resource.stop(closedError());
     }
     for (const task of resources.flatMap((resource) => resource.waitForTask?.() ?? [])) {
       await task;
     }
     this.#state = "closed";
+    for (const resource of resources.filter((each) => each.outlastsTasks)) {
+      resource.stop(closedError());
+    }
     const deadline = now() + this.#settings.timeout;
     // Releases run concurrently, so that one that lacks its quorum does not hold up the others.
     const finishRemaining = async (): Promise<void> => {

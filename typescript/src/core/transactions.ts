@@ -28,12 +28,12 @@ export class Transactions {
     this.#timeout = store.calls.settings.timeout;
   }
 
-  /** @param key What the body will write, if that is known. Otherwise, only a conflict makes it wait for a turn. */
+  /** @param key What the body will write, if that is known. It then joins a queue that conflicts have formed. */
   async run<T>(body: Body<T>, w: Quorum | undefined, scope: Scope, key?: string): Promise<T> {
     scope.signal?.throwIfAborted();
     const turn = new Turn(this.#queues, this.#timeout);
     try {
-      if (key !== undefined) {
+      if (key !== undefined && this.#queues.has(key)) {
         await turn.take(key, scope.signal);
       }
       return await this.#repeat(() => this.#attempt(body, w, scope, turn), turn, scope.signal);

@@ -13,7 +13,7 @@ export class Watermark {
 
   /** The `min_version` of a read from a follower. */
   get minVersion(): string | undefined {
-    return this.#revision.version ? this.#revision.toString() : undefined;
+    return this.#revision.compare(NO_REVISION) > 0 ? this.#revision.toString() : undefined;
   }
 
   observe(revision: Revision): void {

@@ -48,6 +48,19 @@ test("withLock releases the lock if its task throws, and reports a loss that the
   );
 });
 
+test("a cache is updated while a task finishes its step", async () => {
+  await using client = connect();
+  const key = unique();
+  const cache = await client.cache(key);
+  await client.withLock(unique(), { ttl }, async (lock) => {
+    void client.close();
+    await lock.write([Op.put(key, "v")]);
+    await eventually(() => cache.get(key));
+  });
+  await client.close();
+  assert.equal(cache.isCurrent, false);
+});
+
 test("a registration returns after its lease was deleted, and ends with its signal", async () => {
   await using client = connect();
   const [lease, key] = [unique(), unique()];

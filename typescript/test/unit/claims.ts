@@ -61,7 +61,7 @@ test("closing the client lets the task of withLock finish its step, and then rel
     await assert.rejects(client.lock("other", { ttl: HOUR }), /is closed/);
     await client.get("k");
     await lock.write([Op.put("report", "done")]);
-    assert.deepEqual([lock.signal.aborted, lock.held, lease.held], [true, true, true]);
+    assert.deepEqual([lock.signal.aborted, lock.held, lease.signal.aborted], [true, false, false]);
   });
   await client.close();
   assert.deepEqual(methods(node), ["PUT", "PUT", "GET", "POST", "DELETE", "DELETE"]);
@@ -97,18 +97,10 @@ test("further waiters for a lock queue in the client, until their turn or the en
   await Promise.all(tasks);
 });
 
-test("an update that waits for another one of its key does not wait for ever", async (t) => {
+test("updates that wait for each other take no turns without a conflict", async () => {
   await using node = await FakeNode.start();
-  const client = node.client();
-  const outer = client.update("k", () => {
-    t.mock.timers.enable({ apis: ["setTimeout"] });
-    const inner = client.update("k", () => "inner");
-    moveWallClock(t, HOUR);
-    t.mock.timers.runAll();
-    t.mock.timers.reset();
-    return inner;
-  });
-  assert.equal(await outer, "inner");
+  const client = node.client({ timeout: HOUR });
+  assert.equal(await client.update("k", () => client.update("k", () => "inner")), "inner");
 });
 
 test("a candidate outlasts a function for the token that fails, and its error is reported", async () => {

@@ -158,7 +158,7 @@ class Client:
     def update(self, key: str, function: Callable[[Entry | None], bytes | str], *, w: Quorum = None) -> bytes:
         """Replaces a value with a function of it, and returns the new value. Keeps the time to live.
 
-        The calls of one client on one key take turns.
+        The calls of one client on one key take turns once they conflict.
 
         Args:
             key: The key.

@@ -26,6 +26,11 @@ class KeyQueues:
     def __init__(self, runtime: Runtime) -> None:
         self._runtime = runtime
         self._by_key: WeakValueDictionary[str, KeyQueue] = WeakValueDictionary()
+        self.callers: set[object] = set()  # the threads or tasks that are within a transaction
+
+    def is_contended(self, key: str) -> bool:
+        queue = self._by_key.get(key)
+        return bool(queue and queue.places)
 
     def new_place(self, key: str) -> Place:
         return Place(self._runtime, key, self._by_key.setdefault(key, KeyQueue()))

@@ -68,7 +68,7 @@ class Mirror:
 
     @property
     def closed(self) -> bool:
-        return self._scope.aborted or self._store.calls.closing
+        return self._scope.aborted or self._store.calls.closed
 
     def stale_since_ms(self) -> int | None:
         """Checks the clock itself, because the background coroutine may not have had a chance to run."""
@@ -80,7 +80,7 @@ class Mirror:
         """Returns once the copy is current. A load may take any time, as long as it makes progress."""
         deadline = self.runtime.now() + self._store.calls.timeout
         while not self._is_unbroken:
-            if self.closed:
+            if self.closed or self._store.calls.closing:
                 raise closed_error()
             try:
                 await self._connect()

@@ -126,7 +126,7 @@ class Session:
         """All tasks share one timeout, and then all releases share another. Does not wait for the caller's task."""
         self.begin_closing()
         mirrors, claims, keepers = self._mirrors.copy(), self._claims.copy(), self._keepers.copy()
-        self._close_streams()
+        self._close_watches()
         for claim in claims:
             claim.stop()
         for keeper in keepers:
@@ -146,7 +146,8 @@ class Session:
 
     def disconnect(self) -> None:
         """Closes the connections without a request, so claims are left to expire."""
-        self._close_streams()
+        self._close_watches()
+        self._close_caches()
         self.calls.transport.pool.close()
 
     def _forget(self, ended: Claim | Keeper) -> None:
@@ -159,9 +160,11 @@ class Session:
         if is_draining and not any(holder.has_task for holder in self._claims | self._keepers):
             self.calls.closed = True
 
-    def _close_streams(self) -> None:
+    def _close_watches(self) -> None:
         for subscription in self._subscriptions.copy():
             subscription.close()
+
+    def _close_caches(self) -> None:
         for mirror in self._mirrors.copy():
             mirror.close()
 
@@ -176,6 +179,7 @@ class Session:
             for holder in claims | keepers:
                 await holder.wait_for_task(task)
             self._refuse_calls_after_tasks()
+            self._close_caches()
             for claim in claims:
                 claim.resign()
             for keeper in keepers:

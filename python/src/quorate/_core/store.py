@@ -41,7 +41,7 @@ class Store:
         key = checked_key(key)
         path, minimum = key_path(key), self.seen.revision
         if not self.calls.closed and self.seen.covers(key) and (follower := await self.calls.router.find_follower()):
-            request = Request("GET", path, encode_query({"min_version": minimum if minimum.version else None}))
+            request = Request("GET", path, encode_query({"min_version": minimum if any(minimum) else None}))
             try:
                 return await self.calls.read_from(follower, request, self._parse_entry)
             except QuorateError as error:

@@ -106,10 +106,15 @@ class _Transaction:
         self._place: Place | None = None
 
     async def run(self, function: Callable[[Attempt], Awaitable[T]], key: str | None) -> T:
-        """`key` is what the function will write, if that is known. Otherwise, only a conflict makes it queue."""
+        """`key` is what the function will write, if that is known. It then joins a queue that conflicts have formed."""
+        queues, task = self._store.queues, self._runtime.task()
+        is_nested = task in queues.callers  # the outer transaction may have the turn, and would wait for this one
+        if key is not None and not queues.is_contended(key):
+            key = None
         try:
+            queues.callers.add(task)
             while True:
-                if key is not None:
+                if key is not None and not is_nested:
                     await self._take_turn(key)
                 try:
                     return await self._attempt(function)
@@ -117,6 +122,8 @@ class _Transaction:
                     key = str(conflict)
                 await self._on_conflict(key)
         finally:
+            if not is_nested:
+                queues.callers.discard(task)
             if self._place:
                 self._place.leave()
 
