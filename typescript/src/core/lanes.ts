@@ -4,6 +4,7 @@
  */
 
 import type { CallKind } from "../reports.js";
+import { encodeUtf8 } from "../text.js";
 import type { Item } from "./item.js";
 import type { Request } from "./requests.js";
 import type { Scope } from "./scope.js";
@@ -15,7 +16,7 @@ const PIPELINED_KINDS: readonly CallKind[] = ["get", "put", "delete", "increment
 
 /** Returns undefined if the request needs a connection to itself. `items` are those of a write. */
 export function laneOf(kind: CallKind, request: Request, items: readonly Item[], scope: Scope): string | undefined {
-  if ((request.body?.length ?? 0) > MAX_PIPELINED_BYTES) {
+  if (request.body && isLarge(request.body)) {
     return undefined;
   }
   if (kind === "renewal") {
@@ -30,6 +31,14 @@ export function laneOf(kind: CallKind, request: Request, items: readonly Item[],
   }
   const isConditional = request.method === "POST" || items.some(dependsOnEarlierWrites);
   return withQuorum(isConditional ? "conditional writes" : "writes", request);
+}
+
+function isLarge(body: Uint8Array | string): boolean {
+  if (body.length > MAX_PIPELINED_BYTES) {
+    return true;
+  }
+  // A UTF-16 code unit takes up to three bytes.
+  return typeof body === "string" && 3 * body.length > MAX_PIPELINED_BYTES && isLarge(encodeUtf8(body));
 }
 
 function dependsOnEarlierWrites({ ifMatch, ifAbsent, lease, ttl }: Item): boolean {

@@ -39,7 +39,11 @@ export class DeadlineError extends Error {
 export type Timer = ReturnType<typeof setTimeout>;
 
 export function startTimer(deadline: number, callback: () => void): Timer {
-  return setTimeout(callback, Math.min(Math.max(Math.ceil(deadline - now()), 0), MAX_TIMER_MS));
+  return setTimeout(callback, delayUntil(deadline));
+}
+
+export function delayUntil(deadline: number): number {
+  return Math.min(Math.max(Math.ceil(deadline - now()), 0), MAX_TIMER_MS);
 }
 
 /** Settles like the promise, or first throws DeadlineError or the signal's reason. Handles a later rejection. */

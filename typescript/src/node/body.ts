@@ -2,11 +2,11 @@
 
 import type { Socket } from "node:net";
 import { TextDecoder } from "node:util";
-import { parseObject } from "../json.js";
-import { networkError } from "../core/network-error.js";
+import { type NetworkError, networkError } from "../core/network-error.js";
 import type { EventStream, Reply } from "../core/sender.js";
 import { ignore, onAbort } from "../core/signals.js";
 import { within } from "../core/time.js";
+import { parseObject } from "../json.js";
 import type { ResponseHead } from "./response-head.js";
 
 const MAX_BODY_BYTES = 128 * 1024 * 1024;
@@ -61,6 +61,7 @@ export class StreamedBody implements EventStream {
   readonly #decoder = new TextDecoder();
   #unread = "";
   #hasEnded = false;
+  #failure: NetworkError | undefined;
   #wakeReader = ignore;
 
   /** The signal must not be aborted yet. */
@@ -86,6 +87,14 @@ export class StreamedBody implements EventStream {
     this.#wakeReader();
   }
 
+  /** The reader gets the error after the text that has already arrived. */
+  fail(cause: unknown): void {
+    if (!this.#hasEnded) {
+      this.#failure = networkError(cause);
+      this.close();
+    }
+  }
+
   async read(deadline: number): Promise<string | undefined> {
     if (!this.#unread && !this.#hasEnded) {
       await this.#awaitData(deadline);
@@ -93,6 +102,9 @@ export class StreamedBody implements EventStream {
     this.#signal?.throwIfAborted();
     const text = this.#unread;
     this.#unread = "";
+    if (this.#failure && !text) {
+      throw this.#failure;
+    }
     return this.#hasEnded && !text ? undefined : text;
   }
 
@@ -102,8 +114,7 @@ export class StreamedBody implements EventStream {
     try {
       await within(arrival, deadline);
     } catch (error) {
-      this.close();
-      throw networkError(error);
+      this.fail(error);
     }
   }
 }

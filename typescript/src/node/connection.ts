@@ -4,9 +4,8 @@ import type { Buffer } from "node:buffer";
 import type { Socket } from "node:net";
 import timers from "node:timers";
 import { networkError, unsentError } from "../core/network-error.js";
-import { unref } from "../core/platform.js";
 import { opensStream } from "../core/sender.js";
-import { DeadlineError, now, startTimer, type Timer } from "../core/time.js";
+import { DeadlineError, delayUntil, now } from "../core/time.js";
 import { StreamedBody, WholeBody } from "./body.js";
 import { acceptsPlain, type Endpoint } from "./endpoint.js";
 import type { Exchange } from "./exchange.js";
@@ -14,13 +13,12 @@ import type { ResponseHead } from "./response-head.js";
 import { type ResponseListener, ResponseParser } from "./response-parser.js";
 
 const STALL_MS = 50; // after this long without a response, new requests prefer another connection
-const RECENT_USE_MS = 100; // no idle timeout is this short, and any other close can cross a request despite a check
+const RECENT_USE_MS = 2; // back-to-back calls skip the check for a close, which can cross a request in any case
 const DEFAULT_IDLE_MS = 4000; // if the server announces no limit. Apache and Node close after 5 s
 const IDLE_MARGIN_MS = 1000;
 
-// Taken early, so that the fake timers of an application's test hold no request back.
-const nextTick = process.nextTick.bind(process);
-const { setImmediate } = timers;
+// Taken early, because a connection outlives the fake timers of an application's test.
+const { clearTimeout, setImmediate, setTimeout } = timers;
 
 export interface Owner {
   onIdle(connection: Connection): void;
@@ -53,7 +51,7 @@ export class Connection implements ResponseListener {
   #keepAlive = "";
   #idleLimit = DEFAULT_IDLE_MS;
   /** One timer serves all exchanges, and the idle limit. Invariant: it is due no later than any of them. */
-  #timer: Timer | undefined;
+  #timer: NodeJS.Timeout | undefined;
   #timerDue = Infinity;
 
   constructor(endpoint: Endpoint, owner: Owner) {
@@ -129,6 +127,7 @@ export class Connection implements ResponseListener {
   onEnd(): void {
     const body = this.#body;
     if (!(body instanceof WholeBody)) {
+      body?.close();
       this.close();
       return;
     }
@@ -161,13 +160,13 @@ export class Connection implements ResponseListener {
     }
   }
 
-  /** The requests of one tick share a system call. */
+  /** Requests that start together share a system call. */
   #scheduleFlush(mayBeClosed: boolean): void {
     if (mayBeClosed) {
       // The event loop polls the socket between the two callbacks. An unnoticed close would put a write in doubt.
       setImmediate(() => setImmediate(this.#flush));
     } else {
-      nextTick(this.#flush);
+      void Promise.resolve().then(this.#flush); // unlike `nextTick`, no test can fake this
     }
   }
 
@@ -236,8 +235,7 @@ export class Connection implements ResponseListener {
     if (time < this.#timerDue && this.#state !== "closed") {
       clearTimeout(this.#timer);
       this.#timerDue = time;
-      this.#timer = startTimer(time, () => this.#onTimer());
-      unref(this.#timer);
+      this.#timer = setTimeout(() => this.#onTimer(), delayUntil(time)).unref();
     }
   }
 
@@ -264,7 +262,10 @@ export class Connection implements ResponseListener {
       } else if (this.#unsent.includes(exchange)) {
         this.#abandon(exchange, unsentError(new DeadlineError()));
       } else {
-        this.owner.onLoss();
+        // A caller's short deadline says nothing about the network.
+        if (deadline < exchange.scope.deadline) {
+          this.owner.onLoss();
+        }
         this.#abandon(exchange, networkError(new DeadlineError()));
       }
     }
@@ -279,7 +280,7 @@ export class Connection implements ResponseListener {
     this.#socket.destroy();
     this.owner.onRetired(this);
     if (this.#body instanceof StreamedBody) {
-      this.#body.close();
+      this.#body.fail(cause);
     }
     for (const exchange of this.#inFlight.splice(0).filter(({ isOpen }) => isOpen)) {
       this.owner.onLoss();

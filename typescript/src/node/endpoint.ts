@@ -46,7 +46,7 @@ export class Endpoint {
     return socket.setNoDelay(true).on("data", onBytes);
   }
 
-  /** Writes the requests with one system call. */
+  /** Joins the requests into one write. A large body is not copied for that. */
   write(socket: Socket, messages: readonly { readonly request: Request; readonly token: string }[]): void {
     let text = "";
     for (const { request, token } of messages) {
@@ -72,6 +72,7 @@ export class Endpoint {
     let head = `${request.method} ${this.#basePath}${targetOf(request)}${this.#afterTarget}`;
     if (!request.isStream) {
       head += acceptsPlain(request) ? "accept: application/json;if=expiring\r\n" : "accept: application/json\r\n";
+      head += request.lane ? "" : "accept-encoding: identity\r\n"; // or a proxy may compress the response
     }
     const headers: Request["headers"] = request.isStream ? STREAM_HEADERS : request.headers;
     for (const name of headers ? Object.keys(headers) : []) {

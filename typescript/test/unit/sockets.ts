@@ -2,8 +2,10 @@
 
 import assert from "node:assert/strict";
 import { once } from "node:events";
+import { Socket } from "node:net";
 import { test } from "node:test";
 import { Client, ConditionFailedError, Op } from "quorate";
+import { StreamedBody } from "../../src/node/body.js";
 import { HOUR, moveWallClock } from "../support/clock.js";
 import { type Exchange, FakeNode, hang, STATUS } from "../support/fake-node.js";
 import { eventually, sleep } from "../support/helpers.js";
@@ -47,6 +49,7 @@ test("calls that may wait for different things share no connection", async () =>
     client.put("k", "v", { w: "all" }),
     client.put("k", "v", { ifAbsent: true }),
     client.increment("k", 1, { w: "all" }),
+    client.batch([Op.put("k", "€".repeat(6000))]),
     client.put("k", new Uint8Array(20_000)),
     client.put("k", new Uint8Array(20_000)),
   ];
@@ -66,6 +69,7 @@ test("nothing is pipelined through a proxy or a forwarding follower, and values 
     const client = node.client();
     assert.equal(await connectionsOf(node, [client.get("a"), client.get("b")]), 2);
     assert.equal(node.exchanges[0]?.request.headers.accept, "application/json");
+    assert.equal(node.exchanges[0].request.headers["accept-encoding"], "identity");
   }
 });
 
@@ -137,7 +141,7 @@ test("a connection that was closed while the event loop was blocked puts no writ
   await client.get("k");
   node.respond = (exchange) => exchange.refuse(412);
   node.exchanges[0]?.disconnect();
-  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 150);
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10);
   await assert.rejects(client.put("k", "v", { ifAbsent: true }), ConditionFailedError);
 });
 
@@ -148,6 +152,23 @@ test("a connection is not reused after the process was suspended beyond its idle
   moveWallClock(t, HOUR);
   await client.get("k");
   assert.notEqual(node.exchanges[0]?.request.socket, node.exchanges[1]?.request.socket);
+});
+
+test("a connection that was opened under fake timers still times out", async (t) => {
+  await using node = await FakeNode.start();
+  t.mock.timers.enable({ apis: ["setTimeout"] });
+  await node.client().get("k");
+  t.mock.timers.reset();
+  node.respond = hang;
+  await assert.rejects(node.client({ timeout: 1000 }).get("k"), { name: "UnavailableError" });
+});
+
+test("a broken stream yields the text that has arrived, and then the cause", async () => {
+  const body = new StreamedBody(new Socket(), undefined);
+  body.append(Buffer.from("text"));
+  body.fail(new Error("reset"));
+  assert.equal(await body.read(Infinity), "text");
+  await assert.rejects(body.read(Infinity), { name: "NetworkError", message: "reset" });
 });
 
 test("clients that are never closed share their idle connections, and close() ends them", async () => {
