@@ -8,10 +8,16 @@ const COMPILER = "node_modules/typescript/bin/tsc";
 /** Is written last, so it also marks a complete build. */
 const COMMONJS_MANIFEST = "dist/cjs/package.json";
 
+/** @param {string} name */
+function installedVersion(name) {
+  const manifest = `node_modules/${name}/package.json`;
+  return existsSync(manifest) ? JSON.parse(readFileSync(manifest, "utf8")).version : undefined;
+}
+
 /** npm does not install the development dependencies of a folder that another project depends on. */
 function installMissingTools() {
   const { devDependencies } = JSON.parse(readFileSync("package.json", "utf8"));
-  if (Object.keys(devDependencies).every((name) => existsSync(`node_modules/${name}`))) {
+  if (Object.entries(devDependencies).every(([name, version]) => installedVersion(name) === version)) {
     return;
   }
   // This npm inherits the settings of the one that runs the script, so the flags override those that would break it.
