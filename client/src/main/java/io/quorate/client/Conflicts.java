@@ -36,7 +36,9 @@ final class Conflicts {
     this.timeout = timeout;
   }
 
-  /** For an attempt whose key is known in advance, and which therefore passes no queue. */
+  /**
+   * For an attempt whose key is known in advance. If the key has a queue, it joins that at once.
+   */
   <T extends @Nullable Object> T run(String key, Attempt<T> attempt) {
     return isContended(key) ? runInTurn(key, attempt) : run(attempt);
   }
@@ -68,6 +70,11 @@ final class Conflicts {
       T result = repeat(attempt);
       turns.onServed();
       return result;
+    } catch (RuntimeException failure) {
+      if (!(failure instanceof QuorateException) || failure instanceof RejectedException) {
+        turns.onServed(); // the function has thrown, or a node has refused its write
+      }
+      throw failure;
     } finally {
       queued.remove(Thread.currentThread());
       leave(key, turns, turn);

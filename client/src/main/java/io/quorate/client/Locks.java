@@ -59,6 +59,9 @@ final class Locks {
   private final Set<Releaser> held = ConcurrentHashMap.newKeySet();
   private final Set<TaskThread> tasks = ConcurrentHashMap.newKeySet();
 
+  /** The threads whose tasks have closed the client. */
+  private final Set<Thread> closingTasks = ConcurrentHashMap.newKeySet();
+
   /** Guarded by this, like the next field. */
   private final Set<Waiter> waiting = new HashSet<>();
 
@@ -168,16 +171,35 @@ final class Locks {
       lock.close();
       thread.end();
       tasks.remove(thread);
+      afterTask();
     }
   }
 
+  private void afterTask() {
+    if (isInTask()) {
+      tasks.stream().filter(TaskThread::isCurrent).forEach(TaskThread::repeatInterrupt);
+    } else if (closingTasks.remove(Thread.currentThread())) {
+      close(); // the process may exit next, and would not wait for the background
+    }
+  }
+
+  /** Begins to close, if the caller is a task. Another thread must then call {@link #close}. */
+  boolean stopIfInTask() {
+    if (!isInTask()) {
+      return false;
+    }
+    closingTasks.add(Thread.currentThread());
+    stop();
+    return true;
+  }
+
   /** Whether the calling thread runs a task, which {@link #close} would wait for. */
-  boolean isInTask() {
+  private boolean isInTask() {
     return tasks.stream().anyMatch(TaskThread::isCurrent);
   }
 
   /** Refuses new locks and leases, and tells all tasks and waiters to stop. */
-  synchronized void stop() {
+  private synchronized void stop() {
     tasks.forEach(TaskThread::stop);
     waiting.forEach(Waiter::wake);
     closed = true;

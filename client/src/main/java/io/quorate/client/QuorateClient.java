@@ -629,8 +629,9 @@ public final class QuorateClient implements AutoCloseable {
    * UnavailableException}.
    *
    * <p>First, the tasks of {@link #withLock} and {@link #campaign} are interrupted. They keep their
-   * locks, and can use the client, until they end or the timeout has passed. Within such a task,
-   * this method returns at once, and the rest follows in the background.
+   * locks until they end or the timeout has passed, and can use the client once they have cleared
+   * the interrupt. Within such a task, this method interrupts it too, and returns at once. The rest
+   * follows when the task ends.
    *
    * <p>Calls that are running make no further attempt. Requests in flight and running callbacks get
    * two seconds. Then the requests fail, and the callbacks are interrupted. A thread of the client
@@ -638,8 +639,7 @@ public final class QuorateClient implements AutoCloseable {
    */
   @Override
   public void close() {
-    if (locks.isInTask()) {
-      locks.stop();
+    if (locks.stopIfInTask()) {
       caller.threads().start("close", this::close);
       return;
     }

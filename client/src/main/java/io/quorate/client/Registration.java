@@ -103,7 +103,10 @@ public final class Registration implements AutoCloseable {
     }
   }
 
-  /** Whether the keys are stored, and their lease {@linkplain Lease#isAlive is alive}. */
+  /**
+   * Whether the lease {@linkplain Lease#isAlive is alive}. A key that another client deletes is not
+   * stored again while it lasts.
+   */
   public boolean isHeld() {
     return lease.isAlive();
   }

@@ -81,6 +81,13 @@ final class TaskThread {
     }
   }
 
+  /** A nested task may have consumed the interrupt that was also meant for this one. */
+  synchronized void repeatInterrupt() {
+    if (term != null && (stopped || !term.isHeld())) {
+      interrupt();
+    }
+  }
+
   private void interrupt() {
     ownsInterrupt |= !thread.isInterrupted();
     thread.interrupt();

@@ -22,6 +22,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -86,6 +87,25 @@ final class ClientLifecycleTest {
         });
     assertThat(Thread.interrupted()).isTrue();
     assertThat(client.holder("interrupted")).isEmpty();
+  }
+
+  @RepeatedTest(5) // the tasks are stopped in no particular order
+  void closeWithinANestedTaskStopsBothAndEndsWithTheOuterOne() throws InterruptedException {
+    client.register("closing/instance", HOUR, Map.of("closing/service", ""));
+    FencedLock.Task<Boolean, RuntimeException> inner =
+        lock -> {
+          client.close();
+          return Thread.currentThread().isInterrupted();
+        };
+    boolean bothStopped =
+        client.withLock(
+            "closing/outer",
+            HOUR,
+            lock ->
+                client.withLock("closing/inner", HOUR, inner)
+                    && Thread.currentThread().isInterrupted());
+    assertThat(bothStopped).isTrue();
+    assertThat(QUORATE.client().list("closing/")).isEmpty();
   }
 
   @Test

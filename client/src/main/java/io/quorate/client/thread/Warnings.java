@@ -1,16 +1,21 @@
 package io.quorate.client.thread;
 
 import java.lang.System.Logger.Level;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
-import org.jspecify.annotations.Nullable;
+import java.util.regex.Pattern;
 
 /** Logs what goes wrong in the background of one lock, watch or similar object. Thread-safe. */
 public final class Warnings {
+  private static final Pattern NUMBER = Pattern.compile("[0-9]+");
+  private static final int MAX_KINDS = 32;
+
   private final Callbacks callbacks;
   private final String subject;
 
-  /** The kind of the last failure; null after a success. Guarded by this. */
-  private @Nullable Class<?> failing;
+  /** The kinds of failures since the last success. Guarded by this. */
+  private final Set<String> reported = new HashSet<>();
 
   /** The subject begins each message, such as "the lock jobs/1". */
   public Warnings(Callbacks callbacks, String subject) {
@@ -24,19 +29,20 @@ public final class Warnings {
         () -> System.getLogger("io.quorate.client").log(Level.WARNING, subject + " " + predicate));
   }
 
-  /** Logs only the first in a series of failures of one kind. */
+  /** Logs each kind of failure once between two successes. */
   public synchronized void onFailure(String predicate, Throwable failure) {
     Throwable cause =
         failure instanceof CompletionException && failure.getCause() != null
             ? failure.getCause()
             : failure;
-    if (!cause.getClass().equals(failing)) {
-      failing = cause.getClass();
+    // Numbers, such as sizes and addresses, vary within one kind.
+    String kind = NUMBER.matcher(cause.toString()).replaceAll("");
+    if (reported.size() < MAX_KINDS && reported.add(kind)) {
       add(predicate + ": " + cause.getMessage());
     }
   }
 
   public synchronized void onSuccess() {
-    failing = null;
+    reported.clear();
   }
 }
