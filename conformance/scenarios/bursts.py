@@ -9,9 +9,9 @@ from typing import Callable
 from ..calls import Call
 from ..checks import expect, expect_equal
 from ..handles import Client
-from ..messages import Request
-from ..rules import ALWAYS, Matcher, before, is_write
-from ..stage import Stage, scenario
+from ..messages import Request, Response
+from ..rules import ALWAYS, Exchange, Matcher, before, is_write
+from ..stage import SHORT_TIMEOUT_MS, Stage, scenario
 from .locks import TTL_MS
 from .recoveries import is_write_of
 
@@ -35,6 +35,20 @@ def limit_rate(s: Stage, matches: Matcher) -> None:
             due = time.monotonic() + SECONDS_PER_WRITE
 
     s.a.on(matches, before(wait_for_turn), ALWAYS)
+
+
+def expect_renewals_during_burst(s: Stage, *keys: str) -> None:
+    requests = s.a.requests()
+    rows = [index for index, request in enumerate(requests) if is_row(request)]
+    for key in keys:
+        expect(any(map(is_write_of(key), requests[rows[0] : rows[-1]])), f"{key} is renewed during the burst")
+
+
+def confirm_slowly(exchange: Exchange) -> Response:
+    response = exchange.apply()
+    if response.status == 200:
+        time.sleep(0.5)
+    return response
 
 
 def expect_turns(s: Stage, append: Callable[[Client, str, str], Call]) -> None:
@@ -61,6 +75,7 @@ def fenced_writes_come_in_a_burst(s: Stage) -> None:
     for call in [election.put("row-0", "v") for _ in range(BURST)]:
         call.succeeds()
     election.reports(True)
+    expect_renewals_during_burst(s, "lease", "instance")
     expect(lease.is_held() and registration.is_held(), "the lease and the registration are held")
     watch.delivers(*[("row-0", "v")] * BURST)
     cache.becomes({"row-0": "v"})
@@ -71,13 +86,10 @@ def fenced_writes_fail_in_a_burst(s: Stage) -> None:
     """A renewal does not wait behind writes whose own conditions fail."""
     s.store.put("row-0", "taken")
     lock = s.client().lock("lock", TTL_MS).opened()
-    earlier = len(s.a.requests())
     limit_rate(s, is_row)
     for call in [lock.put("row-0", "v", if_absent=True) for _ in range(BURST)]:
         call.fails_with("condition_failed", "unknown_outcome")  # the latter after a slow attempt was repeated
-    requests = s.a.requests()[earlier:]
-    last_row = max(index for index, request in enumerate(requests) if is_row(request))
-    expect(any(map(is_write_of("lock"), requests[:last_row])), "the lock is renewed during the burst")
+    expect_renewals_during_burst(s, "lock")
     expect(lock.is_held(), "the lock is held")
 
 
@@ -91,3 +103,29 @@ def updates_come_in_a_burst(s: Stage) -> None:
 def transactions_come_in_a_burst(s: Stage) -> None:
     """A client's transactions take turns once they have had a conflict, and all succeed."""
     expect_turns(s, Client.append)
+
+
+@scenario
+def updates_queue_for_longer_than_the_timeout(s: Stage) -> None:
+    """Time behind updates that are served does not count, so the last one can still repeat after a conflict."""
+    count = 12
+    s.store.put("k", "")
+    client = s.connected_client(timeout_ms=2 * SHORT_TIMEOUT_MS)
+    rival = before(lambda: s.store.put("k", s.store.get("k") or ""))
+    s.a.on(lambda request: is_write(request) and b"x" * count in request.body, rival)
+    s.a.on(is_write, confirm_slowly, ALWAYS)
+    for call in [client.update("k", "x") for _ in range(count)]:
+        call.succeeds()
+    expect_equal(s.store.get("k"), "x" * count)
+
+
+@scenario
+def updates_queue_during_an_outage(s: Stage) -> None:
+    """The updates fail together, and do not take one timeout each."""
+    client = s.connected_client(timeout_ms=SHORT_TIMEOUT_MS)
+    s.a.on(is_write, confirm_slowly, ALWAYS)
+    calls = [client.update("k", "x") for _ in range(CONTENDERS)]
+    s.wait_for(lambda: any(call.ends_within(0) for call in calls), "the first update ends")
+    for node in s.cluster.nodes:
+        node.stop()
+    s.wait_for(lambda: all(call.ends_within(0) for call in calls), "all updates end")

@@ -8,7 +8,7 @@ from .. import responses
 from ..checks import expect_equal
 from ..handles import Client
 from ..messages import Request, Response, encode_json
-from ..rules import ALWAYS, Exchange, is_listing, is_read, lose_request, version_of
+from ..rules import ALWAYS, Exchange, is_listing, is_read, lose_request
 from ..stage import Stage, scenario
 
 
@@ -17,12 +17,16 @@ def stale_read(exchange: Exchange) -> Response:
     return exchange.serve(replace(exchange.request, path=exchange.request.path + "-before"))
 
 
+def parse_revision(revision: str) -> tuple[int, ...]:
+    return tuple(map(int, revision.split(".")))
+
+
 def let_followers_lag(s: Stage) -> None:
     """The followers keep the value "old" of the key `k`, and get no later write."""
-    known = version_of(s.store.write({"k-before": "old", "k": "old"}))
+    known = parse_revision(s.store.write({"k-before": "old", "k": "old"}))
 
     def lag(exchange: Exchange) -> Response:
-        needed = version_of(exchange.request.query.get("min_version", "0.0"))
+        needed = parse_revision(exchange.request.query.get("min_version", "0.0"))
         return responses.BEHIND if needed > known else stale_read(exchange)
 
     for follower in (s.b, s.c):
@@ -69,6 +73,17 @@ def read_reaches_a_lagging_follower(s: Stage) -> None:
 def absent_key_is_on_a_lagging_follower(s: Stage) -> None:
     """A key that a get or a batch has found absent does not come back from a follower."""
     expect_deleted_key_to_stay_absent(s)
+
+
+@scenario
+def absent_key_is_of_a_new_epoch(s: Stage) -> None:
+    """A revision with the version 0 still keeps a follower of an earlier epoch from serving a read."""
+    let_followers_lag(s)
+    client = s.client()
+    client.put("k", "new").succeeds()
+    s.a.on(is_read, lambda exchange: exchange.apply().with_fields(revision=f"{s.cluster.epoch + 1}.0"))
+    expect_equal(client.value_of("absent"), None)
+    expect_equal(client.value_of("k", from_follower=True), "new")
 
 
 @scenario
