@@ -56,7 +56,8 @@ def play_all(
     scenarios: Sequence[Scenario], real: RealNode, command: Sequence[str], patience: float, jobs: int
 ) -> Iterator[Outcome]:
     """Yields the outcomes as the scenarios end. One that has failed during a stall is played again at the end."""
-    with closing(Driver(command)) as driver, closing(StallMonitor(real)) as stalls, ThreadPoolExecutor(jobs) as threads:
+    driver = Driver(command)
+    with closing(driver), closing(StallMonitor(real, driver)) as stalls, ThreadPoolExecutor(jobs) as threads:
 
         def judge(scenario: Scenario, may_repeat: bool) -> Outcome:
             started, outcome = time.monotonic(), play(scenario, real, driver, patience)
