@@ -64,6 +64,12 @@ final class QueuedWrites {
   /** How many other writes are queued. */
   private int others;
 
+  /**
+   * The heap of the renewals and deletes among those. Only they count against their reserve: the
+   * other held writes and the pending ones together can be far above the limit.
+   */
+  private long renewalBytes;
+
   private long arrivals;
   private long lastTicket;
 
@@ -128,7 +134,7 @@ final class QueuedWrites {
         write instanceof WaitingWrite
             ? !budget.isFull(Account.WAITING)
             : responses.evictStuckFor(Account.HELD)
-                || (write.request.isRenewalOrDelete() && budget.hasReserve(Account.HELD));
+                || (write.request.isRenewalOrDelete() && renewalBytes <= budget.reserveBytes());
     return fits ? null : new Refusal(Refusal.Kind.TOO_MANY_WAITING, budget.describeFull());
   }
 
@@ -252,6 +258,7 @@ final class QueuedWrites {
       places += sign * waiting.keys.size();
     } else {
       others += sign;
+      renewalBytes += write.request.isRenewalOrDelete() ? sign * write.chargedBytes : 0;
     }
     Invariants.check(places >= 0 && others >= 0, "a write frees only the places that it took");
   }

@@ -75,7 +75,7 @@ public final class PendingResponses {
 
   /** Whether a renewal or a delete may wait for its response, although the table is full. */
   public boolean hasReserve() {
-    return writes < limit && budget.hasReserve(Account.RESPONSES);
+    return writes < limit && budget.hasReserve();
   }
 
   public boolean isFullOfReads() {

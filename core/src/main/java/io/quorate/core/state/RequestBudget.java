@@ -67,12 +67,17 @@ public final class RequestBudget {
   }
 
   /**
-   * Whether a renewal or a delete still fits into the account. These have a reserve beyond the
-   * limit, so that other clients' writes cannot make a holder lose or keep its lock.
+   * Whether the leader can still take a renewal or a delete. These have a reserve beyond the limit,
+   * so that other clients' writes cannot make a holder lose or keep its lock. Waiting writes do not
+   * count, because they can arrive when the limit is already reached.
    */
-  public boolean hasReserve(Account account) {
-    return excessBytes(account)
-        < aboveLoweredLimitBytes + largestChargeBytes + limitBytes / RESERVE_DIVISOR;
+  public boolean hasReserve() {
+    return used(Account.PENDING) + used(Account.RESPONSES) - limitBytes
+        < aboveLoweredLimitBytes + largestChargeBytes + reserveBytes();
+  }
+
+  public long reserveBytes() {
+    return limitBytes / RESERVE_DIVISOR;
   }
 
   public long used(Account account) {

@@ -12,6 +12,7 @@ import io.quorate.core.data.Refusal;
 import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.Waiter.Outcome;
+import io.quorate.core.state.RequestBudget.Account;
 import io.quorate.core.state.TestLimits;
 import io.quorate.core.store.EntityTags;
 import org.junit.jupiter.api.Test;
@@ -53,6 +54,30 @@ final class RenewalReserveTest {
         .containsExactly(Refusal.Kind.TOO_MANY_WAITING);
     assertThat(renewal.outcomes).containsExactly(Outcome.CONFIRMED);
     assertThat(release.outcomes).containsExactly(Outcome.CONFIRMED);
+  }
+
+  @Test
+  void waitingWritesDoNotTakeTheReserve() {
+    cluster.leader.budget().add(Account.WAITING, BUDGET_BYTES / 4);
+    cluster.leader.budget().add(Account.WAITING, BUDGET_BYTES / 4);
+
+    assertThat(write(delete("lock")).refusals).isEmpty();
+  }
+
+  @Test
+  void heldWritesDoNotTakeTheReserveOfTheQueue() {
+    cluster.leader.budget().add(Account.HELD, BUDGET_BYTES / 4);
+    cluster.leader.budget().add(Account.HELD, BUDGET_BYTES / 4);
+    cluster.leader.operator().switchOver(0, LATE, outcome -> {}, cluster.nowNanos());
+
+    assertThat(write(put("other")).refusals).isNotEmpty();
+    int deletes = 0;
+    while (write(delete("key" + deletes)).refusals.isEmpty()) {
+      deletes++;
+    }
+    assertThat(deletes).isPositive();
+    assertThat(cluster.leader.budget().used(Account.HELD) - BUDGET_BYTES / 2)
+        .isBetween(1L, BUDGET_BYTES / 10L);
   }
 
   @Test
