@@ -17,7 +17,7 @@ public final class LinkTestFormat {
   /** The most that a test sends. */
   public static final int MAX_BYTES = 1 << 30;
 
-  /** Asks to send this many bytes to the member with this index. */
+  /** A request to send this many bytes to the member with this index. */
   public record Request(int node, int bytes) {}
 
   private LinkTestFormat() {}

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Finds out whether a link carries a number of bytes in time, by sending them as the bodies of
+ * Finds out whether a link transfers a number of bytes in time, by sending them as the bodies of
  * pings. Owned by the core's loop.
  */
 final class BandwidthProbe implements LinkConnectionHandler.Exchange {

@@ -192,7 +192,7 @@ public final class FollowerLink {
     return sentBytes;
   }
 
-  /** The most that this link can have carried in the last two link timeouts. */
+  /** The most that this link can have transferred in the last two link timeouts. */
   long recentBytes() {
     return traffic.bytes() + pool.arrivingBytes();
   }

@@ -17,9 +17,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Both sides of a test of the link between two followers. That link is clearly wider than the
- * leader's if it carries in one link timeout what all of those together have carried in two, while
- * the leader's link to the same follower does not even carry half of that. Without the second test,
- * slow followers would look like narrow links. Owned by the core's loop.
+ * leader's if it transfers in one link timeout what all of those together have transferred in two,
+ * while the leader's link to the same follower does not even transfer half of that. Without the
+ * second test, slow followers would look like narrow links. Owned by the core's loop.
  */
 public final class LinkTests {
   private static final Logger LOG = LoggerFactory.getLogger(LinkTests.class);
