@@ -82,6 +82,17 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations: {summary: "a has set damaged files aside; check its disk"}
+  - name: a replica that differs
+    interval: 5s
+    input_series:
+      - {series: 'quorate_problem{instance="a", kind="replica_differs"}', values: "1x20"}
+      - {series: 'quorate_problem{instance="b", kind="replica_differs"}', values: "0x20"}
+    alert_rule_test:
+      - eval_time: 60s
+        alertname: ReplicaDiffers
+        exp_alerts:
+          - exp_labels: {severity: critical, instance: a}
+            exp_annotations: {summary: "a reports that replicas differ; its status names the node"}
   - name: refused writes, and client errors
     interval: 5s
     input_series:

@@ -95,6 +95,11 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "the log disk of {{ $labels.instance }} is full"
+      - alert: ReplicaDiffers
+        expr: max without (kind) (quorate_problem{kind="replica_differs"}) == 1
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} reports that replicas differ; its status names the node"
       - alert: LogDiskSlow
         expr: max without (kind) (quorate_problem{kind="disk_slow"}) == 1
         for: 30s

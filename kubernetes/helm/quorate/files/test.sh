@@ -22,7 +22,7 @@ response=$(get /v1/convergence) || true
 echo "${response##*$'\r\n'}"
 case $response in
   *'{"converged":true'*) ;;
-  *'{"converged":null'*'"writes are still in progress"'*)
-    echo "all nodes have the test's write, but their digests were NOT compared: that needs a pause in the writes" ;;
+  *'{"converged":null'*'"writes are still in progress"'* | *'{"converged":null'*'not compared while writes go on'*)
+    echo "all nodes have the test's write, but their digests were NOT compared: releases up to 1.4 need a pause in the writes" ;;
   *) exit 1 ;;
 esac

@@ -78,6 +78,7 @@ final class ArchitectureTest {
           "io.quorate.process",
           "io.quorate.access",
           "io.quorate.core",
+          "io.quorate.core.compare",
           "io.quorate.core.membership",
           "io.quorate.core.queue",
           "io.quorate.core.role",

@@ -9,6 +9,7 @@ import io.quorate.core.follower.Follower;
 import io.quorate.core.follower.PullServer;
 import io.quorate.core.membership.DiskHandover;
 import io.quorate.core.membership.LinkHandover;
+import io.quorate.core.membership.DivergenceHandover;
 import io.quorate.core.membership.MembershipChange;
 import io.quorate.core.membership.MembershipRules;
 import io.quorate.core.membership.PreferredZone;
@@ -68,6 +69,7 @@ public final class Node {
   private final PreferredZone preferredZone;
   private final DiskHandover diskHandover;
   private final LinkHandover linkHandover;
+  private final DivergenceHandover divergenceHandover;
 
   private final CommitNotifier notifier;
   private final ClusterIdGuard guard;
@@ -123,6 +125,8 @@ public final class Node {
     this.diskHandover =
         new DiskHandover(roles, state, diskMonitor, switchover, listener, settings.limits());
     this.linkHandover = new LinkHandover(roles, outbox, settings.limits().linkTimeoutNanos());
+    this.divergenceHandover =
+        new DivergenceHandover(roles, state, switchover, listener, settings.limits());
     PullServer pulls = new PullServer(state, settings.process(), settings.limits().chunkBytes());
     this.peerRequests =
         new PeerRequestHandler(
@@ -141,7 +145,7 @@ public final class Node {
         new PeerMessages(
             steps,
             settings,
-            state.disk(),
+            state,
             diskMonitor,
             clock,
             follower,
@@ -194,6 +198,7 @@ public final class Node {
             change.tick(nowNanos);
             diskHandover.tick(slot.isTaken(), nowNanos);
             linkHandover.tick(nowNanos);
+            divergenceHandover.tick(slot.isTaken(), nowNanos);
             preferredZone.tick(isChanging(), nowNanos);
             queue.tick(nowNanos);
             steps.advance(nowNanos);

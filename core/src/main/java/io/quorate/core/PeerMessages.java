@@ -1,6 +1,5 @@
 package io.quorate.core;
 
-import io.quorate.core.data.Disk;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.follower.Follower;
@@ -20,6 +19,7 @@ import io.quorate.core.role.RoleState;
 import io.quorate.core.state.ClusterClock;
 import io.quorate.core.state.DiskMonitor;
 import io.quorate.core.state.NodeSettings;
+import io.quorate.core.state.NodeState;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +31,7 @@ public final class PeerMessages {
 
   private final Steps steps;
   private final NodeSettings settings;
-  private final Disk disk;
+  private final NodeState state;
   private final DiskMonitor diskMonitor;
   private final ClusterClock clock;
   private final Follower follower;
@@ -45,7 +45,7 @@ public final class PeerMessages {
   PeerMessages(
       Steps steps,
       NodeSettings settings,
-      Disk disk,
+      NodeState state,
       DiskMonitor diskMonitor,
       ClusterClock clock,
       Follower follower,
@@ -56,7 +56,7 @@ public final class PeerMessages {
       PeerRequestHandler peerRequests) {
     this.steps = steps;
     this.settings = settings;
-    this.disk = disk;
+    this.state = state;
     this.diskMonitor = diskMonitor;
     this.clock = clock;
     this.follower = follower;
@@ -85,7 +85,10 @@ public final class PeerMessages {
             callback.accept(
                 reply.with(
                     new HeartbeatReply.Machine(
-                        settings.zone(), disk.isFull(), diskMonitor.speed())));
+                        settings.zone(),
+                        state.disk().isFull(),
+                        diskMonitor.speed(),
+                        state.isDiverged())));
     steps.run(
         nowNanos, () -> peerRequests.onHeartbeat(heartbeat, address, members, labelled, nowNanos));
   }

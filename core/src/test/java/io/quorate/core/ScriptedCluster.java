@@ -186,7 +186,9 @@ public final class ScriptedCluster extends NoOpOutbox {
         () -> {
           HeartbeatReply reply = Cores.send(followers.get(peer), heartbeat, nowNanos);
           DiskSpeed speed = diskSpeeds.getOrDefault(peer, DiskSpeed.NORMAL);
-          var machine = new HeartbeatReply.Machine(reply.machine().zone(), false, speed);
+          var machine =
+              new HeartbeatReply.Machine(
+                  reply.machine().zone(), false, speed, reply.machine().diverged());
           leader.peers().onHeartbeatReply(peer, number, reply.with(machine), nowNanos);
         };
     if (dead.contains(peer)) {

@@ -57,6 +57,11 @@ public record MemoryPlan(
     return heapBytes / 32;
   }
 
+  /** The heap for the fingerprints of one comparison of the replicas. */
+  public long comparisonBytes() {
+    return heapBytes / 256;
+  }
+
   /** The heap for the data, the history and the clients together. */
   public long sharedBytes() {
     // Where the fixed parts leave less, no division is safe, and a smaller share would only make a
@@ -69,7 +74,7 @@ public record MemoryPlan(
     // A buffer of the queue may have grown to twice its content, and one append crosses the limit.
     long log = 2 * logQueueBytes() + 2 * BATCH_BYTES + valueBytes;
     long replication = windowsBytes() + FOLLOWERS * valueBytes;
-    return heapBytes - heapBytes / 10 - NODE_BYTES - log - replication;
+    return heapBytes - heapBytes / 10 - NODE_BYTES - log - replication - comparisonBytes();
   }
 
   /** Whether this much data, and what is guaranteed to clients, fit beside all else. */

@@ -314,6 +314,7 @@ final class NodeRuntime {
     }
     monitorFollower(config, addresses.forNodes(), driver, http, toLeader, owner);
     driver.share(http.memory());
+    driver.compareEvery(config.compareInterval());
     driver.readLatenciesFrom(http::writeLatencies);
     driver.start().toCompletableFuture().join();
     startingResponses.cancel(false);

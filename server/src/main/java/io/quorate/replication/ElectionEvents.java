@@ -163,6 +163,10 @@ final class ElectionEvents {
     onSwitchover("disk_full", "its disk is full");
   }
 
+  void onMoveFromDivergedData() {
+    onSwitchover("replica_differs", "its data differs from the majority's");
+  }
+
   void onMoveFromSlowDisk() {
     onSwitchover("disk_slow", "its disk is slow");
   }

@@ -130,7 +130,12 @@ final class FollowerFacade implements FollowerReplica, PublishedRole {
           Kind.LEASE_EXPIRED.because(
               "this node's leader reaches too few followers: another node may lead by now"));
     }
-    return followingProblem().map(Kind.NOT_FOLLOWING::because).stream().toList();
+    return driver
+        .health()
+        .divergence()
+        .or(() -> followingProblem().map(Kind.NOT_FOLLOWING::because))
+        .stream()
+        .toList();
   }
 
   private Optional<String> followingProblem() {

@@ -1,16 +1,19 @@
 package io.quorate.replication;
 
 import io.quorate.access.Credentials;
+import io.quorate.core.compare.DifferingKeys;
 import io.quorate.core.data.Plural;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.store.Store;
 import io.quorate.core.view.LeaderLoad;
 import io.quorate.core.view.WriteReadiness;
+import io.quorate.peer.convergence.Divergence;
 import io.quorate.replication.api.HealthProblem;
 import io.quorate.replication.api.HealthProblem.Kind;
 import io.quorate.replication.api.NodeStatus;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Lists a node's problems. Runs on the core's loop. */
 final class Health {
@@ -31,7 +34,11 @@ final class Health {
 
   NodeStatus.Health of(PublishedRole role, long nowNanos) {
     List<HealthProblem> problems = new ArrayList<>(role.readinessProblems());
+    divergence().ifPresent(problems::add);
+    String comparisonReason = null;
     if (role instanceof LeaderFacade leader) {
+      comparisonReason = leader.comparisons().lastReason();
+      leader.comparisons().differences().all().forEach(found -> problems.add(problemOf(found)));
       checkStore(leader, problems);
       checkLoad(leader, problems, nowNanos);
       problems.addAll(leader.reports().followerProblems(nowNanos));
@@ -39,7 +46,27 @@ final class Health {
     checkDisk(problems);
     checkCredentials(problems);
     return new NodeStatus.Health(
-        driver.store().sizeBytes(), limits.storeBytes(), problems.stream().distinct().toList());
+        driver.store().sizeBytes(),
+        limits.storeBytes(),
+        problems.stream().distinct().toList(),
+        driver.localReplica().lastAgreementMillis(nowNanos),
+        comparisonReason);
+  }
+
+  /** Present if this node's data differs from that of a majority. Any thread may call. */
+  Optional<HealthProblem> divergence() {
+    DifferingKeys keys = driver.localReplica().divergence();
+    return keys.isEmpty()
+        ? Optional.empty()
+        : Optional.of(problemOf(Divergence.fromMajority(driver.identity().id(), keys)));
+  }
+
+  /** A client that may read the status and the events need not be allowed to see keys. */
+  private HealthProblem problemOf(Divergence found) {
+    return Kind.REPLICA_DIFFERS.because(
+        credentials.status().authenticatesClients()
+            ? found.withoutKeys() + " (GET /v1/convergence names the keys)"
+            : found.withKeys());
   }
 
   /** Why the followers cannot confirm a default write soon. Any thread may call. */

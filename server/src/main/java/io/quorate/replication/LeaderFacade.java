@@ -19,12 +19,10 @@ import io.quorate.core.state.ServingState;
 import io.quorate.core.store.Store;
 import io.quorate.core.view.WriteReadiness;
 import io.quorate.memory.MemoryAccount;
-import io.quorate.peer.convergence.ComparedNodes;
+import io.quorate.peer.convergence.ComparedCluster;
+import io.quorate.peer.convergence.Comparisons;
 import io.quorate.peer.convergence.Convergence;
-import io.quorate.peer.convergence.ConvergenceCheck;
-import io.quorate.peer.convergence.ConvergenceWait;
 import io.quorate.peer.link.FollowerLink;
-import io.quorate.process.Background;
 import io.quorate.replication.api.ClusterChangeResult;
 import io.quorate.replication.api.HealthProblem;
 import io.quorate.replication.api.HealthProblem.Kind;
@@ -69,7 +67,7 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
   private final WaitingReads waitingReads;
   private final WriteSamples samples;
   private final ArrivalsCollector arrivals;
-  private final Background comparisons = new Background("convergence");
+  private final Comparisons comparisons;
 
   private volatile List<String> followerIds;
 
@@ -104,6 +102,11 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
     this.possibleZones = leader.zones().possible();
     this.samples = new WriteSamples(leader, links.size());
     this.arrivals = new ArrivalsCollector(loop, leader, links);
+    this.comparisons =
+        new Comparisons(
+            new ComparedCluster(
+                loop, driver.core(), driver.identity().id(), leader, links, driver.localReplica()),
+            driver.comparisonBytes());
     for (int follower = 0; follower < links.size(); follower++) {
       int index = follower;
       links.get(follower).setResponseListener(nowNanos -> samples.onResponse(index, nowNanos));
@@ -141,6 +144,7 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
     refreshFollowerIds();
     reports.sampleVersions(nowNanos);
     samples.tick(nowNanos);
+    comparisons.tick(nowNanos);
   }
 
   /** A follower's id is known once the follower has responded. */
@@ -320,11 +324,16 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
       problems.add(Persistence.DISK_FULL);
     }
     driver.diskHealth().problemForWrites(defaultTimeoutNanos()).ifPresent(problems::add);
+    driver.health().divergence().ifPresent(problems::add);
     problems.addAll(Health.quorumProblems(writeReadiness));
     if (leaseExpired) {
       problems.add(Kind.LEASE_EXPIRED.because(state.describe()));
     }
     return problems;
+  }
+
+  Comparisons comparisons() {
+    return comparisons;
   }
 
   LeaderReports reports() {
@@ -388,13 +397,7 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
 
   @Override
   public CompletionStage<Convergence> convergence(long timeoutNanos) {
-    long deadline = System.nanoTime() + timeoutNanos;
-    Supplier<ConvergenceCheck.ClusterState> clusterState =
-        () -> reports.clusterState(driver.isLeader(leader), System.nanoTime());
-    ConvergenceCheck check =
-        new ConvergenceCheck(new ComparedNodes(loop, leader, links, clusterState, deadline));
-    return new ConvergenceWait(loop, clusterState, () -> comparisons.call(check::compare), deadline)
-        .start();
+    return comparisons.compare(timeoutNanos);
   }
 
   @Override

@@ -11,7 +11,6 @@ import io.quorate.core.view.FollowerView;
 import io.quorate.core.view.LeaderLoad;
 import io.quorate.core.view.LeaderStatus;
 import io.quorate.core.view.WriteView;
-import io.quorate.peer.convergence.ConvergenceCheck;
 import io.quorate.peer.link.FollowerLink;
 import io.quorate.replication.api.HealthProblem;
 import io.quorate.replication.api.LeaderReplica.Members;
@@ -370,17 +369,5 @@ final class LeaderReports {
         write.required(),
         write.confirmed(),
         holders);
-  }
-
-  ConvergenceCheck.ClusterState clusterState(boolean leading, long nowNanos) {
-    List<ConvergenceCheck.ClusterState.Follower> followers = new ArrayList<>();
-    for (FollowerView view : leader.followers().views(nowNanos)) {
-      FollowerLink link = links.get(followers.size());
-      followers.add(
-          new ConvergenceCheck.ClusterState.Follower(
-              link.nodeId(), view.connected(), view.lag() == 0, problem(view, link)));
-    }
-    return new ConvergenceCheck.ClusterState(
-        identity.id(), leading, leader.leadership().epoch(), leader.lastVersion(), followers);
   }
 }

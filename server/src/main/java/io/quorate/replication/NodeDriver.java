@@ -29,6 +29,7 @@ import io.quorate.memory.MemoryAccount;
 import io.quorate.memory.NodeMemory;
 import io.quorate.metrics.DurationCounts;
 import io.quorate.peer.convergence.Digests;
+import io.quorate.peer.convergence.LocalReplica;
 import io.quorate.peer.format.LeaderInfo;
 import io.quorate.peer.link.FollowerLink;
 import io.quorate.peer.link.Links;
@@ -37,6 +38,7 @@ import io.quorate.replication.api.NodeStatus;
 import io.quorate.replication.api.Replica;
 import io.quorate.replication.export.StateExport;
 import io.quorate.replication.watch.Watches;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Objects;
 import java.util.Optional;
@@ -75,6 +77,7 @@ public final class NodeDriver {
   private final long writeTimeoutNanos;
 
   private final Digests digests;
+  private final LocalReplica localReplica;
   private final StateExport export;
   private final Watches watches;
 
@@ -150,6 +153,7 @@ public final class NodeDriver {
         new Node(nodeSettings, state, links, new CoreListener(failureHandler), System.nanoTime());
     this.memory = new CoreMemory(core, NodeMemory.unlimited(), nodeSettings.limits());
     this.digests = new Digests(loop, core);
+    this.localReplica = new LocalReplica(loop, core);
     this.export = new StateExport(loop, core, nodeSettings.initialMinimum());
     this.watches = new Watches(loop, core);
     this.problems = new PeerProblems(identity);
@@ -161,6 +165,7 @@ public final class NodeDriver {
             core,
             identity,
             digests,
+            localReplica,
             this::onNewLeader,
             recorder::onHeartbeat,
             this::afterPeerRequest,
@@ -197,6 +202,15 @@ public final class NodeDriver {
   /** Adds the latencies of writes to the node's history. Call this before {@link #start}. */
   public void readLatenciesFrom(Supplier<Collection<DurationCounts>> histograms) {
     recorder.readLatenciesFrom(histograms);
+  }
+
+  /** Makes this node compare the replicas while it leads. Call this before {@link #start}. */
+  public void compareEvery(Duration interval) {
+    localReplica.compareEvery(interval);
+  }
+
+  long comparisonBytes() {
+    return memory.memory().plan().comparisonBytes();
   }
 
   /** The account of writes on their way to the loop. Any thread may call. */
@@ -278,6 +292,12 @@ public final class NodeDriver {
     public void onMoveFromSlowDisk() {
       RoleLog.logMoveFromSlowDisk();
       recorder.elections().onMoveFromSlowDisk();
+    }
+
+    @Override
+    public void onMoveFromDivergedData() {
+      RoleLog.logMoveFromDivergedData();
+      recorder.elections().onMoveFromDivergedData();
     }
 
     @Override
@@ -586,5 +606,9 @@ public final class NodeDriver {
 
   Digests digests() {
     return digests;
+  }
+
+  LocalReplica localReplica() {
+    return localReplica;
   }
 }

@@ -13,8 +13,10 @@ import io.quorate.core.identity.ClusterHeader;
 import io.quorate.core.message.LeaderHeartbeat;
 import io.quorate.core.message.Reply;
 import io.quorate.core.message.SnapshotChunk;
+import io.quorate.peer.convergence.ComparisonFormat;
 import io.quorate.peer.convergence.DigestFormat;
 import io.quorate.peer.convergence.Digests;
+import io.quorate.peer.convergence.LocalReplica;
 import io.quorate.peer.format.ArrivalsFormat;
 import io.quorate.peer.format.Bytes;
 import io.quorate.peer.format.Formats;
@@ -47,6 +49,7 @@ final class PeerRequestDispatcher {
   private final Consumer<LeaderInfo> onNewLeader;
   private final Consumer<LeaderInfo> onHeartbeat;
   private final Digests digests;
+  private final LocalReplica localReplica;
   private final Runnable afterRequest;
   private final Failover failover;
   private final PeerProblems problems;
@@ -74,6 +77,7 @@ final class PeerRequestDispatcher {
       Node core,
       Identity identity,
       Digests digests,
+      LocalReplica localReplica,
       Consumer<LeaderInfo> onNewLeader,
       Consumer<LeaderInfo> onHeartbeat,
       Runnable afterRequest,
@@ -88,6 +92,7 @@ final class PeerRequestDispatcher {
     this.onNewLeader = onNewLeader;
     this.onHeartbeat = onHeartbeat;
     this.digests = digests;
+    this.localReplica = localReplica;
     this.afterRequest = afterRequest;
     this.failover = failover;
   }
@@ -159,6 +164,13 @@ final class PeerRequestDispatcher {
         }
         case ArrivalsFormat.PATH -> {
           return arrivals();
+        }
+        case ComparisonFormat.RANGE -> {
+          return localReplica.serve(ComparisonFormat.readRequest(body));
+        }
+        case ComparisonFormat.VERDICT -> {
+          localReplica.accept(ComparisonFormat.readVerdict(body), now);
+          return empty(200);
         }
         case DigestFormat.DIGESTS -> {
           return digests.serveSums();

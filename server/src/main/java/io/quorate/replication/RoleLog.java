@@ -137,6 +137,10 @@ final class RoleLog {
     LOG.warn("switching over to a follower, because this node's disk is full");
   }
 
+  static void logMoveFromDivergedData() {
+    LOG.warn("switching over to a follower, because this node's data differs from the majority's");
+  }
+
   static void logMoveFromSlowDisk() {
     LOG.warn("switching over to a follower, because this node's disk is slow");
   }

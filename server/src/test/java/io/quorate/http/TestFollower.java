@@ -145,7 +145,7 @@ public final class TestFollower implements FollowerReplica {
                 false,
                 false,
                 false),
-            new NodeStatus.Health(0, 1024, List.of())));
+            new NodeStatus.Health(0, 1024, List.of(), null, null)));
   }
 
   @Override

@@ -594,7 +594,9 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
           new NodeStatus.Health(
               500,
               1024,
-              List.of(HealthProblem.Kind.FOLLOWER_UNAVAILABLE.because("f0 is out of reach"))));
+              List.of(HealthProblem.Kind.FOLLOWER_UNAVAILABLE.because("f0 is out of reach")),
+              7L,
+              null));
 
   /** Node ids to revisions, null where a node has none. */
   public static Map<String, @Nullable String> versions(String leader, @Nullable String follower) {

@@ -376,8 +376,8 @@ final class Electorate {
   /**
    * How many turns this node lets pass: one for each eligible voter that is more up to date, where
    * the incarnation breaks ties. If its disk stays slow and another's is not, it also lets the
-   * turns of all others pass. The others do not rank by disks, whose speeds change during an
-   * election.
+   * turns of all others pass. So does a node whose data has diverged. The others do not rank by
+   * disks, whose speeds change during an election.
    */
   int turnsToWait() {
     boolean yields =
@@ -385,6 +385,7 @@ final class Electorate {
             && !eligiblePeers(
                     peer -> peer.preVoteReply, reply -> !reply.machine().diskSpeed().isSlow())
                 .isEmpty();
+    yields |= state.isDiverged();
     return peersAhead() + (yields ? 1 + (int) (peers.size() - silentPeers()) : 0);
   }
 

@@ -96,6 +96,7 @@ public final class PreferredZone {
       boolean eligible =
           leader.zones().of(follower).equals(zone)
               && leader.targets().isClose(follower, nowNanos)
+              && !leader.targets().isDiverged(follower)
               && !followers.isDiskFull(follower)
               && !leader.targets().diskSpeed(follower).isSlow();
       if (!eligible) {

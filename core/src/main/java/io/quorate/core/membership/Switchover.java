@@ -40,6 +40,9 @@ public final class Switchover {
       long deadlineNanos,
       Consumer<ClusterChangeOutcome> callback) {}
 
+  private static final String DIVERGED =
+      "the follower's data differs from that of the majority: rebuild it";
+
   private final RoleManager roles;
   private final NodeState state;
   private final DiskMonitor disk;
@@ -116,6 +119,9 @@ public final class Switchover {
     if (followers.views(nowNanos).get(to).learner()) {
       return "the follower is still a learner";
     }
+    if (leading.leader().targets().isDiverged(to)) {
+      return DIVERGED;
+    }
     int spare = followers.failuresTolerated(nowNanos);
     return spare < 0
         ? "too few nodes can be reached to elect a leader: " + -spare + " more are needed"
@@ -148,6 +154,9 @@ public final class Switchover {
           invited
               ? ClusterChangeOutcome.unknown("the follower is out of reach, and may yet take over")
               : ClusterChangeOutcome.refused("the follower is out of reach"));
+      return;
+    } else if (!invited && role.leader().targets().isDiverged(current.to())) {
+      complete(current, ClusterChangeOutcome.refused(DIVERGED));
       return;
     } else if (!invited) {
       prepare(role.leader(), current, nowNanos);

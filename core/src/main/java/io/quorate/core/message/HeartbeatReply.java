@@ -19,14 +19,16 @@ public record HeartbeatReply(
     implements Reply {
 
   /**
-   * Where the node runs, and the condition of its disk.
+   * Where the node runs, and the condition of its disk and its data.
    *
    * @param zone the process's zone, or empty; null if its release has no zones
    * @param diskFull whether the disk has refused space. The log may still take writes for a while
+   * @param diverged whether the node's data is known to differ from that of a majority
    */
-  public record Machine(@Nullable String zone, boolean diskFull, DiskSpeed diskSpeed) {
+  public record Machine(
+      @Nullable String zone, boolean diskFull, DiskSpeed diskSpeed, boolean diverged) {
     /** Assumed if the node reports nothing. */
-    public static final Machine UNREPORTED = new Machine(null, false, DiskSpeed.NORMAL);
+    public static final Machine UNREPORTED = new Machine(null, false, DiskSpeed.NORMAL, false);
 
     /** Whether the disk is full or stalls. */
     public boolean hasFailingDisk() {

@@ -70,6 +70,12 @@ public final class FollowerProgress {
   /** As in the follower's latest reply to a heartbeat. */
   DiskSpeed diskSpeed = DiskSpeed.NORMAL;
 
+  /** As in the follower's latest reply to a heartbeat. An earlier leader may have found that. */
+  boolean reportsDiverged;
+
+  /** Whether this leader has found that the follower differs from a majority. */
+  boolean foundDiverged;
+
   /** Whether the follower is being removed. It then gets only heartbeats, which notify it. */
   boolean leaving;
 

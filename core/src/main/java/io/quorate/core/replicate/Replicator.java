@@ -268,6 +268,7 @@ public final class Replicator {
     followers.zones().record(index, reply.machine().zone());
     follower.diskFull = reply.machine().diskFull();
     follower.diskSpeed = reply.machine().diskSpeed();
+    follower.reportsDiverged = reply.machine().diverged();
     switch (reply.verdict()) {
       case ACCEPTED -> onAccepted(follower, reply);
       case OTHER_LEADERSHIP -> {

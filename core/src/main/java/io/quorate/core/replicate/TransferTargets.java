@@ -32,6 +32,17 @@ public final class TransferTargets {
         && followers.lag().isClose(followers.get(follower));
   }
 
+  /** Whether the follower's data differs from that of a majority. It is then never a target. */
+  public boolean isDiverged(int follower) {
+    return followers.get(follower).foundDiverged || followers.get(follower).reportsDiverged;
+  }
+
+  /** Records the result of a comparison. It outlasts a restart of the follower. */
+  public void setDiverged(int follower, boolean diverged) {
+    followers.get(follower).foundDiverged = diverged;
+    followers.get(follower).reportsDiverged = diverged;
+  }
+
   /** The best streaming voter; {@link JointConfig#NO_NODE} if there is none. */
   public int best(long nowNanos) {
     return best(follower -> true, nowNanos);
@@ -44,6 +55,7 @@ public final class TransferTargets {
   public int best(IntPredicate among, long nowNanos) {
     return followers.all().stream()
         .filter(follower -> isStreamingVoter(follower, nowNanos) && among.test(follower.index))
+        .filter(follower -> !isDiverged(follower.index))
         .max(
             Comparator.comparing((FollowerProgress follower) -> !follower.diskFull)
                 .thenComparing(follower -> !follower.diskSpeed.isSlow())

@@ -27,6 +27,9 @@ public interface NodeListener {
   /** This leader begins a switchover because its disk stays slow. */
   default void onMoveFromSlowDisk() {}
 
+  /** This leader begins a switchover because its data differs from that of a majority. */
+  default void onMoveFromDivergedData() {}
+
   /** A step has ended, and may have set a timer. */
   default void onStepEnded() {}
 

@@ -74,6 +74,9 @@ public final class NodeState {
   /** Whether an abandoned snapshot has evicted entries since the node was last intact. */
   private boolean evicted;
 
+  /** Not stored, because a restart replaces the data in memory. */
+  private boolean diverged;
+
   private MemberSupport memberSupport = MemberSupport.NONE;
 
   private Consumer<MemberSupport> onSupportChange = supported -> {};
@@ -628,6 +631,15 @@ public final class NodeState {
   /** Whether this node still has everything that it ever acknowledged. */
   public boolean isIntact() {
     return intact;
+  }
+
+  /** Whether a comparison has found that this node's data differs from that of a majority. */
+  public boolean isDiverged() {
+    return diverged;
+  }
+
+  public void setDiverged(boolean differs) {
+    diverged = differs;
   }
 
   public @Nullable Membership membership() {

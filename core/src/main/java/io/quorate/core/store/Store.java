@@ -96,6 +96,9 @@ public final class Store {
    */
   private volatile boolean partial;
 
+  /** Only the owner uses it. */
+  private long timesPartial;
+
   /** Approximate memory of all entries. Written by the owner. */
   private volatile long sizeBytes;
 
@@ -180,7 +183,15 @@ public final class Store {
     return partial;
   }
 
+  /** How often the store has become partial. Only the owner may call this method. */
+  public long timesPartial() {
+    return timesPartial;
+  }
+
   public void setPartial(boolean now) {
+    if (now && !partial) {
+      timesPartial++;
+    }
     if (partial != now) {
       nextGeneration();
       partial = now;
@@ -621,7 +632,7 @@ public final class Store {
    * returns false. Keys that are added or removed meanwhile may be missed. Any thread may call this
    * method.
    */
-  void walk(Key from, Predicate<Key> visitor) {
+  public void walk(Key from, Predicate<Key> visitor) {
     index.walk(from, visitor);
   }
 

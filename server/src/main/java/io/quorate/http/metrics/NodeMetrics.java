@@ -139,6 +139,11 @@ final class NodeMetrics {
         "quorate_store_limit_bytes",
         "Size of the store beyond which this node, as the leader, refuses puts.",
         health.storeLimitBytes());
+    Long agreedMillis = health.lastAgreementMillis();
+    families.gauge(
+        "quorate_last_agreement_timestamp_seconds",
+        "Unix time at which a comparison last found all replicas equal; 0 if none has.",
+        agreedMillis == null ? 0 : (System.currentTimeMillis() - agreedMillis) / 1e3);
     List<HealthProblem.Kind> found = health.problems().stream().map(HealthProblem::kind).toList();
     families.gauge(
         "quorate_problem",

@@ -39,6 +39,8 @@ public final class StatusJson {
     json.writeNumberField("tombstones", status.tombstones());
     json.writeNumberField("store_bytes", status.health().storeBytes());
     json.writeNumberField("store_limit_bytes", status.health().storeLimitBytes());
+    json.writePOJOField("last_agreement_ms", status.health().lastAgreementMillis());
+    json.writeStringField("comparison_reason", status.health().comparisonReason());
     json.writeNumberField("uptime_ms", status.uptimeMillis());
     json.writeNumberField("watchers", status.watchers());
     json.writeObjectFieldStart("arrivals");

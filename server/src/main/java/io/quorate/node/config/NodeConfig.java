@@ -48,6 +48,7 @@ import java.util.concurrent.TimeUnit;
  * @param dataDirectory empty: in memory only
  * @param credentials the certificates and tokens that this node presents and accepts
  * @param unsecuredStart empty: the stored policy
+ * @param compareInterval the pause between background comparisons of the replicas; zero for none
  * @param stopTimeout how long each step of a graceful stop may take
  */
 public record NodeConfig(
@@ -81,6 +82,7 @@ public record NodeConfig(
     Optional<SecuredFile.Policy> unsecuredStart,
     int eventLoops,
     String transport,
+    Duration compareInterval,
     Duration stopTimeout,
     boolean exitOnStdinClose) {
 
@@ -170,6 +172,8 @@ public record NodeConfig(
         AccessVariables.unsecuredStart(environment),
         eventLoops(environment),
         transport(environment),
+        Duration.ofMillis(
+            environment.number(Variable.COMPARE_INTERVAL_MS, 0, TimeUnit.DAYS.toMillis(7))),
         Duration.ofMillis(environment.number(Variable.STOP_TIMEOUT_MS, 0, 600_000)),
         environment.flag(Variable.EXIT_ON_STDIN_CLOSE));
   }

@@ -81,6 +81,10 @@ public enum Variable {
       "50 to 600000",
       "longest read lease; if this is 2000 or less, the leader uses 500 ms on fast links; must be the same on"
           + " all nodes"),
+  COMPARE_INTERVAL_MS(
+      "300000",
+      "0 to 604800000",
+      "pause between the leader's background comparisons of all replicas; 0 turns them off"),
   FAILOVER(
       "the stored value; automatic in a new cluster with DATA_DIR, otherwise manual",
       "automatic, only with DATA_DIR, or manual",

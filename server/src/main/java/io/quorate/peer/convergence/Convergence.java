@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * Whether all replicas hold the same data.
  *
  * @param converged null when unknown; see {@code reason}
- * @param version the leader's last version in the comparison
+ * @param version the comparison covers all writes through this one
  * @param keys live keys of the leader
  * @param digest the leader's digest; null when it was not computed
  * @param differences up to 20 keys that differ
@@ -26,7 +26,7 @@ public record Convergence(
 
   /**
    * One follower's result. {@code equal}, {@code keys} and the digest are null when the follower
-   * was unreachable.
+   * was not compared.
    */
   public record FollowerDigest(
       String id,

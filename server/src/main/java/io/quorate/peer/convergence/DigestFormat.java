@@ -1,25 +1,25 @@
 package io.quorate.peer.convergence;
 
-import static io.quorate.peer.format.Bytes.check;
 import static io.quorate.peer.format.Bytes.checkEnd;
 import static io.quorate.peer.format.Bytes.need;
+import static io.quorate.peer.format.Bytes.readLeadership;
+import static io.quorate.peer.format.Bytes.writeLeadership;
 
 import io.netty.buffer.ByteBuf;
+import io.quorate.core.compare.Digest;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
-import io.quorate.core.data.Revision;
 import io.quorate.core.store.Entry;
 import io.quorate.core.store.Store;
 import io.quorate.peer.format.Bytes;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 
 /**
- * The bodies of the messages with which a leader compares its followers with itself, built from the
- * pieces of {@link Bytes}.
+ * The messages with which releases up to 1.4 compare idle replicas, built from the pieces of {@link
+ * Bytes}. Later releases use {@link ComparisonFormat} with each other.
  *
  * <pre>
  *  digests   request: an empty body; reply:
@@ -35,8 +35,6 @@ public final class DigestFormat {
 
   public static final String DIGESTS = "digests";
   public static final String BUCKET = "bucket";
-
-  private static final int ENTRY_HEADER_BYTES = 2 + 2 * Long.BYTES + StoreDigester.SUM_BYTES;
 
   private DigestFormat() {}
 
@@ -63,28 +61,6 @@ public final class DigestFormat {
       return new BucketSums(
           leadership, appliedVersion, lastVersion, digester.keys(), digester.hex(), sums);
     }
-  }
-
-  /**
-   * What a node holds for one key: its version, and the SHA-256 that goes into the digest, in
-   * hexadecimal.
-   */
-  record KeyDigest(Revision revision, String hash) {}
-
-  /**
-   * What a node holds for the keys of one bucket.
-   *
-   * @param leadership the leadership that the node has entered
-   */
-  record Bucket(Leadership leadership, Map<Key, KeyDigest> entries) {}
-
-  private static void writeLeadership(ByteBuf out, Leadership leadership) {
-    out.writeLong(leadership.epoch()).writeLong(leadership.id());
-  }
-
-  private static Leadership readLeadership(ByteBuf in) {
-    need(in, 2 * Long.BYTES);
-    return new Leadership(in.readLong(), in.readLong());
   }
 
   static void writeSums(ByteBuf out, BucketSums sums) {
@@ -129,22 +105,7 @@ public final class DigestFormat {
     out.setInt(start, count);
   }
 
-  static Bucket readBucket(ByteBuf in) {
-    Leadership leadership = readLeadership(in);
-    int count = need(in, 4).readInt();
-    check(count >= 0 && count <= in.readableBytes() / ENTRY_HEADER_BYTES, "count", count);
-    Map<Key, KeyDigest> held = new HashMap<>();
-    for (int i = 0; i < count; i++) {
-      Key key = new Key(Bytes.readBytes(in, need(in, 2).readUnsignedShort()));
-      need(in, 2 * Long.BYTES);
-      Revision revision = new Revision(in.readLong(), in.readLong());
-      held.put(key, new KeyDigest(revision, readHash(in)));
-    }
-    checkEnd(in);
-    return new Bucket(leadership, held);
-  }
-
   private static String readHash(ByteBuf in) {
-    return HexFormat.of().formatHex(Bytes.readBytes(in, StoreDigester.SUM_BYTES));
+    return HexFormat.of().formatHex(Bytes.readBytes(in, Digest.BYTES));
   }
 }

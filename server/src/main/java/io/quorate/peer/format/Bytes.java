@@ -35,7 +35,7 @@ public final class Bytes {
   private Bytes() {}
 
   /** Reads an epoch, a version or a duration. */
-  static long readNumber(ByteBuf in, String what) {
+  public static long readNumber(ByteBuf in, String what) {
     long number = in.readLong();
     check(number >= 0 && number <= MAX_NUMBER, what, number);
     return number;
@@ -75,11 +75,11 @@ public final class Bytes {
     return true;
   }
 
-  static void writeLeadership(ByteBuf out, Leadership leadership) {
+  public static void writeLeadership(ByteBuf out, Leadership leadership) {
     out.writeLong(leadership.epoch()).writeLong(leadership.id());
   }
 
-  static Leadership readLeadership(ByteBuf in) {
+  public static Leadership readLeadership(ByteBuf in) {
     return readLeadership(in, Leadership.NONE);
   }
 
@@ -91,11 +91,11 @@ public final class Bytes {
     return epoch == known.epoch() && id == known.id() ? known : new Leadership(epoch, id);
   }
 
-  static void writeProcess(ByteBuf out, ProcessIdentity process) {
+  public static void writeProcess(ByteBuf out, ProcessIdentity process) {
     out.writeLong(process.incarnation()).writeLong(process.boot());
   }
 
-  static ProcessIdentity readProcess(ByteBuf in) {
+  public static ProcessIdentity readProcess(ByteBuf in) {
     return readProcess(in, ProcessIdentity.NONE);
   }
 

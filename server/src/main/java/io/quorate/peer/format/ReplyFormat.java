@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *  reply     u8 format | u8 verdict | process | leadership entered | leadership voted for
  *            | i64 applied version | i64 last version | u8 flags (1 complete, 2 leading,
- *            4 candidate, 8 removed, 16 full disk, 32 x disk speed)
+ *            4 candidate, 8 removed, 16 full disk, 32 x disk speed, 128 diverged data)
  *            | i64 read lease left ns | i64 attempt of the incoming snapshot | i32 its next chunk
  *            | i32 count | acknowledged range ... | text node id | fields
  *
@@ -55,6 +55,7 @@ public final class ReplyFormat {
   private static final int REMOVED = 8;
   private static final int DISK_FULL = 16;
   private static final int DISK_SPEED_SHIFT = 5;
+  private static final int DIVERGED = 128;
 
   /** The placeholder for the previous reply, before a node's first. */
   public static final SentReply<Reply> NONE =
@@ -136,6 +137,7 @@ public final class ReplyFormat {
       flags |=
           (heartbeat.removed() ? REMOVED : 0)
               | (heartbeat.machine().diskFull() ? DISK_FULL : 0)
+              | (heartbeat.machine().diverged() ? DIVERGED : 0)
               | code(heartbeat.machine().diskSpeed()) << DISK_SPEED_SHIFT;
     }
     return flags;
@@ -227,7 +229,8 @@ public final class ReplyFormat {
         new HeartbeatReply.Machine(
             fields.zones().zone(),
             (flags & DISK_FULL) != 0,
-            diskSpeed(flags >> DISK_SPEED_SHIFT & 3));
+            diskSpeed(flags >> DISK_SPEED_SHIFT & 3),
+            (flags & DIVERGED) != 0);
     return new HeartbeatReply(
         verdict, role(flags), responder, policy(fields), machine, news(flags, fields));
   }

@@ -22,6 +22,8 @@ record RawExchange(CompletableFuture<byte[]> result) implements LinkConnectionHa
     ByteBuf body = response.body();
     if (status == 200) {
       result.complete(Bytes.readBytes(body, body.readableBytes()));
+    } else if (status == 404) {
+      result.completeExceptionally(new UnknownRequestException());
     } else {
       result.completeExceptionally(new IllegalStateException("responded with " + status));
     }

@@ -19,6 +19,8 @@ public record HealthProblem(Kind kind, String detail, boolean warning) {
     TOO_FEW_ZONES(true, "start or reconnect nodes in other zones, or lower write_zones"),
     FOLLOWER_UNAVAILABLE(true, "start or repair that node, or remove it if it is gone for good"),
     NOT_FOLLOWING(true, "if this lasts, check the network between this node and its leader"),
+    REPLICA_DIFFERS(
+        false, "rebuild the wrong node from an empty DATA_DIR, or write those keys again"),
     REMOVED(false, "stop this node, or add it again"),
     DISK_NEARLY_FULL(false, "free space on it, or enlarge it"),
     DISK_FULL(false, "free space on it"),

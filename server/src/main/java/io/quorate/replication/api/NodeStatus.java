@@ -63,8 +63,16 @@ public record NodeStatus(
    * How full the store is, and what an operator should fix.
    *
    * @param storeLimitBytes the limit that applies while this node leads
+   * @param lastAgreementMillis how long ago a comparison has found all replicas equal; null if this
+   *     process knows of none
+   * @param comparisonReason why this leader's latest comparison has not; else null
    */
-  public record Health(long storeBytes, long storeLimitBytes, List<HealthProblem> problems) {}
+  public record Health(
+      long storeBytes,
+      long storeLimitBytes,
+      List<HealthProblem> problems,
+      @Nullable Long lastAgreementMillis,
+      @Nullable String comparisonReason) {}
 
   /** The range of peer message formats that this release supports. */
   public static final String FORMATS = Formats.SUPPORTED.toString();

@@ -2,6 +2,7 @@
 
 import { request } from './api.js';
 import { button, counted, element, setText } from './dom.js';
+import { duration } from './format.js';
 import { guard } from './guard.js';
 import { shortName } from './names.js';
 import { missingVoters } from './outage.js';
@@ -13,11 +14,19 @@ function toleranceOf({ failures_tolerated: failures, failures_tolerated_reason: 
   return `${nodes} may fail: ${reason}.`;
 }
 
+/** When the replicas last agreed. Empty for a single node, and for a release that does not report it. */
+function agreementOf({ last_agreement_ms: ms, comparison_reason: reason, followers }) {
+  if (ms === undefined || !followers?.length) return '';
+  const agreed = ms === null ? 'No comparison has found all replicas equal yet.' : `All replicas last agreed ${duration(ms)} ago.`;
+  return reason ? `${agreed} In the latest comparison, ${reason}.` : agreed;
+}
+
 export class Leadership {
   constructor(container) {
     this.container = container;
     this.tolerance = element('p', { class: 'note' });
     this.text = element('p', { class: 'note' });
+    this.agreement = element('p', { class: 'note' });
     this.promotion = element('button', { type: 'button', hidden: true, onclick: () => this.promote(false) }, 'Promote this node');
     this.forcing = element('button', { type: 'button', hidden: true, onclick: () => this.confirmForce() }, 'Force a promotion…');
     this.feedback = element('p', { class: 'feedback', role: 'status' });
@@ -25,6 +34,7 @@ export class Leadership {
     container.append(
       this.tolerance,
       this.text,
+      this.agreement,
       element('div', { class: 'row' }, element('button', { type: 'button', onclick: () => this.compare() }, 'Do all replicas agree?'), this.promotion, this.forcing),
       this.feedback,
       this.more);
@@ -44,6 +54,7 @@ export class Leadership {
           : 'If one more node fails, too few remain to elect a leader.'
         : `If ${shortName(status.id)} fails, an operator must promote another node.`;
     setText(this.tolerance, toleranceOf(status));
+    setText(this.agreement, agreementOf(status));
     if (this.leaderless) this.more.replaceChildren();
     this.leaderless = false;
     this.promotion.hidden = true;
@@ -53,6 +64,7 @@ export class Leadership {
 
   /** Offers no promotion that the status of this node shows to be hopeless. */
   showNone(status) {
+    setText(this.agreement, '');
     const short = missingVoters(status) > 0;
     const manual = status.failover === 'manual';
     // Even a forced leader serves only with the minimum number of followers, which becomes 1 unless it is fixed.

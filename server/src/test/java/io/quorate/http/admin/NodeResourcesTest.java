@@ -37,6 +37,7 @@ final class NodeResourcesTest {
                 + "\"held_back_by\":{\"epoch\":2,\"version\":8,\"required\":3,\"acks\":1},"
                 + "\"write_quorum\":3,\"min_delay_ms\":0.1,\"max_delay_ms\":1,"
                 + "\"keys\":5,\"tombstones\":1,\"store_bytes\":500,\"store_limit_bytes\":1024,"
+                + "\"last_agreement_ms\":7,\"comparison_reason\":null,"
                 + "\"uptime_ms\":1234,\"watchers\":2,"
                 + "\"arrivals\":{\"received\":30,\"out_of_order\":4,\"skipped\":1},"
                 + "\"cluster_id\":\"00000000000000c1\",\"sequenced_writes\":true,\"transactions\":true,"

@@ -102,6 +102,7 @@ final class WorstCaseMemoryTest {
 
     parts.put("log queue", 2 * plan.logQueueBytes() + APPEND_BYTES + MIB);
     parts.put("windows or held appends", plan.windowsBytes() + FOLLOWERS * VALUE_BYTES);
+    parts.put("comparison", plan.comparisonBytes());
     parts.put("idle node", 8 * MIB);
     return parts;
   }

@@ -9,11 +9,10 @@ import io.netty.handler.codec.CorruptedFrameException;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
-import io.quorate.core.data.Revision;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.store.Store;
-import io.quorate.peer.convergence.DigestFormat.Bucket;
 import io.quorate.peer.convergence.DigestFormat.BucketSums;
+import java.util.HexFormat;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
@@ -49,19 +48,16 @@ final class DigestFormatTest {
   }
 
   @Test
-  void bucketIsReadAsItWasWritten() {
-    Bucket read = DigestFormat.readBucket(bucket());
-    assertThat(read.leadership()).isEqualTo(LEADERSHIP);
-    assertThat(read.entries()).containsOnlyKeys(Key.of("k"));
-    assertThat(read.entries().values())
-        .extracting(DigestFormat.KeyDigest::revision)
-        .containsExactly(new Revision(3, 7));
+  void bucketHasItsReleasedLayout() {
+    ByteBuf expected = Unpooled.buffer().writeLong(3).writeLong(-9).writeInt(1);
+    expected.writeShort(1).writeByte('k').writeLong(3).writeLong(7);
+    expected.writeBytes(HexFormat.of().parseHex(StoreDigester.of(store).hex()));
+    assertThat(bucket()).isEqualTo(expected);
   }
 
   @Test
   void messageOfWrongLengthIsRefused() {
     assertOtherLengthsRefused(sums(), DigestFormat::readSums);
-    assertOtherLengthsRefused(bucket(), DigestFormat::readBucket);
   }
 
   private static void assertOtherLengthsRefused(ByteBuf body, Function<ByteBuf, ?> reader) {

@@ -147,7 +147,8 @@ final class ReplyFormatTest {
   void machineIsReadAsItWasWritten(DiskSpeed speed) {
     for (boolean full : List.of(false, true)) {
       assertRoundTrip(
-          heartbeatReply().with(new HeartbeatReply.Machine("", full, speed)), Kind.HEARTBEAT);
+          heartbeatReply().with(new HeartbeatReply.Machine("", full, speed, !full)),
+          Kind.HEARTBEAT);
     }
   }
 

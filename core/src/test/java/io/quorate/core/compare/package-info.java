@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.core.compare;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,232 @@
+package io.quorate.peer.convergence;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.quorate.core.compare.Comparison;
+import io.quorate.core.compare.Findings;
+import io.quorate.core.compare.Range;
+import io.quorate.core.compare.RangeRequest;
+import io.quorate.core.data.ProcessIdentity;
+import io.quorate.peer.convergence.DigestFormat.BucketSums;
+import io.quorate.peer.link.UnknownRequestException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** Runs one {@link Comparison} over the links, and delivers its verdicts. Owned by the loop. */
+final class ComparisonPass implements Comparison.Port {
+
+  enum Pace {
+    /** For a waiting client. */
+    FULL_SPEED,
+    /** With small ranges, and a pause after each. */
+    BACKGROUND
+  }
+
+  record Result(Findings findings, Convergence report) {}
+
+  /** How long a connected follower may take over one request. */
+  static final long FOLLOWER_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+  private static final int BACKGROUND_RANGE_BYTES = 256 << 10;
+
+  /** In the background, a pause is this many times as long as the read before it. */
+  private static final int PAUSE_FACTOR = 64;
+
+  private static final long MAX_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  private final ComparedCluster cluster;
+  private final long version;
+  private final Pace pace;
+  private final Comparison comparison;
+  private final CompletableFuture<Result> result = new CompletableFuture<>();
+
+  /** The followers of releases that cannot compare ranges. */
+  private final Set<Integer> outdated = new HashSet<>();
+
+  private long pauseNanos;
+
+  /**
+   * @param version followers that have not acknowledged all through it are not compared
+   * @param heapBytes for the fingerprints of all nodes together
+   */
+  ComparisonPass(ComparedCluster cluster, long version, Pace pace, long heapBytes) {
+    this.cluster = cluster;
+    this.version = version;
+    this.pace = pace;
+    int followers = cluster.links().size();
+    long share = heapBytes / (1 + (long) Comparison.FOLLOWER_FACTOR * followers);
+    int limit =
+        pace == Pace.BACKGROUND
+            ? BACKGROUND_RANGE_BYTES
+            : Range.MAX_BYTES / Comparison.FOLLOWER_FACTOR;
+    this.comparison =
+        new Comparison(
+            cluster.core().state(),
+            followers,
+            cluster.leader().followers().voterMask(),
+            version,
+            (int) Math.min(share, limit),
+            this);
+  }
+
+  /** Cancelling the result ends the pass. The end of the leadership cancels it, too. */
+  CompletableFuture<Result> start() {
+    comparison.start();
+    return result;
+  }
+
+  @Override
+  public void read(Range range) {
+    after(pauseNanos, () -> readNow(range));
+  }
+
+  private void readNow(Range range) {
+    long startNanos = System.nanoTime();
+    then(
+        cluster.local().read(range),
+        contents -> {
+          if (pace == Pace.BACKGROUND) {
+            pauseNanos = Math.min(MAX_PAUSE_NANOS, PAUSE_FACTOR * (System.nanoTime() - startNanos));
+          }
+          comparison.onRead(range, contents);
+        },
+        result::completeExceptionally);
+  }
+
+  @Override
+  public void request(int follower, RangeRequest request) {
+    long deadlineNanos = System.nanoTime() + FOLLOWER_TIMEOUT_NANOS;
+    after(0, () -> attempt(follower, request, deadlineNanos));
+  }
+
+  private void attempt(int follower, RangeRequest request, long deadlineNanos) {
+    String reason = cluster.whyNotComparable(follower, version);
+    if (reason != null) {
+      comparison.skip(follower, reason);
+      return;
+    }
+    then(
+        send(follower, ComparisonFormat.RANGE, ComparisonFormat.write(request))
+            .thenApply(
+                body ->
+                    ComparisonFormat.readReply(Unpooled.wrappedBuffer(body), request.version())),
+        reply -> comparison.onReply(follower, reply),
+        failure -> {
+          if (failure.getCause() instanceof UnknownRequestException) {
+            outdated.add(follower);
+            comparison.skip(
+                follower, "is of an earlier release, and is not compared while writes go on");
+          } else if (System.nanoTime() - deadlineNanos < 0) {
+            after(RETRY_NANOS, () -> attempt(follower, request, deadlineNanos));
+          } else {
+            comparison.skip(follower, "is catching up, or responds too slowly");
+          }
+        });
+  }
+
+  @Override
+  public void completed(Findings findings) {
+    Map<Integer, BucketSums> wholeStores = new HashMap<>();
+    List<CompletableFuture<?>> pending = new ArrayList<>();
+    for (int follower = 0; follower < cluster.links().size(); follower++) {
+      ProcessIdentity process = findings.nodes().get(follower + 1).process();
+      if (!process.equals(ProcessIdentity.NONE) && cluster.isConnected(follower)) {
+        pending.add(
+            send(
+                follower,
+                ComparisonFormat.VERDICT,
+                ComparisonFormat.write(verdict(findings, follower + 1, process))));
+      } else if (outdated.contains(follower) && pace == Pace.FULL_SPEED && isIdle()) {
+        pending.add(requestWholeStore(follower, wholeStores));
+      }
+    }
+    // A lost verdict is no failure: the leader compares again while a difference is known.
+    Consumer<Object> finish =
+        ignored -> {
+          cluster
+              .local()
+              .accept(
+                  verdict(findings, Findings.LEADER, cluster.core().process()), System.nanoTime());
+          result.complete(
+              new Result(findings, ConvergenceReports.of(cluster, version, findings, wholeStores)));
+        };
+    then(CompletableFuture.allOf(pending.toArray(CompletableFuture<?>[]::new)), finish, finish);
+  }
+
+  private Verdict verdict(Findings findings, int node, ProcessIdentity process) {
+    return new Verdict(
+        cluster.leader().leadership(),
+        process,
+        findings.standingOf(node),
+        findings.nodes().get(node).unlikeMajority(),
+        findings.allAgree());
+  }
+
+  /** An earlier release has only a digest of all its data, which any write invalidates. */
+  private CompletableFuture<?> requestWholeStore(int follower, Map<Integer, BucketSums> into) {
+    return cluster
+        .links()
+        .get(follower)
+        .request(DigestFormat.DIGESTS, Unpooled.EMPTY_BUFFER)
+        .thenApply(body -> DigestFormat.readSums(Unpooled.wrappedBuffer(body)))
+        .thenAcceptAsync(
+            sums -> {
+              if (sums.leadership().equals(cluster.leader().leadership())
+                  && sums.appliedVersion() == version
+                  && sums.lastVersion() == version) {
+                into.put(follower + 1, sums);
+              }
+            },
+            cluster.loop());
+  }
+
+  private boolean isIdle() {
+    return cluster.leader().lastVersion() == version;
+  }
+
+  private CompletableFuture<byte[]> send(int follower, String path, ByteBuf body) {
+    return cluster
+        .links()
+        .get(follower)
+        .request(path, body)
+        .orTimeout(FOLLOWER_TIMEOUT_NANOS, TimeUnit.NANOSECONDS);
+  }
+
+  private <T> void then(
+      CompletionStage<T> stage,
+      Consumer<? super T> onSuccess,
+      Consumer<? super Throwable> onFailure) {
+    stage.whenCompleteAsync(
+        (value, failure) ->
+            run(failure == null ? () -> onSuccess.accept(value) : () -> onFailure.accept(failure)),
+        cluster.loop());
+  }
+
+  private void after(long delayNanos, Runnable step) {
+    cluster.loop().schedule(() -> run(step), delayNanos, TimeUnit.NANOSECONDS);
+  }
+
+  /** Once the leadership has ended, another leader's writes would look like differences. */
+  private void run(Runnable step) {
+    if (!cluster.isLeading()) {
+      result.cancel(false);
+    }
+    if (result.isDone()) {
+      return;
+    }
+    try {
+      step.run();
+    } catch (RuntimeException bug) {
+      result.completeExceptionally(bug);
+    }
+  }
+}

@@ -1,0 +1,171 @@
+package io.quorate.peer.convergence;
+
+import io.quorate.peer.convergence.ComparisonPass.Pace;
+import io.quorate.peer.convergence.ComparisonPass.Result;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides when a leader compares its replicas. One pass runs at a time, so the memory does not
+ * depend on the number of clients. Waiting clients share the next pass, which replaces a background
+ * pass. Owned by the loop.
+ */
+public final class Comparisons {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Comparisons.class);
+
+  private static final long POLL_MILLIS = 10;
+
+  /** The pause between passes while a difference is known, so that a repair is noticed. */
+  private static final long RECHECK_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  /** A pass that is wanted as soon as the followers have this version, or at the deadline. */
+  private record Request(
+      Pace pace, long version, long deadlineNanos, CompletableFuture<Convergence> response) {
+
+    boolean isExpired() {
+      return System.nanoTime() - deadlineNanos >= 0;
+    }
+  }
+
+  private record Running(Pace pace, CompletableFuture<Result> result) {}
+
+  private final ComparedCluster cluster;
+  private final long heapBytes;
+  private final KnownDifferences differences;
+  private final List<Request> waiting = new ArrayList<>();
+  private @Nullable Running running;
+  private boolean pollScheduled;
+  private long endedNanos = System.nanoTime();
+  private @Nullable String lastReason;
+
+  /**
+   * @param heapBytes the limit for one pass
+   */
+  public Comparisons(ComparedCluster cluster, long heapBytes) {
+    this.cluster = cluster;
+    this.heapBytes = heapBytes;
+    this.differences = new KnownDifferences(cluster);
+  }
+
+  public KnownDifferences differences() {
+    return differences;
+  }
+
+  /** Why the latest pass has not found all nodes equal; null if it has, or if none has ended. */
+  public @Nullable String lastReason() {
+    return lastReason;
+  }
+
+  /**
+   * Compares until there is a verdict, the timeout has passed or the leadership has ended. Any
+   * thread may call. Cancelling the result ends the wait.
+   */
+  public CompletionStage<Convergence> compare(long timeoutNanos) {
+    long deadlineNanos = System.nanoTime() + timeoutNanos;
+    CompletableFuture<Convergence> response = new CompletableFuture<>();
+    cluster.loop().execute(() -> enqueue(Pace.FULL_SPEED, deadlineNanos, response));
+    return response;
+  }
+
+  /** Requests a background pass if one is due. */
+  public void tick(long nowNanos) {
+    boolean due =
+        (cluster.local().isComparisonDue(nowNanos) && !cluster.links().isEmpty())
+            || (nowNanos - endedNanos >= RECHECK_NANOS && differences.any());
+    if (due
+        && running == null
+        && cluster.leader().isServing()
+        && waiting.stream().noneMatch(request -> request.pace() == Pace.BACKGROUND)) {
+      enqueue(
+          Pace.BACKGROUND,
+          nowNanos + ComparisonPass.FOLLOWER_TIMEOUT_NANOS,
+          new CompletableFuture<>());
+    }
+  }
+
+  private void enqueue(Pace pace, long deadlineNanos, CompletableFuture<Convergence> response) {
+    waiting.add(new Request(pace, cluster.leader().lastVersion(), deadlineNanos, response));
+    schedulePoll();
+  }
+
+  private void schedulePoll() {
+    if (!pollScheduled && !waiting.isEmpty()) {
+      pollScheduled = true;
+      cluster.loop().schedule(this::poll, POLL_MILLIS, TimeUnit.MILLISECONDS);
+    }
+  }
+
+  private void poll() {
+    pollScheduled = false;
+    if (!cluster.isLeading()) {
+      waiting.forEach(request -> request.response().complete(ConvergenceReports.ended(cluster)));
+    }
+    waiting.removeIf(request -> request.response().isDone());
+    if (running == null || running.pace() == Pace.BACKGROUND) {
+      List<Request> ready = waiting.stream().filter(this::isReady).toList();
+      if (!ready.isEmpty()) {
+        waiting.removeAll(ready);
+        start(ready);
+      }
+    }
+    schedulePoll();
+  }
+
+  /** Only a client waits for an unreachable follower. */
+  private boolean isReady(Request request) {
+    return request.isExpired()
+        || IntStream.range(0, cluster.links().size())
+            .filter(follower -> request.pace() == Pace.FULL_SPEED || cluster.isConnected(follower))
+            .allMatch(follower -> cluster.whyNotComparable(follower, request.version()) == null);
+  }
+
+  private void start(List<Request> requests) {
+    if (running != null) {
+      running.result().cancel(false);
+    }
+    List<Request> clients =
+        requests.stream().filter(request -> request.pace() == Pace.FULL_SPEED).toList();
+    Pace pace = clients.isEmpty() ? Pace.BACKGROUND : Pace.FULL_SPEED;
+    long version = requests.stream().mapToLong(Request::version).max().orElseThrow();
+    CompletableFuture<Result> pass = new ComparisonPass(cluster, version, pace, heapBytes).start();
+    running = new Running(pace, pass);
+    pass.whenComplete(
+        (result, failure) -> {
+          running = null;
+          endedNanos = System.nanoTime();
+          if (failure == null) {
+            onCompleted(result, clients);
+          } else if (pass.isCancelled()) {
+            clients.forEach(this::retry);
+          } else {
+            LOG.warn("could not compare the replicas", failure);
+            cluster.local().postponeComparison(endedNanos);
+            clients.forEach(client -> client.response().completeExceptionally(failure));
+          }
+        });
+  }
+
+  private void onCompleted(Result result, List<Request> clients) {
+    differences.update(result.findings());
+    lastReason = result.report().reason();
+    for (Request client : clients) {
+      if (result.report().converged() != null || client.isExpired()) {
+        client.response().complete(result.report());
+      } else {
+        retry(client);
+      }
+    }
+  }
+
+  private void retry(Request client) {
+    enqueue(client.pace(), client.deadlineNanos(), client.response());
+  }
+}
