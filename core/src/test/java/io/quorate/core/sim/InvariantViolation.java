@@ -208,6 +208,8 @@ final class InvariantViolation extends AssertionError {
     RESPONSE_IN_TIME,
     /** A page shows its keys as they are when its reader ends, whatever was written meanwhile. */
     PAGE_IS_CURRENT,
+    /** A comparison of the replicas finds a planted difference, and no other. */
+    COMPARED_TRULY,
     /** A copy of a store shows the moment at which it began. */
     COPY_IS_OF_ITS_START,
     /** A snapshot has the batches and the sources of the writes that came while it was sent. */

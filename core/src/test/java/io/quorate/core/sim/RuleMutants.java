@@ -53,6 +53,24 @@ final class RuleMutants {
             "pause.nanos() > linkTimeoutNanos",
             "false"),
         Mutant.of(
+            "comparison: a write during the pass counts as a difference",
+            Invariant.COMPARED_TRULY,
+            "RangeJudge.java",
+            "rewritten || inTransit",
+            "inTransit"),
+        Mutant.of(
+            "comparison: a follower that is behind gets no second look",
+            Invariant.COMPARED_TRULY,
+            "Comparison.java",
+            "behind && !found.isEmpty()",
+            "false"),
+        Mutant.of(
+            "comparison: expiry times and leases are left out",
+            Invariant.COMPARED_TRULY,
+            "RangeContents.java",
+            "entry.isEphemeral() ?",
+            "false ?"),
+        Mutant.of(
             "a restarted follower forgets the read lease that its earlier process gave",
             Invariant.PROMISE_REMEMBERED,
             "ReadLeasePromise.java",

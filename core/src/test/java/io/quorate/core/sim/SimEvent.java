@@ -6,6 +6,8 @@ enum SimEvent {
   DUPLICATED("message duplicated"),
   REORDERED("message overtook another"),
   ONE_WAY_CUT("link cut one way"),
+  REPLICAS_AGREED("comparison found all replicas equal"),
+  PLANTED_DIFFERENCE_FOUND("comparison found a planted difference"),
   TWO_WAY_CUT("link cut both ways"),
   LAGGED("node got its heartbeats, but its writes late"),
   FOLLOWER_PAUSED("follower paused"),

@@ -218,6 +218,10 @@ final class SimNode implements Outbox {
     return replies;
   }
 
+  SimNode peer(int follower) {
+    return peers.get(follower);
+  }
+
   /** Whether the link reports that this peer belongs to another cluster. */
   boolean isRefusedBy(int peer) {
     return links.get(peer).foreign;

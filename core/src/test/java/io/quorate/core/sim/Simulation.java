@@ -61,6 +61,10 @@ final class Simulation {
    * @throws InvariantViolation if an invariant is violated
    */
   long run() {
+    ComparisonCheck comparisons = new ComparisonCheck(world);
+    if (world.scenario.checksRules()) {
+      world.timeline.afterEachEvent(comparisons::afterEvent);
+    }
 
     storm();
     clients.stop();
@@ -76,6 +80,7 @@ final class Simulation {
       runLastPhase(quietNanos);
     }
     world.oracle.serial.onRunEnded();
+    comparisons.onRunEnded();
     return world.timeline.eventsRun();
   }
 

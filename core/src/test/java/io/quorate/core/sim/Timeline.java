@@ -20,6 +20,7 @@ final class Timeline {
   private long scheduled;
   private long eventsRun;
   private long nowNanos;
+  private Runnable afterEvent = () -> {};
 
   long nowNanos() {
     return nowNanos;
@@ -41,6 +42,12 @@ final class Timeline {
     nowNanos = event.atNanos();
     eventsRun++;
     event.action().run();
+    afterEvent.run();
+  }
+
+  /** Sets an action that follows each event, and does not count as one. */
+  void afterEachEvent(Runnable action) {
+    afterEvent = action;
   }
 
   /** Runs events until at least this much time has passed. */

@@ -49,6 +49,7 @@ final class AlertsIT {
       LogDiskFull: quorate_problem{instance="a",kind="disk_full"} 1
       LogDiskNearlyFull: quorate_problem{instance="a",kind="disk_nearly_full"} 1
       LogDiskSlow: quorate_problem{instance="a",kind="disk_slow"} 1
+      ReplicaDiffers: quorate_problem{instance="a",kind="replica_differs"} 1
       StoreNearlyFull: quorate_problem{instance="a",kind="store_nearly_full"} 1
       WritesBlocked: quorate_problem{instance="a",kind="store_full"} 1
       NodeNotReady: quorate_problem{instance="b",kind="lease_expired"} 1

@@ -2,6 +2,7 @@ package io.quorate.it.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.it.Nodes;
 import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.ClusterPlan;
@@ -44,6 +45,7 @@ final class ConcurrentWritesIT {
         new RecordingWriter(cluster.leader().client(), Eventually.LIMIT, history);
     try (WriteLoad load = WriteLoad.start(writer, shape);
         ReadLoad readers = ReadLoad.start(cluster, shape, history)) {
+      assertReplicasAgreeDuring(load, cluster);
       load.awaitCompletion();
       readers.stop();
 
@@ -57,5 +59,17 @@ final class ConcurrentWritesIT {
       Replicas.assertContents(cluster, load.newest());
       HistoryAssertions.assertConsistent(cluster, history);
     }
+  }
+
+  /** Compares all followers again and again, until half of the writes are done. */
+  private static void assertReplicasAgreeDuring(WriteLoad load, Cluster cluster) {
+    JsonNode result;
+    do {
+      result = cluster.leader().client().convergence("20s");
+      assertThat(result.path("followers").findValuesAsText("equal"))
+          .as("%s", result)
+          .hasSameSizeAs(cluster.followers())
+          .containsOnly("true");
+    } while (result.path("version").asLong() < WRITES / 2 && load.failures().isEmpty());
   }
 }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * Three nodes of the shipped image, with default settings and the minimum of memory, go through
  * rounds of several strains at once. No node may exit by itself, lose a confirmed write or outgrow
  * its disk, and the cluster must serve again after each round. A lock must survive as long as only
- * a minority of the nodes is strained.
+ * a minority of the nodes is strained. The replicas are compared throughout, and must never differ.
  *
  * <ul>
  *   <li>{@code -Dquorate.strainMinutes=30} adds rounds until that time has passed.
@@ -62,6 +62,7 @@ final class StrainIT {
         System.out.println(title);
         try (Round round = new Round(number, cluster, random.split())) {
           round.run(kinds, hold);
+          cluster.assertReplicasAgree();
         } catch (AssertionError | RuntimeException failure) {
           // An exit explains whatever else has failed.
           throw new AssertionError(title + " failed. " + cluster.violations(), failure);

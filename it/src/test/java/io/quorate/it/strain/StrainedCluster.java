@@ -10,6 +10,7 @@ import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.cluster.Leadership;
 import io.quorate.it.support.cluster.NodeHandle;
+import io.quorate.it.support.cluster.Replicas;
 import io.quorate.it.support.container.ContainerCluster;
 import io.quorate.it.support.container.ContainerNode;
 import io.quorate.it.support.util.Eventually;
@@ -53,9 +54,18 @@ final class StrainedCluster implements AutoCloseable {
 
   static StrainedCluster start(Nodes nodes) {
     Throttles throttles = new Throttles(nodes.directory().resolve("throttle"));
-    // The empty values undo what other tests set on every container.
+    // The empty values undo what other tests set on every container. Comparisons never pause for
+    // long.
     Map<String, String> variables =
-        Map.of("TEST_DOOR", "", "EVENT_LOOPS", "", "LD_PRELOAD", Throttles.LIBRARY);
+        Map.of(
+            "TEST_DOOR",
+            "",
+            "EVENT_LOOPS",
+            "",
+            "LD_PRELOAD",
+            Throttles.LIBRARY,
+            "COMPARE_INTERVAL_MS",
+            "1000");
     // A container gets twice the plan's heap, and the image sizes the real heap.
     int heapMegabytes = (int) (NodeMonitor.MEMORY_BYTES >> 20) / 2;
     ClusterPlan plan = new ClusterPlan(2, Map.of(), variables, List.of(), heapMegabytes, true);
@@ -101,6 +111,16 @@ final class StrainedCluster implements AutoCloseable {
               new NodeClient(client.url()).read(mediumValues.key(0), "consistency=confirmed");
           assertThat(read.status()).as("status of a confirmed read").isEqualTo(200);
         });
+  }
+
+  /** Fails if a comparison reports a difference now, or if any background comparison has. */
+  void assertReplicasAgree() {
+    Eventually.asserted(LIMIT, () -> Replicas.assertConverged(settle()));
+    for (NodeHandle node : nodes()) {
+      assertThat(node.printed().lines().filter(line -> line.contains(" differs from the ")))
+          .as("alarms of %s", node.name())
+          .isEmpty();
+    }
   }
 
   /** What the monitors have found so far; empty if nothing. */
