@@ -9,6 +9,7 @@ import io.quorate.core.leader.Leader;
 import io.quorate.core.store.Entry;
 import io.quorate.core.store.HeapRegions;
 import io.quorate.core.store.Store;
+import java.util.List;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +33,8 @@ record PlantedDifference(int node, Key key, Revision revision, @Nullable Corrupt
           ? null
           : new PlantedDifference(node, Key.of(key + " deleted"), start, null);
     }
-    Corruption corruption = Corruption.values()[random.nextInt(Corruption.values().length)];
+    List<Corruption> kinds = List.of(Corruption.values());
+    Corruption corruption = kinds.get(random.nextInt(kinds.size()));
     // The leader looks at its real store again, where another revision would pass for a write.
     boolean suitable =
         held.version() <= startVersion && (node != Findings.LEADER || corruption.keepsRevision());

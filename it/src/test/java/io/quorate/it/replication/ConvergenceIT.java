@@ -53,6 +53,14 @@ final class ConvergenceIT {
         .isEqualTo(before.epoch() + "." + (before.version() + (what.equals("version") ? 1 : 0)));
     assertThat(equal(result, cluster.follower(1))).isEqualTo("true");
     assertThat(equal(result, altered)).isEqualTo("false");
+
+    assertThat(altered.client().readiness().status()).isEqualTo(503);
+    JsonNode status = cluster.leader().client().status();
+    String problems = status.path("health").toString();
+    assertThat(problems).contains(altered.id() + " differs from the majority");
+    assertThat(problems.contains(ALTERED))
+        .as("keys are named only if every client may read them: %s", problems)
+        .isNotEqualTo(status.path("access").path("clients_known").asBoolean());
     assertThatThrownBy(() -> HistoryAssertions.assertConsistent(cluster, history))
         .isInstanceOf(AssertionError.class)
         .hasMessageContaining(Promise.WRITTEN + ": ")

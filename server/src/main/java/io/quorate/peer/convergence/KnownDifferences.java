@@ -54,6 +54,10 @@ public final class KnownDifferences {
     if (found.unlikeLeader().isEmpty() || findings.standingOf(node) == Standing.CLEARED) {
       return null;
     }
+    if (cluster.leader().targets().isDiverged(node - 1)) {
+      // An earlier pass has reached more nodes.
+      return Divergence.fromMajority(cluster.idOf(node), found.unlikeLeader());
+    }
     return new Divergence(
         cluster.idOf(node), "the leader, with no majority for either,", found.unlikeLeader());
   }
