@@ -82,6 +82,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} has set damaged files aside; check its disk"
+      - alert: WritesRolledBack
+        expr: max without (kind) (quorate_problem{kind="writes_rolled_back"}) == 1
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} has writes that the cluster has lost"
+          description: Review the rollback file in its DATA_DIR, apply it with quorate import, then remove it.
       - alert: LogDiskNearlyFull
         expr: max without (kind) (quorate_problem{kind="disk_nearly_full"}) == 1
         for: 1m

@@ -56,6 +56,7 @@ final class ArchitectureTest {
           "io.quorate.replication",
           "io.quorate.replication.watch",
           "io.quorate.replication.export",
+          "io.quorate.replication.rollback",
           "io.quorate.replication.api",
           "io.quorate.events",
           "io.quorate.log",

@@ -19,6 +19,7 @@ public enum EventKind {
   FOLLOWER_UP,
   FOLLOWER_LAGGING,
   FOLLOWER_DOWN,
+  FOLLOWER_REVERTED,
   SETTING_CHANGED,
   MEMBER_CHANGED,
   PROBLEM,
@@ -38,6 +39,7 @@ public enum EventKind {
           OUTAGE,
           FOLLOWER_LAGGING,
           FOLLOWER_DOWN,
+          FOLLOWER_REVERTED,
           PROBLEM ->
           true;
       default -> false;

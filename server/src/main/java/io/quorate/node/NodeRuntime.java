@@ -12,6 +12,7 @@ import io.quorate.cluster.Failover;
 import io.quorate.cluster.HttpUrl;
 import io.quorate.cluster.Identity;
 import io.quorate.command.credentials.UnusableFileException;
+import io.quorate.core.data.CommitPoint;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.SettingsOverride;
 import io.quorate.core.state.NodeState;
@@ -44,6 +45,7 @@ import io.quorate.replication.Persistence;
 import io.quorate.replication.api.LeaderSearch;
 import io.quorate.replication.api.Replica;
 import io.quorate.replication.api.Role;
+import io.quorate.replication.rollback.RollbackArchive;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
@@ -549,6 +551,7 @@ final class NodeRuntime {
             heap.followerStoreBytes(config.limits()),
             heap.regions());
     state.store().clientSlots().setLimit(config.clientSlots());
+    state.rollbackGuard().attach(CommitPoint.NONE, RollbackArchive::logOnly);
     return state;
   }
 }

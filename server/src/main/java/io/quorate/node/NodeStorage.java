@@ -20,6 +20,7 @@ import io.quorate.log.recovery.ReadProgress;
 import io.quorate.log.recovery.RecoverySummary;
 import io.quorate.log.storage.CorruptionException;
 import io.quorate.log.storage.FileFailure;
+import io.quorate.log.storage.FileSystemStorage;
 import io.quorate.log.storage.RefusedException;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.Variable;
@@ -27,6 +28,7 @@ import io.quorate.node.control.DamageHandler;
 import io.quorate.process.Background;
 import io.quorate.process.Fatal;
 import io.quorate.replication.Persistence;
+import io.quorate.replication.rollback.RollbackArchive;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -178,7 +180,9 @@ record NodeStorage(
       state.clusterIdentity().attach(cluster, new ClusterStore(directory));
       LogThreads threads = new LogThreads(log, loop);
       SnapshotTrigger snapshots = SnapshotTrigger.attach(log, state, threads::beginSnapshot);
-      Persistence persistence = new Persistence(log, threads, snapshots, config.log().fsync());
+      Persistence persistence =
+          new Persistence(
+              log, threads, snapshots, config.log().fsync(), attachRollbackArchive(path, state));
       return new NodeStorage(
           state,
           directory.incarnation(),
@@ -192,6 +196,16 @@ record NodeStorage(
       directory.close();
       throw unusable;
     }
+  }
+
+  private static RollbackArchive attachRollbackArchive(Path path, NodeState state)
+      throws IOException {
+    Background writer = new Background("rollback");
+    return RollbackArchive.attach(
+        FileSystemStorage.of(path),
+        state,
+        task -> writer.call(Executors.callable(task)),
+        System::nanoTime);
   }
 
   private static void compact(DataDirectory directory, int segmentBytes)

@@ -3,6 +3,7 @@ package io.quorate.replication;
 import io.quorate.core.data.Plural;
 import io.quorate.core.view.FollowerState;
 import io.quorate.core.view.FollowerView;
+import io.quorate.core.view.Regression;
 import io.quorate.events.Detail;
 import io.quorate.events.Event;
 import io.quorate.events.EventKind;
@@ -11,9 +12,12 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Records when the followers of one leadership come, lag and go. Runs on the core's loop. */
 final class FollowerEvents {
+  private static final Logger LOG = LoggerFactory.getLogger(FollowerEvents.class);
 
   /** Every follower catches up for a moment when it connects. */
   private static final long MIN_LAG_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -25,6 +29,9 @@ final class FollowerEvents {
 
   /** Has only the followers that are catching up. */
   private final Map<Integer, Long> behindSinceNanos = new HashMap<>();
+
+  /** The latest regression that was reported of each follower. */
+  private final Map<Integer, Regression> regressions = new HashMap<>();
 
   FollowerEvents(EventLog log) {
     this.log = log;
@@ -55,6 +62,25 @@ final class FollowerEvents {
     } else if (failure != null) {
       report(follower, name, EventKind.FOLLOWER_DOWN, failure);
     }
+  }
+
+  /** Warns of a follower that has lost acknowledged writes, once for each finding. */
+  void observeRegression(int follower, String name, @Nullable Regression found) {
+    if (found == null || found.equals(regressions.put(follower, found))) {
+      return;
+    }
+    String text =
+        "follower "
+            + name
+            + " had acknowledged version "
+            + found.acknowledgedVersion()
+            + ", but has "
+            + (found.heldVersion() == 0
+                ? "no write of this epoch"
+                : "only version " + found.heldVersion())
+            + ", and is refilled; unless you emptied its DATA_DIR, check whether it runs on an older copy, or its disk loses writes";
+    LOG.warn("{}", text);
+    log.add(Event.of(EventKind.FOLLOWER_REVERTED, text).with(Detail.FOLLOWER, name));
   }
 
   private void report(int follower, String name, EventKind kind, String state) {

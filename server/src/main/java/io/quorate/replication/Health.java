@@ -136,6 +136,7 @@ final class Health {
     }
     driver.persistence().checkSpace(driver.store().sizeBytes()).ifPresent(problems::add);
     driver.diskHealth().problem().ifPresent(problems::add);
+    problems.addAll(driver.persistence().rollbackProblems());
     if (driver.persistence().hasDamagedFiles()) {
       problems.add(Kind.DAMAGED_FILES.warning("damaged files were set aside in DATA_DIR"));
     }

@@ -127,6 +127,9 @@ final class LeaderReports {
           view.lastContactNanos() == null
               ? driver.knownMembers().at(link.url().toString()).id()
               : link.nodeId();
+      if (driver.isDurable()) { // in memory, every restart empties a follower
+        followerEvents.observeRegression(follower, name, leader.followers().regression(follower));
+      }
       followerEvents.observe(
           follower, name, view, view.connected() ? null : failure(view, link, nowNanos), nowNanos);
     }

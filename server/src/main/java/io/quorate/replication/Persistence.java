@@ -8,7 +8,9 @@ import io.quorate.log.SnapshotTrigger;
 import io.quorate.replication.api.HealthProblem;
 import io.quorate.replication.api.Measures;
 import io.quorate.replication.api.NodeStatus;
+import io.quorate.replication.rollback.RollbackArchive;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -21,15 +23,17 @@ import org.jspecify.annotations.Nullable;
  * @param threads the log's threads
  * @param snapshots begins the log's snapshots
  * @param fsync when the log is fsynced; null where there is no log
+ * @param rollbacks saves the confirmed writes that the node has to drop
  */
 public record Persistence(
     @Nullable Log log,
     @Nullable LogThreads threads,
     @Nullable SnapshotTrigger snapshots,
-    @Nullable Fsync fsync) {
+    @Nullable Fsync fsync,
+    @Nullable RollbackArchive rollbacks) {
 
   /** Everything is in memory. */
-  public static final Persistence NOTHING = new Persistence(null, null, null, null);
+  public static final Persistence NOTHING = new Persistence(null, null, null, null, null);
 
   static final HealthProblem DISK_FULL =
       HealthProblem.Kind.DISK_FULL.because("the disk of DATA_DIR is full");
@@ -39,11 +43,14 @@ public record Persistence(
   /** With less capacity than this, ordinary writes begin to be refused. */
   private static final long NEARLY_EXHAUSTED_BYTES = MIB;
 
-  /** Begins a snapshot if the log has grown long. */
+  /** Begins a snapshot if the log has grown long, and stores a new commit point. */
   void tick() {
     submit();
     if (snapshots != null) {
       snapshots.tick();
+    }
+    if (rollbacks != null) {
+      rollbacks.tick();
     }
   }
 
@@ -85,6 +92,10 @@ public record Persistence(
                 + " MiB more"));
   }
 
+  List<HealthProblem> rollbackProblems() {
+    return rollbacks == null ? List.of() : rollbacks.problems();
+  }
+
   boolean hasDamagedFiles() {
     return log != null && log.hasDamagedFiles();
   }
@@ -113,6 +124,9 @@ public record Persistence(
 
   /** Persists all that was appended to the log, and closes it. Blocks. */
   public void close() throws IOException {
+    if (rollbacks != null) {
+      rollbacks.close();
+    }
     if (threads != null) {
       threads.close();
     }

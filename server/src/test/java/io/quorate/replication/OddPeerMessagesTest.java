@@ -169,7 +169,7 @@ final class OddPeerMessagesTest {
               new LeaderHeartbeat(
                   new Mandate(leadership, number(2), origin()),
                   process,
-                  new Progress(number(12), number(12)),
+                  new Progress(number(12), number(12), 0),
                   new Floors(number(12), number(12)),
                   new SharedSettings(1, 0),
                   LeaderHealth.UNREPORTED,

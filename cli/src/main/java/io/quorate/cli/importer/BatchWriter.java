@@ -66,15 +66,15 @@ final class BatchWriter {
     List<DumpEntry> live = new ArrayList<>(entries);
     live.removeIf(entry -> entry.millisLeft(now) <= 0);
     tally.add(Tally.Count.EXPIRED, entries.size() - live.size());
-    List<Operation> puts = live.stream().map(entry -> toPut(entry, now)).toList();
+    List<Operation> operations = live.stream().map(entry -> toOperation(entry, now)).toList();
     try {
-      if (puts.size() == 1) {
+      if (operations.size() == 1) {
         // The largest values fit only without JSON and Base64.
-        client.write(puts.get(0), quorum);
-      } else if (!puts.isEmpty()) {
-        client.batch(puts, quorum);
+        client.write(operations.get(0), quorum);
+      } else if (!operations.isEmpty()) {
+        client.batch(operations, quorum);
       }
-      tally.add(Tally.Count.IMPORTED, puts.size());
+      live.forEach(tally::onWritten);
     } catch (ConditionFailedException failed) {
       live.remove(failed.index());
       tally.add(failed.isLeaseMissing() ? Tally.Count.ORPHANED : Tally.Count.EXISTING, 1);
@@ -98,7 +98,10 @@ final class BatchWriter {
     write(entries.subList(entries.size() / 2, entries.size()));
   }
 
-  private Operation toPut(DumpEntry entry, long nowMillis) {
+  private Operation toOperation(DumpEntry entry, long nowMillis) {
+    if (entry.deleted()) {
+      return Operation.delete(entry.keyText());
+    }
     Operation put = Operation.put(entry.keyText(), entry.value());
     if (entry.isLeased()) {
       put = put.lease(entry.lease());

@@ -9,11 +9,18 @@ import java.nio.charset.StandardCharsets;
  * @param expiresAtMillis by this machine's clock, or {@link #NEVER}
  * @param graceMillis 0 for none
  * @param lease the key of its lease; empty for none
+ * @param deleted whether the key is to be deleted; the value is then empty
  * @param line where the entry is in the input
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 record DumpEntry(
-    byte[] key, byte[] value, long expiresAtMillis, long graceMillis, String lease, int line) {
+    byte[] key,
+    byte[] value,
+    long expiresAtMillis,
+    long graceMillis,
+    String lease,
+    boolean deleted,
+    int line) {
   static final long NEVER = Long.MAX_VALUE;
 
   String keyText() {
@@ -22,6 +29,10 @@ record DumpEntry(
 
   boolean isLeased() {
     return !lease.isEmpty();
+  }
+
+  boolean hasEmptyValue() {
+    return value.length == 0 && !deleted;
   }
 
   boolean hasGrace() {

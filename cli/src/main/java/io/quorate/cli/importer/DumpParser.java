@@ -40,6 +40,7 @@ public final class DumpParser {
     long expiresAtMillis = DumpEntry.NEVER;
     long graceMillis;
     String lease = "";
+    boolean deleted;
 
     Draft(JsonLocation start) {
       this.start = start;
@@ -126,6 +127,10 @@ public final class DumpParser {
         if (keyProblem(in.utf8(entry.lease)) != null) {
           throw in.error("lease takes a key of 1 to 512 bytes");
         }
+      }
+      case "deleted" -> {
+        in.require(JsonToken.VALUE_TRUE, "true; omit the field deleted for a key with a value");
+        entry.deleted = true;
       }
       case "revision", "epoch", "version" -> in.skip();
       case "incomplete" -> throw in.error("the export failed at this point; run it again");
@@ -248,6 +253,16 @@ public final class DumpParser {
     if (entry.key == null) {
       throw JsonInput.error(entry.start, "the entry has no key; add the field key");
     }
+    if (entry.deleted) {
+      if (entry.value != null
+          || !entry.lease.isEmpty()
+          || entry.expiresAtMillis != DumpEntry.NEVER) {
+        throw JsonInput.error(
+            entry.start,
+            "a deleted key has no value, expiry or lease; remove them, or the field deleted");
+      }
+      entry.value = EMPTY;
+    }
     if (entry.value == null) {
       throw JsonInput.error(
           entry.start, "the entry has no value; add one, or use export or list --json --values");
@@ -268,6 +283,7 @@ public final class DumpParser {
               entry.expiresAtMillis,
               entry.graceMillis,
               entry.lease,
+              entry.deleted,
               entry.start.getLineNr()));
     } else if (settings.skipInvalidKeys()) {
       tally.add(Tally.Count.INVALID, 1);

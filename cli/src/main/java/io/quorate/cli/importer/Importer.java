@@ -27,7 +27,7 @@ public final class Importer {
     @Override
     public void visit(DumpEntry entry) {
       keys++;
-      hasEmptyValue |= entry.value().length == 0;
+      hasEmptyValue |= entry.hasEmptyValue();
       first = first == null ? entry : first;
       last = entry;
       largest = largest == null || entry.value().length > largest.value().length ? entry : largest;
@@ -79,7 +79,7 @@ public final class Importer {
         write(spool, survey, DumpEntry::isLeased);
       }
     } catch (CommandException | QuorateException | UncheckedIOException failed) {
-      long imported = tally.get(Tally.Count.IMPORTED);
+      long imported = tally.get(Tally.Count.IMPORTED) + tally.get(Tally.Count.DELETED);
       if (dryRun || imported == 0) {
         throw failed;
       }
@@ -106,7 +106,7 @@ public final class Importer {
     Survey erasing = new Survey();
     spool.forEach(
         entry -> {
-          if (entry.value().length == 0 && entry.millisLeft(now) > 0 && withValue.contains(entry)) {
+          if (entry.hasEmptyValue() && entry.millisLeft(now) > 0 && withValue.contains(entry)) {
             erasing.visit(entry);
           }
         });
@@ -125,10 +125,12 @@ public final class Importer {
           }
           if (entry.millisLeft(System.currentTimeMillis()) <= 0) {
             tally.add(Tally.Count.EXPIRED, 1);
+          } else if (ifAbsent && entry.deleted()) {
+            tally.add(Tally.Count.SKIPPED_DELETES, 1);
           } else if (ifAbsent && existing.contains(entry)) {
             tally.add(Tally.Count.EXISTING, 1);
           } else if (dryRun) {
-            tally.add(Tally.Count.IMPORTED, 1);
+            tally.onWritten(entry);
           } else {
             writer.add(entry);
           }

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  * key length (2 bytes), key, value length (4), value, expiry (8), grace (8), lease (writeUTF),
- * line (4)
+ * deleted (1), line (4)
  * </pre>
  */
 public final class Spool implements AutoCloseable {
@@ -99,6 +99,7 @@ public final class Spool implements AutoCloseable {
         out.writeLong(entry.expiresAtMillis());
         out.writeLong(entry.graceMillis());
         out.writeUTF(entry.lease());
+        out.writeBoolean(entry.deleted());
         out.writeInt(entry.line());
       }
       out.flush();
@@ -182,7 +183,13 @@ public final class Spool implements AutoCloseable {
 
     DumpEntry readEntry() throws IOException {
       return new DumpEntry(
-          key, readBytes(in.readInt()), in.readLong(), in.readLong(), in.readUTF(), in.readInt());
+          key,
+          readBytes(in.readInt()),
+          in.readLong(),
+          in.readLong(),
+          in.readUTF(),
+          in.readBoolean(),
+          in.readInt());
     }
 
     private byte[] readBytes(int length) throws IOException {

@@ -17,11 +17,13 @@ public final class Tally {
   /** In lower case, the names are the fields of the JSON result. */
   enum Count {
     IMPORTED(""),
+    DELETED(""),
     EXISTING("already in the cluster"),
     EXPIRED("expired"),
     ORPHANED("whose lease does not exist"),
     REPEATED("repeated later in the input"),
     INVALID("with an invalid key"),
+    SKIPPED_DELETES("to delete, because of --if-absent"),
     DROPPED_LEASES(""),
     DROPPED_FLAGS("");
 
@@ -47,6 +49,10 @@ public final class Tally {
 
   void add(Count count, long entries) {
     counts.merge(count, entries, Long::sum);
+  }
+
+  void onWritten(DumpEntry entry) {
+    add(entry.deleted() ? Count.DELETED : Count.IMPORTED, 1);
   }
 
   long get(Count count) {
@@ -112,7 +118,11 @@ public final class Tally {
             skipped.add(entries + " " + count.skipReason);
           }
         });
-    return (dryRun ? "would import " : "imported ") + keys(get(Count.IMPORTED)) + skipped;
+    String deleted =
+        get(Count.DELETED) == 0
+            ? ""
+            : (dryRun ? "; would delete " : "; deleted ") + keys(get(Count.DELETED));
+    return (dryRun ? "would import " : "imported ") + keys(get(Count.IMPORTED)) + deleted + skipped;
   }
 
   public void writeFields(JsonGenerator json) throws IOException {

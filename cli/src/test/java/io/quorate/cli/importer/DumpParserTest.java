@@ -97,6 +97,8 @@ final class DumpParserTest {
           {'key':'a','value':'','key':'b'} | line 1, | repeated
           {'key':'a','value':'','value_base64':''} | line 1, | exclude
           {'key':'a','value':'','lease':'l','expires_at_ms':1} | line 1, | exclude
+          {'key':'a','value':'','deleted':true} | line 1, | has no value
+          {'key':'a','value':'','deleted':0} | line 1, | omit the field
           {'key':'a','value_base64':'%'} | line 1, | not Base64
           {'key':'a','value':'','expires_at_ms':'soon'} | line 1, | since 1970
           {'key':'a','value':'','expires_at_ms':1e16} | line 1, | 100 years
@@ -126,6 +128,15 @@ final class DumpParserTest {
         .hasMessageStartingWith(start)
         .hasMessageContaining(cause)
         .hasMessageNotContaining("--format");
+  }
+
+  @Test
+  void deleteIsKeptInTheTemporaryFile() throws Exception {
+    String first = "{'key':'a','revision':'1.2','deleted':true}";
+    String large = "{'key':'b','value':'" + "v".repeat(1 << 20) + "'}";
+    assertThat(parse(first + "~" + large + "~{'key':'c','value':''}"))
+        .extracting(DumpEntry::deleted)
+        .containsExactly(true, false, false);
   }
 
   @Test

@@ -1,6 +1,9 @@
 package io.quorate.core.data;
 
 import java.util.List;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The leadership whose epoch a node has entered, and the lineage of the node's state.
@@ -47,10 +50,62 @@ public record EpochState(
   }
 
   /**
+   * Through which version this state has the leadership's writes: without a limit for its own, and
+   * empty for one that is no known ancestor.
+   */
+  public OptionalLong inheritedThrough(Leadership other) {
+    return lineage().stream()
+        .filter(ancestor -> ancestor.mayBe(other))
+        .mapToLong(Ancestor::through)
+        .findFirst();
+  }
+
+  /**
+   * The last revision that this state's lineage shares with the other's. Its version has no limit
+   * if both are of one leadership.
+   *
+   * @return null if the other state does not remember its ancestors that far back
+   */
+  public @Nullable Revision forkFrom(EpochState other) {
+    for (Ancestor ancestor : other.lineage()) {
+      OptionalLong shared = inheritedThrough(ancestor.leadership());
+      long epoch = ancestor.leadership().epoch();
+      if (shared.isPresent()) {
+        return new Revision(epoch, Math.min(shared.getAsLong(), ancestor.through()));
+      }
+      if (epoch < forgottenBelowEpoch()) {
+        // This state cannot tell any more, and assumes that the ancestor is its own, too.
+        return new Revision(epoch, ancestor.through());
+      }
+    }
+    return other.forgottenBelowEpoch() == 0 ? Revision.NONE : null;
+  }
+
+  /** Ancestors of lower epochs are not remembered; 0 if all are. */
+  private long forgottenBelowEpoch() {
+    Leadership oldest = lineage().get(ancestors.size()).leadership();
+    return oldest.isAbandoned() || ancestors.size() >= MAX_ANCESTORS ? oldest.epoch() : 0;
+  }
+
+  /** This leadership and its ancestors, newest first. */
+  private List<Ancestor> lineage() {
+    return Stream.concat(Stream.of(new Ancestor(leadership, Long.MAX_VALUE)), ancestors.stream())
+        .toList();
+  }
+
+  /**
    * An earlier leadership whose writes this state contains.
    *
    * @param through the state has all of that leadership's writes through this version; later ones
    *     may have been lost
    */
-  public record Ancestor(Leadership leadership, long through) {}
+  public record Ancestor(Leadership leadership, long through) {
+
+    /** Of an abandoned leadership, only the epoch is known. */
+    private boolean mayBe(Leadership other) {
+      return leadership.isAbandoned() || other.isAbandoned()
+          ? leadership.epoch() == other.epoch()
+          : leadership.equals(other);
+    }
+  }
 }

@@ -114,6 +114,7 @@ public final class Follower {
     readLease.renew(heartbeat.leadership(), heartbeat.requestedReadLeaseNanos(), nowNanos);
     if (hasEnteredEpoch()) {
       state.store().receipts().forgetThrough(heartbeat.floors().receiptFloor());
+      state.rollbackGuard().onCommitted(following, heartbeat.progress().committedVersion());
     }
     adoptWatermarks(heartbeat.progress().confirmedVersion(), heartbeat.floors().tombstoneFloor());
     updateCaughtUp();

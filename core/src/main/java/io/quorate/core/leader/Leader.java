@@ -7,6 +7,7 @@ import io.quorate.core.data.Revision;
 import io.quorate.core.message.HeartbeatReply;
 import io.quorate.core.message.Reply;
 import io.quorate.core.message.SnapshotChunk;
+import io.quorate.core.quorum.CommitTracker;
 import io.quorate.core.quorum.DefaultQuorum;
 import io.quorate.core.quorum.LeaderProgress;
 import io.quorate.core.quorum.MinimumQuorum;
@@ -58,6 +59,7 @@ public final class Leader {
   private final QuorumContact contact;
   private final OutageDetector outages;
   private final QuorumTracker quorums;
+  private final CommitTracker commits;
   private final WritePath writes;
   private final Replicator replicator;
   private boolean stopped;
@@ -79,6 +81,7 @@ public final class Leader {
     this.targets = new TransferTargets(state, followers);
     this.quorums = new QuorumTracker(state, followers);
     this.minimum = new MinimumQuorum(state, progress, followers, settings, nowNanos);
+    this.commits = new CommitTracker(state, progress, followers, minimum);
     this.defaultQuorum = new DefaultQuorum(state, followers, minimum);
     this.settingsChanges =
         new SettingsChanges(state, progress, followers, minimum, limits.linkTimeoutNanos());
@@ -124,6 +127,7 @@ public final class Leader {
     }
     readClocks(nowNanos);
     advance(nowNanos);
+    commits.update(claim.leadership());
     replicator.tick(nowNanos);
     writes.tick(nowNanos);
   }
@@ -195,6 +199,7 @@ public final class Leader {
 
   /** Stops leading. Pending writes complete with an unknown outcome. */
   public void stop() {
+    commits.update(claim.leadership());
     quorums.update(claim.leadership());
     stopped = true;
     store().setLeaderEpoch(0);

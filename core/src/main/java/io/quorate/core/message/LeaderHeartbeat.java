@@ -42,17 +42,22 @@ public record LeaderHeartbeat(
    *
    * @param lastVersion the newest version assigned
    * @param confirmedVersion all versions through this one are confirmed
+   * @param committedVersion that of the leader's commit point; 0 if it reports none
    */
-  public record Progress(long lastVersion, long confirmedVersion) {
-    public static final Progress NONE = new Progress(0, 0);
+  public record Progress(long lastVersion, long confirmedVersion, long committedVersion) {
+    public static final Progress NONE = new Progress(0, 0, 0);
 
     /** With nothing confirmed. */
     public static Progress assignedThrough(long lastVersion) {
-      return new Progress(lastVersion, 0);
+      return new Progress(lastVersion, 0, 0);
     }
 
     public Progress confirmedThrough(long version) {
-      return new Progress(lastVersion, version);
+      return new Progress(lastVersion, version, committedVersion);
+    }
+
+    public Progress committedThrough(long version) {
+      return new Progress(lastVersion, confirmedVersion, version);
     }
   }
 

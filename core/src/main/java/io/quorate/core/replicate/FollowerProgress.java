@@ -2,6 +2,7 @@ package io.quorate.core.replicate;
 
 import io.quorate.core.data.Invariants;
 import io.quorate.core.data.JointConfig;
+import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
@@ -10,10 +11,12 @@ import io.quorate.core.data.Revision;
 import io.quorate.core.data.VersionSet;
 import io.quorate.core.kv.Reads;
 import io.quorate.core.message.DiskSpeed;
+import io.quorate.core.message.HeartbeatReply;
 import io.quorate.core.message.Reply;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.ReadLease;
 import io.quorate.core.view.FollowerState;
+import io.quorate.core.view.Regression;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -136,6 +139,12 @@ public final class FollowerProgress {
   boolean heartbeatInFlight;
   long heartbeatSentNanos;
 
+  /** The acknowledged prefix when the latest heartbeat was sent. Its reply must cover that. */
+  long acknowledgedAtHeartbeat;
+
+  /** The latest finding that the follower has lost acknowledged writes; null if there is none. */
+  @Nullable Regression regression;
+
   /**
    * The send time of the latest heartbeat to which the follower replied with its data intact. Null
    * before the first.
@@ -249,10 +258,35 @@ public final class FollowerProgress {
       storedMembership = false;
     }
     process = newProcess;
+    forgetAcknowledgements();
+  }
+
+  /** From now on, only what the follower reports anew counts. */
+  void forgetAcknowledgements() {
     entered = false;
     acknowledged.clear();
     next = 1;
     snapshot = null;
+  }
+
+  /**
+   * Records a {@link #regression} if this reply to the latest heartbeat shows one.
+   *
+   * @return whether the follower has less than it has acknowledged to this leadership
+   */
+  boolean detectRegression(HeartbeatReply reply, Leadership leadership) {
+    boolean sameProcess = reply.process().equals(process);
+    // Later acknowledgements of one process can overtake its reply.
+    long expected = sameProcess ? acknowledgedAtHeartbeat : acknowledged.through();
+    long held = reply.leadership().equals(leadership) ? reply.appliedVersion() : 0;
+    // A slow disk makes a node report earlier progress, and an install in place may evict entries.
+    boolean mayUnderstate =
+        (sameProcess && reply.machine().diskSpeed().isSlow()) || !reply.intact();
+    if (held >= expected || mayUnderstate || !reply.votedFor().equals(leadership)) {
+      return false;
+    }
+    regression = new Regression(regression == null ? 1 : regression.number() + 1, expected, held);
+    return true;
   }
 
   /** Reports the reads of a write to the snapshots, which must not contain the write alone. */

@@ -12,6 +12,7 @@ import io.quorate.core.state.ServingState;
 import io.quorate.core.state.WallClock;
 import io.quorate.core.view.FollowerState;
 import io.quorate.core.view.FollowerView;
+import io.quorate.core.view.Regression;
 import io.quorate.core.view.ZoneStatus;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -420,6 +421,11 @@ public final class Followers {
     return progress.health() == FollowerHealth.COUNTS
         && progress.state == FollowerState.STREAMING
         && isConnected(follower, nowNanos);
+  }
+
+  /** The latest finding that the follower has lost acknowledged writes; null if there is none. */
+  public @Nullable Regression regression(int follower) {
+    return get(follower).regression;
   }
 
   /** Whether the follower has reported a full disk, though it may still be streaming. */

@@ -157,6 +157,7 @@ public final class Replicator {
         follower.heartbeatInFlight = true;
         follower.heartbeatNumber = numbers.next();
         follower.heartbeatSentNanos = nowNanos;
+        follower.acknowledgedAtHeartbeat = follower.acknowledged.through();
         follower.heartbeatOffsetMillis = followers.wallOffsetMillis();
         follower.nextHeartbeatNanos = nowNanos + limits.heartbeatNanos();
         if (claim.hasEpoch()) {
@@ -180,7 +181,8 @@ public final class Replicator {
         new LeaderHeartbeat.Mandate(claim.leadership(), settings.startVersion(), settings.origin()),
         addressee(follower),
         LeaderHeartbeat.Progress.assignedThrough(state.history().backlog().last())
-            .confirmedThrough(writes.announcedConfirmedVersion()),
+            .confirmedThrough(writes.announcedConfirmedVersion())
+            .committedThrough(state.rollbackGuard().committedVersion(claim.leadership())),
         LeaderHeartbeat.Floors.NONE
             .withTombstoneFloor(writes.tombstoneFloor())
             .withReceiptFloor(writes.receiptFloor()),
@@ -256,6 +258,10 @@ public final class Replicator {
       follower.problem = reply.isEmpty() ? null : reply.describeData();
       follower.retryNanos = limits.heartbeatNanos();
       return;
+    }
+    if (follower.detectRegression(reply, claim.leadership())
+        && reply.process().equals(follower.process)) {
+      refill(follower);
     }
     if (!reply.process().equals(follower.process)) {
       if (follower.process == null && reply.hasIntactData()) {
@@ -443,6 +449,17 @@ public final class Replicator {
     follower.switchProcess(process);
     follower.processSinceNanos = nowNanos;
     resetLink(follower);
+  }
+
+  /**
+   * The follower's process has gone back in time, as a virtual machine does that is restored with
+   * its memory. If its acknowledgements still counted, it would never be sent those writes again.
+   */
+  private void refill(FollowerProgress reverted) {
+    writes.withdraw(reverted.index);
+    reverted.forgetAcknowledgements();
+    reverted.interrupted = null;
+    resetLink(reverted);
   }
 
   public void onAppendReply(int index, Reply reply, long nowNanos) {

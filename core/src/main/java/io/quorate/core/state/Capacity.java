@@ -66,9 +66,14 @@ public final class Capacity {
 
   /**
    * Whether a snapshot chunk fits. For a full snapshot, the first chunk and all staged chunks
-   * always fit in memory, because an in-place install can evict old entries.
+   * always fit in memory, because an in-place install can evict old entries. The first chunk also
+   * waits for the {@link RollbackGuard}.
    */
   public Fit check(SnapshotChunk chunk) {
+    Fit saved = chunk.number() == 0 ? state.rollbackGuard().check(chunk.head()) : Fit.FITS;
+    if (saved != Fit.FITS) {
+      return saved;
+    }
     List<Mutation> mutations = chunk.mutations();
     SnapshotInstall arriving = state.incoming().install();
     boolean mayEvict = arriving != null && arriving.expects(chunk) && arriving.mayEvict();

@@ -34,6 +34,7 @@ public final class NodeState {
 
   private final StoredIdentity clusterIdentity = new StoredIdentity();
   private final QuorumEvidence quorumEvidence = new QuorumEvidence();
+  private final RollbackGuard rollbackGuard = new RollbackGuard(this);
   private final History history;
 
   private final Capacity capacity;
@@ -576,6 +577,10 @@ public final class NodeState {
 
   public QuorumEvidence quorumEvidence() {
     return quorumEvidence;
+  }
+
+  public RollbackGuard rollbackGuard() {
+    return rollbackGuard;
   }
 
   public Disk disk() {

@@ -27,7 +27,7 @@ final class ConfirmedVersionTest {
         new LeaderHeartbeat(
             new Mandate(new Leadership(epoch, epoch), 0, Origin.ELECTED_UNCLEAN),
             PROCESS,
-            new Progress(9, confirmedVersion),
+            new Progress(9, confirmedVersion, 0),
             Floors.NONE,
             new SharedSettings(1, 0),
             LeaderHealth.UNREPORTED,

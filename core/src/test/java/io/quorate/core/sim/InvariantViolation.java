@@ -214,6 +214,13 @@ final class InvariantViolation extends AssertionError {
     COPY_IS_OF_ITS_START,
     /** A snapshot has the batches and the sources of the writes that came while it was sent. */
     SNAPSHOT_KEEPS_UP,
+    /** Every later leader of a branch inherits the prefix through each commit point. */
+    COMMIT_POINT_IS_INHERITED,
+    /**
+     * No node reports a rollback without a forced promotion, nor a reverted follower without a
+     * wipe.
+     */
+    NO_FALSE_ROLLBACK,
     /** A leader counts its own pause as an outage. */
     PAUSE_IS_AN_OUTAGE,
     /** The revocation of a lock needs no lost follower, and passes back pressure. */

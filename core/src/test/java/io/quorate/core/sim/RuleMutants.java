@@ -11,6 +11,30 @@ final class RuleMutants {
   static List<Mutant> all() {
     return List.of(
         Mutant.of(
+            "rollback: the commit point ignores the leader's log",
+            Invariant.COMMIT_POINT_IS_INHERITED,
+            "CommitTracker.java",
+            "Math.min(held, persistedVersion)",
+            "held"),
+        Mutant.of(
+            "rollback: a follower takes the confirmed version for committed",
+            Invariant.COMMIT_POINT_IS_INHERITED,
+            "Follower.java",
+            "heartbeat.progress().committedVersion()",
+            "heartbeat.progress().confirmedVersion()"),
+        Mutant.of(
+            "rollback: every dropped write is reported",
+            Invariant.NO_FALSE_ROLLBACK,
+            "RollbackGuard.java",
+            "committedInOwnLineage() > fork.version()",
+            "true"),
+        Mutant.of(
+            "rollback: an overtaken reply counts as a loss",
+            Invariant.NO_FALSE_ROLLBACK,
+            "FollowerProgress.java",
+            "sameProcess ? acknowledgedAtHeartbeat : acknowledged.through()",
+            "acknowledged.through()"),
+        Mutant.of(
             "degraded: back pressure waits for a follower that lags",
             Invariant.NO_WORSE_THAN_DEAD,
             "ReplicationPace.java",

@@ -23,6 +23,7 @@ final class Rules {
         new SnapshotRules(world),
         new RetentionRules(world, replies),
         new PauseRules(world),
+        new RollbackRules(world),
         new RevocationRules(world),
         new AnnouncementRules(world),
         new FollowerRules(world),

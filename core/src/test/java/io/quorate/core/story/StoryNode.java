@@ -55,11 +55,15 @@ final class StoryNode implements Waiter {
 
   /** Starts a process that is configured with this membership. */
   void start(Membership members) throws ReflectiveOperationException {
+    start(members, story.nextId());
+  }
+
+  private void start(Membership members, long boot) throws ReflectiveOperationException {
     boolean durable = story.isDurable();
     long readLeaseNanos = durable ? limits.linkTimeoutNanos() : 0;
     NodeSettings settings =
         new NodeSettings(
-            new ProcessIdentity(disk.incarnation, story.nextId()),
+            new ProcessIdentity(disk.incarnation, boot),
             members.self() == 0 ? members : null,
             durable ? 0 : 1,
             durable,
@@ -79,6 +83,16 @@ final class StoryNode implements Waiter {
     Node starting = new Node(settings, state, links, () -> {}, story.nowNanos());
     node = starting;
     run(() -> starting.start(story.nowNanos()));
+  }
+
+  /**
+   * Goes back to an earlier disk under the same process identity, as a restored virtual machine
+   * does.
+   */
+  void revertTo(StoryDisk earlier) throws ReflectiveOperationException {
+    long boot = node().process().boot();
+    disk = earlier;
+    start(story.initialMembers(name), boot);
   }
 
   void crash() {

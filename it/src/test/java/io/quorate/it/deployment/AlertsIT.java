@@ -47,6 +47,7 @@ final class AlertsIT {
       DamagedFiles: quorate_damaged_directories{instance="a"} 1
       LogDiskFull: quorate_log_room_bytes{instance="a"} 0
       LogDiskFull: quorate_problem{instance="a",kind="disk_full"} 1
+      WritesRolledBack: quorate_problem{instance="a",kind="writes_rolled_back"} 1
       LogDiskNearlyFull: quorate_problem{instance="a",kind="disk_nearly_full"} 1
       LogDiskSlow: quorate_problem{instance="a",kind="disk_slow"} 1
       ReplicaDiffers: quorate_problem{instance="a",kind="replica_differs"} 1

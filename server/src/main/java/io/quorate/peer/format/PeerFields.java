@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  *  marks     u8 10 | u16   | leadership | (i64 epoch | i64 version) for w = 1, 2, ...
  *  zones     tags 11 to 13, as documented in {@link ZoneFields}
  *  url       u8 14 | u16   | text URL that the sender advertises to clients; only in replies
+ *  committed u8 15 | u16 8 | i64 version of the leader's commit point; only in heartbeats
  * </pre>
  *
  * @param sentMillis 0 if the sender omits the field
@@ -50,6 +51,7 @@ import org.jspecify.annotations.Nullable;
  * @param settings null if the sender omits the field
  * @param marks empty if the sender omits the field
  * @param advertiseUrl null if the sender omits the field
+ * @param committedVersion 0 if the sender omits the field
  */
 record PeerFields(
     long sentMillis,
@@ -63,7 +65,8 @@ record PeerFields(
     @Nullable ClusterSettings settings,
     QuorumMarks marks,
     ZoneFields zones,
-    @Nullable String advertiseUrl) {
+    @Nullable String advertiseUrl,
+    long committedVersion) {
 
   private static final int TIME = 1;
   private static final int FAILOVER = 2;
@@ -76,6 +79,7 @@ record PeerFields(
   private static final int SETTINGS = 9;
   private static final int MARKS = 10;
   private static final int URL = 14;
+  private static final int COMMITTED = 15;
 
   private static final PeerFields NONE =
       new PeerFields(
@@ -90,7 +94,8 @@ record PeerFields(
           null,
           QuorumMarks.NONE,
           ZoneFields.NONE,
-          null);
+          null,
+          0);
 
   /** Writes the fields that are set, if the format has fields. */
   void write(ByteBuf out, int format) {
@@ -135,6 +140,9 @@ record PeerFields(
     if (advertiseUrl != null) {
       Fields.write(out, URL, value -> Bytes.writeText(value, advertiseUrl));
     }
+    if (committedVersion != 0) {
+      Fields.write(out, COMMITTED, value -> value.writeLong(committedVersion));
+    }
   }
 
   private void writeMarks(ByteBuf out) {
@@ -172,7 +180,8 @@ record PeerFields(
         collector.settings,
         collector.marks,
         collector.zones,
-        collector.advertiseUrl);
+        collector.advertiseUrl,
+        collector.committedVersion);
   }
 
   private static LeaderHealth readHealth(ByteBuf in) {
@@ -198,6 +207,7 @@ record PeerFields(
     private QuorumMarks marks = QuorumMarks.NONE;
     private ZoneFields zones = ZoneFields.NONE;
     private @Nullable String advertiseUrl;
+    private long committedVersion;
 
     @Override
     public void read(int tag, ByteBuf value) {
@@ -212,6 +222,8 @@ record PeerFields(
         case SETTINGS -> settings = MembersFormat.readSettings(value);
         case HEALTH -> health = readHealth(value);
         case URL -> advertiseUrl = Bytes.readText(value);
+        case COMMITTED ->
+            committedVersion = Bytes.readNumber(need(value, Long.BYTES), "committed version");
         case MARKS -> marks = readMarks(value);
         case ZoneFields.ZONE -> zones = zones.readZone(value);
         case ZoneFields.SETTINGS -> zones = zones.readSettings(value);

@@ -139,7 +139,8 @@ public final class ReplicationFormat {
             null,
             heartbeat.marks(),
             ZoneFields.of(members),
-            /* advertiseUrl= */ null)
+            /* advertiseUrl= */ null,
+            heartbeat.progress().committedVersion())
         .write(out, format);
   }
 
@@ -196,7 +197,13 @@ public final class ReplicationFormat {
         leadership.equals(Leadership.NONE)
             ? new Probe(shared, /* takeover= */ fields.health().shortOfQuorum())
             : new LeaderHeartbeat(
-                mandate, process, progress, floors, shared, fields.health(), fields.marks());
+                mandate,
+                process,
+                progress.committedThrough(fields.committedVersion()),
+                floors,
+                shared,
+                fields.health(),
+                fields.marks());
     return new HeartbeatMessage(
         heartbeat,
         new LeaderInfo(

@@ -183,7 +183,8 @@ public final class ReplyFormat {
         settings,
         marks,
         ZoneFields.ofReply(zone, settings),
-        message.advertiseUrl());
+        message.advertiseUrl(),
+        /* committedVersion= */ 0);
   }
 
   /**

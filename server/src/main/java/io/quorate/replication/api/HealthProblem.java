@@ -28,6 +28,7 @@ public record HealthProblem(Kind kind, String detail, boolean warning) {
     FILES_DELETED(
         false, "unless other nodes have the data, save GET /v1/snapshot before a restart"),
     DAMAGED_FILES(false, "check the disk, then delete them"),
+    WRITES_ROLLED_BACK(false, "review the file, apply it with quorate import, then remove it"),
     STORE_NEARLY_FULL(false, "delete keys, or give all nodes more heap or MAX_STORE_BYTES"),
     STORE_FULL(false, "delete keys, or give all nodes more heap or MAX_STORE_BYTES"),
     WRITES_STALLED(true, "check the disks and the network of the leader and its followers"),

@@ -181,6 +181,7 @@ final class PeerFieldsTest {
         null,
         marks,
         ZoneFields.NONE,
-        null);
+        null,
+        /* committedVersion= */ 0);
   }
 }

@@ -78,7 +78,7 @@ public class ReplicationFormatTest {
           new LeaderHeartbeat(
               new Mandate(LEADERSHIP, 39, Origin.ELECTED),
               new ProcessIdentity(3, 4),
-              new Progress(42, 40),
+              new Progress(42, 40, 0),
               new Floors(12, 1_800_000_000_000L),
               new SharedSettings(2, 2_000_000_000L),
               LeaderHealth.UNREPORTED,
@@ -125,7 +125,7 @@ public class ReplicationFormatTest {
         new LeaderHeartbeat(
             new Mandate(LEADERSHIP, 39, Origin.ELECTED_UNCLEAN),
             ProcessIdentity.NONE,
-            new Progress(42, 40),
+            new Progress(42, 40, 0),
             new Floors(12, 0),
             new SharedSettings(2, 7),
             LeaderHealth.UNREPORTED,

@@ -35,6 +35,7 @@ public final class Quarantine {
           ClusterFile.FILE,
           FailoverFile.FILE,
           ReleasesFile.FILE,
+          CommitPointFile.FILE,
           ClockRecord.FILE);
 
   private Quarantine() {}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.replication.rollback;
+
+import org.jspecify.annotations.NullMarked;
