@@ -38,6 +38,11 @@ public record SnapshotHead(
     this(leadership, attempt, version, since, tombstoneFloor, epochState, false);
   }
 
+  /** Whether the receiver would enter the epoch of the leadership that the snapshot names. */
+  public boolean isConsistent() {
+    return leadership.equals(epochState.leadership());
+  }
+
   /** Whether the snapshot is full rather than incremental. */
   public boolean isFull() {
     return since == 0;

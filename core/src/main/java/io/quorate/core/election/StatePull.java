@@ -1,6 +1,7 @@
 package io.quorate.core.election;
 
 import io.quorate.core.data.EpochState;
+import io.quorate.core.data.Invariants;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Revision;
@@ -77,6 +78,9 @@ final class StatePull {
     Reply best = null;
     for (Peer peer : voters) {
       Reply vote = peer.vote();
+      Invariants.check(
+          peer.hasVotedFor(proposed) && vote.hasIntactData(),
+          "only intact nodes that have voted for the candidate count");
       countedVotes.put(peer, vote);
       highestVersion = Math.max(highestVersion, vote.lastVersion());
       if (best == null || isFurther(vote, best.leadership(), best.appliedVersion())) {
@@ -112,10 +116,15 @@ final class StatePull {
    * what only they have, and merging it would bring back writes that readers have seen as absent.
    */
   private void planMerges() {
+    Invariants.check(
+        !mergesPlanned && parts.isEmpty(), "merges are planned once, after the first pull");
     mergesPlanned = true;
     long through = state.applied().through();
     for (Peer peer : voters) {
       Reply vote = voteToMerge(peer);
+      Invariants.check(
+          vote.process().sharesDataWith(countedVote(peer).process()),
+          "a merge is planned for the disk whose vote was counted");
       if (vote.leadership().equals(state.epochState().leadership())) {
         mergedIncarnations.add(vote.process().incarnation());
         if (vote.lastVersion() > through) {
@@ -136,8 +145,12 @@ final class StatePull {
    * vote showed. Instead, it requests them from the process that is gone, and loses the election.
    */
   private Reply voteToMerge(Peer voter) {
-    Reply counted = Objects.requireNonNull(countedVotes.get(voter));
+    Reply counted = countedVote(voter);
     return voter.vote().process().sharesDataWith(counted.process()) ? voter.vote() : counted;
+  }
+
+  private Reply countedVote(Peer voter) {
+    return Objects.requireNonNull(countedVotes.get(voter));
   }
 
   boolean isDone() {
@@ -161,13 +174,15 @@ final class StatePull {
     }
   }
 
-  /** Whether this is the requested chunk. */
+  /** Whether this is the requested chunk. No voter has a state of a later epoch than its vote. */
   boolean expects(SnapshotChunk chunk) {
     Part part = parts.peek();
     return part != null
         && chunk.number() == nextNumber
         && (nextNumber == 0 || isOfWrites(chunk) || state.incoming().isInProgress())
         && chunk.head().attempt() == attempt
+        && chunk.head().isConsistent()
+        && chunk.head().leadership().epoch() <= proposed.epoch()
         && (!mergesPlanned || salvage != null || chunk.head().since() == part.since());
   }
 
@@ -198,6 +213,7 @@ final class StatePull {
 
   /** Applies the requested chunk. */
   void onChunk(SnapshotChunk chunk) {
+    Invariants.check(expects(chunk), "a chunk is checked before it is applied");
     boolean merge = mergesPlanned;
     if (!isOfWrites(chunk)) {
       install(toInstall(chunk));

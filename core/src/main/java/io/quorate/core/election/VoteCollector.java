@@ -1,5 +1,6 @@
 package io.quorate.core.election;
 
+import io.quorate.core.data.Invariants;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.follower.Follower;
 import io.quorate.core.message.Outbox;
@@ -29,7 +30,10 @@ final class VoteCollector {
   private Leadership resigned;
 
   private boolean selfVoted;
+
+  /** Invariant: implies {@link #selfVoted}. */
   private boolean selfPersisted;
+
   private boolean blockedByReadLease;
   private boolean ignoredReadLease;
 
@@ -126,6 +130,9 @@ final class VoteCollector {
 
   private void request(Peer peer, long nowNanos) {
     if (peer.preVoteReply != null && !hasRecentVote(peer, nowNanos, 2) && peer.isIdle(nowNanos)) {
+      Invariants.check(
+          selfVoted || peer.equals(electorate.leader()),
+          "only the leader's vote is requested before the candidate's own");
       peer.onRequestSent(nowNanos, retryNanos);
       outbox.requestVote(peer.index, peer.requestNumber, request());
     }
@@ -147,6 +154,7 @@ final class VoteCollector {
     if (reply.verdict() == Reply.Verdict.OTHER_LEADERSHIP) {
       failure = "this node has voted for another candidate in epoch " + reply.votedFor().epoch();
     } else if (reply.verdict() == Reply.Verdict.ACCEPTED) {
+      Invariants.check(reply.votedFor().equals(proposed), "a candidate's own vote is for itself");
       selfVoted = true;
       ignoredReadLease |= overridesReadLease(reply);
       persistence.afterPersisted(() -> selfPersisted = true);
@@ -187,6 +195,7 @@ final class VoteCollector {
    * because its node may have lost its disk since, and may then help a rival to win.
    */
   List<Peer> eligibleVoters(long nowNanos) {
+    Invariants.check(selfPersisted, "votes are counted once the candidate's own is persisted");
     return electorate.eligiblePeers(
         peer -> hasRecentVote(peer, nowNanos, 1) ? peer.voteReply : null, vote -> true);
   }

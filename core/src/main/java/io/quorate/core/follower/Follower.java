@@ -2,6 +2,7 @@ package io.quorate.core.follower;
 
 import io.quorate.core.data.Disk;
 import io.quorate.core.data.EpochState;
+import io.quorate.core.data.Invariants;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
@@ -155,6 +156,8 @@ public final class Follower {
 
   private void follow(LeaderHeartbeat heartbeat) {
     Leadership leadership = heartbeat.leadership();
+    Invariants.check(
+        leadership.epoch() >= enteredEpoch(), "no leader is older than its follower's state");
     if (!leadership.equals(state.votedFor())) {
       state.voteFor(leadership);
     }
@@ -251,7 +254,7 @@ public final class Follower {
       return refusal;
     }
     SnapshotHead head = chunk.head();
-    if (!head.leadership().equals(state.votedFor())) {
+    if (!head.leadership().equals(state.votedFor()) || !head.isConsistent()) {
       return reply(Reply.Verdict.OTHER_LEADERSHIP, nowNanos);
     }
     Fit fit = state.capacity().check(chunk);
@@ -294,6 +297,9 @@ public final class Follower {
   private void receive(SnapshotChunk chunk) {
     state.incoming().receive(chunk);
     if (chunk.last()) {
+      Invariants.check(
+          state.isIntact() && state.epochState().leadership().equals(state.votedFor()),
+          "a leader's snapshot leaves its follower intact and in its epoch");
       updateCaughtUp();
     }
   }
@@ -316,6 +322,9 @@ public final class Follower {
       } else if (!request.force()) {
         return refuseVote(Reply.Verdict.BLOCKED_BY_READ_LEASE, nowNanos);
       }
+      Invariants.check(
+          request.proposed().epoch() > enteredEpoch(),
+          "a new vote is for an epoch that this node has not entered");
       state.voteFor(request.proposed());
       lastVote = request.proposed();
       voteListener.accept(request);
@@ -359,6 +368,10 @@ public final class Follower {
   /** Whether this node has entered the epoch of the leader that it follows. */
   public boolean hasEnteredEpoch() {
     return state.epochState().leadership().equals(following) && !following.equals(Leadership.NONE);
+  }
+
+  private long enteredEpoch() {
+    return state.epochState().leadership().epoch();
   }
 
   private void updateCaughtUp() {

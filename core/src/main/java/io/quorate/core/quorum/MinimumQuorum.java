@@ -1,6 +1,7 @@
 package io.quorate.core.quorum;
 
 import io.quorate.core.data.ClusterSettings;
+import io.quorate.core.data.Invariants;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.data.QuorumPolicy.Mode;
@@ -201,6 +202,7 @@ public final class MinimumQuorum {
     if (!policy.equals(committed)
         && progress.isPersisted(issuedPosition)
         && followers.storing(policy) >= commitQuorum()) {
+      Invariants.check(policy.isNewerThan(committed), "policies are committed in order");
       committed = policy;
       ceiling = policy.minimum();
     }
@@ -298,10 +300,18 @@ public final class MinimumQuorum {
 
   private void store(Membership members, long nowNanos) {
     QuorumPolicy policy = members.policy();
+    Invariants.check(policy.isNewerThan(state.policy()), "an issued policy supersedes the last");
     state.storeMembership(members);
     issuedPosition = state.disk().position();
     ceiling = Math.max(ceiling, policy.minimum());
+    checkCeiling();
     followers.requestHeartbeats(nowNanos);
+  }
+
+  private void checkCeiling() {
+    Invariants.check(
+        ceiling >= issued() && ceiling >= committed.minimum(),
+        "the enforced minimum covers every policy that a candidate could use");
   }
 
   private long epoch() {

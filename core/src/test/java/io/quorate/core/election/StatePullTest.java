@@ -48,6 +48,18 @@ final class StatePullTest {
   }
 
   @Test
+  void stateOfALaterEpochIsRefusedUnderAnyName() {
+    state.voteFor(OWN);
+    StatePull pull =
+        new StatePull(state, self, OWN, List.of(voter(0, OLD, 4)), null, new NoOpOutbox());
+    var later = new EpochState(new Leadership(3, 7), 4, false, false, List.of());
+    for (Leadership named : List.of(OLD, later.leadership())) {
+      var head = new SnapshotHead(named, 1, 4, 0, 0, later);
+      assertThat(pull.expects(new SnapshotChunk(head, PROCESS, 0, true, List.of()))).isFalse();
+    }
+  }
+
+  @Test
   void candidatePullsFromTheLatestEpochWhicheverVoterHasIt() {
     state.voteFor(OWN);
     List<Peer> voters =

@@ -20,7 +20,7 @@ final class AvailabilityMutants {
             "a lower minimum applies before it is committed",
             Invariant.MINIMUM_HOLDS,
             "MinimumQuorum.java",
-            "ceiling = Math.max(ceiling, policy.minimum());",
+            "ceiling = Math.max(ceiling, policy.minimum()); checkCeiling();",
             "ceiling = policy.minimum();"),
         Mutant.of(
             "a policy is committed with one follower too few",

@@ -46,8 +46,11 @@ final class LeadershipMutants {
             "a node votes twice in an epoch",
             Invariant.ONE_VOTE_PER_EPOCH,
             "Follower.java",
-            "request.proposed().epoch() <= state.votedFor().epoch()",
-            "request.proposed().epoch() < state.votedFor().epoch()"),
+            List.of(
+                "request.proposed().epoch() <= state.votedFor().epoch()",
+                "request.proposed().epoch() < state.votedFor().epoch()",
+                "request.proposed().epoch() > enteredEpoch()",
+                "true")),
         Mutant.of(
             "a vote is sent before it is persisted",
             Invariant.PERSISTED_FIRST,

@@ -182,7 +182,7 @@ final class RuleMutants {
             "an issued raise of the minimum is not enforced until it is committed",
             Invariant.COMMITTED_BY_REPLIES,
             "MinimumQuorum.java",
-            "ceiling = Math.max(ceiling, policy.minimum());",
+            "ceiling = Math.max(ceiling, policy.minimum()); checkCeiling();",
             ""),
         Mutant.of(
             "a follower that has lost its disk still counts as storing the policy",
