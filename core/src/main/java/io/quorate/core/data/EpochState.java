@@ -103,7 +103,7 @@ public record EpochState(
 
     /** Of an abandoned leadership, only the epoch is known. */
     private boolean mayBe(Leadership other) {
-      return leadership.isAbandoned() || other.isAbandoned()
+      return (leadership.isAbandoned() || other.isAbandoned())
           ? leadership.epoch() == other.epoch()
           : leadership.equals(other);
     }

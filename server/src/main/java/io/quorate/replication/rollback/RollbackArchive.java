@@ -74,6 +74,7 @@ public final class RollbackArchive implements RollbackGuard.Archive {
   public static RollbackArchive attach(
       Storage storage, NodeState state, Executor background, LongSupplier nanoClock)
       throws IOException {
+    CommitPointFile.createIfMissing(storage);
     var archive = new RollbackArchive(storage, state, background, nanoClock);
     state.rollbackGuard().attach(archive.stored, archive);
     return archive;

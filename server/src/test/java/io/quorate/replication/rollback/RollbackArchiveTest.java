@@ -34,8 +34,7 @@ final class RollbackArchiveTest {
   private long nowNanos;
 
   @BeforeEach
-  void fill() throws IOException {
-    Files.createFile(directory.resolve("identity"));
+  void fill() {
     state.enterEpoch(new EpochState(LEADERSHIP, 0, false, false, List.of()));
     state.apply(new Mutation(Key.of("shared"), new byte[0], 1, 1));
     state.apply(new Mutation(Key.of("put"), new byte[] {-1}, 1, 2));

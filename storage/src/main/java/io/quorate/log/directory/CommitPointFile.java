@@ -3,12 +3,12 @@ package io.quorate.log.directory;
 import io.quorate.core.data.CommitPoint;
 import io.quorate.core.data.Leadership;
 import io.quorate.log.storage.Checksum;
+import io.quorate.log.storage.NoSpaceException;
 import io.quorate.log.storage.Storage;
 import io.quorate.log.storage.StorageFile;
 import io.quorate.log.storage.StoredFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.List;
 
 /**
  * The latest {@link CommitPoint} that the node knew: the file {@code committed} of a data
@@ -46,13 +46,21 @@ public final class CommitPointFile {
     return bytes.equals(encode(point)) ? point : CommitPoint.NONE;
   }
 
-  /** Has no effect on a directory that was emptied, which the next start would otherwise refuse. */
-  public static void write(Storage storage, CommitPoint point) throws IOException {
-    List<String> files = storage.list();
-    if (files.contains(DataDirectory.IDENTITY)) {
-      try (StorageFile file = files.contains(FILE) ? storage.open(FILE) : storage.create(FILE)) {
-        file.write(encode(point), 0);
+  /** Creates an empty file, unless there is one or the disk is full. */
+  public static void createIfMissing(Storage storage) throws IOException {
+    try {
+      if (!storage.list().contains(FILE)) {
+        storage.create(FILE).close();
       }
+    } catch (NoSpaceException full) {
+      // The node keeps its commit point in memory until its next start.
+    }
+  }
+
+  /** Never creates the file: in a directory that was emptied, it would fail the next start. */
+  public static void write(Storage storage, CommitPoint point) throws IOException {
+    try (StorageFile file = storage.open(FILE)) {
+      file.write(encode(point), 0);
     }
   }
 
