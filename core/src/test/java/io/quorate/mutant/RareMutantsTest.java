@@ -672,6 +672,12 @@ final class RareMutantsTest {
               "copy(scanVersion)",
               "copy(Long.MAX_VALUE)"),
           Mutant.of(
+              "the commit point ignores the leader's log",
+              "story.RollbackTest#failoverDropsAWriteWithoutQuorumSilentlyThoughAFollowerHasSeenItConfirmed",
+              "CommitTracker.java",
+              "Math.min(held, persistedVersion)",
+              "held"),
+          Mutant.of(
               "a late sequenced receipt is presumed covered",
               "store.ClientSlotsTest#writeStaysCoveredIfItsSlotRestartsAtALowerNumber",
               "ClientSlots.java",

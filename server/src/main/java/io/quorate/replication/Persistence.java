@@ -124,11 +124,11 @@ public record Persistence(
 
   /** Persists all that was appended to the log, and closes it. Blocks. */
   public void close() throws IOException {
-    if (rollbacks != null) {
-      rollbacks.close();
-    }
     if (threads != null) {
       threads.close();
+    }
+    if (rollbacks != null) {
+      rollbacks.close();
     }
   }
 }

@@ -81,6 +81,13 @@ public record EpochState(
     return other.forgottenBelowEpoch() == 0 ? Revision.NONE : null;
   }
 
+  /** Whether this leadership, or an ancestor, began with a forced promotion after that epoch. */
+  public boolean wasForcedAfter(long epoch) {
+    return lineage().stream()
+        .map(Ancestor::leadership)
+        .anyMatch(each -> each.isForced() && each.epoch() > epoch);
+  }
+
   /** Ancestors of lower epochs are not remembered; 0 if all are. */
   private long forgottenBelowEpoch() {
     Leadership oldest = lineage().get(ancestors.size()).leadership();

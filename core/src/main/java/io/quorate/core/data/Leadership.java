@@ -11,6 +11,24 @@ public record Leadership(long epoch, long id) {
   /** The leadership of a node that has not followed any leader yet. */
   public static final Leadership NONE = new Leadership(0, 0);
 
+  /** The top three bytes of the id after a forced promotion: "FRC". */
+  private static final long FORCED_TAG = 0x465243L << 40;
+
+  private static final long TAG_MASK = -1L << 40;
+
+  /**
+   * A copy for a forced promotion. The mark is in the id, which every release passes on among the
+   * ancestors of later epochs.
+   */
+  public Leadership asForced() {
+    return new Leadership(epoch, FORCED_TAG | (id & ~TAG_MASK));
+  }
+
+  /** Whether the id has the mark of {@link #asForced}, which releases before 1.5 do not set. */
+  boolean isForced() {
+    return (id & TAG_MASK) == FORCED_TAG;
+  }
+
   /**
    * Whether this marks a node that has lost the epoch's state. The id is then 0, which no leader
    * has.

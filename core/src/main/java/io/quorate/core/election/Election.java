@@ -377,6 +377,9 @@ public final class Election {
     electorate.peers().forEach(Peer::resetBackoff);
     leadership =
         new Leadership(electorate.latestEpoch() + 1 + skippedEpochs(), settings.leadershipId());
+    if (!newCluster && settings.force()) {
+      leadership = leadership.asForced();
+    }
     voteCollector =
         new VoteCollector(
             settings,

@@ -182,6 +182,7 @@ final class StatePull {
         && (nextNumber == 0 || isOfWrites(chunk) || state.incoming().isInProgress())
         && chunk.head().attempt() == attempt
         && chunk.head().isConsistent()
+        && !chunk.head().leadership().equals(proposed)
         && chunk.head().leadership().epoch() <= proposed.epoch()
         && (!mergesPlanned || salvage != null || chunk.head().since() == part.since());
   }

@@ -115,7 +115,7 @@ public final class Follower {
     readLease.renew(heartbeat.leadership(), heartbeat.requestedReadLeaseNanos(), nowNanos);
     if (hasEnteredEpoch()) {
       state.store().receipts().forgetThrough(heartbeat.floors().receiptFloor());
-      state.rollbackGuard().onCommitted(following, heartbeat.progress().committedVersion());
+      adoptCommitPoint(heartbeat.progress());
     }
     adoptWatermarks(heartbeat.progress().confirmedVersion(), heartbeat.floors().tombstoneFloor());
     updateCaughtUp();
@@ -358,6 +358,13 @@ public final class Follower {
     confirmedVersion = Math.max(confirmedVersion, newConfirmedVersion);
     if (hasEnteredEpoch()) {
       state.allowCollection(Math.min(tombstoneFloor, state.applied().through()));
+    }
+  }
+
+  private void adoptCommitPoint(LeaderHeartbeat.Progress progress) {
+    long version = progress.committedVersion();
+    if (version <= progress.lastVersion()) {
+      state.rollbackGuard().onCommitted(following, version);
     }
   }
 

@@ -11,8 +11,7 @@ import java.util.stream.StreamSupport;
  *
  * @param after the last revision that the node's state shares with the one that replaces it
  * @param through the last revision that the node has applied
- * @param mayLackDeletes whether tombstones of committed writes in that range may have been
- *     collected
+ * @param mayLackDeletes whether tombstones in that range may have been collected
  */
 public record Rollback(Revision after, Revision through, boolean mayLackDeletes) {
 

@@ -28,6 +28,12 @@ public final class RollbackGuard {
      *     has failed
      */
     Fit save(Rollback rollback);
+
+    /** The node drops writes that it does not know to be committed, and does not save them. */
+    default void onTailDropped(Revision after, Revision through) {}
+
+    /** An unclean state replaces this node's, and does not show whether it has these writes. */
+    default void onUnknownFork(Revision through) {}
   }
 
   private final NodeState state;
@@ -35,6 +41,9 @@ public final class RollbackGuard {
 
   /** The latest that this node has learned. An outdated one is still true, and only covers less. */
   private CommitPoint committed = CommitPoint.NONE;
+
+  /** The end of the last state that was reported as replaced without being saved. */
+  private Revision reported = Revision.NONE;
 
   RollbackGuard(NodeState state) {
     this.state = state;
@@ -68,19 +77,33 @@ public final class RollbackGuard {
     if (!head.isFull() || state.isUninitialised()) {
       return Fit.FITS;
     }
-    Revision fork = own.forkFrom(head.epochState());
-    if (fork == null || state.applied().last() <= fork.version()) {
-      return Fit.FITS;
-    }
-    boolean dropsCommitted = committedInOwnLineage() > fork.version();
-    // The commit point trails the last writes before a crash, so all of them count here.
-    boolean forced = head.epochState().unclean() && !own.unclean() && state.disk() != Disk.NONE;
-    if (!dropsCommitted && !forced) {
-      return Fit.FITS;
-    }
+    EpochState sent = head.epochState();
+    Revision fork = own.forkFrom(sent);
     Revision last = new Revision(own.leadership().epoch(), state.applied().last());
-    return archive.save(
-        new Rollback(fork, last, dropsCommitted && state.tombstoneFloor() > fork.version()));
+    if (fork != null && last.version() <= fork.version()) {
+      return Fit.FITS;
+    }
+    if (fork != null && (committedInOwnLineage() > fork.version() || wasForced(sent, fork))) {
+      return archive.save(new Rollback(fork, last, state.tombstoneFloor() > fork.version()));
+    }
+    if (!last.equals(reported)) {
+      reported = last;
+      if (fork != null) {
+        archive.onTailDropped(fork, last);
+      } else if (sent.unclean()) {
+        archive.onUnknownFork(last);
+      }
+    }
+    return Fit.FITS;
+  }
+
+  /**
+   * The commit point trails the last writes before a crash, so after a forced promotion all count.
+   */
+  private boolean wasForced(EpochState sent, Revision fork) {
+    return state.disk() != Disk.NONE
+        && sent.unclean()
+        && (!state.epochState().unclean() || sent.wasForcedAfter(fork.epoch()));
   }
 
   /** The committed version, without the writes that an earlier rollback has dropped. */

@@ -206,7 +206,7 @@ final class ElectionTest {
     election.tick(0);
     bothReportReadLeases(election, 1);
     assertThat(election.stage()).isEqualTo(Election.Stage.VOTING);
-    assertThat(state.votedFor().id()).isEqualTo(22);
+    assertThat(state.votedFor().id()).isEqualTo(new Leadership(0, 22).asForced().id());
   }
 
   @Test

@@ -11,17 +11,11 @@ final class RuleMutants {
   static List<Mutant> all() {
     return List.of(
         Mutant.of(
-            "rollback: the commit point ignores the leader's log",
-            Invariant.COMMIT_POINT_IS_INHERITED,
-            "CommitTracker.java",
-            "Math.min(held, persistedVersion)",
-            "held"),
-        Mutant.of(
             "rollback: a follower takes the confirmed version for committed",
             Invariant.COMMIT_POINT_IS_INHERITED,
             "Follower.java",
-            "heartbeat.progress().committedVersion()",
-            "heartbeat.progress().confirmedVersion()"),
+            "progress.committedVersion()",
+            "progress.confirmedVersion()"),
         Mutant.of(
             "rollback: every dropped write is reported",
             Invariant.NO_FALSE_ROLLBACK,

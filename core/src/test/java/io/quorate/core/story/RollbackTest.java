@@ -112,6 +112,17 @@ final class RollbackTest extends StoryFixture {
   }
 
   @Test
+  void secondForcedPromotionIsNoticedToo() throws ReflectiveOperationException {
+    execute("cut n2", "promote n2 by force", "run 3000 ms", "heal", "run 3000 ms");
+    assertThat(node("n1").state().epochState().unclean()).isTrue();
+    execute("cut n0", "put a=2 at n2", "deliver", "crash n2", "crash n1", "heal");
+    execute("promote n0 by force", "run 3000 ms", "restart n1");
+    attachArchive("n1");
+    execute("run 2000 ms");
+    assertThat(saved).singleElement().asString().startsWith("n1: put a");
+  }
+
+  @Test
   void failoverDropsAWriteWithoutQuorumSilentlyThoughAFollowerHasSeenItConfirmed()
       throws ReflectiveOperationException {
     execute("crash n2", "stall the disk of n0", "put a=2 w=0 at n0", "run 300 ms");

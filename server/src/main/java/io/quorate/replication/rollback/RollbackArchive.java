@@ -1,6 +1,7 @@
 package io.quorate.replication.rollback;
 
 import io.quorate.core.data.CommitPoint;
+import io.quorate.core.data.Revision;
 import io.quorate.core.state.Capacity.Fit;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.Rollback;
@@ -101,6 +102,21 @@ public final class RollbackArchive implements RollbackGuard.Archive {
     return attempt.failure() == null ? Fit.FITS : Fit.FULL;
   }
 
+  @Override
+  public void onTailDropped(Revision after, Revision through) {
+    LOG.info(
+        "dropping the uncommitted writes after revision {}, through {}, unless the new leader has them",
+        after,
+        through);
+  }
+
+  @Override
+  public void onUnknownFork(Revision through) {
+    LOG.warn(
+        "replacing this node's data through revision {}; it is too old to tell whether a forced promotion has lost confirmed writes of it",
+        through);
+  }
+
   private boolean isDue(Rollback rollback) {
     Attempt attempt = latest;
     return attempt == null
@@ -119,6 +135,9 @@ public final class RollbackArchive implements RollbackGuard.Archive {
     CommitPoint committed = state.rollbackGuard().committed();
     boolean mayBeOutdated = !committed.equals(stored) || !names.isEmpty();
     if (rollback != null && isDue(rollback)) {
+      LOG.warn(
+          "saving this node's writes after revision {}, which the cluster lacks; do not empty DATA_DIR",
+          rollback.after());
       start(() -> attempt(rollback));
     } else if (mayBeOutdated && nanoClock.getAsLong() - nextRefreshNanos >= 0) {
       nextRefreshNanos = nanoClock.getAsLong() + REFRESH_NANOS;
@@ -148,6 +167,9 @@ public final class RollbackArchive implements RollbackGuard.Archive {
       names = files.list();
     } catch (IOException failed) {
       failure = FileFailure.describe(failed);
+    } catch (RuntimeException bug) {
+      LOG.error("cannot save {}", rollback, bug);
+      failure = bug.toString();
     }
     latest = new Attempt(rollback, failure, nanoClock.getAsLong());
   }
@@ -174,18 +196,27 @@ public final class RollbackArchive implements RollbackGuard.Archive {
         && attempt.failure() != null
         && attempt.rollback().through().epoch() == state.epochState().leadership().epoch()) {
       problems.add(
-          HealthProblem.Kind.WRITES_ROLLED_BACK.because(
-              "the cluster has lost writes that may have been confirmed, and this node does not rejoin until it can save them in DATA_DIR: "
-                  + attempt.failure()));
+          problem(
+              "does not rejoin until it can save them in a file: "
+                  + attempt.failure()
+                  + "; do not empty DATA_DIR, but make it writable, with "
+                  + (MAX_FILE_BYTES >> 20)
+                  + " MiB free"));
     }
     List<String> saved = names;
     if (!saved.isEmpty()) {
-      problems.add(
-          HealthProblem.Kind.WRITES_ROLLED_BACK.because(
-              "the cluster has lost writes that may have been confirmed, and this node has saved them in DATA_DIR as "
-                  + String.join(", ", saved)));
+      String extent =
+          saved.stream().anyMatch(RollbackFiles::isPartial)
+              ? "what it could, which may not be all,"
+              : "them";
+      problems.add(problem("has saved " + extent + " in DATA_DIR as " + String.join(", ", saved)));
     }
     return problems;
+  }
+
+  private static HealthProblem problem(String outcome) {
+    return HealthProblem.Kind.WRITES_ROLLED_BACK.because(
+        "the cluster has lost writes that may have been confirmed, and this node " + outcome);
   }
 
   /**

@@ -67,6 +67,10 @@ final class RollbackFiles {
     return storage.list().stream().filter(NAME.asMatchPredicate()).sorted().toList();
   }
 
+  static boolean isPartial(String name) {
+    return name.endsWith(PARTIAL);
+  }
+
   /** Saves the writes durably. Creates no file if there are certainly none. */
   void save(Rollback rollback, Store store) throws IOException {
     String stem = "rollback-" + rollback.after() + "-" + rollback.through();
@@ -80,17 +84,28 @@ final class RollbackFiles {
     if (!writes.hasNext() && !rollback.mayLackDeletes()) {
       return;
     }
+    if (storage.usableBytes() < Math.min(maxFileBytes, store.sizeBytes())) {
+      throw new IOException(
+          "the disk has too little space"); // without taking the rest from the log
+    }
     try {
       long keys = writeUnfinished(writes);
-      String name = stem + (writes.hasNext() || rollback.mayLackDeletes() ? PARTIAL : COMPLETE);
+      long unsaved = 0;
+      for (; writes.hasNext(); writes.next()) {
+        unsaved++;
+      }
+      String name = stem + (unsaved > 0 || rollback.mayLackDeletes() ? PARTIAL : COMPLETE);
       storage.rename(UNFINISHED, name);
       storage.fsyncDirectory();
       LOG.error(
-          "the cluster has lost this node's writes after revision {}, which may have been confirmed; saved {} as {} in {}",
+          "the cluster has lost this node's writes after revision {}, which may have been confirmed; saved {} as {} in {}{}",
           rollback.after(),
           Plural.of(keys, "key"),
           name,
-          storage.name());
+          storage.name(),
+          unsaved == 0
+              ? ""
+              : "; could not save " + Plural.of(unsaved, "more key") + " within the file's limit");
     } finally {
       storage.delete(UNFINISHED);
     }
